@@ -8,7 +8,7 @@ use std::{env, fs};
 const SECTIONS: [(&str, &[&str]); 11] = [
     ("dcom", &["dcom"]),
     ("ssis", &["ssis"]),
-    ("sql", &["sql-clients", "sql-server", "availability-groups"]),
+    ("sql", &["sql-clients", "sql-server", "sql-files", "sql-startup", "sql-setup", "availability-groups"]),
     ("kerberos", &["kerberos", "remoting-and-web"]),
     ("windows", &["windows", "cluster-tools"]),
     ("cluster", &["events-resources"]),
@@ -19,7 +19,7 @@ const SECTIONS: [(&str, &[&str]); 11] = [
     ("advice", &["advice", "checks"]),
 ];
 
-const KEYS: [&str; 15] = [
+const KEYS: [&str; 25] = [
     "like",
     "title",
     "cause",
@@ -34,7 +34,17 @@ const KEYS: [&str; 15] = [
     "powershell",
     "source",
     "grade",
-    "wraps",
+    "kind",
+    "carries",
+    "covers",
+    "outer",
+    "inner",
+    "yields-to",
+    "phrase",
+    "hint",
+    "symptom",
+    "destructive",
+    "loss",
 ];
 
 /// One entry of a message file.
@@ -46,6 +56,11 @@ struct Record {
 impl Record {
     fn all(&self, key: &str) -> Vec<&str> {
         self.fields.iter().filter(|(name, _)| name == key).map(|(_, value)| value.as_str()).collect()
+    }
+
+    /// Returns the values of a key whose lines are lists.
+    fn list(&self, key: &str) -> Vec<&str> {
+        self.all(key).into_iter().flat_map(|line| line.split(" | ")).collect()
     }
 
     fn one(&self, key: &str) -> &str {
@@ -101,7 +116,7 @@ fn entry(record: &Record, section: &[Record]) -> String {
         }
     };
     let codes: Vec<String> = record.all("code").into_iter().map(code).collect();
-    let context: Vec<&str> = record.all("context").into_iter().flat_map(|line| line.split(" | ")).collect();
+    let context = record.list("context");
     let blocks: Vec<String> =
         advice.all("powershell").into_iter().map(|block| format!("# {block}")).collect();
     let grade = match advice.one("grade") {
@@ -118,10 +133,74 @@ fn entry(record: &Record, section: &[Record]) -> String {
     format!(
         "Entry {{ id: {id:?}, title: {title:?}, texts: &{texts:?}, codes: &[{}], cause: {cause:?}, rules: &{rules:?}, \
          fix: {fix:?}, powershell: &{blocks:?}, sources: &{sources:?}, grade: Grade::{grade}, wraps: {}, \
-         check: {check:?}, rehearse: {rehearse:?}, refines: &{refines:?}, context: &{context:?} }},\n",
+         check: {check:?}, rehearse: {rehearse:?}, refines: &{refines:?}, context: &{context:?}, traits: {} }},\n",
         codes.join(", "),
-        advice.one("wraps") == "yes",
+        matches!(advice.one("kind"), "wrapper" | "consequence"),
+        traits(record, advice),
     )
+}
+
+/// Writes a `Traits` expression. `advice` is the record that has the cause and the fix.
+fn traits(record: &Record, advice: &Record) -> String {
+    let kind = variant(advice.all("kind").first().unwrap_or(&"cause"));
+    let carries: String = advice.all("carries").into_iter().map(inner_place).collect();
+    let symptoms: String = advice.all("symptom").into_iter().map(symptom).collect();
+    let covers_any = advice.one("covers") == "any";
+    let covers = if covers_any { Vec::new() } else { advice.list("covers") };
+    let yields_to = advice.list("yields-to");
+    let [outer, inner, phrases, hints] = ["outer", "inner", "phrase", "hint"].map(|key| record.list(key));
+    format!(
+        "Traits {{ kind: MessageKind::{kind}, carries: &[{carries}], covers: &{covers:?}, covers_any: {covers_any}, \
+         outer: &{outer:?}, inner: &{inner:?}, yields_to: &{yields_to:?}, phrases: &{phrases:?}, hints: &{hints:?}, \
+         symptoms: &[{symptoms}], destructive: {} }}",
+        destructive(advice),
+    )
+}
+
+fn destructive(record: &Record) -> String {
+    let [advice, loss, check] = ["destructive", "loss", "check"].map(|key| record.one(key));
+    if advice.is_empty() {
+        return "None".to_owned();
+    }
+    assert!(!loss.is_empty() && !check.is_empty(), "[{}]: `destructive` needs `loss` and `check`", record.id);
+    let (action, command) = advice.split_once('\n').unwrap_or((advice, ""));
+    format!("Some(DestructiveAdvice {{ action: {action:?}, command: {command:?}, loss: {loss:?} }})")
+}
+
+/// Writes `windows after error code | status` as an `InnerPlace` expression.
+fn inner_place(text: &str) -> String {
+    const PROVIDERS: &str =
+        "TCP Provider | SSL Provider | Named Pipes Provider | Shared Memory Provider | Network Interfaces";
+    let (numbering, after) = match text.split_once(" after ") {
+        Some(parts) => parts,
+        None if text == "provider" => (text, PROVIDERS),
+        None => panic!("expected `LIST after WORDS` in `{text}`"),
+    };
+    let after = Vec::from_iter(after.split(" | "));
+    format!("InnerPlace {{ numbering: Numbering::{}, after: &{after:?} }},", variant(numbering))
+}
+
+/// Writes `wrong-key file-share if cifs` as a `LogonSymptom` expression.
+fn symptom(text: &str) -> String {
+    let (words, conditions) = text.split_once(" if ").unwrap_or((text, ""));
+    let conditions = Vec::from_iter(conditions.split_terminator(" | "));
+    let (symptom, targets) = words.split_once(' ').unwrap_or((words, ""));
+    let targets = targets.split_whitespace().flat_map(|target| match target {
+        "sql" => vec!["sql-server", "ssis-catalog"],
+        "web" => vec!["iis", "asp-net-core", "report-server", "reverse-proxy"],
+        one => vec![one],
+    });
+    let targets =
+        Vec::from_iter(targets.map(|target| format!("ServiceType::{}", variant(target)))).join(", ");
+    format!(
+        "LogonSymptom {{ symptom: Symptom::{}, targets: &[{targets}], conditions: &{conditions:?} }},",
+        variant(symptom)
+    )
+}
+
+/// Writes `wrong-key` as `WrongKey`. The compiler refuses a word that is no variant.
+fn variant(word: &str) -> String {
+    word.split('-').map(|part| part[..1].to_uppercase() + &part[1..]).collect()
 }
 
 /// Writes `event 1069 FailoverClustering` or `win32 5` as a `Code` expression.

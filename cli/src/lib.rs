@@ -69,6 +69,7 @@ pub mod io;
 pub mod library;
 mod progress;
 mod quotes;
+mod saved_answer;
 mod text;
 
 // The public paths of modules inside private folders.

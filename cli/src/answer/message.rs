@@ -1,83 +1,142 @@
-//! The answer of `explain` about a known message: its cause, its fix and the commands for it.
+//! The answer of `explain` about a pasted text: a known message, a topic, or no match.
 
 use callboard_sim::call_chain::Symptom;
 use callboard_sim::model::service_type::ServiceType;
 
 use super::chains::error::common_causes;
-use super::{Answer, Headline, Priority};
-use crate::json::answer::TableV1;
-use crate::json::parts::{CommandV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
-use crate::reference::citations;
+use super::phrases::known_message::{self, GET_CLUSTER_LOGS, format_title};
+use super::{Answer, Headline, Priority, Statement};
+use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::reference::messages::Entry;
-use crate::reference::messages::find::MessageSearchResult;
-use crate::reference::messages::heading::choose_heading;
-use crate::reference::symptoms::recognize;
+use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
+use crate::reference::messages::origin::Origin;
+use crate::saved_answer::NOTHING_READ;
+use crate::text::count_with_noun;
+use crate::text::phrases::truncate_chars;
 
 const MAX_OTHER_MATCHES: usize = 8;
+const MAX_TOPIC_ROWS: usize = 15;
+const MAX_TOPIC_CHARS: usize = 60;
 const MAX_LOGON_CAUSES: usize = 4;
 
-/// Explains the likeliest match, and lists the others; `None` if nothing matches.
-pub(crate) fn message_parts(query: &str, found: &MessageSearchResult) -> Option<PartsV1> {
-    let (best, others) = found.matches.split_first()?;
-    let mut answer = Answer::default();
-    let word =
-        if others.is_empty() { "KNOWN".to_owned() } else { format!("{} MATCHES", found.matches.len()) };
-    let lead = if others.is_empty() { "" } else { "the likeliest is " };
-    answer.head(Headline::new(ToneV1::Neutral, word).saying(format!("{lead}{}", format_title(best, query))));
-    show_cause_and_fix(&mut answer, best);
-    show_logon_causes(&mut answer, query);
-    let row = |entry: &&Entry| vec![entry.id.to_owned(), entry.title.to_owned()];
-    answer.table =
-        TableV1::of(&["OR EXPLAIN", "IF IT MEANS"], others.iter().map(row).collect(), MAX_OTHER_MATCHES);
-    answer.basis = format!(
-        "From callboard's list of messages ({}); nothing was read from your cluster.",
-        best.grade.name()
+/// Answers a query. `lesson` is the name of the lesson about it, if there is one.
+pub(crate) fn describe(
+    query: &str,
+    found: &MessageSearchResult,
+    lesson: Option<&str>,
+    is_verbose: bool,
+) -> AnswerV1 {
+    let mut answer = match found.matches.split_first() {
+        None => no_match(query, found),
+        Some(_) if found.quality == MatchQuality::Topic => topic(query, &found.matches, lesson, is_verbose),
+        Some((best, others)) => known(query, found, best, others),
+    };
+    let best = found.matches.first().filter(|_| found.quality != MatchQuality::Topic);
+    let grade = best.map(|best| format!(" ({})", best.grade.name())).unwrap_or_default();
+    answer.basis = format!("From callboard's list of messages{grade}; {NOTHING_READ}.");
+    answer.finish()
+}
+
+fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entry]) -> Answer {
+    let title = format_title(best, query);
+    let mut answer = Answer::new(match found.quality {
+        _ if found.is_ambiguous_message && !others.is_empty() => {
+            Headline::new(ToneV1::Neutral, format!("{} MATCHES", found.matches.len()))
+                .quoting(format!("the likeliest is {title}"))
+        }
+        MatchQuality::OuterOnly | MatchQuality::InnerOnly => {
+            Headline::new(ToneV1::Unknown, "PARTLY KNOWN").quoting(title)
+        }
+        MatchQuality::Close => Headline::new(ToneV1::Caution, "LIKELY").quoting(title),
+        _ => Headline::new(ToneV1::Neutral, "KNOWN").quoting(title),
+    });
+    answer.add_all(known_message::cause_and_fix(found));
+    add_logon_causes(&mut answer, query, found);
+    answer.add(known_message::next_step(found).unwrap_or_else(|| collect_log(Origin::of(query))));
+    if found.advice_applies(best) {
+        if !best.powershell.is_empty() {
+            answer.add(Statement::new(
+                LabelV1::Note,
+                "the commands use example names; put your own in single quotes",
+            ));
+        }
+        if !best.rehearse.is_empty() {
+            answer.add(
+                Statement::new(LabelV1::Note, "to rehearse it on an example")
+                    .with_commands([CommandV1::whole(best.rehearse)]),
+            );
+        }
+    }
+    let heading = if found.is_ambiguous_message { "OTHER MATCH" } else { "ALSO IN YOUR TEXT" };
+    answer.table = list(heading, others, MAX_OTHER_MATCHES);
+    answer
+}
+
+fn topic(query: &str, entries: &[&Entry], lesson: Option<&str>, is_verbose: bool) -> Answer {
+    let words = truncate_chars(query.trim(), MAX_TOPIC_CHARS);
+    let clause = match entries {
+        [_] => format!("mentions \"{words}\". Is it the one that you got?"),
+        _ => format!("mention \"{words}\". Which one did you get?"),
+    };
+    let count = count_with_noun(entries.len(), "message").to_uppercase();
+    let mut answer = Answer::new(Headline::new(ToneV1::Neutral, count).continued(clause));
+    answer.table = list("ID", entries, if is_verbose { usize::MAX } else { MAX_TOPIC_ROWS });
+    let paste = "give `callboard explain` the full message or its ID";
+    match lesson {
+        Some(name) => answer.suggest(
+            Priority::Proceed,
+            &format!("{paste}, or learn the basics"),
+            format!("lesson {name}"),
+        ),
+        None => answer.add(Statement::next(Priority::Proceed, paste)),
+    }
+    answer
+}
+
+fn no_match(query: &str, found: &MessageSearchResult) -> Answer {
+    let mut answer = Answer::new(
+        Headline::new(ToneV1::Unknown, "NO MATCH").saying("callboard does not know this message"),
     );
-    Some(answer.finish().parts)
+    answer.table = list("SIMILAR, BUT MAY BE UNRELATED", &found.similar_messages, MAX_OTHER_MATCHES);
+    answer.add(collect_log(Origin::of(query)));
+    answer
 }
 
-/// Formats the title of a known message, preceded by its error code or symbolic name. An id that only cites a
-/// source, such as `ssis:D-01`, is left out.
-pub(crate) fn format_title(entry: &Entry, query: &str) -> String {
-    let heading = choose_heading(entry, query);
-    if citations::pages_for_source_id(&heading).is_some() {
-        entry.title.to_owned()
-    } else {
-        format!("{heading} · {}", entry.title)
-    }
+fn list(heading: &str, entries: &[&Entry], limit: usize) -> TableV1 {
+    let rows = entries.iter().map(|entry| vec![entry.id.to_owned(), entry.title.to_owned()]);
+    TableV1::of(&[heading, "MEANING"], rows.collect(), limit)
 }
 
-fn show_cause_and_fix(answer: &mut Answer, entry: &Entry) {
-    let lines = |label, text: &'static str| text.lines().map(move |line| LineV1::new(label, line));
-    answer.show_together(lines(LabelV1::Cause, entry.cause));
-    answer.show_together(lines(LabelV1::Fix, entry.fix));
-    for block in entry.powershell {
-        let mut block = block.lines();
-        let caption = block.next().unwrap_or_default().trim_start_matches("# ").trim_end_matches(':');
-        answer.show(LineV1::new(LabelV1::Fix, caption).with_commands(block.map(CommandV1::on_server)));
-    }
-    if !entry.powershell.is_empty() {
-        answer.show(LineV1::new(
-            LabelV1::Note,
-            "the commands have example names; put your own in single quotes",
-        ));
-    }
-    if !entry.check.is_empty() {
-        answer.advise_command(Priority::Proceed, "Check the cause", CommandV1::whole(entry.check));
-    }
-    if !entry.rehearse.is_empty() {
-        answer.advise_command(
-            Priority::Look,
-            "See it happen in an example",
-            CommandV1::whole(entry.rehearse),
-        );
-    }
-    answer.propose(Priority::Look, LineV1::next(entry.fix.lines().next().map_or("", first_sentence)));
+fn collect_log(origin: Origin) -> Statement {
+    const FIND_ERROR_LOG: &str = "SELECT SERVERPROPERTY('ErrorLogFileName')";
+    let (clause, command) = match origin {
+        Origin::Setup => (
+            "paste the first error in Setup's Summary.txt, or in the Detail.txt that it points to",
+            r"Get-Content 'C:\Program Files\Microsoft SQL Server\*\Setup Bootstrap\Log\Summary.txt'",
+        ),
+        Origin::SqlServer => (
+            "give `callboard explain` the folder of SQL Server's error log (ERRORLOG); to find it",
+            FIND_ERROR_LOG,
+        ),
+        Origin::Cluster => {
+            ("collect cluster.log on any node, and give the files to `callboard explain`", GET_CLUSTER_LOGS)
+        }
+        Origin::Logon => (
+            "paste the failed logon from the Security log of the server",
+            "Get-WinEvent -FilterHashtable @{LogName='Security';Id=4625} -MaxEvents 5 | Format-List",
+        ),
+        Origin::Unknown => (
+            "give `callboard explain` SQL Server's ERRORLOG files and cluster.log; to collect that, run this on any node",
+            GET_CLUSTER_LOGS,
+        ),
+    };
+    Statement::next(Priority::Fetch, clause).with_commands([CommandV1::on_server(command)])
 }
 
 /// Adds the other usual causes of a logon error, and leads to `hop`, which knows those that fit a chain.
-fn show_logon_causes(answer: &mut Answer, query: &str) {
-    let error = recognize(query);
+fn add_logon_causes(answer: &mut Answer, query: &str, found: &MessageSearchResult) {
+    let error = found.logon_error(query);
     // These have entries for each of their reasons, or are not always about a logon.
     let is_settled = matches!(
         error.symptom,
@@ -91,18 +150,13 @@ fn show_logon_causes(answer: &mut Answer, query: &str) {
     if is_settled || error.targets == [ServiceType::AnalysisServices] {
         return;
     }
-    let causes = common_causes(&error).into_iter().take(MAX_LOGON_CAUSES).map(|cause| StepV1::new(cause, []));
-    let line = LineV1::new(LabelV1::Cause, "it can also be that").with_steps(causes);
-    if line.steps.len() > 1 {
-        answer.show(line);
+    let causes = common_causes(&error);
+    if causes.len() > 1 {
+        let steps = causes.into_iter().take(MAX_LOGON_CAUSES).map(|cause| StepV1::new(cause, []));
+        answer.add(Statement::new(LabelV1::Cause, "other common causes").with_steps(steps));
     }
     let commands = ["new chain", "hop chain.toml --error \"MESSAGE\""].map(CommandV1::callboard);
-    answer.show(
-        LineV1::new(LabelV1::ToDo, "name your servers, to get the causes that fit them")
-            .with_commands(commands),
+    answer.add(
+        Statement::to_do("describe your servers, to get the causes that fit them").with_commands(commands),
     );
-}
-
-fn first_sentence(text: &str) -> &str {
-    text.split_once(". ").map_or(text, |(first, _)| first)
 }

@@ -8,6 +8,8 @@ use serde::Serialize;
 use super::incident::LogAnalysisV1;
 use super::parts::PartsV1;
 use crate::reference::coverage::Source;
+use crate::reference::messages::explanation::Explanation;
+use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 use crate::reference::messages::{Code, Entry};
 
 /// The result of `explain`: a rule's page, a source, known messages, or the incidents in logs.
@@ -22,6 +24,13 @@ pub struct ExplainV1 {
     rule: Option<RulePageV1>,
     /// The known messages and codes in the query, the best match first.
     matches: Vec<KnownMessageV1>,
+    /// How well the first match fits: `full`, `close`, `outer-only` (its inner error is unknown), `inner-only` (the
+    /// message around it is unknown), `topic` (the matches only mention the query) or `none`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    quality: Option<&'static str>,
+    /// The error inside the message, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    inner: Option<InnerErrorV1>,
     /// If nothing matches, the known messages that resemble the query. They may be unrelated.
     guesses: Vec<SimilarMessageV1>,
     /// The documented or observed statement that the query names by its id, if any.
@@ -36,6 +45,17 @@ pub struct ExplainV1 {
     /// The answer about a known message or about logs, as the terminal and the pages show it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) parts: Option<PartsV1>,
+}
+
+/// An error that a message quotes inside itself.
+#[derive(Debug, Serialize, JsonSchema)]
+struct InnerErrorV1 {
+    /// The id of its entry; null if it has none.
+    id: Option<&'static str>,
+    /// Its number, if the message gives one.
+    code: Option<MessageCodeV1>,
+    /// Its first sentence, as the message has it; may be empty.
+    text: String,
 }
 
 /// A statement from documentation or an observation, on which rules are based.
@@ -89,8 +109,11 @@ struct KnownMessageV1 {
     cause: &'static str,
     /// The validation rules that detect the message's cause in an estate.
     rules: Vec<RuleSummaryV1>,
-    /// Advice on how to fix the cause of the message.
-    fix: &'static str,
+    /// Advice on how to fix the cause of the message; empty for a topic, and where the inner error calls for other advice.
+    fix: String,
+    /// Whether `fix` ends with advice that forces, drops, deletes or evicts something, and with what that loses. Run
+    /// `check` first.
+    destructive: bool,
     /// A diagnostic command to run first, with placeholders in capitals.
     check: Option<&'static str>,
     /// A command that simulates the fault.
@@ -159,12 +182,14 @@ impl ExplainV1 {
 
     /// Creates the output for a query that matches these known messages.
     pub fn matches(query: &str, entries: impl IntoIterator<Item = &'static Entry>) -> ExplainV1 {
-        let matches = entries.into_iter().map(message_to_json).collect();
+        let matches = entries.into_iter().map(Explanation::of).map(message_to_json).collect();
         ExplainV1 {
             schema: "explain/1",
             query: query.to_owned(),
             rule: None,
             matches,
+            quality: None,
+            inner: None,
             guesses: Vec::new(),
             source: None,
             tickets: None,
@@ -173,11 +198,30 @@ impl ExplainV1 {
         }
     }
 
-    /// Adds the known messages that only resemble the query.
-    pub(crate) fn with_similar_messages(self, entries: &[&Entry]) -> ExplainV1 {
+    /// Creates the output for a search of the known messages.
+    pub(crate) fn found(query: &str, found: &MessageSearchResult) -> ExplainV1 {
         let guesses =
-            entries.iter().map(|entry| SimilarMessageV1 { id: entry.id, title: entry.title }).collect();
-        ExplainV1 { guesses, ..self }
+            found.similar_messages.iter().map(|entry| SimilarMessageV1 { id: entry.id, title: entry.title });
+        let inner = found.inner.as_ref().map(|inner| InnerErrorV1 {
+            id: inner.entry.map(|entry| entry.id),
+            code: inner.code.map(code_to_json),
+            text: inner.text.clone(),
+        });
+        let quality = match found.quality {
+            MatchQuality::Full => "full",
+            MatchQuality::Close => "close",
+            MatchQuality::OuterOnly => "outer-only",
+            MatchQuality::InnerOnly => "inner-only",
+            MatchQuality::Topic => "topic",
+            MatchQuality::None => "none",
+        };
+        ExplainV1 {
+            matches: found.explanations().into_iter().map(message_to_json).collect(),
+            quality: Some(quality),
+            inner,
+            guesses: guesses.collect(),
+            ..ExplainV1::matches(query, [])
+        }
     }
 
     /// Adds the sentences about a listing of `klist`.
@@ -203,7 +247,7 @@ fn rule_page_to_json(rule: &'static Rule) -> RulePageV1 {
     }
 }
 
-fn message_to_json(entry: &'static Entry) -> KnownMessageV1 {
+fn message_to_json(Explanation { entry, destructive }: Explanation) -> KnownMessageV1 {
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
     KnownMessageV1 {
         id: entry.id,
@@ -212,7 +256,11 @@ fn message_to_json(entry: &'static Entry) -> KnownMessageV1 {
         codes: entry.codes.iter().map(|code| code_to_json(*code)).collect(),
         cause: entry.cause,
         rules: rules.map(|rule| RuleSummaryV1 { code: rule.code, summary: rule.summary }).collect(),
-        fix: entry.fix,
+        fix: match destructive {
+            Some(advice) => [entry.fix, advice.action, advice.loss].join(" "),
+            None => entry.fix.to_owned(),
+        },
+        destructive: destructive.is_some(),
         check: Some(entry.check).filter(|command| !command.is_empty()),
         rehearse: Some(entry.rehearse).filter(|command| !command.is_empty()),
         powershell: entry.powershell,

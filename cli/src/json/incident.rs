@@ -2,9 +2,12 @@
 
 use std::sync::Arc;
 
-use callboard_validator::logs::Host;
+use callboard_validator::logs::{Host, Intent};
 use schemars::JsonSchema;
 use serde::Serialize;
+
+use super::parts::StepV1;
+use crate::reference::messages::find::LoggedMessage;
 
 /// The incidents and warnings that `explain` found in one or more logs.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -27,9 +30,12 @@ pub(crate) struct LogAnalysisV1 {
     pub(crate) understood: bool,
     /// The questions about whole logs that stay open, such as their time zone. `notes` has them too.
     pub(crate) unsettled: Vec<String>,
-    /// How the times of some logs were converted by the offsets that they state. `notes` has them too.
+    /// The clauses of `unsettled`.
     #[serde(skip)]
-    pub(crate) conversions: Vec<String>,
+    pub(crate) open_questions: Vec<String>,
+    /// The clauses of the other notes that a short answer shows.
+    #[serde(skip)]
+    pub(crate) remarks: Vec<String>,
 }
 
 /// The clock on which an answer has its times.
@@ -80,22 +86,30 @@ pub(crate) struct IncidentV1 {
     /// The incident's date and time zone, for text output.
     #[serde(skip)]
     pub(crate) date: String,
-    /// Whether the incident's cause is known and is not an administrator's action.
+    /// `planned`, `probably-planned`, `fault` or `unknown`.
+    #[schemars(with = "String")]
+    pub(crate) intent: Intent,
+    /// The cause in a few words.
     #[serde(skip)]
-    pub(crate) is_fault: bool,
-    /// Whether the incident's cause is an administrator's action.
+    pub(crate) title: String,
+    /// The clause and the commands of `to_do`.
     #[serde(skip)]
-    pub(crate) is_planned: bool,
-    /// The first sentence of the summary.
+    pub(crate) next: StepV1,
+    #[serde(skip)]
+    pub(crate) has_failed_start: bool,
+    /// The known error with which a start or a resource failed.
+    #[serde(skip)]
+    pub(crate) error: Option<LoggedMessage>,
+    /// The first clause of the summary.
     #[serde(skip)]
     pub(crate) cause_text: String,
-    /// The other sentences of the summary.
+    /// Its other clauses.
     #[serde(skip)]
     pub(crate) effects: Vec<String>,
     /// Whether only error logs show the incident. They would also show if it had touched a primary.
     #[serde(skip)]
     pub(crate) is_in_error_logs_only: bool,
-    /// A sentence that says how late the old primary wrote its part, if it stood still.
+    /// A clause that says how late the old primary wrote its part, if it was frozen.
     #[serde(skip)]
     pub(crate) late_report: Option<String>,
 }
@@ -169,6 +183,10 @@ pub(crate) struct LogPositionV1 {
 }
 
 impl IncidentV1 {
+    pub(crate) fn failover_count(&self) -> usize {
+        self.changes.iter().filter(|change| change.outcome == "moved").count()
+    }
+
     /// Returns the time by which tables know the incident. A server that stood still logs its cause later.
     pub(crate) fn position(&self) -> &LogPositionV1 {
         self.changes.first().map_or(&self.first, |change| &change.place)

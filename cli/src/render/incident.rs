@@ -7,9 +7,10 @@ use clap::builder::styling::Style;
 
 use super::layout::LayoutWriter;
 use crate::answer::incident::tables::{LogTables, MAX_LISTED_ROWS, incidents_in_full};
-use crate::json::answer::TableV1;
+use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1};
 use crate::text::count_with_noun;
+use crate::text::phrases::to_sentence;
 
 /// Maximum incidents that are printed in full without `-v`. More are shown as a list.
 const MAX_DETAILED_INCIDENTS: usize = 3;
@@ -28,8 +29,12 @@ impl IncidentPrinter {
     pub(crate) fn print_log_analysis(
         self,
         logs: &LogAnalysisV1,
+        answer: &AnswerV1,
         layout: &mut LayoutWriter<'_>,
     ) -> io::Result<()> {
+        if logs.incidents.is_empty() {
+            return super::answer::print_answer(answer, &[], layout);
+        }
         let is_list = logs.incidents.len() > MAX_DETAILED_INCIDENTS && !self.is_verbose;
         let shown = incidents_in_full(logs, is_list);
         for (position, incident) in shown.iter().enumerate() {
@@ -45,15 +50,7 @@ impl IncidentPrinter {
         if is_list {
             self.print_incident_list(logs, layout)?;
         }
-        if shown.is_empty() {
-            let nothing = if logs.understood {
-                "Nothing in these lines shows a failover or a failed role. That says nothing about other times or nodes."
-            } else {
-                "Whether a role failed over is unknown, because not all of these logs were understood."
-            };
-            layout.print_paragraph("", Style::new().bold(), nothing)?;
-        }
-        if !logs.warnings.is_empty() && (shown.is_empty() || self.is_verbose) {
+        if !logs.warnings.is_empty() && self.is_verbose {
             writeln!(layout.out, "Warnings outside any incident, the first of each kind:")?;
             layout.print_counted_table(
                 &self.tables.warnings(&logs.warnings, self.row_limit(MAX_LISTED_ROWS)),
@@ -62,8 +59,7 @@ impl IncidentPrinter {
         for note in &logs.notes {
             layout.print_paragraph("Note: ", Style::new(), note)?;
         }
-        let basis = format!("Read {}; your cluster was not touched.", count_with_noun(logs.lines, "line"));
-        layout.print_paragraph("", Style::new().dimmed(), &basis)
+        layout.print_paragraph("", Style::new().dimmed(), &answer.basis)
     }
 
     fn print_incident(self, incident: &IncidentV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
@@ -75,8 +71,8 @@ impl IncidentPrinter {
         layout.print_paragraph("", Style::new(), &incident.date)?;
         let timeline = self.tables.incident_timeline(incident, self.row_limit(MAX_LISTED_ROWS));
         layout.print_counted_table(&timeline)?;
-        if let Some(sentence) = &incident.late_report {
-            layout.print_paragraph("", Style::new(), sentence)?;
+        if let Some(clause) = &incident.late_report {
+            layout.print_paragraph("", Style::new(), &to_sentence(clause))?;
         }
         let subject = if self.tables.has_several_log_files { "These logs" } else { "This log" };
         for question in &incident.cannot_tell {
@@ -84,9 +80,9 @@ impl IncidentPrinter {
         }
         layout.print_paragraph("To do: ", Style::new().bold(), &incident.to_do)?;
         if let Some(command) = &incident.rehearse {
-            writeln!(layout.out, "To rehearse it (then with your own estate and names):\n    {command}")?;
+            writeln!(layout.out, "To rehearse it on an example:\n    {command}")?;
             if let Some(caveat) = incident.rehearsal_caveat {
-                layout.print_paragraph("", Style::new(), caveat)?;
+                layout.print_paragraph("", Style::new(), &to_sentence(caveat))?;
             }
         }
         Ok(())

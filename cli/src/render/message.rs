@@ -6,7 +6,8 @@ use std::io::{self, Write};
 use callboard_validator::rules::by_code;
 
 use super::layout::LayoutWriter;
-use crate::answer::message::format_title;
+use crate::answer::phrases::known_message::{doubts, format_title};
+use crate::reference::messages::explanation::Explanation;
 use crate::reference::messages::find::MessageSearchResult;
 use crate::reference::messages::{Code, Entry, SECTIONS};
 use crate::reference::{EXAMPLE_COMMANDS_NOTE, citations};
@@ -23,44 +24,39 @@ const MAX_QUOTED_TEXT_LENGTH: usize = 200;
 
 /// Prints the known messages that explain a query, in the given order.
 pub fn render(query: &str, entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
-    print_known_messages(query, entries, &mut LayoutWriter::without_wrapping(out))
+    let explanations = Vec::from_iter(entries.iter().copied().map(Explanation::of));
+    print_known_messages(query, &explanations, &mut LayoutWriter::without_wrapping(out))
 }
 
-/// Prints the result of a message search: its matches, all meanings of an ambiguous message, or similar
-/// messages if none matches.
+/// Prints each match of a search in full. Of an ambiguous message, the special meanings are only listed.
 pub(crate) fn print_search_result(
     query: &str,
     found: &MessageSearchResult,
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
-    match found.matches.split_first() {
-        Some((general, _)) if found.is_ambiguous_message => {
-            let (contexts, others): (Vec<&Entry>, Vec<&Entry>) =
-                found.matches.iter().partition(|entry| entry.refines.contains(&general.id));
-            print_known_messages(query, &others, layout)?;
-            print_titles(
-                "\nIn a known context the answer is more exact. Give one of these ids to `callboard explain`:",
-                &contexts,
-                layout,
-            )
-        }
-        Some(_) => print_known_messages(query, &found.matches, layout),
-        None => print_titles(
-            "No known message matches. These are only guesses, and may be unrelated:",
-            &found.similar_messages,
-            layout,
-        ),
+    let is_special =
+        |one: &Explanation| found.is_ambiguous_message && one.entry.refines.contains(&found.matches[0].id);
+    let (special, others): (Vec<_>, Vec<_>) = found.explanations().into_iter().partition(is_special);
+    print_known_messages(query, &others, layout)?;
+    print_labeled_paragraphs(
+        "note",
+        doubts(found).iter().map(|doubt| printable(&doubt.to_sentence()).to_string()),
+        layout,
+    )?;
+    if !special.is_empty() {
+        writeln!(
+            layout.out,
+            "\nIn a known context the answer is more exact. Give one of these ids to `callboard explain`:"
+        )?;
     }
+    special.iter().try_for_each(|one| writeln!(layout.out, "{}", format_title(&one.entry, "")))
 }
 
-fn print_titles(heading: &str, entries: &[&Entry], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-    if !entries.is_empty() {
-        writeln!(layout.out, "{heading}")?;
-    }
-    entries.iter().try_for_each(|entry| writeln!(layout.out, "{}", format_title(entry, "")))
-}
-
-fn print_known_messages(query: &str, entries: &[&Entry], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+fn print_known_messages(
+    query: &str,
+    entries: &[Explanation],
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
     if entries.len() > 1 {
         let asked = query.trim().lines().next().unwrap_or_default();
         let more = if asked.len() < query.trim().len() { " ..." } else { "" };
@@ -80,23 +76,21 @@ fn print_known_messages(query: &str, entries: &[&Entry], layout: &mut LayoutWrit
     Ok(())
 }
 
-/// Prints the known messages found in a log: the best match with its cause and fix, the others by their
-/// titles.
-pub(crate) fn print_messages_in_log(
-    log: &str,
-    entries: &[&Entry],
+fn print_known_message(
+    query: &str,
+    explanation: &Explanation,
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
-    let Some((best, others)) = entries.split_first() else { return Ok(()) };
-    writeln!(layout.out, "\nKnown messages in these lines:\n\n{}", format_title(best, log))?;
-    print_labeled_paragraphs("cause", [best.cause.to_owned()], layout)?;
-    print_labeled_paragraphs("fix", [best.fix.to_owned()], layout)?;
-    print_titles("\nAlso:", others, layout)
-}
-
-fn print_known_message(query: &str, entry: &Entry, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    let entry = &explanation.entry;
     writeln!(layout.out, "{}\n", format_title(entry, query))?;
     print_cause_and_fix(entry, layout)?;
+    if let Some(advice) = explanation.destructive {
+        print_labeled_paragraphs("or", [advice.action.to_owned()], layout)?;
+        for command in advice.command.lines() {
+            writeln!(layout.out, "{:LABEL_WIDTH$}    {command}", "")?;
+        }
+        print_labeled_paragraphs("risk", [advice.loss.to_owned()], layout)?;
+    }
     print_labeled_paragraphs(
         "message",
         entry

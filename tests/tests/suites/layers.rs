@@ -103,6 +103,7 @@ const CLI: &[&str] = &[
     "reference",
     "inputs",
     "cluster_exports",
+    "saved_answer",
     "dashes",
     "quotes",
     "progress",

@@ -65,7 +65,8 @@ causes! {
 
 impl Cause {
     /// The causes that come before a failed start, and so are not its consequences.
-    pub(super) const OCCASIONS_OF_START: [Cause; 3] = [Cause::AdminMove, Cause::NodeStopped, Cause::SqlStopped];
+    pub(super) const OCCASIONS_OF_START: [Cause; 3] =
+        [Cause::AdminMove, Cause::NodeStopped, Cause::SqlStopped];
 
     /// Whether this cause is a deliberate action: a requested move, or an orderly stop of a node.
     pub fn is_planned(self) -> bool {

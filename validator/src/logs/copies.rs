@@ -95,7 +95,9 @@ fn is_next_start(earlier: &Observation, later: &Observation) -> bool {
     let times = earlier.time.zip(later.time);
     [earlier, later].iter().all(|one| one.log_kind == LogKind::SqlErrorLog)
         && matches!(later.step, Some(Step::Head | Step::Boots | Step::Stops | Step::Exits))
-        && times.is_some_and(|(one, other)| (1_000..MINUTE_MS).contains(&(one.to_millis() - other.to_millis()).abs()))
+        && times.is_some_and(|(one, other)| {
+            (1_000..MINUTE_MS).contains(&(one.to_millis() - other.to_millis()).abs())
+        })
 }
 
 fn drop_copies(records: &mut Vec<Observation>) {
@@ -110,7 +112,9 @@ fn drop_copies(records: &mut Vec<Observation>) {
             && record.time.is_some()
             && earlier.time == record.time
             && earlier.text == record.text;
-        if is_pasted_twice || (is_other_log && is_simultaneous(earlier, record) && !is_next_start(earlier, record)) {
+        if is_pasted_twice
+            || (is_other_log && is_simultaneous(earlier, record) && !is_next_start(earlier, record))
+        {
             if merit(record) <= merit(earlier) {
                 is_copy[index] = true;
                 continue;

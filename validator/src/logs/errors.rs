@@ -32,8 +32,12 @@ impl ErrorSamples {
             (Some(number), _) => insert(&mut self.sql_errors, || number),
             (None, Some(id)) => record.provider != EventProvider::Other && insert(&mut self.events, || id),
             (None, None) => {
-                let letters = || record.text.chars().filter(char::is_ascii_alphabetic).take(IDENTIFYING_LETTERS).collect();
-                record.kind == Some(LogKind::ClusterLog) && record.is_error == Some(true) && insert(&mut self.traces, letters)
+                let letters = || {
+                    record.text.chars().filter(char::is_ascii_alphabetic).take(IDENTIFYING_LETTERS).collect()
+                };
+                record.kind == Some(LogKind::ClusterLog)
+                    && record.is_error == Some(true)
+                    && insert(&mut self.traces, letters)
             }
         };
         if is_new {

@@ -72,10 +72,13 @@ impl StartWatch {
             return None;
         }
         let is_complete = self.fatal.as_ref().is_some_and(|fatal| {
-            self.records_since_fatal >= RECORDS_AFTER_FAILURE || !is_within(fatal.time, record.time, MAX_CHAIN_MS)
+            self.records_since_fatal >= RECORDS_AFTER_FAILURE
+                || !is_within(fatal.time, record.time, MAX_CHAIN_MS)
         });
         let finished = if is_complete { self.finish() } else { None };
-        if !is_within(self.starting_since, record.time, MAX_START_MS) || record.text.starts_with("Recovery is complete") {
+        if !is_within(self.starting_since, record.time, MAX_START_MS)
+            || record.text.starts_with("Recovery is complete")
+        {
             self.starting_since = None;
         }
         match event {
@@ -114,7 +117,8 @@ impl StartWatch {
         related.retain(|one| {
             let is_number = one.error_number().is_some();
             let is_text_of_error = std::mem::replace(&mut follows_number, is_number);
-            let tells_of_failure = contains_any(&one.text, &FAILURE_WORDS) && !one.text.contains("informational");
+            let tells_of_failure =
+                contains_any(&one.text, &FAILURE_WORDS) && !one.text.contains("informational");
             is_number || is_text_of_error || tells_of_failure || one.line == fatal.line
         });
         let mut errors = String::new();
@@ -164,14 +168,21 @@ mod tests {
 
     #[test]
     fn the_cause_is_the_first_error_of_the_session_that_fails() {
-        let own = ["spid11s Error: 5123, Severity: 16, State: 1.", "spid11s CREATE FILE.", "spid11s Could not create tempdb. You may not."];
+        let own = [
+            "spid11s Error: 5123, Severity: 16, State: 1.",
+            "spid11s CREATE FILE.",
+            "spid11s Could not create tempdb. You may not.",
+        ];
         assert_eq!(first_error(&[&[NUMBER, USER_FILE], &own[..]].concat()), Some(5));
     }
 
     #[test]
     fn any_error_counts_if_the_start_ends_with_it() {
         assert_eq!(first_error(&[NUMBER, USER_FILE, EXIT]), Some(3));
-        assert_eq!(first_error(&[NUMBER, "spid9s Unable to open the physical file \"S:\\mastlog.ldf\"."]), Some(3));
+        assert_eq!(
+            first_error(&[NUMBER, "spid9s Unable to open the physical file \"S:\\mastlog.ldf\"."]),
+            Some(3)
+        );
     }
 
     #[test]

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::io::{self, BufRead};
 
 use super::LogSummary;
-use super::clock::{ClockSetting, LogTimeZone, TimeZoneHints};
 use super::cause::Cause;
+use super::clock::{ClockSetting, LogTimeZone, TimeZoneHints};
 use super::errors::ErrorSamples;
 use super::failed_start::{FailedStart, StartEvent, StartWatch};
 use super::head::Head;
@@ -44,7 +44,12 @@ pub(super) struct LogFile {
 }
 
 impl LogFile {
-    pub(super) fn read(text: &mut dyn BufRead, index: usize, room: &mut Room, errors: &mut ErrorSamples) -> io::Result<LogFile> {
+    pub(super) fn read(
+        text: &mut dyn BufRead,
+        index: usize,
+        room: &mut Room,
+        errors: &mut ErrorSamples,
+    ) -> io::Result<LogFile> {
         let file = LogFile { heads: vec![Head::default()], ..LogFile::default() };
         let mut reader = FileReader { file, index, ..FileReader::default() };
         let mut line_count = 0;
@@ -57,7 +62,7 @@ impl LogFile {
             records.push_line(line);
         })?;
         records.finish();
-reader.end_log(room);
+        reader.end_log(room);
         let mut file = reader.finish();
         file.summary = LogSummary { line_count, has_section_headings, ..file.summary };
         room.finish_file(&mut file.observations);
@@ -118,7 +123,7 @@ impl FileReader {
             self.date_format = Some(format);
         }
         self.note_language(&record, error_number.is_some());
-errors.add(&record, error_number);
+        errors.add(&record, error_number);
         let sighting = signs::recognize(&record);
         let event = sighting.as_ref().map_or(StartEvent::Other, start_event);
         if event == StartEvent::Begins {
@@ -139,8 +144,11 @@ errors.add(&record, error_number);
             self.local_node = self.local_node.take().or_else(|| parse_logging_node_name(&record.text));
             self.file.heads.last_mut().into_iter().for_each(|head| head.scan(&record));
         }
-        let is_of_sql_server = matches!(record.kind, None | Some(LogKind::SqlErrorLog)) || record.provider == EventProvider::SqlServer;
-        if (is_of_sql_server || event == StartEvent::Fails) && let Some(failed) = self.start.push(record, event) {
+        let is_of_sql_server = matches!(record.kind, None | Some(LogKind::SqlErrorLog))
+            || record.provider == EventProvider::SqlServer;
+        if (is_of_sql_server || event == StartEvent::Fails)
+            && let Some(failed) = self.start.push(record, event)
+        {
             self.keep_failed_start(failed, room);
         }
     }

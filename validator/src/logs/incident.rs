@@ -279,7 +279,9 @@ impl<'a> IncidentCandidate<'a> {
         let earliest = earliest_cause(&candidates);
         // A stop or a move is only the occasion of a start that fails.
         if let Some(failed) = signs.iter().find(|(cause, _)| *cause == Cause::StartFailed)
-            && earliest.is_some_and(|(cause, sign)| cause.is_planned() || sign.is_stop_request() || sign.is_failed_start())
+            && earliest.is_some_and(|(cause, sign)| {
+                cause.is_planned() || sign.is_stop_request() || sign.is_failed_start()
+            })
         {
             return Some((*failed, true));
         }
@@ -388,7 +390,8 @@ fn is_expected_later_cause(first: Cause, later: Cause) -> bool {
     // hang.
     let changes_membership =
         matches!(first, Cause::NodeStopped | Cause::NetworkLost | Cause::HeartbeatsLost | Cause::Quarantined);
-    let is_recovery = later.is_planned() || matches!(later, Cause::SqlStopped | Cause::RhsDeadlock | Cause::StartFailed);
+    let is_recovery =
+        later.is_planned() || matches!(later, Cause::SqlStopped | Cause::RhsDeadlock | Cause::StartFailed);
     later == first || later.is_consequence_of(first) || changes_membership || is_recovery
 }
 
@@ -423,7 +426,8 @@ mod tests {
                 is_from_sql_server: false,
                 head: 0,
                 server: None,
-is_on_secondary: false, start_errors: None,
+                is_on_secondary: false,
+                start_errors: None,
             };
         let observations = records.iter().enumerate().map(record).collect();
         let mut diagnosis = LogDiagnosis::default();

@@ -40,7 +40,9 @@ impl Incident {
     #[doc(hidden)]
     pub fn is_requested_stop(&self) -> bool {
         let is_unexpected_end = |one: &Observation| {
-            one.cause() == Some(Cause::SqlStopped) && !one.is_from_sql_server && one.log_kind != LogKind::ClusterLog
+            one.cause() == Some(Cause::SqlStopped)
+                && !one.is_from_sql_server
+                && one.log_kind != LogKind::ClusterLog
         };
         let is_side_effect =
             |later: &Cause| later.is_planned() || matches!(later, Cause::LeaseExpired | Cause::QuorumLost);

@@ -36,10 +36,10 @@ pub use history::{Change, Doubt, Downtime, Host, Outcome, RoleKind};
 pub use incident::Incident;
 #[doc(hidden)]
 pub use intent::Intent;
-pub(crate) use signs::read_move;
 pub use observation::Observation;
 pub use pattern::MentionedNames;
 pub use read::LogKind;
+pub(crate) use signs::read_move;
 pub use timestamp::{DateFormat, Timestamp, parse_utc_offset};
 
 use errors::ErrorSamples;
@@ -175,12 +175,13 @@ impl LogSet {
         file::name_only_group(&mut self.files);
         let files_after_gaps = servers::mark_gaps(&mut self.files);
         let mut servers = servers::identify(&mut self.files);
-        let mut diagnosis = LogDiagnosis { files_after_gaps, error_samples: self.errors.texts, ..LogDiagnosis::default() };
- let series = Vec::from_iter(self.files.iter().map(|file| file.series.clone()));
+        let mut diagnosis =
+            LogDiagnosis { files_after_gaps, error_samples: self.errors.texts, ..LogDiagnosis::default() };
+        let series = Vec::from_iter(self.files.iter().map(|file| file.series.clone()));
         let timelines = clock::build_timelines(self.files, &servers, &mut diagnosis);
         let mut reigns = Vec::new();
         for mut timeline in timelines {
-diagnosis.overlapping_files.extend(overlaps::resolve(&mut timeline.observations, &series));
+            diagnosis.overlapping_files.extend(overlaps::resolve(&mut timeline.observations, &series));
             copies::merge(&mut timeline.observations, &mut servers);
             reigns.extend(history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis));
             incident::add_incidents(&timeline, &mut diagnosis);

@@ -81,7 +81,8 @@ impl Observation {
             is_from_sql_server: sighting.is_from_sql_server,
             head: 0,
             server: None,
-            is_on_secondary: false, start_errors: None,
+            is_on_secondary: false,
+            start_errors: None,
         }
     }
 

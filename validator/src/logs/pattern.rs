@@ -73,7 +73,7 @@ fn is_significant(byte: u8) -> bool {
 }
 
 fn is_part_of_name(character: char) -> bool {
- character.is_alphanumeric() || matches!(character, '-' | '_' | '$')
+    character.is_alphanumeric() || matches!(character, '-' | '_' | '$')
 }
 
 impl<'a> NormalizedText<'a> {
@@ -101,7 +101,8 @@ impl<'a> NormalizedText<'a> {
 
     fn offset(&self, position: usize) -> usize {
         let bytes = self.original.as_bytes();
-        let offsets = self.offsets.get_or_init(|| (0..bytes.len()).filter(|at| is_significant(bytes[*at])).collect());
+        let offsets =
+            self.offsets.get_or_init(|| (0..bytes.len()).filter(|at| is_significant(bytes[*at])).collect());
         offsets.get(position).copied().unwrap_or(bytes.len())
     }
 
@@ -151,36 +152,53 @@ impl MessagePattern {
     }
 
     /// Lists the places of a literal from a position on, without those inside a name.
-    fn find_literal(&self, part: usize, text: &NormalizedText<'_>, from: usize) -> impl Iterator<Item = usize> {
+    fn find_literal(
+        &self,
+        part: usize,
+        text: &NormalizedText<'_>,
+        from: usize,
+    ) -> impl Iterator<Item = usize> {
         let (literal, next) = &self.parts[part];
         let follows_name = part > 0 && self.parts[part - 1].1.is_some_and(Placeholder::is_name);
         let precedes_name = next.is_some_and(Placeholder::is_name);
         let find = move |from: usize| Some(from + literal.find(text.normalized.get(from..)?)?);
         std::iter::successors(find(from), move |start| find(start + 1)).filter(move |start| {
-            (!follows_name || text.begins_word(*start)) && (!precedes_name || text.ends_word(start + literal.needle().len()))
+            (!follows_name || text.begins_word(*start))
+                && (!precedes_name || text.ends_word(start + literal.needle().len()))
         })
     }
 
     /// Matches all that follows the literal of a part, which ends at `position`.
-    fn match_after(&self, part: usize, text: &NormalizedText<'_>, position: usize, needs_plausible_names: bool) -> Option<MentionedNames> {
+    fn match_after(
+        &self,
+        part: usize,
+        text: &NormalizedText<'_>,
+        position: usize,
+        needs_plausible_names: bool,
+    ) -> Option<MentionedNames> {
         let Some(open) = self.parts[part].1 else { return Some(MentionedNames::default()) };
         let Some((next, _)) = self.parts.get(part + 1) else {
             let tail = text.rest(position);
-            let name = leading_quoted_text(tail).or_else(|| in_parentheses(tail)).or_else(|| tail.split_whitespace().next());
+            let name = leading_quoted_text(tail)
+                .or_else(|| in_parentheses(tail))
+                .or_else(|| tail.split_whitespace().next());
             let mut names = MentionedNames::default();
             names.set_placeholder(Some(open), name.unwrap_or_default());
             return Some(names);
         };
         // Most texts fail here, before anything is computed for their names.
         next.find(&text.normalized[position..])?;
-        let quoted = leading_quoted_text(text.rest(position)).filter(|_| needs_plausible_names && open.is_name());
-        let quoted_length = quoted.map_or(0, |name| name.bytes().filter(|byte| is_significant(*byte)).count());
+        let quoted =
+            leading_quoted_text(text.rest(position)).filter(|_| needs_plausible_names && open.is_name());
+        let quoted_length =
+            quoted.map_or(0, |name| name.bytes().filter(|byte| is_significant(*byte)).count());
         self.find_literal(part + 1, text, position + quoted_length).take(MAX_ENDS_OF_NAME).find_map(|start| {
             let gap = text.between(position, start);
             if needs_plausible_names && quoted.is_none() && !open.is_plausible(gap) {
                 return None;
             }
-            let mut names = self.match_after(part + 1, text, start + next.needle().len(), needs_plausible_names)?;
+            let mut names =
+                self.match_after(part + 1, text, start + next.needle().len(), needs_plausible_names)?;
             names.set_placeholder(Some(open), leading_quoted_text(gap).unwrap_or(gap));
             Some(names)
         })

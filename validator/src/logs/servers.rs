@@ -27,7 +27,9 @@ pub(super) struct Series {
 }
 
 impl Series {
- pub(super) fn has_same_stem(&self, other: &Series) -> bool { self.stem == other.stem }
+    pub(super) fn has_same_stem(&self, other: &Series) -> bool {
+        self.stem == other.stem
+    }
 
     pub(super) fn of(name: &str, file_index: usize) -> Series {
         let name = name.to_lowercase();

@@ -4,6 +4,8 @@ use callboard_validator::logs::Cause;
 
 /// The description of one cause of an incident in a log, and the advice for it.
 pub(super) struct IncidentAdvice {
+    /// The cause as a noun phrase, for line 1.
+    pub(super) title: &'static str,
     /// The description of the cause, as a clause in the past tense. `{node}`, `{role}` and `{resource}` stand
     /// for names, `{local}` for the node that wrote the log, and `{on}` for " on " and that node if it is known.
     pub(super) description: &'static str,
@@ -24,9 +26,10 @@ impl IncidentAdvice {
 }
 
 const UNKNOWN_CAUSE_ADVICE: IncidentAdvice = IncidentAdvice {
-    description: "{role} failed or changed its node, and these lines do not say why",
+    title: "the one",
+    description: "{role} failed or moved to another node, and these lines do not say why",
     open_question: "the cause; it may be in earlier lines, or in the logs of another node",
-    recommended_action: "Run `Get-ClusterLog -UseLocalTime -Destination .` on a node, and give the logs of all nodes to `callboard explain`.",
+    recommended_action: "collect cluster.log on any node, and give the logs of all nodes to `callboard explain`",
     simulation_arguments: None,
 };
 
@@ -34,135 +37,167 @@ const UNKNOWN_CAUSE_ADVICE: IncidentAdvice = IncidentAdvice {
 pub(super) const WINDOWS_SHUTDOWN: &str = "Windows was shut down or restarted{on}";
 
 /// The description of [`Cause::AdminMove`] where the next sentence names the roles.
-pub(super) const ORDERED_MOVE: &str = "a person or a tool ordered a move";
+pub(super) const ORDERED_MOVE: &str = "a person or a tool requested a failover";
+
+/// The description of [`Cause::SqlStopped`] where the log says that the stop was requested.
+pub(super) const REQUESTED_STOP: &str = "the SQL Server service was stopped on request{on}";
+
+/// The next step after such a stop.
+pub(super) const FIND_REQUESTER: &str = "if nobody planned it, check the System log of that node for updates at that time; for an FCI, also give cluster.log to `callboard explain`";
 
 /// The description of [`Cause::Crashed`] after a fatal exception.
 pub(super) const PROCESS_CRASH: &str =
     "SQL Server ended{on} right after a fatal exception, so probably only its process crashed";
 
 /// The next step after such a crash.
-pub(super) const READ_DUMP: &str = "Open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed. Keep the .mdmp file beside it for support. Event 7031 or 7034 in the System log confirms that Windows ran on.";
+pub(super) const READ_DUMP: &str = "open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed; keep the .mdmp file beside it for support; event 7031 or 7034 in the System log confirms that Windows kept running";
 
 /// The next step after [`Cause::HeartbeatsLost`], if the lost node has logged that too.
-pub(super) const CHECK_NETWORK: &str = "The log of {node} goes on, so it did not crash. Check its network, its load and its snapshots for that minute.";
+pub(super) const CHECK_NETWORK: &str = "the log of {node} continues, so it did not crash; check its network, its load and its snapshots for that minute";
 
 /// The next step where the error log of the old primary has the cause, and was not read.
-pub(super) const BRING_ERROR_LOGS: &str = "Copy the files ERRORLOG* of each replica into a folder of its own, and give these folders to `callboard explain`.";
+pub(super) const BRING_ERROR_LOGS: &str = "copy the ERRORLOG files of each replica into a folder of its own, and give these folders to `callboard explain`";
 
 #[rustfmt::skip]
 const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
     (Cause::AdminMove, IncidentAdvice {
+        title: "manual failover",
         description: "a person or a tool moved {role}",
-        open_question: "who ordered the move: a person or a patch tool",
-        recommended_action: "If nobody planned it, check who was logged on, and the schedules of Cluster-Aware Updating and other patch tools.",
+        open_question: "who requested the failover, a person or a patch tool",
+        recommended_action: "if nobody planned it, check who was logged on, and the schedules of Cluster-Aware Updating and other patch tools",
         simulation_arguments: Some("what-if shipped:replica-pair move Sales"),
     }),
     (Cause::NodeStopped, IncidentAdvice {
-        description: "{node} was shut down, or its Cluster service was stopped",
-        open_question: "who ordered the stop",
-        recommended_action: "Event 1074 in the System log of that node names the user or program that restarted it. Drain a node before you stop it.",
+        title: "shutdown{on}",
+        description: "Windows or the Cluster service was stopped on {node}",
+        open_question: "who requested the stop",
+        recommended_action: "event 1074 in the System log of that node names the user or program that restarted it; drain a node before you stop it",
         simulation_arguments: Some("what-if shipped:replica-pair node-stop N1"),
     }),
     (Cause::NetworkLost, IncidentAdvice {
+        title: "network failure{on}",
         description: "a network interface failed on {node}",
         open_question: "whether the adapter, its driver or the switch failed",
-        recommended_action: "Read the System log of that node for events of the adapter in that minute, and ask what changed on the switch or the host.",
+        recommended_action: "read the System log of that node for events of the adapter in that minute, and ask what changed on the switch or the host",
         simulation_arguments: Some("what-if shipped:replica-pair network-cut N1"),
     }),
     (Cause::HeartbeatsLost, IncidentAdvice {
+        title: "lost heartbeats from {node}",
         description: "the cluster lost contact with {node}",
         open_question: "whether that node crashed, froze or was cut off; each side blames the other",
-        recommended_action: "Read the logs of the other node for that minute. If it kept running, check the network, its load and snapshots.",
+        recommended_action: "read the logs of the other node for that minute; if it kept running, check the network, its load and snapshots",
         simulation_arguments: Some("what-if shipped:replica-pair network-cut N1"),
     }),
     (Cause::StorageLost, IncidentAdvice {
-        description: "{local} lost access to a disk",
+        title: "storage failure{on}",
+        description: "access to a disk was lost on {local}",
         open_question: "whether the path, the storage or a reservation by another node is at fault",
-        recommended_action: "Read the System log for events of disk, MPIO and the storage adapter in that minute, and the log of the storage itself.",
+        recommended_action: "read the System log for events of disk, MPIO and the storage adapter in that minute, and the log of the storage itself",
         simulation_arguments: Some("what-if shipped:k2d disk-path-loss \"Disk S\" node=N1"),
     }),
     (Cause::WitnessLost, IncidentAdvice {
+        title: "witness failure",
         description: "the witness failed",
         open_question: "whether the witness was down, unreachable or held by another node",
-        recommended_action: "Check that the witness was up at that time, that each node reaches it, and that the cluster's computer account may write to it.",
+        recommended_action: "check that the witness was up at that time, that each node reaches it, and that the cluster's computer account may write to it",
         simulation_arguments: Some("what-if shipped:replica-pair witness-loss"),
     }),
     (Cause::QuorumLost, IncidentAdvice {
-        description: "{local} lost quorum",
+        title: "quorum loss{on}",
+        description: "quorum was lost on {local}",
         open_question: "which votes were lost, and why",
-        recommended_action: "Read cluster.log of each node for the minute before, for lost nodes (event 1135) and a failed witness.",
+        recommended_action: "read cluster.log of each node for the minute before, for lost nodes (event 1135) and a failed witness",
         simulation_arguments: Some("what-if shipped:replica-pair node-power-off N2 --then witness-loss"),
     }),
     (Cause::RhsDeadlock, IncidentAdvice {
+        title: "resource timeout{on}",
         description: "{resource} did not answer the cluster in time",
         open_question: "what the resource was waiting for",
-        recommended_action: "Check the storage and the service behind that resource. The cluster ends the host process (RHS), which also restarts the other resources in it.",
+        recommended_action: "check the storage and the service behind that resource; the cluster ends the host process (RHS), which also restarts the other resources in it",
         simulation_arguments: Some("what-if shipped:k2d dll-hang \"SQL Server\""),
     }),
     (Cause::SqlStopped, IncidentAdvice {
+        title: "SQL Server stop{on}",
         description: "the SQL Server service stopped{on}",
         open_question: "who or what stopped it",
-        recommended_action: "Read the last lines of the error log that ends then, and events 7031, 7034 and 7036 in the System log of that node.",
+        recommended_action: "read the last lines of the error log that ends then, and events 7031, 7034 and 7036 in the System log of that node",
         simulation_arguments: Some("what-if shipped:replica-pair service-kill \"Sales AG\""),
     }),
     (Cause::HealthCheckTimeout, IncidentAdvice {
+        title: "health check timeout{on}",
         description: "SQL Server did not answer the cluster's health check in time",
         open_question: "why SQL Server froze",
-        recommended_action: "Search SQL Server's error log for memory dumps, stuck schedulers (17883, 17884) and slow I/O (833) in the minute before.",
+        recommended_action: "search SQL Server's error log for memory dumps, stuck schedulers (17883, 17884) and slow I/O (833) in the minute before",
         simulation_arguments: Some("what-if shipped:replica-pair service-hang \"Sales AG\""),
     }),
     (Cause::SqlUnhealthy, IncidentAdvice {
+        title: "failed health check{on}",
         description: "SQL Server reported an internal error to the cluster{on}",
         open_question: "what went wrong inside SQL Server",
-        recommended_action: "Open the SQLDIAG .xel file and any memory dump in SQL Server's LOG folder. FailureConditionLevel decides which errors count.",
+        recommended_action: "open the SQLDIAG .xel file and any memory dump in SQL Server's LOG folder; FailureConditionLevel decides which errors count",
         simulation_arguments: Some("what-if shipped:k2d set \"SQL Server\" property=system-state value=error"),
     }),
     (Cause::LeaseExpired, IncidentAdvice {
+        title: "lease timeout{on}",
         description: "the lease between SQL Server and the cluster expired{on}",
-        open_question: "why SQL Server, the Cluster service or the whole node stood still",
-        recommended_action: "Check that node for full CPU, paging, a memory dump or a snapshot. cluster.log lists its counters after \"Lease timeout detected\".",
+        open_question: "why SQL Server, the Cluster service or the whole node was frozen",
+        recommended_action: "check that node for full CPU, paging, a memory dump or a snapshot; cluster.log lists its counters after \"Lease timeout detected\"",
         simulation_arguments: Some("what-if shipped:replica-pair node-hang N1 lasts=15s"),
     }),
     (Cause::AddressConflict, IncidentAdvice {
+        title: "IP address conflict",
         description: "another computer was using a clustered IP address",
         open_question: "which computer has the address",
-        recommended_action: "While the resource is offline, ping the address and read `arp -a`. Exclude the address from DHCP.",
+        recommended_action: "while the resource is offline, ping the address and read `arp -a`; exclude the address from DHCP",
         simulation_arguments: Some("what-if shipped:k2d ip-conflict \"SQL IP\" --then move SQLG"),
     }),
     (Cause::NetworkNameFailed, IncidentAdvice {
+        title: "network name failure",
         description: "a network name failed",
         open_question: "the state of its computer object and its DNS record",
-        recommended_action: "Check that a writable domain controller answers, that the computer object is enabled, and that the cluster's own computer account has full control of it.",
+        recommended_action: "check that a writable domain controller answers, that the computer object is enabled, and that the cluster's own computer account has full control of it",
         simulation_arguments: Some("what-if shipped:k2d ad-loss --then restart SQLV1"),
     }),
     (Cause::SystemPermissionsMissing, IncidentAdvice {
+        title: "refused health check login{on}",
         description: "{role} stayed offline because SQL Server refused the cluster's login",
         open_question: "why the role had to move; that is in the logs of its previous owner",
-        recommended_action: "On each instance, grant CONNECT SQL, VIEW SERVER STATE and ALTER ANY AVAILABILITY GROUP to NT AUTHORITY\\SYSTEM.",
+        recommended_action: "on each instance, grant CONNECT SQL, VIEW SERVER STATE and ALTER ANY AVAILABILITY GROUP to NT AUTHORITY\\SYSTEM",
         simulation_arguments: Some("run shipped:ag-90-system-lacks-permissions"),
     }),
     (Cause::ReplicaNotSynchronized, IncidentAdvice {
+        title: "unsynchronized replica{on}",
         description: "{role} did not fail over because the replica was not synchronized",
         open_question: "why the role had to move; that is in the logs of its previous owner",
-        recommended_action: "Bring the old primary back if you can: a forced failover can lose data. Check is_failover_ready in sys.dm_hadr_database_replica_cluster_states.",
+        recommended_action: "bring the old primary back if you can: a forced failover can lose data; check is_failover_ready in sys.dm_hadr_database_replica_cluster_states",
         simulation_arguments: Some("what-if shipped:two-data-centers failover \"Orders AG\" to=N3"),
     }),
     (Cause::FailoverThresholdReached, IncidentAdvice {
+        title: "failover threshold reached",
         description: "{role} did not fail over because it had reached its failover threshold",
         open_question: "why the role kept failing; that is in earlier lines",
-        recommended_action: "Fix the cause of the failures, then bring the role online. To allow more failovers, raise \"Maximum failures in the specified period\" of the role.",
+        recommended_action: "fix the cause of the failures, then bring the role online; to allow more failovers, raise \"Maximum failures in the specified period\" of the role",
         simulation_arguments: Some("what-if shipped:k2d fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\""),
     }),
     (Cause::Crashed, IncidentAdvice {
-        description: "SQL Server ended{on} without an orderly stop",
+        title: "crash{on}",
+        description: "SQL Server ended{on} without a clean shutdown",
         open_question: "whether only the process crashed, or the whole node failed or lost power",
-        recommended_action: "Read the System log of that node: events 41, 1001 and 6008 mean that Windows went down, 7031 and 7034 that only SQL Server did. Look for a memory dump in the LOG folder.",
+        recommended_action: "read the System log of that node: events 41, 1001 and 6008 mean that Windows went down, 7031 and 7034 that only SQL Server did; look for a memory dump in the LOG folder",
         simulation_arguments: Some("what-if shipped:replica-pair service-kill \"Sales AG\""),
     }),
+    (Cause::StartFailed, IncidentAdvice {
+        title: "failed start{on}",
+        description: "SQL Server failed to start{on}",
+        open_question: "whether the other nodes have the same problem",
+        recommended_action: "fix the error, then check that SQL Server can start on every node",
+        simulation_arguments: None,
+    }),
     (Cause::Quarantined, IncidentAdvice {
+        title: "quarantine of {node}",
         description: "the cluster quarantined {node}",
         open_question: "why that node kept leaving the cluster; that is in the hour before",
-        recommended_action: "A quarantined node stays out for 2 hours by default. Fix why it left the cluster, then start it with the switch ClearQuarantine of `Start-ClusterNode`.",
+        recommended_action: "a quarantined node stays out for 2 hours by default; fix why it left the cluster, then start it with the ClearQuarantine switch of `Start-ClusterNode`",
         simulation_arguments: Some("what-if shipped:replica-pair network-cut N1 lasts=40s --then network-cut N1 lasts=40s --then network-cut N1 lasts=40s"),
     }),
 ];

@@ -12,11 +12,11 @@ use crate::text::phrases::{display_host, join_list, quoted_name};
 pub(crate) struct SkippedFile {
     pub(crate) name: String,
     pub(crate) why: String,
-    /// Whether it is binary. Such files lie beside every error log, and do not make its answer unknown.
-    pub(crate) is_binary: bool,
+    /// Whether it is binary, or a saved answer. Such files lie beside logs, and do not make their answer unknown.
+    pub(crate) is_expected: bool,
 }
 
-/// The sentences about whole logs.
+/// The clauses about whole logs.
 #[derive(Default)]
 pub(super) struct Caveats {
     /// The reasons why an incident may be missing.
@@ -88,25 +88,25 @@ impl Caveats {
         let first_line =
             |line: fn(&LogSummary) -> Option<usize>| files.iter().find_map(|(_, summary)| line(summary));
         if let Some(names) = names(|file| file.is_translated) {
-            self.unread.push(format!("The language of {names} is not English, so only states and error numbers were read, and no stop or crash. Add cluster.log or the Application log for those."));
+            self.unread.push(format!("the language of {names} is not English, so only states and error numbers were read, and no stop or crash; add cluster.log or the Application log for those"));
         }
         if let Some((names, line)) =
             names(|file| file.first_unread_line.is_some()).zip(first_line(|file| file.first_unread_line))
         {
-            self.unread.push(format!("Some states of replicas in {names} are cut off or have no time, first in line {line}. Bring the files ERRORLOG* themselves, or use `Export-Csv`."));
+            self.unread.push(format!("some replica states in {names} are cut off or have no time, first in line {line}; use the ERRORLOG files themselves, or `Export-Csv`"));
         }
         if let Some(names) = names(LogSummary::has_unknown_format) {
-            self.unread.push(format!("Most lines of {names} have a form that callboard does not know."));
+            self.unread.push(format!("most lines of {names} are in a format that callboard does not know"));
         }
         if let Some((names, line)) =
             names(|file| file.truncated_at_line.is_some()).zip(first_line(|file| file.truncated_at_line))
         {
-            self.unread.push(format!("The logs have too many failures. Those in {names} are left out, from line {line} on. Name fewer logs."));
+            self.unread.push(format!("the logs have too many failures; those in {names} are left out, from line {line} on; name fewer logs"));
         }
         if let Some(names) = names(|file| !file.is_log() && !file.has_unknown_format() && file.line_count > 0)
             && files.len() > 1
         {
-            self.unread.push(format!("There are no log records in {names}."));
+            self.unread.push(format!("there are no log records in {names}"));
         }
     }
 
@@ -114,17 +114,21 @@ impl Caveats {
         if !diagnosis.files_after_gaps.is_empty() {
             let names = name_files(&diagnosis.files_after_gaps, files);
             self.remarks
-                .push(format!("The error log before {names} is missing, so the history has a gap there."));
+                .push(format!("the error log before {names} is missing, so the history has a gap there"));
+        }
+        if !diagnosis.overlapping_files.is_empty() {
+            let names = name_files(&diagnosis.overlapping_files, files);
+            self.open_times.push(format!("the start in {names} is logged before the end of the previous log, so a clock was wrong; the downtime can be longer than shown"));
         }
         if diagnosis.omitted_incident_count > 0 {
             let count = count_with_noun(diagnosis.omitted_incident_count, "older incident");
-            self.remarks.push(format!("Left out: {count}. Name fewer logs to see them."));
+            self.remarks.push(format!("left out: {count}; name fewer logs to see them"));
         }
         if !diagnosis.servers_named_by_folder.is_empty() {
             let names =
                 join_list(diagnosis.servers_named_by_folder.iter().map(|name| display_host(name)), "and");
             self.remarks.push(format!(
-                "No log states these names of servers, which are those of their folders: {names}."
+                "these server names are taken from their folders, because no log has them: {names}"
             ));
         }
     }
@@ -134,10 +138,10 @@ impl Caveats {
         skipped.iter().for_each(|file| by_reason.entry(&file.why).or_default().push(file));
         for (why, alike) in by_reason {
             let name = quoted_name(&alike[0].name);
-            let list = if alike[0].is_binary { &mut self.remarks } else { &mut self.unread };
+            let list = if alike[0].is_expected { &mut self.remarks } else { &mut self.unread };
             list.push(match alike.len() - 1 {
-                0 => format!("{name} was not read: {why}."),
-                more => format!("{name} and {} like it were not read: {why}.", count_with_noun(more, "file")),
+                0 => format!("{name} was not read: {why}"),
+                more => format!("{name} and {} like it were not read: {why}", count_with_noun(more, "file")),
             });
         }
     }

@@ -43,10 +43,10 @@ pub(super) fn describe(clock: &Clock, files: &LogFiles) -> ClockV1 {
 /// Returns the heading of an incident's timeline: the date and the clock of its first record.
 pub(super) fn timeline_heading(first: &Observation, clock: Option<&ClockV1>) -> String {
     let Some(time) = first.time_on_clock() else {
-        return "The lines have no times, so their order is not certain".to_owned();
+        return "the lines have no times, so their order is not certain".to_owned();
     };
     let day = match time.date_format {
-        DateFormat::NoDate => "Without a date".to_owned(),
+        DateFormat::NoDate => "no date".to_owned(),
         DateFormat::NoYear => time.date_time.strftime("%B %-d").to_string(),
         _ => time.date_time.date().to_string(),
     };
@@ -59,7 +59,7 @@ pub(super) fn timeline_heading(first: &Observation, clock: Option<&ClockV1>) -> 
 /// Says that the times of some logs, which all have this shift, were converted.
 pub(super) fn describe_shift(shift: &ClockShift, indexes: &[usize], files: &LogFiles) -> String {
     format!(
-        "The times in {} are {} {} this clock, and were converted{}.",
+        "the times in {} are {} {} this clock, and were converted{}",
         name_files(indexes, files),
         display_duration(Millis(shift.minutes.unsigned_abs() * 60_000)),
         if shift.minutes > 0 { "ahead of" } else { "behind" },
@@ -74,25 +74,25 @@ pub(super) fn describe_doubt(doubt: ClockDoubt, indexes: &[usize], files: &LogFi
     let offset = format!("`--utc-offset {}`", quote_argument(&format!("{file}=+HH:MM")));
     match doubt {
         ClockDoubt::DateOrder(DateFormat::DayFirst) => format!(
-            "The dates in {names} were read with the day first. If that is wrong, add `--date-order month-first`."
+            "the dates in {names} were read with the day first; if that is wrong, add `--date-order month-first`"
         ),
         ClockDoubt::DateOrder(_) => format!(
-            "The dates in {names} were read with the month first. If that is wrong, add `--date-order day-first`."
+            "the dates in {names} were read with the month first; if that is wrong, add `--date-order day-first`"
         ),
         ClockDoubt::Zone(zone) => {
-            format!("The times in {names} were read as {}. If that is wrong, add {offset}.", zone_name(zone))
+            format!("the times in {names} were read as {}; if that is wrong, add {offset}", zone_name(zone))
         }
         ClockDoubt::OneSharedEvent => format!(
-            "The offset of {names} rests on one event that another log has too. If those are two events, add {offset}."
+            "the offset of {names} is based on one event that another log has too; if those are two events, add {offset}"
         ),
         ClockDoubt::Apart => format!(
-            "The offset of {names} from the other logs is unknown, so those times stand as they are. Add `--utc-offset +HH:MM` for local time, or {offset}."
+            "the offset of {names} from the other logs is unknown, so those times were not converted; add `--utc-offset +HH:MM` for local time, or {offset}"
         ),
         ClockDoubt::FitsTwoDates => format!(
-            "The events in {names} fit the other logs on two dates, so they were left out. Add `--date-order day-first` or `month-first`."
+            "the events in {names} fit the other logs on two dates, so they were left out; add `--date-order day-first` or `month-first`"
         ),
         ClockDoubt::FitsTwoOffsets => format!(
-            "The events in {names} fit the other logs at two times, so they were left out. Add {offset}."
+            "the events in {names} fit the other logs at two times, so they were left out; add {offset}"
         ),
     }
 }

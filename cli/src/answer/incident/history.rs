@@ -67,24 +67,22 @@ fn may_be_dated_late(incident: &Incident) -> bool {
 }
 
 /// Says that an incident befell a secondary, and which roles went on meanwhile.
-pub(super) fn secondary_sentence(incident: &Incident, files: &LogFiles) -> String {
+pub(super) fn secondary_clause(incident: &Incident, files: &LogFiles) -> String {
     let Some((_, primary)) = incident.steady_roles.first() else {
-        return "It was a secondary then.".to_owned();
+        return "it was a secondary replica at the time".to_owned();
     };
     let alike = incident.steady_roles.iter().filter(|(_, host)| host == primary);
     let names = Vec::from_iter(alike.map(|(role, _)| quoted_name(role)));
     let roles = if names.len() == 1 { "role" } else { "roles" };
     let (names, primary) = (join_list(names, "and"), describe_host(Some(primary), files));
-    format!("It was a secondary then, and {roles} {names} stayed online on {primary}.")
+    format!("it was a secondary replica at the time, and {roles} {names} stayed online on {primary}")
 }
 
 /// Explains why the logs seem to show two primaries at once.
-pub(super) fn late_report_sentence(incident: &Incident, files: &LogFiles) -> Option<String> {
+pub(super) fn late_report_clause(incident: &Incident, files: &LogFiles) -> Option<String> {
     let delay = display_duration(Millis(incident.report_delay_ms?));
     let old = describe_host(incident.changes.first()?.from.as_ref(), files);
-    Some(format!(
-        "The loss of the role is logged {delay} late by {old}, as happens when a server stands still."
-    ))
+    Some(format!("the old primary, {old}, logged this {delay} late, which suggests that it was frozen"))
 }
 
 fn describe_downtime(downtime: Downtime) -> String {
@@ -107,23 +105,23 @@ fn describe_host(host: Option<&Host>, files: &LogFiles) -> String {
     }
 }
 
-/// Returns a sentence about the roles that went the same way as the first, with the longest time away.
-pub(super) fn change_sentence(changes: &[Change], files: &LogFiles) -> Option<String> {
+/// Returns a clause about the roles that went the same way as the first, with the longest downtime.
+pub(super) fn change_clause(changes: &[Change], files: &LogFiles) -> Option<String> {
     let first = changes.first()?;
     let is_alike =
         |other: &&Change| (&other.from, &other.to, other.outcome) == (&first.from, &first.to, first.outcome);
     let alike: Vec<&Change> = changes.iter().filter(is_alike).collect();
     let names = join_list(alike.iter().map(|change| quoted_name(&change.role)), "and");
-    let (roles, was) = if alike.len() == 1 { ("Role", "was") } else { ("Roles", "were") };
+    let (roles, was) = if alike.len() == 1 { ("role", "was") } else { ("roles", "were") };
     let length = |(Downtime::Exactly(ms) | Downtime::AtLeast(ms) | Downtime::AtMost(ms)): &Downtime| *ms;
     let longest = alike.iter().filter_map(|change| change.downtime).max_by_key(length);
     let away =
-        longest.map(|time| format!(", and {was} away for {}", describe_downtime(time))).unwrap_or_default();
+        longest.map(|time| format!(" and {was} down for {}", describe_downtime(time))).unwrap_or_default();
     let (from, to) = (describe_host(first.from.as_ref(), files), describe_host(first.to.as_ref(), files));
     Some(match first.outcome {
-        Outcome::Moved => format!("{roles} {names} moved from {from} to {to}{away}."),
-        Outcome::Restarted => format!("{roles} {names} came back on {to}{away}."),
-        Outcome::NotBack => format!("{roles} {names} went offline on {from}."),
+        Outcome::Moved => format!("{roles} {names} failed over from {from} to {to}{away}"),
+        Outcome::Restarted => format!("{roles} {names} came back on {to}{away}"),
+        Outcome::NotBack => format!("{roles} {names} went offline on {from}"),
     })
 }
 
@@ -142,23 +140,23 @@ pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<Strin
         },
         Doubt::OldLogSilent => {
             format!(
-                "what happened on {old}, whose log says nothing then; it may have crashed or frozen, or a file is missing"
+                "what happened on {old}, whose log has nothing for that time; it may have crashed or frozen, or a file is missing"
             )
         }
         Doubt::NewLogMissing if may_be_dated_late(incident) => {
-            "when the other server took over, which can be minutes earlier: a server that stalls writes its log late".to_owned()
+            "when the other server took over, which can be minutes earlier: a frozen server writes its log late".to_owned()
         }
         Doubt::NewLogMissing => "when the other server took over; that is in its error log".to_owned(),
         Doubt::OldLogTranslated => format!("why {old} lost the role; its error log is not in English, so read its lines of that minute"),
         Doubt::Quarantine => {
-            "whether the cluster has quarantined that node, which lost quorum 3 times within an hour; \
-                              `Get-ClusterNode` and event 1672 can"
+            "whether the cluster has quarantined that node, which lost quorum 3 times within an hour; event 1672 shows that"
                 .to_owned()
         }
     }
     };
     let has_ended = matches!(incident.cause, Cause::SqlStopped | Cause::Crashed | Cause::NodeStopped);
     let about_outcome = change.and_then(|change| match (change.outcome, change.kind) {
+        (Outcome::NotBack, _) if incident.cause == Cause::StartFailed => Some("whether SQL Server has started since"),
         (Outcome::NotBack, _) => Some("whether another server took over, or the role is still offline"),
         (Outcome::Restarted, RoleKind::AvailabilityGroup) if has_ended => {
             Some("why no other replica took over; it may have been down, not synchronized or set to manual failover")

@@ -3,13 +3,19 @@
 use callboard_validator::logs::{Cause, MentionedNames};
 
 use super::advice::IncidentAdvice;
+use super::headline;
 use super::tables::{LogTables, MAX_LISTED_ROWS, incidents_in_full};
-use crate::answer::message::format_title;
-use crate::answer::{Answer, Headline, Priority, restyle};
+use crate::answer::phrases::known_message::{self, format_title};
+use crate::answer::{Answer, Headline, Priority, Statement};
+use crate::json::answer::AnswerV1;
 use crate::json::incident::{IncidentV1, LogAnalysisV1};
-use crate::json::parts::{CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
-use crate::reference::messages::Entry;
+use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
+use crate::reference::messages::find::LoggedMessage;
+use crate::saved_answer::{NOT_TOUCHED, NOTHING_READ};
 use crate::text::count_with_noun;
+
+const NO_FAILOVER: &str = "these lines show no failover and no failed role";
+const NOT_UNDERSTOOD: &str = "whether a role failed over: not all of these logs were understood";
 
 /// The most rows that each table of an answer may have.
 #[derive(Clone, Copy)]
@@ -38,129 +44,128 @@ impl RowLimits {
 }
 
 /// Explains the keyword of a cause, which the answers about logs print.
-pub(crate) fn cause_parts(cause: Cause) -> PartsV1 {
+pub(crate) fn describe_cause(cause: Cause) -> AnswerV1 {
     let advice = IncidentAdvice::for_cause(cause);
     let meaning = super::fill_placeholders(advice.description, &MentionedNames::default(), None);
-    let mut answer = Answer::default();
-    answer.head(Headline::new(ToneV1::Neutral, "KNOWN").saying(format!("{} · {meaning}", cause.name())));
-    answer.show(LineV1::new(LabelV1::Unknown, advice.open_question));
-    answer.show_together(
-        advice.simulation_arguments.map(|words| rehearsal_line(&format!("callboard {words}"))),
-    );
-    answer.propose(Priority::Proceed, LineV1::next(advice.recommended_action));
-    answer.basis = "From callboard's list of causes in logs; nothing was read from your cluster.".to_owned();
-    answer.finish().parts
+    let mut answer =
+        Answer::new(Headline::new(ToneV1::Neutral, "KNOWN").quoting(format!("{} · {meaning}", cause.name())));
+    answer.add(Statement::new(LabelV1::Unknown, advice.open_question));
+    answer.add_all(advice.simulation_arguments.map(|words| rehearsal(CommandV1::callboard(words))));
+    answer.add(next(&super::general_step(cause)));
+    answer.basis = format!("From callboard's list of causes in logs; {NOTHING_READ}.");
+    answer.finish()
 }
 
-fn rehearsal_line(command: &str) -> LineV1 {
-    LineV1::new(LabelV1::Note, "to rehearse it on an example").with_commands([CommandV1::whole(command)])
+fn rehearsal(command: CommandV1) -> Statement {
+    Statement::new(LabelV1::Note, "to rehearse it on an example").with_commands([command])
 }
 
-/// Lays out what logs show. `known` is the best known message in the text `log`, if no cause was found.
-pub(crate) fn log_parts(
+fn next(step: &StepV1) -> Statement {
+    Statement::next(Priority::Proceed, &step.text).with_commands(step.commands.clone())
+}
+
+/// Describes what logs show. `known` is their most telling known error, if no incident has a cause.
+pub(crate) fn describe_logs(
     logs: &LogAnalysisV1,
     tables: LogTables,
-    known: Option<(&Entry, &str)>,
+    known: Option<&LoggedMessage>,
     limits: RowLimits,
-) -> PartsV1 {
-    let mut answer = Answer::default();
+) -> AnswerV1 {
     let is_several = logs.incidents.len() > 1;
-    match incidents_in_full(logs, is_several).first() {
-        Some(incident) => {
-            answer.head(headline(logs, incident));
-            show_incident(&mut answer, incident, is_several);
-            let mut timeline = tables.incident_timeline(incident, limits.timeline);
-            timeline.columns = ["TIME", "PROOF", "WHAT THE LOG SHOWS"].map(str::to_owned).into();
-            // A log without times has no such column.
-            timeline.columns.drain(..3 - timeline.rows.first().map_or(3, Vec::len));
-            let others: Vec<&IncidentV1> =
-                logs.incidents.iter().filter(|one| one.changes.is_empty()).collect();
-            // Without any change, this list is the overview.
-            let limit = if logs.history.is_empty() { limits.history } else { limits.others };
-            if is_several && limit == 0 && !others.is_empty() {
-                let count = count_with_noun(others.len(), "incident");
-                answer.show(LineV1::new(LabelV1::Note, format!("-v also shows {count} without a move")));
-            }
-            let list = is_several.then(|| tables.incident_list(&others, limit));
-            answer.tables = Some([timeline].into_iter().chain(list).collect());
-            if logs.history.len() > usize::from(!is_several) {
-                answer.overview = Some(tables.history(&logs.history, limits.history));
-            }
+    let mut answer;
+    if let Some(incident) = incidents_in_full(logs, is_several).first() {
+        answer = Answer::new(headline::describe(logs, incident));
+        add_incident(&mut answer, incident, is_several);
+        add_tables(&mut answer, logs, incident, tables, limits);
+        if let Some(known) = known.filter(|_| incident.error.is_none()) {
+            let title =
+                Statement::verbatim(LabelV1::Message, format_title(known.found.matches[0], &known.text));
+            answer.add_group([title].into_iter().chain(known_message::cause_and_fix(&known.found)).collect());
         }
-        None => {
-            if logs.understood {
-                let clause = "these lines show no failover and no failed role";
-                answer.head(Headline::new(ToneV1::Neutral, "NO INCIDENT").saying(clause));
-                answer.show(LineV1::new(LabelV1::Caution, "that says nothing about other times or nodes"));
+    } else {
+        answer = without_incident(logs, known);
+        if !logs.warnings.is_empty() {
+            answer.add(Statement::new(
+                LabelV1::Warning,
+                "the lines report other trouble; the table shows the first of each kind",
+            ));
+            answer.table = tables.warnings(&logs.warnings, limits.history);
+            answer.state(LabelV1::Time, logs.clock.iter().map(|clock| clock.name.clone()));
+        }
+    }
+    answer.state(LabelV1::Unknown, logs.open_questions.clone());
+    answer.state(LabelV1::Note, logs.remarks.clone());
+    answer.basis = format!("Read {}; {NOT_TOUCHED}.", count_with_noun(logs.lines, "line"));
+    answer.finish()
+}
+
+fn without_incident(logs: &LogAnalysisV1, known: Option<&LoggedMessage>) -> Answer {
+    let mut answer = Answer::default();
+    match known {
+        Some(LoggedMessage { text, found }) => {
+            answer.head(
+                Headline::new(ToneV1::Caution, "KNOWN ERROR").quoting(format_title(found.matches[0], text)),
+            );
+            answer.add_all(known_message::cause_and_fix(found));
+            answer.add_all(known_message::next_step(found));
+            answer.add(if logs.understood {
+                Statement::new(LabelV1::Note, NO_FAILOVER)
             } else {
-                let clause = "whether a role failed over: not all of these logs were understood";
-                answer.head(Headline::new(ToneV1::Unknown, "UNKNOWN").saying(clause));
-            }
-            if !logs.warnings.is_empty() {
-                answer.show(LineV1::new(
-                    LabelV1::Warning,
-                    "the lines report other trouble; the table has the first of each kind",
-                ));
-                answer.table = tables.warnings(&logs.warnings, limits.history);
-                answer.show_together(logs.clock.iter().map(|clock| LineV1::new(LabelV1::Time, &clock.name)));
-            }
-            let next =
-                LineV1::next("give `callboard explain` the logs of all nodes, for the time of the trouble");
-            answer.propose(Priority::Look, next);
+                Statement::new(LabelV1::Unknown, NOT_UNDERSTOOD)
+            });
         }
+        None if logs.understood => {
+            answer.head(Headline::new(ToneV1::Neutral, "NO INCIDENT").saying(NO_FAILOVER));
+            answer.add(Statement::new(LabelV1::Caution, "that says nothing about other times or nodes"));
+        }
+        None => answer.head(Headline::new(ToneV1::Unknown, "UNKNOWN").continued(NOT_UNDERSTOOD)),
     }
-    if let Some((entry, log)) = known {
-        let title = LineV1::verbatim(LabelV1::Message, format_title(entry, log));
-        let causes = entry.cause.lines().map(|line| LineV1::new(LabelV1::Cause, line));
-        let fixes = entry.fix.lines().map(|line| LineV1::new(LabelV1::Fix, line));
-        answer.show_together([title].into_iter().chain(causes).chain(fixes));
-    }
-    for note in logs.notes.iter().filter(|note| !logs.conversions.contains(note)) {
-        let label = if logs.unsettled.contains(note) { LabelV1::Unknown } else { LabelV1::Note };
-        answer.show(LineV1::new(label, note));
-    }
-    answer.basis = format!("Read {}; your cluster was not touched.", count_with_noun(logs.lines, "line"));
-    answer.finish().parts
+    answer.add(Statement::next(
+        Priority::Look,
+        "give `callboard explain` the logs of all nodes, for the time of the trouble",
+    ));
+    answer
 }
 
-fn headline(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
-    let moves = logs.history.iter().filter(|change| change.outcome == "moved").count();
-    let is_only_moves =
-        moves == logs.history.len() && logs.incidents.iter().all(|one| !one.changes.is_empty());
-    let word = if is_only_moves {
-        count_with_noun(moves, "failover")
-    } else {
-        count_with_noun(logs.incidents.len(), "incident")
-    };
-    let faults = logs.incidents.iter().filter(|one| one.is_fault).count();
-    let tone = if faults > 0 {
-        ToneV1::Bad
-    } else if logs.incidents.iter().all(|one| one.certain && one.is_planned) {
-        ToneV1::Neutral
-    } else {
-        ToneV1::Caution
-    };
-    let headline = Headline::new(tone, word.to_uppercase());
-    if logs.incidents.len() == 1 {
-        return headline.saying(&shown.cause_text);
+fn add_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: bool) {
+    if is_one_of_several {
+        answer.add(Statement::new(LabelV1::Cause, &incident.cause_text));
     }
-    let cause = restyle(&shown.cause_text);
-    let count = if faults == 0 { "no known fault".to_owned() } else { count_with_noun(faults, "fault") };
-    headline.saying(format!("{count} among them; at {}: {cause}", shown.position().date_and_time()))
-}
-
-fn show_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: bool) {
-    let when =
-        if is_one_of_several { format!("at {}, ", incident.position().time_of_day) } else { String::new() };
-    let effects = incident.effects.iter().map(|effect| format!("{when}{}", restyle(effect)));
-    answer.show_together(effects.map(|effect| LineV1::verbatim(LabelV1::Effect, effect)));
-    answer.show_together(incident.cannot_tell.iter().map(|question| LineV1::new(LabelV1::Unknown, question)));
-    answer.show_together(incident.late_report.iter().map(|late| LineV1::new(LabelV1::Note, late)));
-    answer.show(LineV1::new(LabelV1::Time, &incident.date));
-    answer.propose(Priority::Proceed, LineV1::next(&incident.to_do));
+    answer.add_all(incident.error.iter().flat_map(|error| known_message::cause_and_fix(&error.found)));
+    answer.state(LabelV1::Effect, incident.effects.clone());
+    answer.state(LabelV1::Unknown, incident.cannot_tell.clone());
+    answer.state(LabelV1::Note, incident.late_report.clone());
+    answer.add(Statement::new(LabelV1::Time, &incident.date));
+    answer.add(next(&incident.next));
     if let Some(command) = &incident.rehearse {
-        let rehearsal = rehearsal_line(command);
-        let caveat = incident.rehearsal_caveat.map(|caveat| LineV1::new(LabelV1::Note, caveat));
-        answer.show_together([rehearsal].into_iter().chain(caveat));
+        answer.add(
+            rehearsal(CommandV1::whole(command)).with_remarks(incident.rehearsal_caveat.map(str::to_owned)),
+        );
+    }
+}
+
+fn add_tables(
+    answer: &mut Answer,
+    logs: &LogAnalysisV1,
+    shown: &IncidentV1,
+    tables: LogTables,
+    limits: RowLimits,
+) {
+    let is_several = logs.incidents.len() > 1;
+    let mut timeline = tables.incident_timeline(shown, limits.timeline);
+    timeline.columns = ["TIME", "EVIDENCE", "WHAT THE LOG SHOWS"].map(str::to_owned).into();
+    // A log without times has no such column.
+    timeline.columns.drain(..3 - timeline.rows.first().map_or(3, Vec::len));
+    let others: Vec<&IncidentV1> = logs.incidents.iter().filter(|one| one.changes.is_empty()).collect();
+    // Without any change, this list is the overview.
+    let limit = if logs.history.is_empty() { limits.history } else { limits.others };
+    if is_several && limit == 0 && !others.is_empty() {
+        let count = count_with_noun(others.len(), "incident");
+        answer.add(Statement::new(LabelV1::Note, format!("-v also shows {count} without a failover")));
+    }
+    let list = is_several.then(|| tables.incident_list(&others, limit));
+    answer.tables = Some([timeline].into_iter().chain(list).collect());
+    if logs.history.len() > usize::from(!is_several) {
+        answer.overview = Some(tables.history(&logs.history, limits.history));
     }
 }

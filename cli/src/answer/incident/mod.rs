@@ -3,6 +3,7 @@
 mod advice;
 pub(crate) mod caveats;
 mod clock;
+mod headline;
 mod history;
 pub(crate) mod lines;
 mod rehearsal;
@@ -15,8 +16,12 @@ use callboard_validator::logs::{
     Cause, Doubt, Incident, LogDiagnosis, LogKind, LogSummary, MentionedNames, Observation, Timestamp,
 };
 
+use super::Statement;
+use super::model::fetch::Source;
+use super::phrases::known_message::GET_CLUSTER_LOGS;
 use crate::json::incident::{ClockV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
-
+use crate::json::parts::{CommandV1, StepV1};
+use crate::reference::messages::find::{LoggedMessage, search_log_errors};
 use crate::text::phrases::{display_host, quoted_name, to_sentence};
 use advice::IncidentAdvice;
 use caveats::{Caveats, SkippedFile};
@@ -34,7 +39,7 @@ pub(crate) fn describe_diagnosis(
     let clock = diagnosis.clock.as_ref().map(|one| clock::describe(one, files));
     let Caveats { unread, open_times, conversions, remarks } = Caveats::of(diagnosis, files, skipped);
     let understood = unread.is_empty();
-    let unsettled = [unread, open_times].concat();
+    let open_questions = [unread, open_times].concat();
     let mut seen = BTreeSet::new();
     let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.summary_template));
     let history = diagnosis.history().into_iter();
@@ -48,18 +53,31 @@ pub(crate) fn describe_diagnosis(
             .map(|(change, incident)| history::describe_change(change, incident, files))
             .collect(),
         warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
-        notes: [&unsettled[..], &conversions, &remarks].concat(),
+        notes: to_sentences(open_questions.iter().chain(&conversions).chain(&remarks)),
         clock,
         understood,
-        unsettled,
-        conversions,
+        unsettled: to_sentences(&open_questions),
+        open_questions,
+        remarks,
         lines: files.iter().map(|(_, summary)| summary.line_count).sum(),
     }
 }
 
+fn to_sentences<'a>(clauses: impl IntoIterator<Item = &'a String>) -> Vec<String> {
+    clauses.into_iter().map(|clause| to_sentence(clause)).collect()
+}
+
 fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFiles) -> IncidentV1 {
     let error = ResourceError::find_in_incident(incident);
-    let mut sentences = summary(incident, error.as_ref(), files);
+    let start_error = incident.failed_start().and_then(|first| search_log_errors([first.error_text()]));
+    let mut clauses = summary(incident, error.as_ref(), files);
+    if let Some(first) = incident.failed_start() {
+        let reason = start_error.as_ref().map_or(&*first.text, |known| known.found.matches[0].title);
+        clauses[0] += &format!(": {reason}");
+    }
+    let known_error = start_error.or_else(|| error.as_ref()?.known_message());
+    let next = error.as_ref().map_or_else(|| next_step(incident), ResourceError::next_step);
+    let names = MentionedNames { node: incident.node.clone(), ..MentionedNames::default() };
     IncidentV1 {
         cause: incident.cause.name(),
         certain: incident.is_cause_certain,
@@ -69,20 +87,34 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
         node: incident.node.clone(),
         role: incident.role.clone(),
         changes: incident.changes.iter().map(|one| history::describe_change(one, incident, files)).collect(),
-        summary: sentences.join(" "),
-        effects: sentences.split_off(1),
-        cause_text: sentences.concat(),
-        is_planned: incident.cause.is_planned(),
+        summary: to_sentences(&clauses).join(" "),
+        effects: clauses.split_off(1),
+        cause_text: clauses.concat(),
+        intent: incident.intent(),
+        title: fill_placeholders(
+            IncidentAdvice::for_cause(incident.cause).title,
+            &names,
+            incident.node.as_ref(),
+        ),
         timeline: incident.timeline.iter().map(|entry| describe_observation(entry, files)).collect(),
         cannot_tell: open_questions(incident, error.is_some(), files),
-        to_do: error.as_ref().map_or_else(|| next_step(incident), ResourceError::repair_advice),
+        to_do: advice_in_sentences(known_error.as_ref(), &next),
+        next,
         rehearsal_caveat: rehearsal::caveat(incident),
         rehearse: rehearsal::command(incident),
         is_in_error_logs_only: is_in_error_logs_only(incident),
         date: clock::timeline_heading(&incident.first_cause_observation, clock),
-        late_report: history::late_report_sentence(incident, files),
-        is_fault: !incident.cause.is_planned() && incident.cause != Cause::Unknown,
+        late_report: history::late_report_clause(incident, files),
+        has_failed_start: incident.failed_start().is_some(),
+        error: known_error,
     }
+}
+
+fn advice_in_sentences(error: Option<&LoggedMessage>, next: &StepV1) -> String {
+    let explanation =
+        error.map(|known| known.found.explanations()[0].entry).filter(|entry| !entry.fix.is_empty());
+    let fix = explanation.map(|entry| format!("{} {} ", entry.cause, entry.fix)).unwrap_or_default();
+    fix + &Statement::to_do(&next.text).with_commands(next.commands.clone()).to_sentence()
 }
 
 fn is_in_error_logs_only(incident: &Incident) -> bool {
@@ -94,16 +126,14 @@ fn is_in_error_logs_only(incident: &Incident) -> bool {
 
 /// Returns the cause of an incident, and what it did to the roles.
 fn summary(incident: &Incident, error: Option<&ResourceError<'_>>, files: &LogFiles) -> Vec<String> {
-    let on_secondary = || incident.is_on_secondary.then(|| history::secondary_sentence(incident, files));
-    let change = history::change_sentence(&incident.changes, files);
-    let error = error.map(ResourceError::summary_sentence);
+    let on_secondary = || incident.is_on_secondary.then(|| history::secondary_clause(incident, files));
+    let change = history::change_clause(&incident.changes, files);
+    let error = error.map(ResourceError::summary_clause);
     let sentences = match (incident.cause, change) {
         (Cause::Unknown, change) if error.is_some() => [error, change, None],
-        (Cause::Unknown, Some(change)) => {
-            [Some(change), Some("These lines do not say why.".to_owned()), None]
-        }
-        (Cause::Unknown, None) => [Some(cause_sentence(incident)), None, None],
-        (_, change) => [Some(cause_sentence(incident)), error, change.or_else(on_secondary)],
+        (Cause::Unknown, Some(change)) => [Some(format!("{change}; these lines do not say why")), None, None],
+        (Cause::Unknown, None) => [Some(cause_clause(incident)), None, None],
+        (_, change) => [Some(cause_clause(incident)), error, change.or_else(on_secondary)],
     };
     sentences.into_iter().flatten().collect()
 }
@@ -114,6 +144,7 @@ fn describe_cause(incident: &Incident, cause: Cause) -> String {
     let shutdown = shutdown.filter(|_| cause == Cause::NodeStopped);
     let template = match cause {
         Cause::NodeStopped if shutdown.is_some() => advice::WINDOWS_SHUTDOWN,
+        Cause::SqlStopped if incident.is_requested_stop() => advice::REQUESTED_STOP,
         Cause::Crashed if incident.fatal_exception().is_some() => advice::PROCESS_CRASH,
         Cause::AdminMove if !incident.changes.is_empty() => advice::ORDERED_MOVE,
         _ => IncidentAdvice::for_cause(cause).description,
@@ -138,35 +169,56 @@ fn describe_cause(incident: &Incident, cause: Cause) -> String {
     fill_placeholders(template, &names, node)
 }
 
-/// Returns a sentence that names an incident's cause and its most important consequence.
-fn cause_sentence(incident: &Incident) -> String {
-    let Incident { cause, consequences, node, .. } = incident;
+/// Returns a clause that names an incident's cause and its most important consequence.
+fn cause_clause(incident: &Incident) -> String {
+    let Incident { cause, consequences, .. } = incident;
     let is_decisive =
         |later: &&Cause| later.prevents_failover() || matches!(later, Cause::QuorumLost | Cause::Quarantined);
-    let then = consequences.iter().rfind(is_decisive).or(consequences.first());
+    // The error of a failed start follows this clause, so the start must come last in it.
+    let then = if incident.failed_start().is_some() {
+        (*cause != Cause::StartFailed).then_some(&Cause::StartFailed)
+    } else {
+        consequences.iter().rfind(is_decisive).or(consequences.first())
+    };
     let then =
         then.map(|later| format!(", and then {}", describe_cause(incident, *later))).unwrap_or_default();
     let is_plain = incident.is_cause_certain || *cause == Cause::Unknown;
-    let qualifier = if is_plain { "" } else { "Probable cause, not certain: " };
-    let text = format!("{qualifier}{}{then}", describe_cause(incident, *cause));
-    // A name keeps its letter case at the start of the sentence.
-    if node.as_ref().is_some_and(|node| text.starts_with(node)) { text + "." } else { to_sentence(&text) }
+    let qualifier = if is_plain { "" } else { "probable cause: " };
+    format!("{qualifier}{}{then}", describe_cause(incident, *cause))
 }
 
-fn next_step(incident: &Incident) -> String {
+fn next_step(incident: &Incident) -> StepV1 {
     let action = |cause| IncidentAdvice::for_cause(cause).recommended_action;
-    if incident.doubts.contains(&Doubt::OldLogMissing) {
+    let clause = if incident.failed_start().is_some() {
+        return general_step(Cause::StartFailed);
+    } else if incident.doubts.contains(&Doubt::OldLogMissing) {
         advice::BRING_ERROR_LOGS.to_owned()
     } else if incident.fatal_exception().is_some() {
         advice::READ_DUMP.to_owned()
+    } else if incident.is_requested_stop() {
+        advice::FIND_REQUESTER.to_owned()
     } else if incident.consequences.contains(&Cause::Quarantined) {
-        format!("{} {}", action(incident.cause), action(Cause::Quarantined))
+        format!("{}; {}", action(incident.cause), action(Cause::Quarantined))
     } else if incident.has_lost_node_survived() {
         let names = MentionedNames { node: incident.node.clone(), ..MentionedNames::default() };
         fill_placeholders(advice::CHECK_NETWORK, &names, None)
     } else {
-        action(incident.cause).to_owned()
-    }
+        return general_step(incident.cause);
+    };
+    StepV1::new(clause, [])
+}
+
+/// Returns the next step after a cause, whatever else the logs show.
+fn general_step(cause: Cause) -> StepV1 {
+    let commands = match cause {
+        Cause::Unknown => vec![CommandV1::on_server(GET_CLUSTER_LOGS)],
+        Cause::StartFailed => {
+            let collect = Source::Collector.instruction().into_iter().flat_map(|(_, commands)| commands);
+            collect.chain([CommandV1::callboard("report callboard-NODE-TIME.json")]).collect()
+        }
+        _ => Vec::new(),
+    };
+    StepV1::new(IncidentAdvice::for_cause(cause).recommended_action, commands)
 }
 
 fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -> Vec<String> {
@@ -176,13 +228,17 @@ fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -
         .iter()
         .any(|doubt| matches!(doubt, Doubt::OldLogMissing | Doubt::OldLogSilent | Doubt::OldLogTranslated));
     let by_error_log = match cause {
-        Cause::Unknown => Some("whether this was a planned move or a failed health check; cluster.log can"),
+        Cause::Unknown => {
+            Some("whether this was a planned move or a failed health check; cluster.log shows that")
+        }
         Cause::AdminMove if !incident.is_cause_certain => Some(
-            "whether a failed health check took the role offline instead, which reads alike; cluster.log can",
+            "whether a failed health check took the role offline instead, which looks the same here; cluster.log shows that",
         ),
-        Cause::QuorumLost => Some("whether the Cluster service lost quorum or was stopped; cluster.log can"),
+        Cause::QuorumLost => {
+            Some("whether the Cluster service lost quorum or was stopped; cluster.log shows that")
+        }
         Cause::NodeStopped if !incident.is_cause_certain => {
-            Some("whether the Cluster service was stopped or lost quorum; cluster.log can")
+            Some("whether the Cluster service was stopped or lost quorum; cluster.log shows that")
         }
         _ => None,
     };
@@ -194,11 +250,11 @@ fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -
     // The logs of the cluster show whether the node went down with SQL Server.
     let is_settled = |later: &Cause| matches!(later, Cause::HeartbeatsLost | Cause::SqlStopped);
     if incident.fatal_exception().is_some() {
-        questions = vec!["what raised the exception; the memory dump can"];
+        questions = vec!["what raised the exception; the memory dump shows that"];
     } else if cause == Cause::Crashed && incident.consequences.iter().any(is_settled) {
         questions = vec!["why it ended"];
     } else if incident.has_lost_node_survived() {
-        questions = vec!["whether that node was cut off or stood still"];
+        questions = vec!["whether that node was cut off or frozen"];
     }
     questions.into_iter().map(str::to_owned).chain(history::open_questions(incident, files)).collect()
 }

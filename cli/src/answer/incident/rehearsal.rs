@@ -36,11 +36,11 @@ pub(super) fn caveat(incident: &Incident) -> Option<&'static str> {
         _ if incident.consequences.iter().any(|later| *later == Quarantined || later.prevents_failover()) => {
             None
         }
-        (SqlStopped, None | Some(RoleKind::AvailabilityGroup)) => {
-            Some("No verb stops a replica's service in an orderly way. A crash ends alike, with other times.")
-        }
+        (SqlStopped, None | Some(RoleKind::AvailabilityGroup)) => Some(
+            "the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ",
+        ),
         (StorageLost, Some(RoleKind::AvailabilityGroup)) => Some(
-            "No verb takes a disk from a replica. This fails the group, as the loss of a database does with DB_FAILOVER.",
+            "the rehearsal fails the AG instead of its disk, as the loss of a database does with DB_FAILOVER",
         ),
         _ => None,
     }

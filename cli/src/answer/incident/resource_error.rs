@@ -3,8 +3,9 @@
 use callboard_validator::logs::{Cause, Incident, Observation};
 
 use super::fill_placeholders;
+use crate::json::parts::{CommandV1, StepV1};
+use crate::reference::messages::find::{LoggedMessage, MatchQuality, MessageSearchResult};
 use crate::reference::messages::{Entry, find_by_status_code};
-use crate::text::phrases::to_sentence;
 
 /// An error code that a resource reported in a log, with its explanation if callboard knows the code.
 pub(super) struct ResourceError<'a> {
@@ -36,9 +37,9 @@ impl<'a> ResourceError<'a> {
         self.describe_with_prefix("{resource} reports")
     }
 
-    /// Returns the sentence about a resource error for the incident's summary.
-    pub(super) fn summary_sentence(&self) -> String {
-        to_sentence(&self.describe_with_prefix("{resource} failed after"))
+    /// Returns the clause about a resource error for the incident's summary.
+    pub(super) fn summary_clause(&self) -> String {
+        self.describe_with_prefix("{resource} failed after")
     }
 
     /// Returns what a resource's logged error does not reveal, worded to complete the sentence "This log
@@ -50,16 +51,20 @@ impl<'a> ResourceError<'a> {
         }
     }
 
-    pub(super) fn repair_advice(&self) -> String {
-        let fix = match self.known_explanation {
-            Some(entry) => format!("{} {}", entry.cause, entry.fix),
-            None => format!(
-                "Read line {}, and look up the error with `certutil -error {}`.",
-                self.log_observation.line,
-                self.format_code()
-            ),
-        };
-        format!("{fix} Then bring the role online if it is still failed.")
+    pub(super) fn known_message(&self) -> Option<LoggedMessage> {
+        let found = MessageSearchResult::of(vec![self.known_explanation?], MatchQuality::Full);
+        Some(LoggedMessage { text: self.code.to_string(), found })
+    }
+
+    pub(super) fn next_step(&self) -> StepV1 {
+        if self.known_explanation.is_some() {
+            return StepV1::new("after the fix, bring the role online if it is still failed", []);
+        }
+        let clause = format!(
+            "read line {}, and look up the error before you bring the role online",
+            self.log_observation.line
+        );
+        StepV1::new(clause, [CommandV1::on_server(format!("certutil -error {}", self.format_code()))])
     }
 
     fn describe_with_prefix(&self, start: &str) -> String {

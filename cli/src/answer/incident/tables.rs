@@ -1,6 +1,6 @@
 //! The tables of `explain` about logs: the history, the timeline of an incident, and a list of incidents.
 
-use callboard_validator::logs::Cause;
+use callboard_validator::logs::{Cause, Intent};
 
 use crate::json::answer::TableV1;
 use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
@@ -52,7 +52,7 @@ impl LogTables {
             let start = [change.place.date_and_time(), change.role.clone()];
             start.into_iter().chain(change.cells.clone()).collect()
         };
-        let columns = ["WHEN", "ROLE", "FROM", "TO", "AWAY", "WHY"];
+        let columns = ["WHEN", "ROLE", "FROM", "TO", "DOWNTIME", "CAUSE"];
         TableV1 { more, ..TableV1::of(&columns, history[more..].iter().map(row).collect(), limit) }
     }
 
@@ -67,7 +67,7 @@ impl LogTables {
                 incident.summary.clone(),
             ]
         };
-        let columns = ["WHEN", "LOG", "CAUSE", "INCIDENT WITHOUT A MOVE"];
+        let columns = ["WHEN", "LOG", "CAUSE", "INCIDENT WITHOUT A FAILOVER"];
         TableV1 { more, ..TableV1::of(&columns, incidents[more..].iter().map(row).collect(), limit) }
     }
 
@@ -93,12 +93,15 @@ pub(crate) fn most_telling(records: &[LogRecordV1], limit: usize) -> Vec<&LogRec
 /// Chooses the incidents to print in full. The first is the answer: the latest that touched a primary.
 pub(crate) fn incidents_in_full(logs: &LogAnalysisV1, only_first: bool) -> Vec<&IncidentV1> {
     let mut shown: Vec<&IncidentV1> = logs.incidents.iter().collect();
-    let touches_primary =
-        |one: &&IncidentV1| !one.changes.is_empty() || one.is_fault && !one.is_in_error_logs_only;
+    let touches_primary = |one: &&IncidentV1| {
+        !one.changes.is_empty()
+            || one.has_failed_start
+            || one.intent == Intent::Fault && !one.is_in_error_logs_only
+    };
     let first = if !logs.history.is_empty() {
         shown.iter().rposition(touches_primary)
     } else if only_first {
-        shown.iter().rposition(|one| one.is_fault).or(shown.len().checked_sub(1))
+        shown.iter().rposition(|one| one.intent == Intent::Fault).or(shown.len().checked_sub(1))
     } else {
         // The first line must name a cause if any log shows one.
         shown.sort_by_key(|incident| incident.cause == Cause::Unknown.name());

@@ -6,6 +6,7 @@ pub(crate) mod existing_problems;
 pub(crate) mod failure_causes;
 pub(crate) mod origin;
 mod plan_reasons;
+pub(crate) mod known_message;
 pub(crate) mod recovery;
 pub(crate) mod replicas;
 pub(crate) mod risks;

@@ -8,7 +8,7 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::json::explain::ExplainV1;
 use crate::json::write_json;
-use crate::reference::messages::find::{MessageSearchResult, find};
+use crate::reference::messages::find::{MatchQuality, MessageSearchResult, search_messages};
 use crate::reference::messages::{Entry, entries};
 use crate::render;
 use crate::render::layout::LayoutWriter;
@@ -24,7 +24,12 @@ pub(super) fn print_check(
     let entry = |result: &CheckResult| entries().find(|entry| entry.id == entry_id(*result));
     let mut matches: Vec<&Entry> = output.results.iter().filter_map(entry).collect();
     // A post can have an error message beside the check.
-    let messages = find(query).into_iter().filter(|found| matches.iter().all(|known| known.id != found.id));
+    let beside = search_messages(query);
+    let messages = beside
+        .matches
+        .iter()
+        .copied()
+        .filter(|found| beside.advice_applies(found) && matches.iter().all(|known| known.id != found.id));
     matches.extend(messages.collect::<Vec<_>>());
     let tickets = describe_tickets(output);
     match format {
@@ -38,7 +43,7 @@ pub(super) fn print_check(
                 )?;
                 writeln!(io.out)?;
             }
-            let found = MessageSearchResult { matches, ..MessageSearchResult::default() };
+            let found = MessageSearchResult::of(matches, MatchQuality::Full);
             render::message::print_search_result("", &found, &mut LayoutWriter::for_standard_output(io))?;
         }
     }

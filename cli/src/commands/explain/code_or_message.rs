@@ -10,21 +10,24 @@ use callboard_validator::syntax::nearest::nearest;
 
 use super::clocks::ClockOptions;
 use super::input::{self, ExplainInput};
+use crate::analysis::lessons;
 use crate::answer;
-use crate::answer::incident::lines::{RowLimits, cause_parts, log_parts};
-use crate::answer::incident::tables::LogTables;
+use crate::answer::incident::lines::{RowLimits, describe_cause, describe_logs};
+use crate::answer::incident::tables::{LogTables, incidents_in_full};
 use crate::commands::Format;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
+use crate::json::answer::AnswerV1;
 use crate::json::explain::ExplainV1;
 use crate::json::incident::LogAnalysisV1;
-use crate::json::parts::PartsV1;
 use crate::json::write_json;
 use crate::library;
 use crate::reference::coverage::Source;
-use crate::reference::messages::find::{MessageSearchResult, find, search_messages};
-use crate::reference::messages::{Entry, entries};
+use crate::reference::messages::entries;
+use crate::reference::messages::find::{
+    LoggedMessage, MatchQuality, MessageSearchResult, find, search_log_errors, search_messages,
+};
 use crate::render;
 use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
@@ -72,8 +75,8 @@ impl ExplainFormat {
     }
 }
 
-/// The maximum size of a log in which `explain` also looks up individual error messages, besides finding
-/// incidents.
+/// The maximum size of a log in which `explain` looks up the whole text. Of a longer one, it looks up a
+/// sample of each error.
 const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
 
 /// Runs `callboard explain`: prints the documentation of a validation rule or cited source, explains the
@@ -156,83 +159,119 @@ fn print_built_in_example(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
 fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let is_log = input.is_log();
     let foreign_file = (!is_log).then(|| input.foreign_file_error()).flatten();
-    let ExplainInput { query_text: text, logs, file_summaries: files, skipped } = input;
+    let ExplainInput { query_text: text, logs, file_summaries: files, skipped, .. } = input;
     let missing_file = input::missing_file_error(&args.words);
+    let cause = Cause::ALL
+        .iter()
+        .find(|cause| **cause != Cause::Unknown && cause.name().eq_ignore_ascii_case(text.trim()));
     let is_too_long = is_log && text.len() > MAX_SEARCHED_LOG_BYTES;
     let found = if is_too_long || missing_file.is_some() {
         MessageSearchResult::default()
     } else {
         search_messages(&text)
     };
-    let logs = answer::incident::describe_diagnosis(&logs.diagnose(), &files, &skipped);
-    let cause = Cause::ALL
-        .iter()
-        .find(|cause| **cause != Cause::Unknown && cause.name().eq_ignore_ascii_case(text.trim()));
+    let diagnosis = logs.diagnose();
+    let logs = answer::incident::describe_diagnosis(&diagnosis, &files, &skipped);
     let has_incidents = !logs.incidents.is_empty();
-    let shows_logs = is_log || found.matches.is_empty() && has_incidents;
+    if is_log || (has_incidents && matches!(found.quality, MatchQuality::None | MatchQuality::Topic)) {
+        let has_cause = diagnosis.incidents.iter().any(|incident| incident.cause != Cause::Unknown);
+        let whole = (!is_too_long && !has_cause).then_some(text.as_str());
+        // Any error in a long log would pass for the cause of its incidents.
+        let samples = diagnosis.error_samples.iter().map(String::as_str).filter(|_| !has_incidents);
+        let known = search_log_errors(whole).or_else(|| search_log_errors(samples));
+        drop(diagnosis);
+        let query = if is_log { args.words.join(" ") } else { text };
+        print_logs(LogFindings { query, logs, files, found, known }, args, io)?;
+        return Ok(Exit::Ok);
+    }
+
+    let is_answered = cause.is_some() || !found.matches.is_empty();
+    let about_file =
+        missing_file.or(foreign_file).or_else(|| input::folder_error(&args.words)).filter(|_| !is_answered);
+    let lesson = lessons::names().find(|name| name.replace('-', " ").eq_ignore_ascii_case(text.trim()));
+    let answer = match cause {
+        Some(cause) => describe_cause(*cause),
+        None => answer::message::describe(&text, &found, lesson, args.verbose),
+    };
+    if is_answered {
+        render::parts::announce_verdict(&answer.parts, io)?;
+    }
+    match args.format.without_page() {
+        Format::Json => {
+            let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
+            let mut result = ExplainV1::found(&text, &found).with_logs(has_records.then_some(logs));
+            result.parts = about_file.is_none().then_some(answer.parts);
+            write_json(&result, io.out)?;
+        }
+        Format::Text if about_file.is_some() => {}
+        Format::Text
+            if cause.is_some() || matches!(found.quality, MatchQuality::None | MatchQuality::Topic) =>
+        {
+            let sentences =
+                |layout: &mut LayoutWriter<'_>| render::answer::print_answer(&answer, &[], layout);
+            render::parts::print_answer(&answer.parts, &sentences, Detail::Only, io)?;
+        }
+        Format::Text => {
+            let in_full = |layout: &mut LayoutWriter<'_>| {
+                render::message::print_search_result(&text, &found, layout)?;
+                render::message::print_source_ids(if args.verbose { &found.matches } else { &[] }, layout.out)
+            };
+            render::parts::print_answer(&answer.parts, &in_full, Detail::of(args.verbose), io)?;
+        }
+    }
+    if is_answered { Ok(Exit::Ok) } else { Err(about_file.unwrap_or(Error::NothingKnown { asked: text })) }
+}
+
+/// All that was found in some logs.
+struct LogFindings {
+    query: String,
+    logs: LogAnalysisV1,
+    files: Vec<(String, LogSummary)>,
+    /// The known messages in a short log, whether or not they are errors.
+    found: MessageSearchResult,
+    /// The most telling known error, if no incident has a cause.
+    known: Option<LoggedMessage>,
+}
+
+fn print_logs(findings: LogFindings, args: &Args, io: &mut Io<'_>) -> Result<(), Error> {
+    let LogFindings { query, logs, files, found, known } = findings;
     let tables =
         LogTables { has_several_log_files: files.len() > 1, common_folder_len: common_folder_len(&files) };
-    let has_no_cause = logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name());
-    let in_log: &[&Entry] = if has_no_cause { &found.matches } else { &[] };
-    let parts = if shows_logs {
-        Some(fit_log_parts(&logs, tables, in_log.first().map(|entry| (*entry, text.as_str()))))
-    } else if let Some(cause) = cause {
-        Some(cause_parts(*cause))
-    } else {
-        answer::message::message_parts(&text, &found)
-    };
-    if let Some(parts) = &parts {
-        render::parts::announce_verdict(parts, io)?;
-    }
-    let sentences = |layout: &mut LayoutWriter<'_>| {
-        if shows_logs {
-            IncidentPrinter { is_verbose: args.verbose, tables }.print_log_analysis(&logs, layout)?;
-            return render::message::print_messages_in_log(&text, in_log, layout);
+    let answer = fit_to_console(&logs, tables, known.as_ref());
+    let of_incident = incidents_in_full(&logs, true).first().and_then(|incident| incident.error.as_ref());
+    render::parts::announce_verdict(&answer.parts, io)?;
+    match args.format {
+        ExplainFormat::Html => {
+            io.out.write_all(report::history::render_page(&logs, &answer.parts, &files, tables).as_bytes())?
         }
-        render::message::print_search_result(&text, &found, layout)?;
-        if args.verbose {
-            render::message::print_source_ids(&found.matches, layout.out)?;
+        ExplainFormat::Text => {
+            let in_full = |layout: &mut LayoutWriter<'_>| {
+                IncidentPrinter { is_verbose: args.verbose, tables }
+                    .print_log_analysis(&logs, &answer, layout)?;
+                let Some(LoggedMessage { text, found }) = &known else { return Ok(()) };
+                writeln!(layout.out, "\nKnown messages in these lines:\n")?;
+                render::message::print_search_result(text, found, layout)
+            };
+            render::parts::print_answer(&answer.parts, &in_full, Detail::of(args.verbose), io)?;
         }
-        Ok(())
-    };
-    match (args.format.without_page(), parts) {
-        (_, Some(parts)) if shows_logs && args.format == ExplainFormat::Html => {
-            io.out.write_all(report::history::render_page(&logs, &parts, &files, tables).as_bytes())?;
-        }
-        (Format::Text, Some(parts)) if cause.is_some() => {
-            let same =
-                |layout: &mut LayoutWriter<'_>| render::parts::print_parts(&parts, Detail::Only, layout);
-            render::parts::print_answer(&parts, &same, Detail::Only, io)?;
-        }
-        (Format::Text, Some(parts)) => {
-            render::parts::print_answer(&parts, &sentences, Detail::of(args.verbose), io)?;
-        }
-        (Format::Text, None) => sentences(&mut LayoutWriter::for_standard_output(io))?,
-        (Format::Json, parts) => {
-            let query = if is_log { &args.words.join(" ") } else { &text };
-            let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
-            let mut result = ExplainV1::matches(query, found.matches.iter().copied())
-                .with_similar_messages(&found.similar_messages)
-                .with_logs(has_records.then_some(logs));
-            result.parts = parts;
+        ExplainFormat::Json => {
+            let found = of_incident.or(known.as_ref()).map_or(&found, |error| &error.found);
+            let mut result = ExplainV1::found(&query, found).with_logs(Some(logs));
+            result.parts = Some(answer.parts);
             write_json(&result, io.out)?;
         }
     }
-    if shows_logs || cause.is_some() || !found.matches.is_empty() {
-        return Ok(Exit::Ok);
-    }
-    let about_file = missing_file.or(foreign_file).or_else(|| input::folder_error(&args.words));
-    Err(about_file.unwrap_or(Error::NothingKnown { asked: text }))
+    Ok(())
 }
 
-/// Lays out what logs show, with as many rows in its tables as fit a console.
-fn fit_log_parts(logs: &LogAnalysisV1, tables: LogTables, known: Option<(&Entry, &str)>) -> PartsV1 {
+/// Describes what logs show, with as many rows in its tables as fit a console.
+fn fit_to_console(logs: &LogAnalysisV1, tables: LogTables, known: Option<&LoggedMessage>) -> AnswerV1 {
     let mut limits = RowLimits::FULL;
     loop {
-        let parts = log_parts(logs, tables, known, limits);
+        let answer = describe_logs(logs, tables, known, limits);
         match limits.shortened() {
-            Some(shorter) if !render::parts::fits_console(&parts) => limits = shorter,
-            _ => return parts,
+            Some(shorter) if !render::parts::fits_console(&answer.parts) => limits = shorter,
+            _ => return answer,
         }
     }
 }

@@ -14,6 +14,7 @@ use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 use crate::library::{self, BuiltInFileOrFolder};
+use crate::saved_answer::is_saved_answer;
 
 /// The maximum size of a pasted message. A longer file is read to its end only if a log record starts within
 /// this many bytes.
@@ -32,6 +33,8 @@ pub(super) struct ExplainInput {
     pub(super) file_summaries: Vec<(String, LogSummary)>,
     /// The files in folders that could not be read, each with the reason.
     pub(super) skipped: Vec<SkippedFile>,
+    /// Whether a folder has a file that only looks like a log.
+    has_unread_notes: bool,
 }
 
 impl ExplainInput {
@@ -43,7 +46,7 @@ impl ExplainInput {
             query_text: text,
             logs,
             file_summaries: vec![(String::new(), summary)],
-            skipped: Vec::new(),
+            ..ExplainInput::default()
         })
     }
 
@@ -59,6 +62,11 @@ impl ExplainInput {
                     .map_err(|why| Error::Unreadable { name: name.clone(), why: why.to_string() })?;
             }
         }
+        // Without any log beside them, such files are what the user means.
+        if input.has_unread_notes && !input.is_log() && !names.iter().any(|name| name == STANDARD_INPUT) {
+            let files = Vec::from_iter(input.file_summaries.into_iter().map(|(name, _)| name));
+            return Ok(ExplainInput { skipped: input.skipped, ..ExplainInput::from_files(&files, io)? });
+        }
         match input.skipped.first() {
             Some(SkippedFile { name, why, .. }) if input.file_summaries.is_empty() => {
                 Err(Error::Unreadable { name: name.clone(), why: why.clone() })
@@ -70,7 +78,7 @@ impl ExplainInput {
     fn append_folder(&mut self, folder: &str, io: &Io<'_>) {
         for name in inputs::list_possible_logs(&path_from_portable_name(folder)) {
             if let Err(why) = self.append_file(&name, FileNameOrigin::Named, io) {
-                self.skipped.push(SkippedFile { name, why: why.to_string(), is_binary: false });
+                self.skipped.push(SkippedFile { name, why: why.to_string(), is_expected: false });
             }
         }
     }
@@ -90,7 +98,12 @@ impl ExplainInput {
             if !is_in_folder {
                 return Err(why.into());
             }
-            self.skipped.push(SkippedFile { name: name.to_owned(), why, is_binary: true });
+            self.skipped.push(SkippedFile { name: name.to_owned(), why, is_expected: true });
+            return Ok(());
+        }
+        if is_saved_answer(&text) {
+            let why = "it is an answer of callboard, not a log".to_owned();
+            self.skipped.push(SkippedFile { name: name.to_owned(), why, is_expected: true });
             return Ok(());
         }
         let is_long = start.len() == MAX_MESSAGE_BYTES;
@@ -103,6 +116,13 @@ impl ExplainInput {
         // A file that only looks like a log is read too, so that the answer can say that it was not understood.
         let is_log = preview.is_log() || preview.has_unknown_format() || preview.first_unread_line.is_some();
         if is_in_folder && !is_log && !inputs::is_named_like_error_log(Path::new(name)) {
+            return Ok(());
+        }
+        // Notes beside the logs quote their phrases. Such a file is reported as not understood, and proves nothing.
+        if is_in_folder && !preview.is_log() && !inputs::is_named_like_error_log(Path::new(name)) {
+            self.logs.read_named(name, &mut std::io::empty())?;
+            self.file_summaries.push((name.to_owned(), preview));
+            self.has_unread_notes = true;
             return Ok(());
         }
         if self.query_text.len() < MAX_MESSAGE_BYTES {

@@ -7,7 +7,7 @@ use crate::disk::{STANDARD_INPUT, path_from_portable_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
-use crate::reference::symptoms::recognize;
+use crate::reference::messages::logon::recognize;
 
 pub(super) fn read(argument: &str, estate: &str, io: &Io<'_>) -> Result<ReportedError, Error> {
     let usage = |help: &str| Error::Usage { what: "--error", help: help.to_owned() };

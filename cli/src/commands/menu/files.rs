@@ -7,7 +7,7 @@ use callboard_validator::import::{self, FileCommand};
 use crate::commands::report::is_plan_file;
 use crate::inputs::{has_extension, read_text};
 use crate::io::Io;
-use crate::reference::symptoms::recognize;
+use crate::reference::messages::logon::recognize;
 
 /// The files of the user, by what is done with them.
 #[derive(Default)]

@@ -9,14 +9,15 @@ use callboard_validator::check;
 use callboard_validator::words::releases;
 
 use super::output_name::{format_named_by, save_result};
+use super::overwrite::describe_protected;
 use crate::disk::restricted::RestrictedFiles;
 use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
+use crate::inputs;
 use crate::io::Io;
 use crate::library::BuiltInOverlayReader;
-use crate::{cluster_exports, inputs};
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Files")]
@@ -90,12 +91,10 @@ impl FileOptions {
         if let Some(file) =
             file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > bom.len())
         {
-            if output_was_read.into_inner()
-                && file.expected_old_content.as_deref().is_some_and(cluster_exports::is_recognized_export)
-            {
+            let old = file.expected_old_content.as_deref().unwrap_or_default();
+            if let Some(what) = describe_protected(&file.path, old, &result, output_was_read.into_inner()) {
                 io.out.write_all(&result)?;
-                let why = "it is one of the exports, and a result never replaces that: name another file"
-                    .to_owned();
+                let why = format!("it is {what}, and a result never replaces that: name another file");
                 return Err(Error::Unwritable { name: portable_file_name(&file.path), why });
             }
 

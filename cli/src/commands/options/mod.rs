@@ -2,6 +2,7 @@
 
 pub(crate) mod files;
 pub(crate) mod output_name;
+mod overwrite;
 pub mod selection;
 pub mod verbs;
 pub(crate) mod view;

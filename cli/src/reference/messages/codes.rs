@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::words::{MessageWord, hash_word};
-use super::{Code, Entry};
+use super::{Code, Entry, entries};
 
 /// Maximum numbers that are taken from one query. Further numbers are ignored.
 const MAX_NUMBERS_PER_QUERY: usize = 200;
@@ -22,6 +22,8 @@ const MIN_UNAMBIGUOUS_ERROR_NUMBER: u32 = 5_000;
 const MIN_UNAMBIGUOUS_EVENT_ID: u32 = 7_000;
 /// Smallest number that counts as a code without a label such as `error`, unless it is the whole query.
 const MIN_BARE_CODE_NUMBER: u32 = 100;
+/// The number under which scripts raise the errors of others again.
+const FIRST_USER_ERROR: u32 = 50_000;
 /// Smallest decimal number that is read as an HRESULT or NTSTATUS.
 const MIN_DECIMAL_STATUS_CODE: u32 = 1 << 24;
 /// The upper half of an HRESULT that wraps a Win32 error.
@@ -90,6 +92,8 @@ pub(super) struct ErrorCodeQuery {
     /// The count of words in the query that are not numbers.
     non_numeric_word_count: usize,
     mentions_cluster: bool,
+    /// Whether the query names SQL Server as the source of an event.
+    is_from_sql_server: bool,
     /// Whether the query contains the tag of a `cluster.log` component, such as `[RES]`.
     is_cluster_log: bool,
     /// Whether a known message text was found in the query, which makes its numbers more likely to be known
@@ -107,6 +111,9 @@ impl ErrorCodeQuery {
                 list_label = list_label.filter(|_| word.is_one_of(&["and", "or"]));
                 continue;
             };
+            if is_of_other_list(words, position) {
+                continue;
+            }
             // A label holds for a list such as `events 1135, 1177 and 1069`, but not for a date behind it.
             list_label = find_code_kind_label(words, position, is_about_kerberos)
                 .or(list_label.filter(|_| word.preceding_separator.len() <= 3 && value < 2_000));
@@ -141,6 +148,9 @@ impl ErrorCodeQuery {
             word_hashes: keys,
             non_numeric_word_count: other_words,
             mentions_cluster,
+            is_from_sql_server: words
+                .windows(2)
+                .any(|pair| pair[0].is_one_of(&["source"]) && pair[1].is_one_of(&["mssqlserver", "mssql"])),
             is_cluster_log: is_cluster_trace,
             has_known_message_text: false,
         }
@@ -150,6 +160,21 @@ impl ErrorCodeQuery {
     /// it an error, an event or nothing.
     pub(super) fn has_code_number(&self, entry: &Entry) -> bool {
         entry.codes.iter().any(|code| self.numbers.iter().any(|number| Some(number.value) == code.number()))
+    }
+
+    /// Whether the query gives numbers of SQL Server errors, none of which is known. A text that only resembles
+    /// that of this error is then another one.
+    pub(super) fn has_only_unknown_numbers_for(&self, entry: &Entry) -> bool {
+        let is_known =
+            |number: &NumberInQuery| entries().any(|known| known.codes.contains(&Code::Sql(number.value)));
+        let is_stated = |number: &&NumberInQuery| {
+            number.code_kind_label == CodeKindLabel::SqlServerError
+                && (MIN_BARE_CODE_NUMBER..FIRST_USER_ERROR).contains(&number.value)
+        };
+        let mut stated = self.numbers.iter().filter(is_stated).peekable();
+        entry.codes.iter().any(|code| matches!(code, Code::Sql(_)))
+            && stated.peek().is_some()
+            && !stated.any(is_known)
     }
 
     /// Drops the query's numbers that already belong to a known message found in it, as part of its text or
@@ -198,17 +223,20 @@ impl ErrorCodeQuery {
             Code::Event(source, _) if !is_status => self.match_event_id(number, source),
             Code::Sql(_)
                 if label == CodeKindLabel::SqlServerError
-                    || label == CodeKindLabel::EventId && value >= MIN_UNAMBIGUOUS_EVENT_ID =>
+                    || label == CodeKindLabel::EventId
+                        && (value >= MIN_UNAMBIGUOUS_EVENT_ID || self.is_from_sql_server) =>
             {
                 Some(CodeMatchConfidence::NumberWithMatchingLabel)
             }
             Code::Win32(_) if label == CodeKindLabel::Win32Error => {
                 Some(CodeMatchConfidence::NumberWithMatchingLabel)
             }
+            // SQL Server's numbers are never hexadecimal, and the cluster reports those of Windows.
+            Code::Sql(_) if is_status || (self.is_cluster_log && value < 10_000) => None,
             Code::Win32(_) | Code::Sql(_) if label == CodeKindLabel::UnspecifiedError => {
                 let is_plausible = is_short
-                    || self.has_known_message_text
-                    || self.mentions_cluster
+                    || (self.has_known_message_text || self.mentions_cluster)
+                        && (value >= MIN_BARE_CODE_NUMBER || is_status)
                     || self.is_cluster_log && matches!(code, Code::Win32(_))
                     || value >= MIN_UNAMBIGUOUS_ERROR_NUMBER;
                 Some(if is_plausible {
@@ -281,7 +309,7 @@ impl ErrorCodeQuery {
 
 /// Parses a number such as `0x80070005`, `80070005`, `-2147024891`, `1069` or `event1069`. Also returns
 /// whether it is written like an HRESULT or NTSTATUS.
-fn parse_number(word: &MessageWord<'_>) -> Option<(u32, bool)> {
+pub(super) fn parse_number(word: &MessageWord<'_>) -> Option<(u32, bool)> {
     let text = word.text.to_ascii_lowercase();
     if let Some(digits) = text.strip_prefix("0x") {
         return Some((u32::from_str_radix(digits, 16).ok()?, true));
@@ -296,6 +324,24 @@ fn parse_number(word: &MessageWord<'_>) -> Option<(u32, bool)> {
         if is_status && word.preceding_separator.ends_with('-') { value.wrapping_neg() } else { value },
         is_status,
     ))
+}
+
+/// Whether a number only looks like an error of Windows: the half of an HRESULT of another facility, the exit code
+/// of a program, or a network provider's own number.
+fn is_of_other_list(words: &[MessageWord<'_>], position: usize) -> bool {
+    const MAX_WORDS_AFTER_FACILITY: usize = 7;
+    let before = &words[position.saturating_sub(MAX_WORDS_AFTER_FACILITY)..position];
+    if words[position].text.parse::<u16>().is_err() {
+        return false;
+    }
+    let after_facility = before.iter().skip_while(|word| !word.is_one_of(&["facility", "facilitycode"]));
+    match before {
+        [.., first, label] if first.is_one_of(&["provider", "interfaces"]) && label.is_one_of(&["error"]) => {
+            true
+        }
+        [.., first, label] if first.is_one_of(&["exit", "facility"]) && label.is_one_of(&["code"]) => true,
+        _ => after_facility.filter(|word| word.is_number()).take(1).any(|facility| facility.text != "7"),
+    }
 }
 
 fn find_code_kind_label(

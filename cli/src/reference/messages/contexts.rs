@@ -2,7 +2,7 @@
 
 use super::Entry;
 use super::index::has_same_words;
-use super::words::{MessageWord, split_words};
+use super::words::{MessageWord, WordSet, split_words};
 
 /// Maximum words around an ambiguous message, such as "Access is denied", for the query to count as giving no
 /// context. The limit is zero for a message with only one specific meaning, because that meaning applies to a
@@ -23,17 +23,14 @@ pub(super) fn narrow_messages_by_context(
     found: &mut Vec<&'static Entry>,
     query: &[MessageWord<'_>],
     matched_words: &[usize],
+    void_advice: &[&str],
 ) -> bool {
-    let has_phrase = |phrase: &&str| {
-        let phrase = split_words(phrase);
-        query.windows(phrase.len()).any(|window| has_same_words(window, &phrase))
-    };
+    let words = WordSet::new(query);
     let is_found = |entry: &Entry| found.iter().any(|other| other.id == entry.id);
     let meanings = |general: &&'static Entry| {
-        let by_text: Vec<&Entry> = general.more_specific_messages().filter(|entry| is_found(entry)).collect();
-        let by_context = || {
-            general.more_specific_messages().filter(|entry| entry.context.iter().any(has_phrase)).collect()
-        };
+        let special = || general.more_specific_messages().filter(|entry| !void_advice.contains(&entry.id));
+        let by_text: Vec<&Entry> = special().filter(|entry| is_found(entry)).collect();
+        let by_context = || special().filter(|entry| words.has_any(entry.context)).collect();
         let chosen = if by_text.is_empty() { by_context() } else { by_text };
         if chosen.is_empty() { vec![*general] } else { chosen }
     };
@@ -43,21 +40,26 @@ pub(super) fn narrow_messages_by_context(
     else {
         return false;
     };
-    let boilerplate = split_words(BOILERPLATE_WORDS);
-    let is_context = |(position, word): &(usize, &MessageWord<'_>)| {
-        !word.is_number()
-            && !matched_words.contains(position)
-            && boilerplate.iter().all(|other| other.hash != word.hash)
-    };
     let has_several = general.more_specific_messages().count() > 1;
     let allowed = if has_several { MAX_WORDS_AROUND_MESSAGE } else { 0 };
-    let has_no_context = query.iter().enumerate().filter(is_context).nth(allowed).is_none()
+    let has_no_context = count_context_words(query, matched_words) <= allowed
         && (has_several
             || general.more_specific_messages().any(|entry| may_appear_as(entry, general, query)));
     if has_no_context {
         found.splice(1..1, general.more_specific_messages());
     }
     has_no_context
+}
+
+/// Counts the words of a query that are not part of its message, and may tell where it comes from.
+pub(super) fn count_context_words(query: &[MessageWord<'_>], matched_words: &[usize]) -> usize {
+    let boilerplate = split_words(BOILERPLATE_WORDS);
+    let is_context = |(position, word): &(usize, &MessageWord<'_>)| {
+        !word.is_number()
+            && matched_words.binary_search(position).is_err()
+            && boilerplate.iter().all(|other| other.hash != word.hash)
+    };
+    query.iter().enumerate().filter(is_context).count()
 }
 
 /// Whether a special case can look like the query: it shares a code with its general message, or one of its

@@ -1,20 +1,46 @@
 //! Finds the known messages that explain a pasted text or an error code, the best match first.
+//!
+//! `candidate` takes the text apart, `choose` picks the answer, and `contexts` narrows a general message. `explain`,
+//! `hop --error` and the errors in logs all come through here.
 
-use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::codes::{CodeMatchConfidence, ErrorCodeQuery};
-use super::words::{MessageWord, split_words};
-use super::{Entry, contexts, entries, keywords, texts};
+use super::candidate::{Candidates, MatchRank};
+use super::choose::{self, Reading};
+use super::inner::InnerError;
+use super::traits::MessageKind;
+use super::words::{MessageWord, WordSet, split_words};
+use super::{Code, Entry, contexts, entries, keywords};
 
-/// Maximum entries that a search returns, unless it lists all meanings of one ambiguous message, such as
-/// "Access is denied".
+/// Maximum entries that a search returns, unless it lists a topic or all meanings of one ambiguous message, such
+/// as "Access is denied".
 pub const MAX_MATCHES: usize = 5;
 
 const MAX_SIMILAR_MESSAGES: usize = 3;
 
 /// Maximum words of a query in which typing errors are corrected.
 const MAX_WORDS_TO_SPELLCHECK: usize = 64;
+/// The number of unknown words around a Windows error from which they count as a message of their own.
+const MIN_WORDS_OF_OUTER_MESSAGE: usize = 8;
+/// Maximum words beside a hint with which it counts as a match.
+const MAX_WORDS_BESIDE_HINT: usize = 2;
+
+/// How well a query matches.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum MatchQuality {
+    /// It has the number of the error, or its whole text.
+    Full,
+    /// It has the text cut short, translated, or in slightly other words.
+    Close,
+    /// The message is known, but the error inside it is not.
+    OuterOnly,
+    /// A general error of Windows is known, but the message around it is not.
+    InnerOnly,
+    /// It is a few words that some entries mention.
+    Topic,
+    #[default]
+    None,
+}
 
 /// The result of searching the known messages for a query.
 #[derive(Debug, Default)]
@@ -23,17 +49,14 @@ pub(crate) struct MessageSearchResult {
     pub(crate) matches: Vec<&'static Entry>,
     /// Known messages that resemble the query and may be unrelated; empty if there are matches.
     pub(crate) similar_messages: Vec<&'static Entry>,
-    /// Whether the query is only an ambiguous message, such as "Access is denied", so that the matches list
-    /// all its specific meanings.
+    /// Whether the matches are the meanings of one number, or of a message such as "Access is denied".
     pub(crate) is_ambiguous_message: bool,
-}
-
-/// The reason why a known message matches a query, ordered from weakest to strongest.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum MatchRank {
-    ByErrorCode(CodeMatchConfidence),
-    /// The query contains a known message text. Holds the score of the match.
-    ByMessageText(usize),
+    pub(crate) quality: MatchQuality,
+    /// The error inside the best match.
+    pub(crate) inner: Option<InnerError>,
+    /// The ids of the matches whose own advice is for another inner error.
+    void_advice: Vec<&'static str>,
+    is_by_text: bool,
 }
 
 /// Returns the known messages that explain a query, the best match first. The list is empty if none matches.
@@ -45,46 +68,103 @@ pub fn find(query: &str) -> Vec<&'static Entry> {
 /// corrected, and then by keywords.
 pub(crate) fn search_messages(query: &str) -> MessageSearchResult {
     let words = split_words(query);
+    let all_words = Vec::from_iter(0..words.len());
     let named = find_by_id(query.trim());
     if !named.is_empty() {
-        return MessageSearchResult::from_matches(named, &words, &(0..words.len()).collect::<Vec<_>>());
+        return MessageSearchResult::of(named, MatchQuality::Full).narrowed(&words, &all_words);
     }
     let mut exact = find_by_text_and_code(&words);
-    if exact.matches.iter().any(|entry| !entry.wraps) || words.len() > MAX_WORDS_TO_SPELLCHECK {
+    if exact.matches.iter().any(|entry| !entry.wraps)
+        || exact.inner.is_some()
+        || words.len() > MAX_WORDS_TO_SPELLCHECK
+    {
         return exact;
     }
     let corrected = keywords::correct_spelling(&words);
-    let by_correction = corrected.as_deref().map(find_by_text_and_code).unwrap_or_default();
+    let mut by_correction = corrected.as_deref().map(find_by_text_and_code).unwrap_or_default();
     if by_correction.matches.len() > exact.matches.len() {
+        if by_correction.quality == MatchQuality::Full {
+            by_correction.quality = MatchQuality::Close;
+        }
         return by_correction;
     }
-    // One or two keywords must be spelled right, because almost anything resembles some known word.
-    let typed = corrected.filter(|corrected| corrected.len() > 2).unwrap_or(words);
-    let by_keywords =
-        if exact.matches.is_empty() { keywords::search_by_keywords(&typed) } else { Vec::new() };
-    if by_keywords.is_empty() {
-        if exact.matches.is_empty() {
-            exact.similar_messages.extend(keywords::find_titles_in_query(&typed));
-            dedup_and_truncate(&mut exact.similar_messages, MAX_SIMILAR_MESSAGES);
-        }
-        exact
-    } else {
-        MessageSearchResult::from_matches(by_keywords, &typed, &(0..typed.len()).collect::<Vec<_>>())
+    if !exact.matches.is_empty() {
+        return exact;
     }
+    let hinted = find_by_hint(&words);
+    let is_one_word = matches!(words[..], [only] if !only.is_number());
+    if let Some((entry, length)) = hinted
+        && words.len() <= length + MAX_WORDS_BESIDE_HINT
+        && !is_one_word
+    {
+        return MessageSearchResult::of(vec![entry], MatchQuality::Close).narrowed(&words, &all_words);
+    }
+    // One or two keywords must be spelled right, because almost anything resembles some known word.
+    let corrected = corrected.filter(|corrected| corrected.len() > 2);
+    let mut topics = [&words].into_iter().chain(&corrected).map(|typed| keywords::search_by_keywords(typed));
+    if let Some(topic) = topics.find(|topic| !topic.is_empty()) {
+        return MessageSearchResult::of(topic, MatchQuality::Topic);
+    }
+    exact.similar_messages.splice(..0, hinted.map(|(entry, _)| entry));
+    exact.similar_messages.extend(keywords::find_titles_in_query(corrected.as_ref().unwrap_or(&words)));
+    dedup_and_truncate(&mut exact.similar_messages, MAX_SIMILAR_MESSAGES);
+    exact
+}
+
+/// Finds the most telling known error among some passages of a log.
+pub(crate) fn search_log_errors<'a>(passages: impl IntoIterator<Item = &'a str>) -> Option<LoggedMessage> {
+    let weigh = |passage: &str| {
+        let text = String::from_iter(
+            passage.split_inclusive('\n').filter(|line| !line.contains("informational message")),
+        );
+        let found = find_by_text_and_code(&split_words(&text));
+        let best = found.matches.first()?;
+        // Healthy clusters log bare status codes all day, and any server has refused logins.
+        let is_identified =
+            found.is_by_text || best.codes.iter().any(|code| matches!(code, Code::Sql(_) | Code::Event(..)));
+        let is_error = is_identified && best.traits.kind != MessageKind::Routine;
+        let order =
+            (found.quality == MatchQuality::InnerOnly, !best.traits.symptoms.is_empty(), best.traits.kind);
+        is_error.then_some((order, LoggedMessage { text, found }))
+    };
+    passages.into_iter().filter_map(weigh).min_by_key(|(order, _)| *order).map(|(_, message)| message)
+}
+
+/// A passage of a log that has a known error.
+#[derive(Debug)]
+pub(crate) struct LoggedMessage {
+    pub(crate) text: String,
+    /// It has at least one match.
+    pub(crate) found: MessageSearchResult,
 }
 
 impl MessageSearchResult {
-    /// Builds a search result: replaces ambiguous messages by the meanings that the query points to, and
-    /// limits the number of matches. `matched_words` holds the indexes of the query's words that the first
-    /// entry matched.
-    fn from_matches(
-        mut matches: Vec<&'static Entry>,
-        query: &[MessageWord<'_>],
-        matched_words: &[usize],
-    ) -> MessageSearchResult {
-        let lacks_context = contexts::narrow_messages_by_context(&mut matches, query, matched_words);
-        dedup_and_truncate(&mut matches, if lacks_context { usize::MAX } else { MAX_MATCHES });
-        MessageSearchResult { matches, similar_messages: Vec::new(), is_ambiguous_message: lacks_context }
+    pub(crate) fn of(matches: Vec<&'static Entry>, quality: MatchQuality) -> MessageSearchResult {
+        MessageSearchResult { matches, quality, ..MessageSearchResult::default() }
+    }
+
+    /// Whether the cause and the fix of a match apply to the query.
+    pub(crate) fn advice_applies(&self, entry: &Entry) -> bool {
+        self.quality != MatchQuality::Topic && !self.void_advice.contains(&entry.id)
+    }
+
+    /// Returns the error inside the best match, if no entry accounts for it.
+    pub(crate) fn unknown_inner(&self) -> Option<&InnerError> {
+        let best = self.matches.first()?;
+        let is_open = self.quality == MatchQuality::OuterOnly || best.wraps;
+        self.inner
+            .as_ref()
+            .filter(|inner| is_open && inner.entry.is_none() && !inner.is_among(best.traits.covers))
+    }
+
+    /// Replaces ambiguous messages by the meanings that the query points to, and limits the number of matches.
+    /// `matched_words` holds the indexes of the query's words that the first entry matched.
+    fn narrowed(mut self, query: &[MessageWord<'_>], matched_words: &[usize]) -> MessageSearchResult {
+        let lacks_context =
+            contexts::narrow_messages_by_context(&mut self.matches, query, matched_words, &self.void_advice);
+        dedup_and_truncate(&mut self.matches, if lacks_context { usize::MAX } else { MAX_MATCHES });
+        self.is_ambiguous_message |= lacks_context;
+        self
     }
 }
 
@@ -106,40 +186,52 @@ fn find_by_id(query: &str) -> Vec<&'static Entry> {
     entries().filter(|entry| is_query(entry.id)).chain(entries().filter(is_source)).collect()
 }
 
+/// Finds the entry with the longest hint in a query, and returns it with the number of those words.
+pub(super) fn find_by_hint(query: &[MessageWord<'_>]) -> Option<(&'static Entry, usize)> {
+    let words = WordSet::new(query);
+    let hints = entries().flat_map(|entry| entry.traits.hints.iter().map(move |hint| (entry, hint)));
+    let found = hints.filter_map(|(entry, hint)| Some((entry, words.find(hint)?)));
+    // A single word such as NTLM can be part of any message.
+    let telling = found.filter(|(_, at)| at.len() > 1 || query.len() == 1 || query[at[0]].is_number());
+    telling.map(|(entry, at)| (entry, at.len())).max_by_key(|(_, length)| *length)
+}
+
 fn find_by_text_and_code(query: &[MessageWord<'_>]) -> MessageSearchResult {
-    let mut codes = ErrorCodeQuery::new(query);
-    let texts = texts::find_message_texts(query, &|entry| codes.has_code_number(entry));
-    let by_text: Vec<&Entry> = texts.matches.iter().map(|hit| hit.known_message).collect();
-    codes.drop_matched_numbers(
-        &texts.is_query_word_matched,
-        &[&by_text[..], &texts.with_other_reason].concat(),
-    );
-    let mut ranked: Vec<(&Entry, MatchRank)> =
-        texts.matches.iter().map(|hit| (hit.known_message, MatchRank::ByMessageText(hit.score))).collect();
-    let mut guesses = [texts.with_other_reason, texts.partial_matches].concat();
-    for entry in entries() {
-        match codes.best_confidence(entry) {
-            Some(CodeMatchConfidence::ProbablyUnrelated) => guesses.push(entry),
-            Some(confidence) => ranked.push((entry, MatchRank::ByErrorCode(confidence))),
-            None => {}
-        }
-    }
-    // A message that only wraps another comes after it. The meanings of a single number do not wrap each
-    // other.
-    let is_wrapper = |entry: &Entry| entry.wraps && !codes.is_single_code();
-    ranked.sort_by_key(|(entry, rank)| (is_wrapper(entry), Reverse(*rank)));
-    let Some((best, _)) = ranked.first() else {
+    let Candidates { found, mut guesses, is_single_code } = Candidates::of(query);
+    let readings = choose::rank(&found, query, is_single_code);
+    let Some(best) = readings.first() else {
         dedup_and_truncate(&mut guesses, MAX_SIMILAR_MESSAGES);
         return MessageSearchResult { similar_messages: guesses, ..MessageSearchResult::default() };
     };
-    let best_hits = texts.matches.iter().filter(|hit| hit.known_message.id == best.id);
-    let matched_words: Vec<usize> =
-        best_hits.flat_map(|hit| hit.matched_query_word_indexes.iter().copied()).collect();
-    MessageSearchResult::from_matches(
-        ranked.into_iter().map(|(entry, _)| entry).collect(),
-        query,
-        &matched_words,
-    )
+    let inner = best.message.inner.as_ref().and_then(|inner| inner.entry);
+    let others = readings[1..].iter().flat_map(|one| [one.entry, one.message.entry]);
+    let void = readings.iter().filter(|one| one.is_own_advice_void());
+    let mut result = MessageSearchResult {
+        matches: [best.entry, best.message.entry].into_iter().chain(inner).chain(others).collect(),
+        similar_messages: Vec::new(),
+        is_ambiguous_message: is_single_code && readings.len() > 1,
+        quality: MatchQuality::None,
+        inner: best.message.inner.clone(),
+        void_advice: void.map(|one| one.message.entry.id).collect(),
+        is_by_text: !matches!(best.message.rank, MatchRank::Code(_)),
+    }
+    .narrowed(query, &best.message.words);
+    result.quality = judge_quality(&result, best, query);
+    result
+}
+
+fn judge_quality(result: &MessageSearchResult, best: &Reading, query: &[MessageWord<'_>]) -> MatchQuality {
+    let has_unknown_outer = result.matches.iter().all(|entry| entry.is_windows_error())
+        && contexts::count_context_words(query, &best.message.words) >= MIN_WORDS_OF_OUTER_MESSAGE;
+    if !result.advice_applies(result.matches[0]) {
+        MatchQuality::OuterOnly
+    } else if has_unknown_outer {
+        MatchQuality::InnerOnly
+    } else if best.message.is_full {
+        MatchQuality::Full
+    } else {
+        MatchQuality::Close
+    }
 }
 
 renamed! { MOST => MAX_MATCHES }

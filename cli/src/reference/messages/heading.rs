@@ -1,7 +1,7 @@
 //! Chooses the error number or id that heads the explanation of a message.
 
 use super::words::split_words;
-use super::{Code, Entry};
+use super::{Code, Entry, entries};
 
 /// Smallest error code that is used as the heading of a message's explanation. Smaller numbers in a message
 /// are usually states, severities or times.
@@ -18,6 +18,20 @@ pub(crate) fn choose_heading(entry: &Entry, query: &str) -> String {
         let value = code.value();
         query.iter().any(|word| word.text == value)
     };
+    // The id of a pair names the first of its outer messages.
+    let outer = entries().filter(|outer| entry.traits.outer.contains(&outer.id));
+    let pasted = Vec::from_iter(
+        outer
+            .flat_map(|outer| outer.codes)
+            .filter(|code| is_pasted(code))
+            .filter_map(|code| format_code_as_message_id(*code)),
+    );
+    if let Some((named, detail)) = entry.id.split_once(", ")
+        && let Some(first) = pasted.first()
+        && !pasted.iter().any(|id| id == named)
+    {
+        return format!("{first}, {detail}");
+    }
     let own = entry
         .codes
         .iter()

@@ -12,8 +12,6 @@ use super::{Code, Entry, entries};
 
 /// Maximum words in a keyword search. A longer query is treated as the pasted text of an error message.
 const MAX_KEYWORDS: usize = 6;
-/// Maximum results of a keyword search. With more, the keywords count as too common and nothing is returned.
-const MAX_KEYWORD_RESULTS: usize = 12;
 /// Minimum length of a word whose spelling is corrected. Shorter words resemble too many others.
 const MIN_SPELLCHECK_WORD_LENGTH: usize = 4;
 
@@ -22,6 +20,14 @@ const MAX_WORDS_INSERTED_IN_TITLE: usize = 2;
 
 /// Articles and auxiliary verbs, which are ignored when a query is compared with a message title.
 const STOP_WORDS: [&str; 11] = ["a", "an", "the", "is", "are", "was", "were", "has", "have", "been", "got"];
+
+/// Words that make no topic by themselves.
+const GENERAL_WORDS: [&str; 14] =
+    ["failed", "error", "event", "not", "no", "of", "to", "in", "on", "or", "and", "it", "this", "for"];
+
+/// The words of the title of each entry, in the order of the entries.
+static TITLES: LazyLock<Vec<Vec<u64>>> =
+    LazyLock::new(|| entries().map(|entry| hash_non_stop_words(&split_words(entry.title))).collect());
 
 /// The dictionary for spelling correction: all words of known message texts and symbolic names, in lower
 /// case.
@@ -34,41 +40,33 @@ static SPELLING_DICTIONARY: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
     in_texts.chain(names).collect::<BTreeSet<_>>().into_iter().map(str::to_ascii_lowercase).collect()
 });
 
-/// Finds the known messages whose title contains all words of the query, or else those whose text begins with
-/// a passage that contains them.
+/// Lists the known messages about a topic: those whose title has all words of the query, or else those whose text
+/// begins with a passage that has them. The words in a row come first.
 pub(super) fn search_by_keywords(query: &[MessageWord<'_>]) -> Vec<&'static Entry> {
-    if query.len() > MAX_KEYWORDS || query.iter().all(MessageWord::is_number) {
+    let is_empty = |word: &MessageWord<'_>| {
+        word.is_number() || word.is_one_of(&STOP_WORDS) || word.is_one_of(&GENERAL_WORDS)
+    };
+    if query.len() > MAX_KEYWORDS || query.iter().all(is_empty) {
         return Vec::new();
     }
-    let has_query = |known: &[u64]| match query {
-        [first, second] => known.windows(2).any(|pair| pair == [first.hash, second.hash]),
-        _ => query.iter().all(|word| known.contains(&word.hash)),
-    };
-    let keys = |text: &str| split_words(text).iter().map(|word| word.hash).collect::<Vec<_>>();
-    let mut found: Vec<&Entry> = entries().filter(|entry| has_query(&keys(entry.title))).collect();
-    if found.is_empty() && query.len() > 1 {
-        let openings = MESSAGE_TEXT_INDEX.texts.iter().filter(|text| {
-            has_query(
-                &text.words[..text.identifying_word_count]
-                    .iter()
-                    .map(|known| known.word.hash)
-                    .collect::<Vec<_>>(),
-            )
-        });
-        found.extend(openings.map(|text| text.known_message));
-    }
-    if found.is_empty() {
-        let wanted = hash_non_stop_words(query);
-        found.extend(
-            entries().filter(|entry| {
-                are_adjacent_in_title(&wanted, &hash_non_stop_words(&split_words(entry.title)))
-            }),
-        );
+    let wanted = hash_non_stop_words(query);
+    let titles = entries().zip(TITLES.iter()).filter(|(_, title)| contains_all_words(title, &wanted));
+    let mut found =
+        Vec::from_iter(titles.map(|(entry, title)| (entry, are_adjacent_in_title(&wanted, title))));
+    if found.is_empty() && wanted.len() > 1 {
+        for text in &MESSAGE_TEXT_INDEX.texts {
+            let opening = &text.words[..text.identifying_word_count];
+            if wanted.iter().all(|hash| opening.iter().any(|known| known.word.hash == *hash)) {
+                found.push((text.known_message, false));
+            }
+        }
     }
     let mut titles = BTreeSet::new();
-    found.retain(|entry| titles.insert(entry.title));
-    found.sort_by_key(|entry| (!entry.refines.is_empty(), entry.more_specific_messages().next().is_none()));
-    if found.len() > MAX_KEYWORD_RESULTS { Vec::new() } else { found }
+    found.retain(|(entry, _)| titles.insert(entry.title));
+    found.sort_by_key(|(entry, is_adjacent)| {
+        (!is_adjacent, !entry.refines.is_empty() || !entry.traits.outer.is_empty())
+    });
+    found.into_iter().map(|(entry, _)| entry).collect()
 }
 
 /// Returns the hashes of the given words, without articles and auxiliary verbs.
@@ -93,13 +91,12 @@ fn contains_all_words(keys: &[u64], wanted: &[u64]) -> bool {
 /// longest title comes first.
 pub(super) fn find_titles_in_query(query: &[MessageWord<'_>]) -> Vec<&'static Entry> {
     let query = hash_non_stop_words(query);
-    let length_if_found = |entry: &'static Entry| {
-        let title = hash_non_stop_words(&split_words(entry.title));
+    let length_if_found = |(entry, title): (&'static Entry, &Vec<u64>)| {
         let window = (title.len() + MAX_WORDS_INSERTED_IN_TITLE).min(query.len()).max(1);
-        let is_found = title.len() > 1 && query.windows(window).any(|part| contains_all_words(part, &title));
+        let is_found = title.len() > 1 && query.windows(window).any(|part| contains_all_words(part, title));
         is_found.then_some((title.len(), entry))
     };
-    let mut found: Vec<(usize, &Entry)> = entries().filter_map(length_if_found).collect();
+    let mut found: Vec<(usize, &Entry)> = entries().zip(TITLES.iter()).filter_map(length_if_found).collect();
     found.sort_by_key(|(length, _)| Reverse(*length));
     let mut titles = BTreeSet::new();
     found.into_iter().map(|(_, entry)| entry).filter(|entry| titles.insert(entry.title)).collect()

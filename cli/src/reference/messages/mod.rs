@@ -4,16 +4,28 @@
 //! The entries are data in the folder `messages` of this package, which `build.rs` compiles into
 //! [`SECTIONS`].
 
+mod candidate;
+mod choose;
 mod codes;
 mod contexts;
+pub(crate) mod explanation;
 pub mod find;
 pub(crate) mod heading;
 mod index;
+pub(crate) mod inner;
 mod keywords;
+pub(crate) mod logon;
+pub(crate) mod origin;
 mod texts;
+#[doc(hidden)]
+pub mod traits;
 mod words;
 
+use callboard_sim::call_chain::Symptom;
+use callboard_sim::model::service_type::ServiceType;
 use callboard_validator::finding::Grade;
+
+use traits::{DestructiveAdvice, InnerPlace, LogonSymptom, MessageKind, Numbering, Traits};
 
 /// A known message or error code of Windows or SQL Server, with its cause and its fix.
 #[derive(Debug, Clone, Copy)]
@@ -52,9 +64,18 @@ pub struct Entry {
     /// Phrases in a query which show that an ambiguous message, such as "Access is denied", has the meaning
     /// that this entry explains.
     pub context: &'static [&'static str],
+    #[doc(hidden)]
+    pub traits: Traits,
 }
 
 impl Entry {
+    /// Whether it is a general error of Windows, which any program can report. The errors of the cluster are not.
+    fn is_windows_error(&self) -> bool {
+        const CLUSTER_ERRORS: std::ops::Range<u32> = 5_000..6_000;
+        self.refines.is_empty()
+            && matches!(self.codes.first(), Some(Code::Win32(number)) if !CLUSTER_ERRORS.contains(number))
+    }
+
     /// Returns the more general known messages that this entry is a special case of.
     fn more_general_messages(&self) -> impl Iterator<Item = &'static Entry> {
         self.refines.iter().filter_map(|id| entries().find(|entry| entry.id == *id))
@@ -154,7 +175,7 @@ pub(crate) fn find_by_status_code(value: u32) -> Option<&'static Entry> {
         Code::Hresult(known) | Code::NtStatus(known) => value == known,
         _ => false,
     };
-    entries().find(|entry| entry.refines.is_empty() && entry.codes.iter().any(is_meant))
+    entries().filter(|entry| entry.codes.iter().any(is_meant)).min_by_key(|entry| !entry.refines.is_empty())
 }
 
 renamed! { ROOMS => SECTIONS }

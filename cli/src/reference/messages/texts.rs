@@ -9,7 +9,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::Entry;
-use super::index::{IndexedMessageText, MESSAGE_TEXT_INDEX};
+use super::index::{IndexedMessageText, IndexedWord, MESSAGE_TEXT_INDEX};
 use super::words::MessageWord;
 
 /// Maximum words of a query that may fill one placeholder of a message text.
@@ -28,6 +28,12 @@ const MIN_RARE_TRIGRAMS_FOR_SUGGESTION: usize = 3;
 /// same text.
 const ERROR_CODE_SCORE_BONUS: usize = 8;
 
+/// Words that change the meaning of a message if they are added or missing.
+const DECIDING_WORDS: [&str; 9] =
+    ["not", "no", "successfully", "succeeded", "ssl", "tcp", "pipes", "online", "offline"];
+/// The weight from which a word is too rare to be replaced by chance.
+const MIN_WEIGHT_OF_RARE_WORD: usize = 3;
+
 /// The known message texts that were found in a query.
 pub(super) struct TextMatches {
     /// The known messages that match the search query, with their scores. A message appears once for each of
@@ -44,6 +50,8 @@ pub(super) struct TextMatches {
 pub(super) struct TextMatch {
     pub(super) known_message: &'static Entry,
     pub(super) score: usize,
+    /// Whether the query has all the words that identify the message.
+    pub(super) is_whole: bool,
     /// The indexes of the query's words that the message text matched.
     pub(super) matched_query_word_indexes: Vec<usize>,
 }
@@ -70,8 +78,11 @@ pub(super) fn find_message_texts(
     let alignments = find_alignment_starts(query)
         .into_iter()
         .map(|(text, anchor)| QueryToMessageAlignment::new(&MESSAGE_TEXT_INDEX.texts[text], query, anchor));
-    let (mut accepted, mut rejected): (Vec<_>, Vec<_>) =
-        alignments.partition(|alignment| alignment.is_match(query) && !alignment.has_other_value(query));
+    let (mut accepted, mut rejected): (Vec<_>, Vec<_>) = alignments.partition(|alignment| {
+        alignment.is_match(query)
+            && !alignment.has_other_value(query)
+            && (has_code(alignment.message_text.known_message) || !alignment.says_otherwise(query))
+    });
     let score = |alignment: &QueryToMessageAlignment| {
         alignment.score()
             + if has_code(alignment.message_text.known_message) { ERROR_CODE_SCORE_BONUS } else { 0 }
@@ -97,6 +108,7 @@ pub(super) fn find_message_texts(
             found.push(TextMatch {
                 known_message: alignment.message_text.known_message,
                 score: score(&alignment),
+                is_whole: alignment.missing_leading_words().next().is_none(),
                 matched_query_word_indexes: positions,
             });
         }
@@ -244,6 +256,48 @@ impl QueryToMessageAlignment {
         })
     }
 
+    /// Whether the query differs from the opening of the text in a way that makes it another message: by a negation,
+    /// a protocol, or a rare word that it replaces in an otherwise short agreement.
+    fn says_otherwise(&self, query: &[MessageWord<'_>]) -> bool {
+        let words = &self.message_text.words;
+        let is_deciding = |word: &MessageWord<'_>| word.is_one_of(&DECIDING_WORDS);
+        let is_rare = |word: &IndexedWord| word.rarity_weight >= MIN_WEIGHT_OF_RARE_WORD;
+        let is_short = self.count_rare_trigrams() < MIN_RARE_TRIGRAMS_FOR_MATCH;
+        let differs = |pair: &[WordMatch]| {
+            let missing = &words[pair[0].index_in_message + 1..pair[1].index_in_message];
+            let added = &query[pair[0].index_in_query + 1..pair[1].index_in_query];
+            let has_name = missing
+                .iter()
+                .chain([&words[pair[1].index_in_message]])
+                .any(|one| one.word.follows_placeholder);
+            let lacks_deciding = missing.iter().any(|one| is_deciding(&one.word));
+            let adds_deciding = !has_name && added.iter().any(is_deciding);
+            // "Can not" is spelled in several ways.
+            let is_respelled = added
+                .iter()
+                .chain(missing.iter().map(|one| &one.word))
+                .any(|word| word.is_one_of(&["cannot", "t", "unable"]));
+            let is_replaced = is_short && !has_name && !added.is_empty() && missing.iter().any(is_rare);
+            (lacks_deciding || adds_deciding || is_replaced) && !is_respelled
+        };
+        let first = self.word_matches[0];
+        let has_other_start = first.index_in_query > 0
+            && words[..first.index_in_message].last().is_some_and(|word| is_deciding(&word.word));
+        let in_opening =
+            |pair: &&[WordMatch]| pair[1].index_in_message < self.message_text.identifying_word_count;
+        has_other_start || self.word_matches.windows(2).take_while(in_opening).any(differs)
+    }
+
+    /// Whether the query has a sentence of its own where the text has its opening. Related messages end with the
+    /// same advice.
+    fn has_other_opening(&self) -> bool {
+        const MIN_WORDS_OF_SENTENCE: usize = 6;
+        let opening = self.message_text.identifying_word_count;
+        let advice = self.word_matches.iter().find(|pair| pair.index_in_message >= opening);
+        2 * self.missing_leading_words().count() > opening
+            && advice.is_some_and(|pair| pair.index_in_query >= MIN_WORDS_OF_SENTENCE)
+    }
+
     /// Returns the position of the word `Reason`, if the query has one after a text that ends with a name.
     fn reason_in(&self, query: &[MessageWord<'_>]) -> Option<usize> {
         const MAX_WORDS_OF_NAME: usize = 6;
@@ -258,9 +312,9 @@ impl QueryToMessageAlignment {
     }
 
     fn is_match(&self, query: &[MessageWord<'_>]) -> bool {
-        self.matches_start_of_message()
-            || self.is_message_fragment(query)
-            || self.count_rare_trigrams() >= MIN_RARE_TRIGRAMS_FOR_MATCH
+        let shares_much =
+            self.is_message_fragment(query) || self.count_rare_trigrams() >= MIN_RARE_TRIGRAMS_FOR_MATCH;
+        self.matches_start_of_message() || (shares_much && !self.has_other_opening())
     }
 
     /// Returns true if the query contains the opening words of the message text. Of a long opening, the query

@@ -1,5 +1,7 @@
 //! Splits a text into words. Letter case, quotes, punctuation and white space are ignored.
 
+use std::collections::BTreeSet;
+
 /// Maximum bytes of a text that are split into words. The rest is ignored.
 const MAX_TEXT_BYTES: usize = 1 << 20;
 
@@ -49,7 +51,7 @@ pub(super) fn hash_word(word: &str) -> u64 {
 }
 
 /// Splits a text into its words, without placeholders such as `%1`. The `$` that ends the name of a computer
-/// account counts as a word.
+/// account counts as a word, and so does the empty name in `user ''`.
 pub(super) fn split_words(text: &str) -> Vec<MessageWord<'_>> {
     let end = (0..=text.len().min(MAX_TEXT_BYTES)).rev().find(|&end| text.is_char_boundary(end)).unwrap_or(0);
     let bytes = &text.as_bytes()[..end];
@@ -63,9 +65,17 @@ pub(super) fn split_words(text: &str) -> Vec<MessageWord<'_>> {
             at += 1;
             let ends_name =
                 bytes[start] == b'$' && start == previous_end && !(at < end && is_word_byte(bytes, at));
-            if !ends_name {
+            let is_empty_name = bytes[start..].starts_with(b"''")
+                && words.last().is_some_and(|last: &MessageWord<'_>| last.is_one_of(&["user"]))
+                && !bytes.get(at + 1).is_some_and(u8::is_ascii_alphanumeric);
+            at += usize::from(is_empty_name);
+            if !ends_name && !is_empty_name {
                 continue;
             }
+        }
+        // Before SQL Server 2016, messages spell Always On as one word.
+        if bytes[start..at].eq_ignore_ascii_case(b"alwayson") {
+            at = start + "always".len();
         }
         let (separator, word) = (&text[previous_end..start], &text[start..at]);
         previous_end = at;
@@ -83,6 +93,45 @@ pub(super) fn split_words(text: &str) -> Vec<MessageWord<'_>> {
         }
     }
     words
+}
+
+/// Lists the index of the word after each occurrence of a phrase.
+pub(super) fn phrase_ends(query: &[MessageWord<'_>], phrase: &str) -> Vec<usize> {
+    let phrase = split_words(phrase);
+    let is_phrase = |window: &[MessageWord<'_>]| window.iter().zip(&phrase).all(|(a, b)| a.hash == b.hash);
+    let windows = query.windows(phrase.len()).enumerate();
+    windows.filter(|(_, window)| is_phrase(window)).map(|(start, _)| start + phrase.len()).collect()
+}
+
+/// The words of a query, for looking up many phrases in it.
+pub(super) struct WordSet<'a> {
+    words: &'a [MessageWord<'a>],
+    hashes: BTreeSet<u64>,
+}
+
+impl<'a> WordSet<'a> {
+    pub(super) fn new(words: &'a [MessageWord<'a>]) -> WordSet<'a> {
+        WordSet { words, hashes: words.iter().map(|word| word.hash).collect() }
+    }
+
+    /// Returns the indexes of the words of a phrase. ` + ` joins parts that may stand anywhere.
+    pub(super) fn find(&self, phrase: &str) -> Option<Vec<usize>> {
+        let mut indexes = Vec::new();
+        for part in phrase.split(" + ") {
+            let wanted = split_words(part);
+            if !wanted.iter().all(|word| self.hashes.contains(&word.hash)) {
+                return None;
+            }
+            let end = *phrase_ends(self.words, part).first()?;
+            indexes.extend(end - wanted.len()..end);
+        }
+        indexes.sort_unstable();
+        Some(indexes)
+    }
+
+    pub(super) fn has_any(&self, phrases: &[&str]) -> bool {
+        phrases.iter().any(|phrase| self.find(phrase).is_some())
+    }
 }
 
 /// Returns true if the byte at `at` belongs to a word: an ASCII letter or digit, an underscore, or a period

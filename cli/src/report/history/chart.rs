@@ -59,7 +59,7 @@ pub(super) fn draw<'a>(incidents: &[(usize, &'a IncidentV1)]) -> Vec<Chart<'a>> 
             let [_, _, away, _] = &change.cells;
             let outage = Outage {
                 number,
-                intent: Intent::of(incident),
+                intent: incident.intent,
                 day: change.place.date(),
                 time: &change.place.time_of_day,
                 away,

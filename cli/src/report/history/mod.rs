@@ -2,13 +2,14 @@
 
 mod chart;
 
-use callboard_validator::logs::LogSummary;
+use callboard_validator::logs::{Intent, LogSummary};
 use serde::Serialize;
 
 use super::html::PageTemplate;
 use crate::answer::incident::tables::{LogTables, most_telling};
 use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1, LogRecordV1};
 use crate::json::parts::PartsV1;
+use crate::text::phrases::to_sentence;
 use chart::Chart;
 
 const TEMPLATE: PageTemplate = PageTemplate {
@@ -33,19 +34,9 @@ struct Page<'a> {
     older_count: usize,
     warnings: Vec<Proof<'a>>,
     unsettled: &'a [String],
-    remarks: Vec<&'a String>,
+    remarks: &'a [String],
     files: Vec<(&'a str, usize)>,
     file_count: usize,
-}
-
-/// Whether somebody wanted an incident.
-#[derive(Clone, Copy, Serialize)]
-#[serde(rename_all = "kebab-case")]
-enum Intent {
-    Planned,
-    ProbablyPlanned,
-    Fault,
-    Unknown,
 }
 
 /// One incident.
@@ -57,11 +48,11 @@ struct Entry<'a> {
     time: &'a str,
     /// The date and the clock of the proof.
     heading: &'a str,
-    cause: &'a str,
-    effects: &'a [String],
+    cause: String,
+    effects: Vec<String>,
     moves: Vec<Move<'a>>,
     more_moves: usize,
-    late_report: Option<&'a str>,
+    late_report: Option<String>,
     cannot_tell: &'a [String],
     to_do: &'a str,
     rehearse: Option<&'a str>,
@@ -108,7 +99,7 @@ pub(crate) fn render_page(
         older_count,
         warnings: logs.warnings.iter().map(|record| Proof::new(record, tables)).collect(),
         unsettled: &logs.unsettled,
-        remarks: logs.notes.iter().filter(|note| !logs.unsettled.contains(note)).collect(),
+        remarks: &logs.notes[logs.unsettled.len()..],
         files: files
             .iter()
             .take(MAX_FILES)
@@ -118,31 +109,20 @@ pub(crate) fn render_page(
     })
 }
 
-impl Intent {
-    fn of(incident: &IncidentV1) -> Intent {
-        match incident {
-            IncidentV1 { is_fault: true, .. } => Intent::Fault,
-            IncidentV1 { is_planned: false, .. } => Intent::Unknown,
-            IncidentV1 { certain: true, .. } => Intent::Planned,
-            IncidentV1 { certain: false, .. } => Intent::ProbablyPlanned,
-        }
-    }
-}
-
 impl<'a> Entry<'a> {
     fn new(number: usize, incident: &'a IncidentV1, tables: LogTables) -> Entry<'a> {
         let proof = most_telling(&incident.timeline, MAX_ROWS);
         Entry {
             number,
-            intent: Intent::of(incident),
+            intent: incident.intent,
             day: incident.position().date(),
             time: &incident.position().time_of_day,
             heading: &incident.date,
-            cause: &incident.cause_text,
-            effects: &incident.effects,
+            cause: to_sentence(&incident.cause_text),
+            effects: incident.effects.iter().map(|clause| to_sentence(clause)).collect(),
             moves: incident.changes.iter().take(MAX_ROWS).map(Move::new).collect(),
             more_moves: incident.changes.len().saturating_sub(MAX_ROWS),
-            late_report: incident.late_report.as_deref(),
+            late_report: incident.late_report.as_deref().map(to_sentence),
             cannot_tell: &incident.cannot_tell,
             to_do: &incident.to_do,
             rehearse: incident.rehearse.as_deref(),

@@ -298,7 +298,9 @@ impl Episode<'_> {
             add_view_of_cluster(&mut incident, other, latest_ms);
         }
         let mut seen = BTreeSet::from([incident.cause]);
-if incident.cause == Cause::StartFailed { seen.extend(Cause::OCCASIONS_OF_START); }
+        if incident.cause == Cause::StartFailed {
+            seen.extend(Cause::OCCASIONS_OF_START);
+        }
         incident.consequences.retain(|cause| seen.insert(*cause));
         let own = self.parts.iter().map(|(handover, _)| handover.to_change(records, incident.cause));
         let others = owner_changes(&of_cluster, incident.node.as_ref()).into_iter();

@@ -75,9 +75,12 @@ fn failed_starts(handover: &Handover, records: &Records) -> Option<Finding> {
     let old = handover.old.as_ref().filter(|old| old.kind == RoleKind::Instance)?;
     let end = old.end?;
     let next_start = handover.new.as_ref().and_then(|new| new.start);
-    let mut failures = records.between(records.time(end), records.time(end) + MAX_MAINTENANCE_MS).filter(|(id, one)| {
-        one.is_failed_start() && one.server == Some(old.server) && next_start.is_none_or(|start| *id < start)
-    });
+    let mut failures =
+        records.between(records.time(end), records.time(end) + MAX_MAINTENANCE_MS).filter(|(id, one)| {
+            one.is_failed_start()
+                && one.server == Some(old.server)
+                && next_start.is_none_or(|start| *id < start)
+        });
     let (sign, first) = failures.next()?;
     let retries = failures.filter(|(_, one)| one.text == first.text).map(|(id, _)| id);
     Some(Finding { consequences: retries.collect(), ..Finding::certain(StartFailed, sign) })

@@ -146,7 +146,8 @@ fn after_head(records: &Records, head: RecordId) -> impl Iterator<Item = (Record
     let first = &records[head];
     let near = records.between(first.millis(), first.millis() + MAX_START_MS);
     // The last lines of the previous file can have the time of the head.
-    let follows = move |id: RecordId, one: &Observation| id > head || (id < head && one.file_index == first.file_index);
+    let follows =
+        move |id: RecordId, one: &Observation| id > head || (id < head && one.file_index == first.file_index);
     let own = near.filter(move |(id, one)| follows(*id, one) && one.server == first.server);
     own.take_while(|(_, one)| !matches!(one.step, Some(Step::Head | Step::HeadAfterGap | Step::Stops)))
 }

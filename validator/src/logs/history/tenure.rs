@@ -86,7 +86,9 @@ impl Reader<'_> {
             (Some(Step::Stops), _) => self.end_all(server, id),
             (Some(Step::Starts { .. }), _) => {
                 self.end_all(server, id);
-if !starts::fails(records, id) { self.begin_instance(record, server, Some(id)); }
+                if !starts::fails(records, id) {
+                    self.begin_instance(record, server, Some(id));
+                }
             }
             (Some(Step::Head | Step::HeadAfterGap), _) => self.begin_instance(record, server, None),
             (Some(step), Some(group)) => self.read_replica(records, id, server, step, group),

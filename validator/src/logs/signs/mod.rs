@@ -289,17 +289,28 @@ mod tests {
             resource: fill("{resource}"),
             target_node_or_address: fill("{peer}"),
         };
-        assert_eq!(MessagePattern::new(pattern).match_and_extract(&NormalizedText::new(&text)), Some(names), "{text}");
+        assert_eq!(
+            MessagePattern::new(pattern).match_and_extract(&NormalizedText::new(&text)),
+            Some(names),
+            "{text}"
+        );
     }
 
     #[test]
     fn each_pattern_gives_back_names_that_contain_its_own_words() {
         for pattern in COMPILED_SIGNATURES.iter().flat_map(|compiled| compiled.sign.patterns) {
             for literal in pattern.split(['{', '}']).step_by(2) {
-                let words = Vec::from_iter(literal.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()));
+                let words = Vec::from_iter(
+                    literal.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()),
+                );
                 let joined = ["", "-", "_"].map(|separator| words.join(separator));
                 for part in joined.iter().map(String::as_str).chain(words.iter().copied()) {
-                    for name in [format!("CON{part}SO"), format!("A-{part}-1"), format!("{part}1"), format!("Ä{part}")] {
+                    for name in [
+                        format!("CON{part}SO"),
+                        format!("A-{part}-1"),
+                        format!("{part}1"),
+                        format!("Ä{part}"),
+                    ] {
                         assert_name_is_returned(pattern, &name, "");
                     }
                 }
@@ -311,7 +322,9 @@ mod tests {
     #[test]
     fn a_role_without_quotes_can_have_the_words_of_a_move() {
         for role in ["Copy from Web to Shop", "from", "SQL Server (TO)"] {
-            let names = read_move(&format!("move of group {role} from TO(1) to FROM(2) of type MoveType::Manual")).unwrap();
+            let names =
+                read_move(&format!("move of group {role} from TO(1) to FROM(2) of type MoveType::Manual"))
+                    .unwrap();
             let read = [names.role, names.node, names.target_node_or_address].map(Option::unwrap);
             assert_eq!(read, [role, "TO", "FROM"]);
         }

@@ -1,0 +1,57 @@
+//! Line 1 of an answer about logs: how many failovers there were, how many were planned, and the one that is shown.
+
+use callboard_validator::logs::Intent;
+
+use crate::answer::Headline;
+use crate::json::incident::{IncidentV1, LogAnalysisV1};
+use crate::json::parts::ToneV1;
+use crate::text::count_with_noun;
+
+const INTENTS: [(Intent, &str); 4] = [
+    (Intent::Planned, "planned"),
+    (Intent::ProbablyPlanned, "probably planned"),
+    (Intent::Unknown, "of unknown cause"),
+    (Intent::Fault, "unplanned"),
+];
+
+pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
+    let all = || logs.incidents.iter();
+    let failovers =
+        Vec::from_iter(all().flat_map(|one| std::iter::repeat_n(one.intent, one.failover_count())));
+    let others = Vec::from_iter(all().filter(|one| one.failover_count() == 0).map(|one| one.intent));
+    let faults = all().filter(|one| one.intent == Intent::Fault).count();
+    let tone = if faults > 0 {
+        ToneV1::Bad
+    } else if all().all(|one| one.intent == Intent::Planned) {
+        ToneV1::Neutral
+    } else {
+        ToneV1::Caution
+    };
+    let (counted, noun) = if failovers.is_empty() { (&others, "incident") } else { (&failovers, "failover") };
+    let headline = Headline::new(tone, count_with_noun(counted.len(), noun).to_uppercase());
+    if logs.incidents.len() == 1 {
+        return headline.saying(&shown.cause_text);
+    }
+    let mut clause = count_by_intent(counted);
+    let has_both = !failovers.is_empty() && !others.is_empty();
+    if has_both {
+        clause +=
+            &format!("; {} ({})", count_with_noun(others.len(), "other incident"), count_by_intent(&others));
+    }
+    let is_only_fault = faults == 1 && shown.intent == Intent::Fault && !has_both;
+    clause += if is_only_fault { ": " } else { "; in detail: " };
+    clause += &shown.title;
+    let time = shown.position().date_and_time();
+    if !time.is_empty() {
+        clause += &format!(" at {time}");
+    }
+    headline.saying(clause)
+}
+
+fn count_by_intent(intents: &[Intent]) -> String {
+    let count = |(intent, words): &(Intent, &str)| {
+        let count = intents.iter().filter(|one| *one == intent).count();
+        (count > 0).then(|| format!("{count} {words}"))
+    };
+    Vec::from_iter(INTENTS.iter().filter_map(count)).join(", ")
+}

@@ -1,0 +1,105 @@
+//! The statements about a known message, whether it was pasted or found in a log.
+
+use crate::answer::model::{Priority, Statement};
+use crate::json::parts::{CommandV1, LabelV1, StepV1};
+use crate::reference::citations;
+use crate::reference::messages::explanation::Explanation;
+use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
+use crate::reference::messages::heading::choose_heading;
+use crate::reference::messages::inner::InnerError;
+use crate::reference::messages::{Code, Entry};
+
+pub(crate) const GET_CLUSTER_LOGS: &str = "Get-ClusterLog -UseLocalTime -Destination .";
+
+/// Formats the title of a known message, preceded by its error code or symbolic name. An id that only cites a
+/// source, such as `ssis:D-01`, is left out.
+pub(crate) fn format_title(entry: &Entry, query: &str) -> String {
+    let heading = choose_heading(entry, query);
+    if citations::pages_for_source_id(&heading).is_some() {
+        entry.title.to_owned()
+    } else {
+        format!("{heading} · {}", entry.title)
+    }
+}
+
+/// States the cause and the fix of the best match, and how far they can be trusted.
+pub(crate) fn cause_and_fix(found: &MessageSearchResult) -> Vec<Statement> {
+    let Some(Explanation { entry, destructive }) = found.explanations().first().copied() else {
+        return Vec::new();
+    };
+    let mut statements = Vec::new();
+    if found.quality != MatchQuality::OuterOnly {
+        statements.extend(entry.cause.lines().map(|line| Statement::verbatim(LabelV1::Cause, line)));
+        statements.extend(entry.fix.lines().map(|line| Statement::verbatim(LabelV1::Fix, line)));
+    }
+    for block in entry.powershell {
+        let mut block = block.lines();
+        let caption = block.next().unwrap_or_default().trim_start_matches("# ").trim_end_matches(':');
+        statements
+            .push(Statement::verbatim(LabelV1::Fix, caption).with_commands(block.map(CommandV1::on_server)));
+    }
+    if let Some(advice) = destructive {
+        let steps = [
+            StepV1::new("Confirm the cause", [CommandV1::whole(entry.check)]),
+            StepV1::new(advice.action, advice.command.lines().map(CommandV1::on_server)),
+        ];
+        statements.push(Statement::verbatim(LabelV1::Or, "As a last resort").with_steps(steps));
+        statements.push(Statement::verbatim(LabelV1::Risk, advice.loss));
+    }
+    statements.extend(doubts(found));
+    statements
+}
+
+/// States what was not recognized.
+pub(crate) fn doubts(found: &MessageSearchResult) -> Vec<Statement> {
+    let about_match = match found.quality {
+        MatchQuality::Close => Some(
+            "your text is shortened, translated or worded differently; compare it with the known text (-v)",
+        ),
+        MatchQuality::InnerOnly => Some(
+            "only this Windows error was recognized, not the message around it, so the advice is general",
+        ),
+        _ => None,
+    };
+    let mut doubts = Vec::from_iter(about_match.map(|clause| Statement::new(LabelV1::Caution, clause)));
+    if let Some(inner) = found.unknown_inner() {
+        let clause = format!(
+            "the inner error, which has the cause, is not in callboard's list: {}",
+            describe_inner(inner)
+        );
+        doubts.push(Statement::new(LabelV1::Unknown, clause));
+    }
+    doubts
+}
+
+fn describe_inner(inner: &InnerError) -> String {
+    let code = inner.code.map(|code| match code {
+        Code::Sql(number) => format!("SQL Server error {number}"),
+        Code::Win32(number) => format!("Windows error {number} (0x{number:X})"),
+        _ => code.value(),
+    });
+    let text = (!inner.text.is_empty()).then(|| format!("\"{}\"", inner.text));
+    Vec::from_iter(code.into_iter().chain(text)).join(", ")
+}
+
+/// Returns the step that follows a known message.
+pub(crate) fn next_step(found: &MessageSearchResult) -> Option<Statement> {
+    let Explanation { entry, destructive } = *found.explanations().first()?;
+    let next = |clause: &str| Statement::next(Priority::Proceed, clause);
+    let lookup = found.unknown_inner().filter(|inner| inner.text.is_empty()).and_then(|inner| inner.code);
+    Some(match lookup {
+        Some(Code::Sql(number)) => {
+            next("look up the inner error on any instance").with_commands([CommandV1::on_server(format!(
+                "SELECT text FROM sys.messages WHERE message_id = {number} AND language_id = 1033"
+            ))])
+        }
+        Some(code) => next("look up the inner error on any Windows computer")
+            .with_commands([CommandV1::on_server(format!("certutil -error {}", code.value()))]),
+        None if found.quality == MatchQuality::OuterOnly => return None,
+        None if destructive.is_some() => next("run the check in step 1 before you change anything"),
+        None if entry.check.is_empty() => {
+            next("if the error persists, give the logs of that time to `callboard explain`")
+        }
+        None => next("confirm the cause").with_commands([CommandV1::whole(entry.check)]),
+    })
+}
