@@ -53,7 +53,10 @@ fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entr
     });
     answer.add_all(known_message::cause_and_fix(found));
     add_logon_causes(&mut answer, query, found);
-    answer.add(known_message::next_step(found).unwrap_or_else(|| collect_log(Origin::of(query))));
+    answer.add(
+        known_message::next_step(found)
+            .unwrap_or_else(|| collect_log(Origin::of(&format!("{} {query}", best.id)))),
+    );
     if found.advice_applies(best) {
         if !best.powershell.is_empty() {
             answer.add(Statement::new(

@@ -39,7 +39,7 @@ pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
             &format!("; {} ({})", count_with_noun(others.len(), "other incident"), count_by_intent(&others));
     }
     let is_only_fault = faults == 1 && shown.intent == Intent::Fault && !has_both;
-    clause += if is_only_fault { ": " } else { "; in detail: " };
+    clause += if is_only_fault { ": " } else { "; shown below: " };
     clause += &shown.title;
     let time = shown.position().date_and_time();
     if !time.is_empty() {

@@ -43,7 +43,7 @@ pub(crate) fn cause_and_fix(found: &MessageSearchResult) -> Vec<Statement> {
             StepV1::new("Confirm the cause", [CommandV1::whole(entry.check)]),
             StepV1::new(advice.action, advice.command.lines().map(CommandV1::on_server)),
         ];
-        statements.push(Statement::verbatim(LabelV1::Or, "As a last resort").with_steps(steps));
+        statements.push(Statement::verbatim(LabelV1::Or, "If that does not solve it").with_steps(steps));
         statements.push(Statement::verbatim(LabelV1::Risk, advice.loss));
     }
     statements.extend(doubts(found));

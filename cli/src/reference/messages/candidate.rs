@@ -65,7 +65,10 @@ impl Candidates {
         codes.drop_matched_numbers(&is_claimed, &by_text);
         let first_by_code = all.found.len();
         for entry in entries() {
+            // A number stands for the first entry that has it. The others need their own text.
+            let shares_code = |known: &Candidate| known.entry.codes == entry.codes;
             match codes.best_confidence(entry) {
+                Some(_) if !codes.is_single_code() && all.found.iter().any(shares_code) => {}
                 Some(CodeMatchConfidence::ProbablyUnrelated) => all.guesses.push(entry),
                 Some(confidence) => all.add(entry, MatchRank::Code(confidence), true, Vec::new()),
                 None => {}

@@ -20,8 +20,6 @@ pub(super) struct Reading {
 impl Reading {
     fn of(message: &Candidate, all: &[Candidate], query: &WordSet<'_>) -> Reading {
         let inner = message.inner.as_ref().filter(|_| !is_covered(message)).and_then(|inner| inner.entry);
-        // An inner error that is only a consequence says less than the message around it.
-        let inner = inner.filter(|inner| inner.traits.kind <= MessageKind::Wrapper);
         let entry = find_pair(message, inner.is_some(), all, query).or(inner).unwrap_or(message.entry);
         Reading { message: message.clone(), entry }
     }
@@ -35,13 +33,18 @@ impl Reading {
     fn supersedes(&self, other: &Reading) -> bool {
         let id = other.message.entry.id;
         let has_inside = self.message.inner.as_ref().is_some_and(|inner| inner.is_among(&[id]));
-        let accounts_for_it = self.entry.id != id && (has_inside || self.entry.traits.inner.contains(&id));
-        // The inner error of `other` may have an inner error of its own.
-        let goes_deeper = other.entry.id == self.message.entry.id && self.entry.id != other.entry.id;
+        let accounts_for_it =
+            (has_inside || self.entry.traits.inner.contains(&id)) && !other.goes_deeper_than(self);
         let is_preferred = [self.entry.id, self.message.entry.id]
             .iter()
             .any(|own| other.entry.traits.yields_to.contains(own));
-        id != self.message.entry.id && (accounts_for_it || goes_deeper || is_preferred)
+        id != self.message.entry.id && (accounts_for_it || self.goes_deeper_than(other) || is_preferred)
+    }
+
+    /// Whether this message is the inner error of another, and has an inner error or a detail of its own.
+    fn goes_deeper_than(&self, other: &Reading) -> bool {
+        other.entry.id == self.message.entry.id
+            && (self.entry.id != other.entry.id || self.message.inner.is_some())
     }
 
     /// Whether it is an error that SQL Server reports in the order of cause and effect.

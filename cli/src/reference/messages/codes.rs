@@ -142,7 +142,12 @@ impl ErrorCodeQuery {
         let is_cluster_trace = words
             .iter()
             .any(|word| word.preceding_separator.ends_with('[') && word.is_one_of(&CLUSTER_LOG_COMPONENTS));
-        let keys = words.iter().map(|word| word.hash).collect();
+        // The keywords of a connection string are settings, not errors.
+        let is_setting = |at: usize| {
+            other_words > MAX_WORDS_OF_CODE_QUERY
+                && words.get(at + 1).is_some_and(|next| next.preceding_separator == "=")
+        };
+        let keys = (0..words.len()).filter(|at| !is_setting(*at)).map(|at| words[at].hash).collect();
         ErrorCodeQuery {
             numbers,
             word_hashes: keys,

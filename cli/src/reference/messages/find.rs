@@ -64,6 +64,12 @@ pub fn find(query: &str) -> Vec<&'static Entry> {
     search_messages(query).matches
 }
 
+/// Whether the answer to a query has advice that forces, drops, deletes or evicts something.
+#[doc(hidden)]
+pub fn advises_destruction(query: &str) -> bool {
+    search_messages(query).explanations().iter().any(|one| one.destructive.is_some())
+}
+
 /// Searches the known messages until something matches: by id, by text and code, with typing errors
 /// corrected, and then by keywords.
 pub(crate) fn search_messages(query: &str) -> MessageSearchResult {

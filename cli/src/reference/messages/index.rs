@@ -143,7 +143,13 @@ fn word_sequence_hashes<'a>(
 }
 
 fn count_identifying_words(words: &[MessageWord<'_>]) -> usize {
-    let next_sentence =
-        (MIN_MESSAGE_OPENING_WORDS..words.len()).find(|at| words[*at].preceding_separator.contains(". "));
+    // A quoted error brings its own period.
+    let follows_inner_error = |at: usize| {
+        words[at].follows_placeholder
+            && words[at - 1].is_one_of(&["error", "following"])
+            && words[at].text.starts_with(char::is_uppercase)
+    };
+    let next_sentence = (MIN_MESSAGE_OPENING_WORDS..words.len())
+        .find(|at| words[*at].preceding_separator.contains(". ") || follows_inner_error(*at));
     next_sentence.unwrap_or(words.len()).min(MAX_MESSAGE_OPENING_WORDS)
 }

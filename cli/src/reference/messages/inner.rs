@@ -7,7 +7,7 @@ use super::words::{MessageWord, phrase_ends};
 use super::{Code, Entry, entries, find_by_status_code, texts};
 
 /// Words between the announcement of an inner error and the error itself.
-const FILLERS: [&str; 5] = ["error", "code", "was", "is", "message"];
+const FILLERS: [&str; 6] = ["occurred", "error", "code", "was", "is", "message"];
 /// The number of words in which the text of an inner error is looked for.
 const MAX_INNER_WORDS: usize = 60;
 /// The number of words, such as a label, by which that text may begin late.
@@ -43,13 +43,13 @@ pub(super) fn read(outer: &Candidate, query: &[MessageWord<'_>]) -> Option<Inner
     const MAX_PLACES: usize = 8;
     let mut places = Vec::new();
     for place in outer.entry.traits.carries {
-        let ends = place.after.iter().flat_map(|phrase| phrase_ends(query, phrase));
-        places.extend(ends.map(|end| (end, place.numbering)));
+        let mut ends = Vec::from_iter(place.after.iter().flat_map(|phrase| phrase_ends(query, phrase)));
+        ends.sort_unstable();
+        places.extend(ends.into_iter().map(|end| (end, place.numbering)));
     }
     // An earlier place belongs to another message, except that drivers print their lines in any order.
     let start = outer.words.first().copied().unwrap_or_default();
     places.retain(|(end, numbering)| *end > start || *numbering == Numbering::Provider);
-    places.sort_by_key(|(end, _)| *end);
     places.into_iter().take(MAX_PLACES).find_map(|(end, numbering)| read_at(end, numbering, outer, query))
 }
 

@@ -8,7 +8,7 @@ use super::traits::LogonSymptom;
 use super::words::{WordSet, split_words};
 
 /// Reads a message that somebody gives as a logon error. For any other text, the symptom is [`Symptom::Unknown`].
-pub(crate) fn recognize(message: &str) -> ReportedError {
+pub fn recognize(message: &str) -> ReportedError {
     let found = search_messages(message);
     let matches = if found.quality == MatchQuality::Topic { &[] } else { found.matches.as_slice() };
     let hinted = find_by_hint(&split_words(message)).map(|(entry, _)| entry);

@@ -14,7 +14,8 @@ pub(crate) mod heading;
 mod index;
 pub(crate) mod inner;
 mod keywords;
-pub(crate) mod logon;
+#[doc(hidden)]
+pub mod logon;
 pub(crate) mod origin;
 mod texts;
 #[doc(hidden)]

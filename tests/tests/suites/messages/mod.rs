@@ -6,6 +6,7 @@ mod explain;
 mod explain_answers;
 mod history;
 mod logs;
+mod message_laws;
 
 /// Splits a printed command into its arguments. Double quotes keep blanks together.
 fn arguments(command: &str) -> Vec<&str> {

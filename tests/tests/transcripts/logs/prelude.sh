@@ -25,3 +25,11 @@ told() { callboard explain . | without_next | sed '/to rehearse it/d; /callboard
 knows() { line "$1" "A connection for availability group 'Sales' from availability replica '$2' with id  [1F] to '$3' with id [2E] has been successfully established."; }
 alive() { line "$1" "This instance of SQL Server last reported using a process ID of 90 at 3/10/2026 $2 (local)."; }
 exception() { line "$1" 'SqlDumpExceptionHandler: Process 143 generated fatal exception c0000005 EXCEPTION_ACCESS_VIOLATION. SQL Server is terminating this process.'; }
+
+# clustered TIME NODE, and error TIME NUMBER TEXT
+clustered() { start "$1" SQLV1 && line "$1" "The NETBIOS name of the local node that is running the server is '$2'."; }
+error() { line "$1" "Error: $2, Severity: 16, State: 1." && line "$1" "$3"; }
+no_tempdb() {
+    error "$1" 5123 "CREATE FILE encountered operating system error 3(The system cannot find the path specified.) while attempting to open or create the physical file 'D:\Temp\tempdb.mdf'."
+    line "$1" 'Could not create tempdb. You may not have enough disk space available.'
+}
