@@ -58,7 +58,9 @@ fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entr
             .unwrap_or_else(|| collect_log(Origin::of(&format!("{} {query}", best.id)))),
     );
     if found.advice_applies(best) {
-        if !best.powershell.is_empty() {
+        let has_commands =
+            found.explanations()[0].destructive.is_some_and(|advice| !advice.command.is_empty());
+        if has_commands || !best.powershell.is_empty() {
             answer.add(Statement::new(
                 LabelV1::Note,
                 "the commands use example names; put your own in single quotes",

@@ -257,7 +257,17 @@ fn message_to_json(Explanation { entry, destructive }: Explanation) -> KnownMess
         cause: entry.cause,
         rules: rules.map(|rule| RuleSummaryV1 { code: rule.code, summary: rule.summary }).collect(),
         fix: match destructive {
-            Some(advice) => [entry.fix, advice.action, advice.loss].join(" "),
+            Some(advice) => {
+                let commands = advice.command.lines().map(|command| format!(" `{command}`."));
+                let colon = if advice.command.is_empty() { "" } else { ":" };
+                format!(
+                    "{} {}{colon}{} {}",
+                    entry.fix,
+                    advice.action,
+                    String::from_iter(commands),
+                    advice.loss
+                )
+            }
             None => entry.fix.to_owned(),
         },
         destructive: destructive.is_some(),

@@ -33,7 +33,7 @@ pub(crate) struct LogAnalysisV1 {
     /// The clauses of `unsettled`.
     #[serde(skip)]
     pub(crate) open_questions: Vec<String>,
-    /// The clauses of the other notes that a short answer shows.
+    /// The clauses of the other notes.
     #[serde(skip)]
     pub(crate) remarks: Vec<String>,
 }

@@ -23,8 +23,6 @@ pub(super) struct Caveats {
     pub(super) unread: Vec<String>,
     /// The reasons why a time may be wrong.
     pub(super) open_times: Vec<String>,
-    /// The conversions of times by stated offsets.
-    pub(super) conversions: Vec<String>,
     pub(super) remarks: Vec<String>,
 }
 
@@ -75,8 +73,7 @@ impl Caveats {
         for (shift, indexes) in
             group(shifts.map(|shift| (shift.file_index, ClockShift { file_index: 0, ..*shift })))
         {
-            let list = if shift.is_inferred { &mut self.remarks } else { &mut self.conversions };
-            list.push(clock::describe_shift(&shift, &indexes, files));
+            self.remarks.push(clock::describe_shift(&shift, &indexes, files));
         }
     }
 

@@ -37,7 +37,7 @@ pub(crate) fn describe_diagnosis(
     skipped: &[SkippedFile],
 ) -> LogAnalysisV1 {
     let clock = diagnosis.clock.as_ref().map(|one| clock::describe(one, files));
-    let Caveats { unread, open_times, conversions, remarks } = Caveats::of(diagnosis, files, skipped);
+    let Caveats { unread, open_times, remarks } = Caveats::of(diagnosis, files, skipped);
     let understood = unread.is_empty();
     let open_questions = [unread, open_times].concat();
     let mut seen = BTreeSet::new();
@@ -53,7 +53,7 @@ pub(crate) fn describe_diagnosis(
             .map(|(change, incident)| history::describe_change(change, incident, files))
             .collect(),
         warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
-        notes: to_sentences(open_questions.iter().chain(&conversions).chain(&remarks)),
+        notes: to_sentences(open_questions.iter().chain(&remarks)),
         clock,
         understood,
         unsettled: to_sentences(&open_questions),

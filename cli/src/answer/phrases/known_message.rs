@@ -28,7 +28,7 @@ pub(crate) fn cause_and_fix(found: &MessageSearchResult) -> Vec<Statement> {
         return Vec::new();
     };
     let mut statements = Vec::new();
-    if found.quality != MatchQuality::OuterOnly {
+    if found.advice_applies(&entry) {
         statements.extend(entry.cause.lines().map(|line| Statement::verbatim(LabelV1::Cause, line)));
         statements.extend(entry.fix.lines().map(|line| Statement::verbatim(LabelV1::Fix, line)));
     }
@@ -43,7 +43,7 @@ pub(crate) fn cause_and_fix(found: &MessageSearchResult) -> Vec<Statement> {
             StepV1::new("Confirm the cause", [CommandV1::whole(entry.check)]),
             StepV1::new(advice.action, advice.command.lines().map(CommandV1::on_server)),
         ];
-        statements.push(Statement::verbatim(LabelV1::Or, "If that does not solve it").with_steps(steps));
+        statements.push(Statement::verbatim(LabelV1::Fix, "If that is not enough").with_steps(steps));
         statements.push(Statement::verbatim(LabelV1::Risk, advice.loss));
     }
     statements.extend(doubts(found));
@@ -67,6 +67,9 @@ pub(crate) fn doubts(found: &MessageSearchResult) -> Vec<Statement> {
             "the inner error, which has the cause, is not in callboard's list: {}",
             describe_inner(inner)
         );
+        doubts.push(Statement::new(LabelV1::Unknown, clause));
+    } else if found.quality == MatchQuality::OuterOnly {
+        let clause = "the earlier error, which has the cause, is not in your text or not in callboard's list";
         doubts.push(Statement::new(LabelV1::Unknown, clause));
     }
     doubts

@@ -91,7 +91,7 @@ pub(super) fn rank(found: &[Candidate], query: &[MessageWord<'_>], is_single_cod
     let readings = Vec::from_iter(found.iter().map(|message| Reading::of(message, found, &words)));
     let tier = |reading: &Reading| match reading.entry.traits.kind {
         // The meanings of one number do not wrap each other.
-        MessageKind::Wrapper | MessageKind::Consequence if is_single_code => (false, MessageKind::Cause),
+        kind if is_single_code && kind != MessageKind::Routine => (false, MessageKind::Cause),
         kind => (readings.iter().any(|other| other.supersedes(reading)), kind),
     };
     let tiers = Vec::from_iter(readings.iter().map(tier));

@@ -32,7 +32,7 @@ pub(crate) enum MatchQuality {
     Full,
     /// It has the text cut short, translated, or in slightly other words.
     Close,
-    /// The message is known, but the error inside it is not.
+    /// The message is known, but the error inside it or before it is not.
     OuterOnly,
     /// A general error of Windows is known, but the message around it is not.
     InnerOnly,
@@ -215,21 +215,32 @@ fn find_by_text_and_code(query: &[MessageWord<'_>]) -> MessageSearchResult {
     let mut result = MessageSearchResult {
         matches: [best.entry, best.message.entry].into_iter().chain(inner).chain(others).collect(),
         similar_messages: Vec::new(),
-        is_ambiguous_message: is_single_code && readings.len() > 1,
+        is_ambiguous_message: readings
+            .get(1)
+            .is_some_and(|second| is_single_code || has_same_number(best, second)),
         quality: MatchQuality::None,
         inner: best.message.inner.clone(),
         void_advice: void.map(|one| one.message.entry.id).collect(),
         is_by_text: !matches!(best.message.rank, MatchRank::Code(_)),
     }
-    .narrowed(query, &best.message.words);
+    // The message around an inner error is its context.
+    .narrowed(query, if inner.is_some() { &[] } else { &best.message.words });
     result.quality = judge_quality(&result, best, query);
     result
+}
+
+/// Whether two readings are meanings of one number, such as an error of Windows and one of SQL Server.
+fn has_same_number(one: &Reading, other: &Reading) -> bool {
+    let is_shared = |number: u32| other.entry.codes.iter().any(|code| code.number() == Some(number));
+    matches!(one.message.rank, MatchRank::Code(_))
+        && one.entry.codes.iter().filter_map(|code| code.number()).any(is_shared)
 }
 
 fn judge_quality(result: &MessageSearchResult, best: &Reading, query: &[MessageWord<'_>]) -> MatchQuality {
     let has_unknown_outer = result.matches.iter().all(|entry| entry.is_windows_error())
         && contexts::count_context_words(query, &best.message.words) >= MIN_WORDS_OF_OUTER_MESSAGE;
-    if !result.advice_applies(result.matches[0]) {
+    let lacks_cause = result.is_by_text && result.matches[0].traits.kind == MessageKind::Consequence;
+    if lacks_cause || !result.advice_applies(result.matches[0]) {
         MatchQuality::OuterOnly
     } else if has_unknown_outer {
         MatchQuality::InnerOnly

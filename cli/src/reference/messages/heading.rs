@@ -1,7 +1,8 @@
 //! Chooses the error number or id that heads the explanation of a message.
 
+use super::find::find;
 use super::words::split_words;
-use super::{Code, Entry, entries};
+use super::{Code, Entry};
 
 /// Smallest error code that is used as the heading of a message's explanation. Smaller numbers in a message
 /// are usually states, severities or times.
@@ -13,25 +14,18 @@ const MIN_ERROR_CODE_IN_HEADING: u32 = 100;
 /// A code that the message shares with a more general message counts only if it is of the same kind as the
 /// id.
 pub(crate) fn choose_heading(entry: &Entry, query: &str) -> String {
+    // The id of a pair names only the first of its outer messages.
+    if let Some((named, detail)) = entry.id.split_once(", ")
+        && entry.traits.outer.contains(&named)
+        && let Some(outer) = find(query).into_iter().find(|found| entry.traits.outer.contains(&found.id))
+    {
+        return format!("{}, {detail}", choose_heading(outer, query));
+    }
     let query = split_words(query);
     let is_pasted = |code: &Code| {
         let value = code.value();
         query.iter().any(|word| word.text == value)
     };
-    // The id of a pair names the first of its outer messages.
-    let outer = entries().filter(|outer| entry.traits.outer.contains(&outer.id));
-    let pasted = Vec::from_iter(
-        outer
-            .flat_map(|outer| outer.codes)
-            .filter(|code| is_pasted(code))
-            .filter_map(|code| format_code_as_message_id(*code)),
-    );
-    if let Some((named, detail)) = entry.id.split_once(", ")
-        && let Some(first) = pasted.first()
-        && !pasted.iter().any(|id| id == named)
-    {
-        return format!("{first}, {detail}");
-    }
     let own = entry
         .codes
         .iter()

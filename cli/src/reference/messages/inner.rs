@@ -69,7 +69,8 @@ fn read_at(
         position += 1;
     }
     let is_of_outer = |at: usize| outer.words.binary_search(&at).is_ok();
-    let code = read_code(query.get(position)?, numbering);
+    let numbering = settle_service(numbering, query.get(position)?, query);
+    let code = read_code(&query[position], numbering);
     if (is_of_outer(position) && is_of_outer(position + 1)) || code.and_then(Code::number) == Some(0) {
         return None;
     }
@@ -88,6 +89,18 @@ fn read_at(
     let entry = by_code.or_else(by_text);
     let text = if has_text { first_sentence(&query[text_start..text_end]) } else { String::new() };
     entry.is_none_or(|entry| entry.id != outer.entry.id).then_some(InnerError { code, entry, text, position })
+}
+
+/// Decides which list the exit code of a service is from.
+fn settle_service(numbering: Numbering, word: &MessageWord<'_>, query: &[MessageWord<'_>]) -> Numbering {
+    const FIRST_SQL_ERROR: u32 = 100;
+    let is_of_sql_server = numbering == Numbering::Service
+        && word
+            .text
+            .parse()
+            .is_ok_and(|number| number >= FIRST_SQL_ERROR && find_by_status_code(number).is_none())
+        && !phrase_ends(query, "SQL Server").is_empty();
+    if is_of_sql_server { Numbering::Sql } else { numbering }
 }
 
 fn read_code(word: &MessageWord<'_>, numbering: Numbering) -> Option<Code> {

@@ -257,7 +257,7 @@ impl QueryToMessageAlignment {
     }
 
     /// Whether the query differs from the opening of the text in a way that makes it another message: by a negation,
-    /// a protocol, or a rare word that it replaces in an otherwise short agreement.
+    /// a protocol, a reason, or a rare word that it replaces in an otherwise short agreement.
     fn says_otherwise(&self, query: &[MessageWord<'_>]) -> bool {
         let words = &self.message_text.words;
         let is_deciding = |word: &MessageWord<'_>| word.is_one_of(&DECIDING_WORDS);
@@ -285,7 +285,17 @@ impl QueryToMessageAlignment {
             && words[..first.index_in_message].last().is_some_and(|word| is_deciding(&word.word));
         let in_opening =
             |pair: &&[WordMatch]| pair[1].index_in_message < self.message_text.identifying_word_count;
-        has_other_start || self.word_matches.windows(2).take_while(in_opening).any(differs)
+        let opening = self.message_text.identifying_word_count;
+        let end = self.word_matches.iter().find(|pair| pair.index_in_message + 1 == opening);
+        let next_words = end.and_then(|end| query.get(end.index_in_query + 1)).zip(words.get(opening));
+        let has_other_reason = next_words.is_some_and(|(pasted, known)| {
+            pasted.is_one_of(&["because", "since"])
+                && pasted.hash != known.word.hash
+                && !known.word.follows_placeholder
+        });
+        has_other_start
+            || has_other_reason
+            || self.word_matches.windows(2).take_while(in_opening).any(differs)
     }
 
     /// Whether the query has a sentence of its own where the text has its opening. Related messages end with the

@@ -54,6 +54,8 @@ pub enum Numbering {
     /// That of Windows, in hexadecimal even without `0x`.
     Hex,
     Sql,
+    /// That of a service. SQL Server exits with its own numbers, and with those of Windows.
+    Service,
     /// That of a driver's network provider. Its own small number names no cause.
     Provider,
 }

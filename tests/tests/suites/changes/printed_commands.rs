@@ -77,6 +77,12 @@ fn blocks() -> Vec<Snippet> {
         }));
     }
     for entry in entries() {
+        let destructive = entry.traits.destructive.filter(|advice| !advice.command.is_empty());
+        all.extend(destructive.map(|advice| Snippet {
+            id: entry.id.to_owned(),
+            caption: format!("# {}:", advice.action),
+            text: advice.command.to_owned(),
+        }));
         all.extend(entry.powershell.iter().map(|block| {
             let (caption, text) = block.split_once('\n').unwrap();
             Snippet { id: entry.id.to_owned(), caption: caption.to_owned(), text: text.to_owned() }

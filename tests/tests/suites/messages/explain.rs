@@ -195,8 +195,13 @@ fn every_entry_is_found_by_its_name_and_says_what_to_do() {
         }
     }
     let (_, advice) = SECTIONS.iter().find(|(section, _)| *section == "advice").unwrap();
-    let has_message =
-        |entry: &&Entry| !entry.texts.is_empty() || !entry.codes.is_empty() || !entry.context.is_empty();
+    let has_message = |entry: &&Entry| {
+        !entry.texts.is_empty()
+            || !entry.codes.is_empty()
+            || [entry.context, entry.traits.outer, entry.traits.phrases, entry.traits.hints]
+                .iter()
+                .any(|list| !list.is_empty())
+    };
     let is_advice = |entry: &&Entry| advice.iter().any(|other| other.id == entry.id);
     assert!(entries().all(|entry| has_message(&entry) || is_advice(&entry)));
 }
@@ -317,7 +322,11 @@ fn nothing_is_invented() {
     for stray in ["hello world", "13", "0xd", "event 424242", "0xDEADBEEF", "the", "failed", "\u{1f600}", " "]
     {
         let said = callboard(&["explain", stray]);
-        assert_eq!((said.code, said.out.as_str()), (4, ""), "{stray}");
+        assert!(
+            said.code == 4 && said.out.starts_with("NO MATCH") && said.out.contains("Get-ClusterLog"),
+            "{stray}: {}",
+            said.out
+        );
         assert!(said.err.contains("no match for") && said.err.contains("--list"), "{}", said.err);
     }
     let said = callboard(&["explain", "a\u{1b}[31m", &"b".repeat(500)]);
@@ -371,7 +380,7 @@ fn an_answer_reads_cause_fix_message_rules_sources() {
     assert!(places.is_sorted(), "{}", said.out);
     assert!(said.out.contains("(documented)\n"), "{}", said.out);
     let several = callboard(&["explain", "18456", "--format", "text"]);
-    assert!(several.out.starts_with("2 MATCHES"), "{}", several.out);
+    assert!(several.out.starts_with("2 MATCHES  the likeliest is "), "{}", several.out);
 }
 
 #[test]
@@ -426,7 +435,11 @@ fn explain_input(input: &[u8]) -> Said {
 #[test]
 fn standard_input_may_hold_anything() {
     let said = explain_input(b"error:\r\n\"Class not\r\nregistered\" \xff\xfe\r\n");
-    assert!(said.code == 0 && said.out.contains("REGDB_E_CLASSNOTREG · "), "{}", said.out);
+    assert!(
+        said.code == 0 && said.out.lines().next().unwrap().contains("REGDB_E_CLASSNOTREG · "),
+        "{}",
+        said.out
+    );
     assert_eq!(explain_input(&[0xff; 1000]).code, 4);
     assert_eq!(explain_input(b"").code, 4);
 }
@@ -439,7 +452,7 @@ fn the_words_of_a_title_are_found_without_its_fillers() {
     let reworded =
         "The node 'HV03' has been quarantined and will not be allowed to join the cluster until 14:32.";
     let said = callboard(&["explain", reworded]);
-    assert!(said.code == 4 && said.out.contains("event 1672 · a node is quarantined"), "{}", said.out);
+    assert!(said.code == 4 && said.out.contains("\nevent 1672 "), "{}", said.out);
 }
 
 #[test]
@@ -454,6 +467,6 @@ fn an_answer_is_headed_by_the_number_that_was_pasted() {
         ),
     ] {
         let out = callboard(&["explain", query]).out;
-        assert!(out.lines().any(|line| line.contains(heading)), "{out}");
+        assert!(out.lines().next().unwrap().contains(heading), "{out}");
     }
 }

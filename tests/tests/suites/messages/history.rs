@@ -324,11 +324,13 @@ fn each_rehearsal_ends_as_its_incident_did() {
         .map(|one| (one["rehearse"].as_str().unwrap(), one["changes"][0]["outcome"].as_str()));
     for (command, outcome) in BTreeSet::from_iter(rehearsals) {
         let expected = match outcome {
-            Some("moved") => "-> N2",
-            Some(_) => "on N1",
-            None => "no role",
+            Some("moved") => Some("N2"),
+            Some(_) => Some("N1"),
+            None => None,
         };
-        let said = callboard(&super::arguments(command)[1..]);
-        assert!(labelled(&said.out, &["Outage"]).contains(expected), "{command}: {}", said.out);
+        let said = callboard(&[&super::arguments(command)[1..], &["--format", "json"]].concat());
+        let rehearsed: Value = serde_json::from_str(&said.out).unwrap();
+        let interrupted = rehearsed["answer"]["roles"].get(0);
+        assert_eq!(interrupted.map(|role| role["node"].as_str().unwrap()), expected, "{command}");
     }
 }

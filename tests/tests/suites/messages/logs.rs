@@ -126,7 +126,7 @@ fn xml_in_one_line_may_be_longer_than_the_limit_for_lines() {
 }
 
 #[test]
-fn every_cause_is_the_first_word_and_its_rehearsal_runs() {
+fn every_cause_has_a_next_step_and_its_rehearsal_runs() {
     let mut seen = BTreeSet::new();
     let alone = "ERR [RCM] Not failing over group Sales, failoverCount 3\nINFO [RCM] done\n".to_owned();
     for text in excerpts().into_iter().map(|excerpt| excerpt.text).chain([alone]) {
@@ -134,10 +134,12 @@ fn every_cause_is_the_first_word_and_its_rehearsal_runs() {
         if cause.is_empty() || !seen.insert(cause.clone()) {
             continue;
         }
-        let said = explain(text.into_bytes(), &["-v"]);
-        assert!(said.out.contains(&format!("\n{cause}: ")) && said.out.contains("\nTo do: "), "{}", said.out);
-        let command = said.out.lines().find_map(|line| line.strip_prefix("    callboard "));
-        assert_eq!(command.is_none(), cause == "unknown", "{}", said.out);
+        assert_eq!(json_of(text.clone().into_bytes())["incidents"][0]["cause"], cause);
+        let said = explain(text.into_bytes(), &[]);
+        assert!(said.out.starts_with(char::is_numeric) && said.out.contains("\nNext "), "{}", said.out);
+        let rehearsal = said.out.lines().skip_while(|line| !line.contains("to rehearse it")).nth(1);
+        let command = rehearsal.and_then(|line| line.trim().strip_prefix("callboard "));
+        assert_eq!(command.is_none(), ["unknown", "start-failed"].contains(&cause.as_str()), "{}", said.out);
         let words = super::arguments(command.unwrap_or("--version"));
         assert_eq!(callboard(&words).code, 0, "{words:?}");
     }
@@ -147,7 +149,13 @@ fn every_cause_is_the_first_word_and_its_rehearsal_runs() {
 #[test]
 fn a_log_without_an_incident_does_not_say_that_all_is_well() {
     let said = explain(excerpt("The noise").into_bytes(), &[]);
-    assert!(said.code == 0 && said.out.starts_with("NO INCIDENT"), "{}", said.out);
+    assert!(
+        said.code == 0
+            && said.out.starts_with("NO INCIDENT")
+            && said.out.contains("says nothing about other times"),
+        "{}",
+        said.out
+    );
 }
 
 #[test]
@@ -177,8 +185,8 @@ fn the_error_code_of_the_failed_resource_is_explained() {
     let threshold = "00000a10.00001b20::2026/03/10-03:10:09.400 WARN  [RCM] Not failing over group SQL, failoverCount 2\n";
     let logon = ": a service could not log on with its account";
     for (end, cause, code, said, advice) in [
-        (threshold, "threshold-used-up", "1069", format!("1069{logon}"), "Set the password again"),
-        ("", "unknown", "0x8007042d", format!("0x8007042D{logon}"), "Set the password again"),
+        (threshold, "threshold-used-up", "1069", format!("1069{logon}"), "enter it again"),
+        ("", "unknown", "0x8007042d", format!("0x8007042D{logon}"), "enter it again"),
         ("", "unknown", "1060", "1060: the computer has no service with this name".to_owned(), "service"),
         ("", "unknown", "4321", "4321".to_owned(), "certutil -error 4321"),
     ] {
