@@ -10,6 +10,7 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::reference::messages::Entry;
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
+use crate::reference::messages::heading::list_name;
 use crate::reference::messages::origin::Origin;
 use crate::saved_answer::NOTHING_READ;
 use crate::text::count_with_noun;
@@ -74,7 +75,7 @@ fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entr
         }
     }
     let heading = if found.is_ambiguous_message { "OTHER MATCH" } else { "ALSO IN YOUR TEXT" };
-    answer.table = list(heading, others, MAX_OTHER_MATCHES);
+    answer.table = list(heading, others, query, MAX_OTHER_MATCHES);
     answer
 }
 
@@ -86,7 +87,7 @@ fn topic(query: &str, entries: &[&Entry], lesson: Option<&str>, is_verbose: bool
     };
     let count = count_with_noun(entries.len(), "message").to_uppercase();
     let mut answer = Answer::new(Headline::new(ToneV1::Neutral, count).continued(clause));
-    answer.table = list("ID", entries, if is_verbose { usize::MAX } else { MAX_TOPIC_ROWS });
+    answer.table = list("ID", entries, query, if is_verbose { usize::MAX } else { MAX_TOPIC_ROWS });
     let paste = "give `callboard explain` the full message or its ID";
     match lesson {
         Some(name) => answer.suggest(
@@ -103,13 +104,13 @@ fn no_match(query: &str, found: &MessageSearchResult) -> Answer {
     let mut answer = Answer::new(
         Headline::new(ToneV1::Unknown, "NO MATCH").saying("callboard does not know this message"),
     );
-    answer.table = list("SIMILAR, BUT MAY BE UNRELATED", &found.similar_messages, MAX_OTHER_MATCHES);
+    answer.table = list("SIMILAR, BUT MAY BE UNRELATED", &found.similar_messages, query, MAX_OTHER_MATCHES);
     answer.add(collect_log(Origin::of(query)));
     answer
 }
 
-fn list(heading: &str, entries: &[&Entry], limit: usize) -> TableV1 {
-    let rows = entries.iter().map(|entry| vec![entry.id.to_owned(), entry.title.to_owned()]);
+fn list(heading: &str, entries: &[&Entry], query: &str, limit: usize) -> TableV1 {
+    let rows = entries.iter().map(|entry| vec![list_name(entry, query), entry.title.to_owned()]);
     TableV1::of(&[heading, "MEANING"], rows.collect(), limit)
 }
 
@@ -120,6 +121,8 @@ fn collect_log(origin: Origin) -> Statement {
             "paste the first error in Setup's Summary.txt, or in the Detail.txt that it points to",
             r"Get-Content 'C:\Program Files\Microsoft SQL Server\*\Setup Bootstrap\Log\Summary.txt'",
         ),
+        Origin::Ssis => ("read the first error of the execution, in the job history or in the SSIS catalog",
+ "SELECT TOP (20) message FROM SSISDB.catalog.event_messages WHERE message_type = 120 ORDER BY message_time DESC"),
         Origin::SqlServer => (
             "give `callboard explain` the folder of SQL Server's error log (ERRORLOG); to find it",
             FIND_ERROR_LOG,

@@ -160,7 +160,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
     }),
     (Cause::SystemPermissionsMissing, IncidentAdvice {
         title: "refused health check login{on}",
-        description: "{role} stayed offline because SQL Server refused the cluster's login",
+        description: "{role} stayed offline because the cluster's login is missing or lacks permissions in SQL Server",
         open_question: "why the role had to move; that is in the logs of its previous owner",
         recommended_action: "on each instance, grant CONNECT SQL, VIEW SERVER STATE and ALTER ANY AVAILABILITY GROUP to NT AUTHORITY\\SYSTEM",
         simulation_arguments: Some("run shipped:ag-90-system-lacks-permissions"),

@@ -43,6 +43,17 @@ pub(crate) fn choose_heading(entry: &Entry, query: &str) -> String {
     other.unwrap_or_else(|| entry.id.to_owned())
 }
 
+/// Returns the name of a known message in a list, by which `explain` finds it again. An id that only cites a source
+/// gives way to the number of the error.
+pub(crate) fn list_name(entry: &Entry, query: &str) -> String {
+    let number = entry.codes.iter().find_map(|code| format_code_as_message_id(*code));
+    match number {
+        Some(number) if entry.sources.contains(&entry.id) => number,
+        _ if entry.traits.outer.is_empty() => choose_heading(entry, query),
+        _ => entry.id.to_owned(),
+    }
+}
+
 /// Formats an event id or error number in the style of a known message's id, such as `event 1069`.
 fn format_code_as_message_id(code: Code) -> Option<String> {
     match code {

@@ -5,6 +5,7 @@ use super::words::{WordSet, split_words};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Origin {
     Setup,
+    Ssis,
     SqlServer,
     Cluster,
     Logon,
@@ -12,8 +13,9 @@ pub(crate) enum Origin {
 }
 
 /// The first row with a word of the message decides.
-const SIGNS: [(Origin, &[&str]); 4] = [
+const SIGNS: [(Origin, &[&str]); 5] = [
     (Origin::Setup, &["setup", "slp", "chainer", "exit message", "rule + failed"]),
+    (Origin::Ssis, &["ssis", "dtexec", "dtsx"]),
     (
         Origin::Cluster,
         &["cluster", "clustered", "failoverclustering", "wsfc", "quorum", "witness", "res", "rcm"],
