@@ -121,8 +121,10 @@ fn collect_log(origin: Origin) -> Statement {
             "paste the first error in Setup's Summary.txt, or in the Detail.txt that it points to",
             r"Get-Content 'C:\Program Files\Microsoft SQL Server\*\Setup Bootstrap\Log\Summary.txt'",
         ),
-        Origin::Ssis => ("read the first error of the execution, in the job history or in the SSIS catalog",
- "SELECT TOP (20) message FROM SSISDB.catalog.event_messages WHERE message_type = 120 ORDER BY message_time DESC"),
+        Origin::Ssis => (
+            "read the first error of the execution, in the job history or in the SSIS catalog",
+            "SELECT TOP (20) message FROM SSISDB.catalog.event_messages WHERE message_type = 120 ORDER BY message_time DESC",
+        ),
         Origin::SqlServer => (
             "give `callboard explain` the folder of SQL Server's error log (ERRORLOG); to find it",
             FIND_ERROR_LOG,

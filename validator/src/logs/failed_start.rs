@@ -60,6 +60,8 @@ pub(super) struct StartWatch {
     recent: VecDeque<LogRecord>,
     /// The time at which the log began, until the start is complete.
     starting_since: Option<Timestamp>,
+    /// Whether SQL Server accepts connections. Upgrade scripts and tempdb can still fail after that.
+    is_ready: bool,
     /// The record that ended the start.
     fatal: Option<LogRecord>,
     records_since_fatal: usize,
@@ -81,6 +83,7 @@ impl StartWatch {
         {
             self.starting_since = None;
         }
+        self.is_ready |= record.text.starts_with("SQL Server is now ready");
         match event {
             StartEvent::Begins => self.starting_since = record.time,
             StartEvent::IsOver => self.starting_since = None,
@@ -100,10 +103,13 @@ impl StartWatch {
 
     /// Ends a log, and returns its failed start, if it has one.
     pub(super) fn finish(&mut self) -> Option<FailedStart> {
-        // Without a system database, SQL Server may exit without another word.
+        // Early in a start, or without a system database, SQL Server may exit without another word.
         if self.fatal.is_none() && self.starting_since.is_some() {
             let end = self.recent.back().and_then(|last| last.time);
-            self.fatal = self.last_error(end, |text| contains_any(text, &SYSTEM_DATABASES));
+            // Only an English log would have shown that it was ready.
+            let before_last = self.recent.iter().rev().nth(1);
+            let ends_early = !self.is_ready && before_last.is_some_and(|one| one.text.contains("Severity:"));
+            self.fatal = self.last_error(end, |text| ends_early || contains_any(text, &SYSTEM_DATABASES));
         }
         let StartWatch { recent, fatal, .. } = std::mem::take(self);
         let fatal = fatal?;
@@ -178,6 +184,7 @@ mod tests {
 
     #[test]
     fn any_error_counts_if_the_start_ends_with_it() {
+        assert_eq!(first_error(&[NUMBER, USER_FILE]), Some(3));
         assert_eq!(first_error(&[NUMBER, USER_FILE, EXIT]), Some(3));
         assert_eq!(
             first_error(&[NUMBER, "spid9s Unable to open the physical file \"S:\\mastlog.ldf\"."]),
@@ -187,7 +194,10 @@ mod tests {
 
     #[test]
     fn an_error_that_the_start_survives_does_not_count() {
-        assert_eq!(first_error(&[NUMBER, USER_FILE]), None);
+        assert_eq!(
+            first_error(&["spid9s SQL Server is now ready for client connections.", NUMBER, USER_FILE]),
+            None
+        );
         assert_eq!(first_error(&[NUMBER, USER_FILE, "spid9s Recovery is complete.", EXIT]), None);
         let stop = "spid9s SQL Server is terminating in response to a 'stop' request.";
         assert_eq!(first_error(&[NUMBER, USER_FILE, stop, EXIT]), None);

@@ -293,9 +293,21 @@ impl QueryToMessageAlignment {
                 && pasted.hash != known.word.hash
                 && !known.word.follows_placeholder
         });
-        has_other_start
+        self.has_other_ending(query)
+            || has_other_start
             || has_other_reason
             || self.word_matches.windows(2).take_while(in_opening).any(differs)
+    }
+
+    /// Whether the query leaves the text inside its opening, and finishes the sentence with words of its own.
+    fn has_other_ending(&self, query: &[MessageWord<'_>]) -> bool {
+        const MIN_OWN_WORDS: usize = 3;
+        let last = self.word_matches[self.word_matches.len() - 1];
+        let opening = &self.message_text.words[..self.message_text.identifying_word_count];
+        let Some([next, _, ..]) = opening.get(last.index_in_message + 1..) else { return false };
+        let own = query[last.index_in_query + 1..].iter().take(MIN_OWN_WORDS);
+        !next.word.follows_placeholder
+            && own.filter(|word| word.preceding_separator == " ").count() == MIN_OWN_WORDS
     }
 
     /// Whether the query has a sentence of its own where the text has its opening. Related messages end with the

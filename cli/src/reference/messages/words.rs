@@ -65,11 +65,21 @@ pub(super) fn split_words(text: &str) -> Vec<MessageWord<'_>> {
             at += 1;
             let ends_name =
                 bytes[start] == b'$' && start == previous_end && !(at < end && is_word_byte(bytes, at));
-            let is_empty_name = bytes[start..].starts_with(b"''")
-                && words.last().is_some_and(|last: &MessageWord<'_>| last.is_one_of(&["user"]))
-                && !bytes.get(at + 1).is_some_and(u8::is_ascii_alphanumeric);
-            at += usize::from(is_empty_name);
-            if !ends_name && !is_empty_name {
+            let follows_user = words.last().is_some_and(|last: &MessageWord<'_>| last.is_one_of(&["user"]));
+            if follows_user && let Some(length) = empty_quotes_length(&bytes[start..]) {
+                at = start + length;
+                let word = MessageWord {
+                    text: "''",
+                    hash: hash_word("''"),
+                    preceding_separator: " ",
+                    follows_placeholder: false,
+                    end: at,
+                };
+                words.push(word);
+                previous_end = at;
+                continue;
+            }
+            if !ends_name {
                 continue;
             }
         }
@@ -93,6 +103,12 @@ pub(super) fn split_words(text: &str) -> Vec<MessageWord<'_>> {
         }
     }
     words
+}
+
+/// Returns the length of the empty quotes that a text begins with. Dynamic SQL doubles the quotes around a name.
+fn empty_quotes_length(bytes: &[u8]) -> Option<usize> {
+    let quotes = ["''", "‘’", "’’"].into_iter().find(|quotes| bytes.starts_with(quotes.as_bytes()))?;
+    (!bytes.get(quotes.len()).is_some_and(u8::is_ascii_alphanumeric)).then_some(quotes.len())
 }
 
 /// Lists the index of the word after each occurrence of a phrase.

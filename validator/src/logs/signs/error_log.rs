@@ -23,7 +23,8 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
         .with_event_ids(&[17148]).with_step(Step::Stops),
     log_signature(ProvenCause(StartFailed), FAILED_START,
         &["Could not create tempdb", "Script level upgrade for database 'master' failed", "Cannot recover the master database",
-          "Could not start the network library", "to obtain configuration information at startup", "initerrlog: Could not open error log file"])
+          "Could not start the network library", "to obtain configuration information at startup", "initerrlog: Could not open error log file",
+          "SQL Server could not spawn FRun", "SQL Server evaluation period has expired"])
         .with_event_ids(&[912, 1814, 3417, 17051, 17058, 17113, 17120, 17826]).with_step(Step::Stops),
     // The same words end the messages about a single session, which SQL Server may survive.
     log_signature(EarlyWarning(Crashed), "a session of SQL Server has a fatal exception{on}", &["generated fatal exception", "generated a fatal exception"]),
