@@ -22,7 +22,7 @@ pub fn labelled(text: &str, labels: &[&str]) -> String {
 
 /// Whether a printed plan has a line about steps that can't be rolled back.
 pub fn has_irreversible_steps(text: &str) -> bool {
-    !labelled(text, &["Undo", "Rollback"]).is_empty()
+    !labelled(text, &["Rollback"]).is_empty()
 }
 
 /// Whether a printed answer is that of a plan without steps.

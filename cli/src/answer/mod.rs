@@ -4,7 +4,6 @@
 //! The modules of the commands use the shared ones, and never each other.
 
 // The answer model.
-mod legacy;
 pub(crate) mod model;
 
 // Wording that several commands share.
@@ -31,5 +30,4 @@ pub(crate) mod sample;
 pub(crate) mod sweep;
 pub(crate) mod what_if;
 
-pub(crate) use legacy::{OldWeight, Urgency, restyle};
 pub(crate) use model::{Answer, Headline, Priority, Statement, Subject, Unknown, Weight};

@@ -22,6 +22,7 @@ use callboard_sim::world::{Machine, World};
 use callboard_validator::finding::Severity;
 
 use super::{Problem, Symptom};
+use crate::analysis::findings::role_of_finding;
 
 /// The part that a problem has in a run.
 #[derive(Debug, PartialEq, Eq)]
@@ -192,6 +193,10 @@ impl Names<'_> {
             }
             Symptom::UnfitTarget(target) => Vec::from_iter(self.of_unfit_target(target)),
             Symptom::Incomplete(replica) => Vec::from_iter(self.not_working(replica.role, &replica.gaps)),
+            // A role that no node can own is offline from the start, so no fault shows it.
+            Symptom::Finding(finding) if finding.code == "CLU002" => Vec::from_iter(
+                role_of_finding(self.0, finding).map(|role| self.outage(role, Mechanism::NoPossibleOwner)),
+            ),
             // An error in the files of SSIS can leave it misconfigured on every node, which no fault shows.
             Symptom::Finding(finding)
                 if finding.severity == Severity::Error && finding.code.starts_with("SSIS") =>

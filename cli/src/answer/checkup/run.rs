@@ -3,7 +3,7 @@
 use super::statements::{self, BROKEN_NOW};
 use super::{MAX_LISTED, describe_problem, describe_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
-use crate::analysis::checkup::{Checkup, Problem};
+use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::parts::LabelV1;
@@ -30,7 +30,13 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
                 is_fix_next |= words.remedy == RemedyV1::Change;
                 causes.push(statements::as_cause(&words));
             }
-            Involvement::Complication => warnings.push(vec![warning("a separate problem: ", &words().text)]),
+            Involvement::Complication => {
+                let words = words();
+                // A target that cannot take over blocks the recovery, so its fix is needed at once.
+                let fix = matches!(problem.lead(), Symptom::UnfitTarget(_)).then(|| statements::fix(&words));
+                warnings
+                    .push([warning("a separate problem: ", &words.text)].into_iter().chain(fix).collect());
+            }
             Involvement::AlreadyBroken => warnings.push(vec![warning(BROKEN_NOW, &words().text)]),
             Involvement::ReportedByRun => {}
             Involvement::Unrelated => unrelated += 1,
@@ -41,7 +47,7 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
     answer.add_first(MAX_LISTED, warnings);
     if unrelated > 0 {
         let count = count_with_noun(unrelated, "more problem");
-        answer.state(LabelV1::Note, [format!("the cluster has {count}, unrelated to this result")]);
+        answer.state(LabelV1::Note, [format!("the cluster has {count}; `callboard report` lists all")]);
     }
     if is_fix_next {
         statements::suggest_fix_plan(answer, Priority::Fix, path);

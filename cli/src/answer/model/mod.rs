@@ -125,11 +125,6 @@ impl Answer {
         self.unknown.push(Unknown::new(fact, Source::None));
     }
 
-    /// Adds a missing fact that changes no verdict.
-    pub(crate) fn lacks_detail(&mut self, fact: impl Into<String>) {
-        self.unknown.push(Unknown::new(fact, Source::None).weighing(SettingInfluence::AffectsOnlyDetails));
-    }
-
     pub(crate) fn has_advice(&self) -> bool {
         self.statements().any(|statement| statement.advice.is_some())
     }

@@ -166,7 +166,7 @@ callboard what-if shipped:k2 repair "Disk S" fault=disk-corrupt node=N1
 clustered_primary
 callboard what-if hr.toml drain N1 | labelled Verdict Problem Cause 'To do' Next
 callboard what-if hr.toml move AG1 to=N2 | labelled Verdict Problem Cause 'To do' Next
-callboard explain placement hr.toml AG1 | head -6
+callboard explain placement hr.toml AG1 | labelled Verdict Table
 #> NO  you can't drain N1
 #> Problem  the drain fails: role AG1 can't move, because AG1 moves only with its instance "HR SQL"
 #> Next     first move role HR: AG1 follows its instance
@@ -197,7 +197,7 @@ to_do what-if hr.toml lose N1 N2
 ## Placement names the mode of a replica, not the list of owners that SQL Server keeps
 two_sites
 sed -i '/"A2"/s/AUTOMATIC/MANUAL/' sites.toml
-callboard explain placement sites.toml AG1 | head -6
+callboard explain placement sites.toml AG1 | labelled Verdict Table
 #> PLACEMENT  if its owner is lost, role AG1 has no failover target
 #>
 #> Note     until then it is Online on A1

@@ -33,7 +33,7 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 #> yes-if: 1 step, no outage, about 1 s in total, can be rolled back
 
 ## A check list has no commands to undo a step that has no way back
-callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The undo, step by step/,$p' | grep -v '^$' | head -9
+callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollback.*step/,$p' | grep -v '^$' | head -9
 #>
 
 ## A plan without steps says when something is left for a person
@@ -50,7 +50,7 @@ sed -i '/^registry/d; /^\[\[promise/,/^$/d' k2.toml
 printf '[[promise]]\nresource = "SSIS"\nis = "as-intended"\nafter = "any-one-loss"\n' >> k2.toml
 printf '[[promise]]\nresource = "SQL Server"\nis = "Online"\nafter = "any-one-loss"\n' >> k2.toml
 sed '/^name = "SQLG"/a failover-threshold = 5' k2.toml > desired.toml
-callboard plan k2.toml desired.toml | grep -o -e '[0-9]* promises* kept' -e 'whether this holds.*'
+callboard plan k2.toml desired.toml | grep -o -e '[0-9]* recovery objectives* met' -e 'whether this objective.*'
 #>
 
 ## A plan is unknown where a promise covers more faults than were tried

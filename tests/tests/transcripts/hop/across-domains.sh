@@ -123,7 +123,7 @@ for host in shop.west.example shop.com shop.co.uk www.shop.test; do
     across 'WEST\ben' WS1 west.example forest
     account 'WEB1$' "$LIST"
     first_call "host = \"$host\""
-    fixes | grep -o 'Add [^ ]* as a UPN suffix\|call "Shop" as [^ ]*' | uniq
+    fixes | grep -o 'add [^ ]* as a UPN suffix\|Shop as [^ ]*' | uniq
 done
 #>
 

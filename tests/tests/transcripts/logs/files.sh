@@ -21,7 +21,7 @@ callboard validate LOG/ERRORLOG; callboard run - < LOG/ERRORLOG; callboard sweep
 #> Error    SYN001 LOG/ERRORLOG:1: it is an error log or event log
 #> Fix      give it to `callboard explain`
 #>
-#> Next     fix the first finding; its page says why and how:
+#> Next     read more about the first finding:
 #>            callboard explain SYN001
 #> Only files were checked, not your cluster. More: -v
 #> [exit 1]
@@ -51,14 +51,14 @@ file LOG/ERRORLOG; start 01:00:00 N1; stop 02:00:00; cp LOG/ERRORLOG LOG/SQLDump
 for number in 1 2 3; do printf 'Z7\253\357\n\0\0\2' > LOG/system_health_$number.xel; done; echo 'Ask Anna' > LOG/notes.txt
 echo '2026-03-10 01:00:00.10 The full-text daemon has started.' > LOG/FDLAUNCHERRORLOG
 callboard explain LOG | without_next
-#> 1 INCIDENT  the SQL Server service stopped on N1
+#> 1 INCIDENT  the SQL Server service was stopped on request on N1
 #> Unknown  who or what stopped it
 #> Note     to rehearse it on an example:
 #>            callboard what-if shipped:replica-pair service-kill "Sales AG"
-#>          no verb stops a replica's service in an orderly way; a crash ends alike, with other times
+#>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
 #>          "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
 #> Time     2026-03-10, in local time of N1, UTC+01:00
-#> TIME      PROOF            WHAT THE LOG SHOWS
+#> TIME      EVIDENCE         WHAT THE LOG SHOWS
 #> 02:00:00  ERRORLOG line 5  SQL Server is told to stop on N1
 
 ## A folder without logs is named as that, unless the word is a message

@@ -4,27 +4,28 @@ file a/ERRORLOG; start 22:36:00 N1; secondary 22:36:05; waits 22:50:00 'of a use
 file b/ERRORLOG.1; start 01:00:00 N2; secondary 01:00:12; waits 22:30:00; primary 22:30:03; leaves 22:50:01; secondary 22:50:05; no_quorum 23:20:00; shutdown 23:20:07
 file b/ERRORLOG; start 23:22:00 N2; secondary 23:22:05; stop 23:50:00
 callboard explain .
-#> 4 INCIDENTS  1 fault among them; at 2026-03-10 22:50:03: a person or a tool ordered a move
+#> 2 FAILOVERS  1 planned, 1 probably planned; 2 other incidents (2 planned); shown below: manual failover at 2026-03-10 22:50:03
 #>
-#> WHEN                 ROLE   FROM  TO  AWAY  WHY
-#> 2026-03-10 22:30:03  Sales  N1    N2  3 s   admin-move (probable), then node-stopped
-#> 2026-03-10 22:50:03  Sales  N2    N1  3 s   admin-move
+#> WHEN                 ROLE   FROM  TO  DOWNTIME  CAUSE
+#> 2026-03-10 22:30:03  Sales  N1    N2  3 s       admin-move (probable), then node-stopped
+#> 2026-03-10 22:50:03  Sales  N2    N1  3 s       admin-move
 #>
-#> Effect   at 22:50:03, role Sales moved from N2 to N1, and was away for 3 s
-#> Unknown  who ordered the move: a person or a patch tool
+#> Cause    a person or a tool requested a failover
+#> Impact   role Sales failed over from N2 to N1 and was down for 3 s
+#> Unknown  who requested the failover, a person or a patch tool
 #> Note     to rehearse it on an example:
 #>            callboard what-if shipped:replica-pair move Sales
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 #>
-#> TIME      PROOF                WHAT THE LOG SHOWS
+#> TIME      EVIDENCE             WHAT THE LOG SHOWS
 #> 22:50:00  a/ERRORLOG line 6    a user fails role Sales over to N1
 #> 22:50:01  b/ERRORLOG.1 line 8  N2 stops being the primary of role Sales: the cluster takes it offline
 #> 22:50:03  a/ERRORLOG line 7    N1 is the primary of role Sales
 #> 22:50:05  b/ERRORLOG.1 line 9  N2 is a secondary of role Sales
 #>
-#> WHEN                 LOG                   CAUSE         INCIDENT WITHOUT A MOVE
-#> 2026-03-10 23:20:07  b/ERRORLOG.1 line 11  node-stopped  Windows was shut down or restarted on N2. It was a secondary then.
-#> 2026-03-10 23:50:00  b/ERRORLOG line 6     sql-stopped   The SQL Server service stopped on N2. It was a secondary then.
+#> WHEN                 LOG                   CAUSE         INCIDENT WITHOUT A FAILOVER
+#> 2026-03-10 23:20:07  b/ERRORLOG.1 line 11  node-stopped  Windows was shut down or restarted on N2. It was a secondary replica at the time.
+#> 2026-03-10 23:50:00  b/ERRORLOG line 6     sql-stopped   The SQL Server service was stopped on request on N2. It was a secondary replica at the time.
 #>
 #> Next     if nobody planned it, check who was logged on, and the schedules of Cluster-Aware Updating and other patch tools
 #> Read 33 lines; your cluster was not touched. More: -v
@@ -42,11 +43,11 @@ file a/ERRORLOG; start 01:00:00 N1; for group in Sales HR; do primary 01:00:09; 
 file b/ERRORLOG; start 01:00:00 N2; group=Sales; waits 03:00:00; primary 03:00:02; group=HR; waits 03:00:02; primary 03:00:05
 told
 #> 2 FAILOVERS  Windows was shut down or restarted on N1
-#> WHEN                 ROLE   FROM  TO  AWAY  WHY
-#> 2026-03-10 03:00:02  Sales  N1    N2  2 s   node-stopped
-#> 2026-03-10 03:00:05  HR     N1    N2  5 s   node-stopped
-#> Effect   roles Sales and HR moved from N1 to N2, and were away for 5 s
-#> Unknown  who ordered the stop
+#> WHEN                 ROLE   FROM  TO  DOWNTIME  CAUSE
+#> 2026-03-10 03:00:02  Sales  N1    N2  2 s       node-stopped
+#> 2026-03-10 03:00:05  HR     N1    N2  5 s       node-stopped
+#> Impact   roles Sales and HR failed over from N1 to N2 and were down for 5 s
+#> Unknown  who requested the stop
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A cycled log is no crash, and belongs to the server of its neighbors
@@ -54,9 +55,9 @@ file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09
 file a/ERRORLOG; cycled 12:00:00; leaves 14:00:00; secondary 14:00:05
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
-#> 1 FAILOVER  probable cause, not certain: a person or a tool ordered a move
-#> Effect   role Sales moved from N1 to N2, and was away for 2 s
-#> Unknown  whether a failed health check took the role offline instead, which reads alike; cluster.log can
+#> 1 FAILOVER  probable cause: a person or a tool requested a failover
+#> Impact   role Sales failed over from N1 to N2 and was down for 2 s
+#> Unknown  whether a failed health check took the role offline instead, which looks the same here; cluster.log shows that
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A missing file is no crash
@@ -64,12 +65,8 @@ file a/ERRORLOG.2; start 01:00:00 N1; primary 01:00:09
 file a/ERRORLOG; start 14:05:00 N1; secondary 14:05:05
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
-#> 1 FAILOVER  role Sales moved from N1 to N2, and was away for at least 2 s
-#> Message  SQL error 19406 · a replica changed its role
-#> Cause    the message gives the reason after the two states. RESOLVING means that this replica is neither primary nor secondary, so its databases are not accessible
-#> Fix      if it was not planned, give the error log and cluster.log to `callboard explain` to find the first cause
-#> Effect   these lines do not say why
-#> Unknown  what happened on N1, whose log says nothing then; it may have crashed or frozen, or a file is missing
+#> 1 FAILOVER  role Sales failed over from N1 to N2 and was down for at least 2 s; these lines do not say why
+#> Unknown  what happened on N1, whose log has nothing for that time; it may have crashed or frozen, or a file is missing
 #> Note     the error log before "./a/ERRORLOG" is missing, so the history has a gap there
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -77,23 +74,23 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; stop 14:20:00
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
-#> 2 INCIDENTS  1 fault among them; at 2026-03-10 14:00:02: role Sales moved from N1 to N2, and was away for at least 2 s
-#> WHEN                 ROLE   FROM  TO  AWAY          WHY
+#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: the one at 2026-03-10 14:00:02
+#> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 14:00:02  Sales  N1    N2  at least 2 s  unknown
-#> Effect   at 14:00:02, these lines do not say why
-#> Unknown  what happened on N1, whose log says nothing then; it may have crashed or frozen, or a file is missing
+#> Cause    role Sales failed over from N1 to N2 and was down for at least 2 s; these lines do not say why
+#> Unknown  what happened on N1, whose log has nothing for that time; it may have crashed or frozen, or a file is missing
 #> Time     2026-03-10, in local time of N1, UTC+01:00
-#> WHEN                 LOG                CAUSE        INCIDENT WITHOUT A MOVE
-#> 2026-03-10 14:20:00  a/ERRORLOG line 6  sql-stopped  The SQL Server service stopped on N1.
+#> WHEN                 LOG                CAUSE        INCIDENT WITHOUT A FAILOVER
+#> 2026-03-10 14:20:00  a/ERRORLOG line 6  sql-stopped  The SQL Server service was stopped on request on N1.
 
 ## A stalled primary that is first heard of after the takeover is the old primary
 file a/ERRORLOG; cycled 12:00:00; leaves 14:06:00 'the lease has expired'; secondary 14:06:05
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
 #> 1 FAILOVER  the lease between SQL Server and the cluster expired
-#> Effect   role Sales moved from the server of "./a/ERRORLOG" to N2, and was away for at least 2 s
-#> Unknown  why SQL Server, the Cluster service or the whole node stood still
-#> Note     the loss of the role is logged 5 min 58 s late by the server of "./a/ERRORLOG", as happens when a server stands still
+#> Impact   role Sales failed over from the server of "./a/ERRORLOG" to N2 and was down for at least 2 s
+#> Unknown  why SQL Server, the Cluster service or the whole node was frozen
+#> Note     the old primary, the server of "./a/ERRORLOG", logged this 5 min 58 s late, which suggests that it was frozen
 #> Time     2026-03-10, in local time of "./a/ERRORLOG", UTC+01:00
 
 ## One log names the other server if it knows only one partner
@@ -101,11 +98,11 @@ file a/ERRORLOG; start 01:00:00 'N1\A'; primary 01:00:09
 line 01:00:12 "A connection for availability group 'Sales' from availability replica 'N1\\A' with id  [1F] to 'N2\\A' with id [2E] has been successfully established."
 leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 told
-#> 2 FAILOVERS  no known fault among them; at 2026-03-10 14:00:02: role Sales moved from "N2\A" to "N1\A", and was away for at least 2 s
-#> WHEN                 ROLE   FROM  TO    AWAY          WHY
+#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: the one at 2026-03-10 14:00:02
+#> WHEN                 ROLE   FROM  TO    DOWNTIME      CAUSE
 #> 2026-03-10 10:00:00  Sales  N1\A  N2\A  unknown       admin-move (probable)
 #> 2026-03-10 14:00:02  Sales  N2\A  N1\A  at least 2 s  unknown
-#> Effect   at 14:00:02, these lines do not say why
+#> Cause    role Sales failed over from "N2\A" to "N1\A" and was down for at least 2 s; these lines do not say why
 #> Unknown  why the role left "N2\A"; that is in the error log of that server for that time
 #> Time     2026-03-10, in local time of "N1\A", UTC+01:00
 
@@ -113,11 +110,11 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 told
-#> 2 FAILOVERS  no known fault among them; at 2026-03-10 14:00:02: role Sales moved from another server to N2, and was away for at least 2 s
-#> WHEN                 ROLE   FROM     TO       AWAY          WHY
+#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: the one at 2026-03-10 14:00:02
+#> WHEN                 ROLE   FROM     TO       DOWNTIME      CAUSE
 #> 2026-03-10 10:00:00  Sales  N1       unknown  unknown       admin-move (probable)
 #> 2026-03-10 14:00:02  Sales  unknown  N2       at least 2 s  unknown
-#> Effect   at 14:00:02, these lines do not say why
+#> Cause    role Sales failed over from another server to N2 and was down for at least 2 s; these lines do not say why
 #> Unknown  which server was the primary before, and why it lost the role; that is in its error log
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -125,44 +122,46 @@ told
 file a/ERRORLOG; start 01:00:00 N1 1:00; primary 01:00:09; day=2026-04-10; leaves 10:00:00; secondary 10:00:05
 file b/ERRORLOG; day=2026-04-01; start 01:00:00 N2 2:00; day=2026-04-10; waits 10:00:00; primary 10:00:02
 told
-#> 1 FAILOVER  probable cause, not certain: a person or a tool ordered a move
-#> Effect   role Sales moved from N1 to N2, and was away for 2 s
-#> Unknown  whether a failed health check took the role offline instead, which reads alike; cluster.log can
-#>          the offset of "./b/ERRORLOG" rests on one event that another log has too; if those are two events, add `--utc-offset './b/ERRORLOG=+HH:MM'`
+#> 1 FAILOVER  probable cause: a person or a tool requested a failover
+#> Impact   role Sales failed over from N1 to N2 and was down for 2 s
+#> Unknown  whether a failed health check took the role offline instead, which looks the same here; cluster.log shows that
+#>          the offset of "./b/ERRORLOG" is based on one event that another log has too; if those are two events, add `--utc-offset './b/ERRORLOG=+HH:MM'`
 #> Time     2026-04-10, in local time of N1
 
 ## Servers in different time zones are put in order
 file a/ERRORLOG; start 01:00:00 N1 1:00; primary 01:00:09; stop 10:00:00
 file b/ERRORLOG; start 01:00:00 N2 -5:00; waits 04:00:00; primary 04:00:02
 told
-#> 1 FAILOVER  the SQL Server service stopped on N1
-#> Effect   role Sales moved from N1 to N2, and was away for 2 s
+#> 1 FAILOVER  the SQL Server service was stopped on request on N1
+#> Impact   role Sales failed over from N1 to N2 and was down for 2 s
 #> Unknown  who or what stopped it
-#>          no verb stops a replica's service in an orderly way; a crash ends alike, with other times
+#>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
+#>          the times in "./b/ERRORLOG" are 6 h behind this clock, and were converted
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## Trouble before an orderly handover makes its cause unknown, and an error of the disk explains it
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 09:59:30 'Worker 0x1 appears to be non-yielding on Scheduler 3.'; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; line 13:59:50 'LogWriter: Operating system error 21 encountered.'; leaves 14:00:00
 told
-#> 2 FAILOVERS  1 fault among them; at 2026-03-10 14:00:02: probable cause, not certain: N2 lost access to a disk
-#> WHEN                 ROLE   FROM  TO  AWAY          WHY
+#> 2 FAILOVERS  1 of unknown cause, 1 unplanned: storage failure on N2 at 2026-03-10 14:00:02
+#> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 10:00:02  Sales  N1    N2  at least 2 s  unknown
 #> 2026-03-10 14:00:02  Sales  N2    N1  at least 2 s  storage-lost (probable)
-#> Effect   at 14:00:02, role Sales moved from N2 to N1, and was away for at least 2 s
+#> Cause    probable cause: access to a disk was lost on N2
+#> Impact   role Sales failed over from N2 to N1 and was down for at least 2 s
 #> Unknown  whether the path, the storage or a reservation by another node is at fault
 #>          whether this came first or only came with the failure; read the minutes before it
-#>          no verb takes a disk from a replica; this fails the group, as the loss of a database does with DB_FAILOVER
+#>          the rehearsal fails the AG instead of its disk, as the loss of a database does with DB_FAILOVER
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A user who forces a failover after the primary has stopped did not cause it
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; stop 10:00:00
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:01; state 10:20:00 RESOLVING_NORMAL RESOLVING_PENDING_FAILOVER 'of a user initiated failover'; primary 10:20:03
 told
-#> 1 FAILOVER  the SQL Server service stopped on N1
-#> Effect   role Sales moved from N1 to N2, and was away for 20 min 3 s
+#> 1 FAILOVER  the SQL Server service was stopped on request on N1
+#> Impact   role Sales failed over from N1 to N2 and was down for 20 min 3 s
 #> Unknown  who or what stopped it
-#>          no verb stops a replica's service in an orderly way; a crash ends alike, with other times
+#>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A clustered instance changes its node when its next log is of another
@@ -172,12 +171,13 @@ fci LOG/ERRORLOG.2 08:00:20 N2
 fci LOG/ERRORLOG.1 12:01:00 N1; line 12:01:00 'This instance of SQL Server last reported using a process ID of 90 at 10/03/2026 12:00:10 (local).'; stop 15:00:00
 fci LOG/ERRORLOG 15:00:15 N1
 told
-#> 3 INCIDENTS  2 faults among them; at 2026-03-10 15:00:15: the SQL Server service stopped on N1
-#> WHEN                 ROLE   FROM  TO  AWAY           WHY
+#> 2 FAILOVERS  1 probably planned, 1 unplanned; 1 other incident (1 of unknown cause); shown below: SQL Server stop on N1 at 2026-03-10 15:00:15
+#> WHEN                 ROLE   FROM  TO  DOWNTIME       CAUSE
 #> 2026-03-10 08:00:20  SQLV1  N1    N2  at least 20 s  admin-move (probable)
 #> 2026-03-10 12:01:00  SQLV1  N2    N1  at most 50 s   crashed
 #> 2026-03-10 15:00:15  SQLV1  N1    N1  at least 15 s  sql-stopped
-#> Effect   at 15:00:15, role SQLV1 came back on N1, and was away for at least 15 s
+#> Cause    the SQL Server service was stopped on request on N1
+#> Impact   role SQLV1 came back on N1 and was down for at least 15 s
 #> Unknown  who or what stopped it
 #> Time     2026-03-10, in local time of SQLV1, UTC+01:00
 
@@ -189,12 +189,14 @@ trace 08:59:59 '[RES] SQL Server Availability Group: [hadrag] Failure detected, 
 trace 09:00:01 '[RCM] move of group Sales from N1(1) to N2(2) of type MoveType::Failover is about to succeed'
 trace 13:00:01 '[RCM] move of group Sales from N2(2) to N1(1) of type MoveType::Manual is about to succeed'
 told
-#> 2 FAILOVERS  1 fault among them; at 2026-03-10 14:00:02: a person or a tool ordered a move
-#> WHEN                 ROLE   FROM  TO  AWAY          WHY
+#> 2 FAILOVERS  1 planned, 1 unplanned; shown below: manual failover at 2026-03-10 14:00:02
+#> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 10:00:02  Sales  N1    N2  at least 2 s  health-check-timeout
 #> 2026-03-10 14:00:02  Sales  N2    N1  2 s           admin-move
-#> Effect   at 14:00:02, role Sales moved from N2 to N1, and was away for 2 s
-#> Unknown  who ordered the move: a person or a patch tool
+#> Cause    a person or a tool requested a failover
+#> Impact   role Sales failed over from N2 to N1 and was down for 2 s
+#> Unknown  who requested the failover, a person or a patch tool
+#>          the times in "./cluster.log" are 1 h behind this clock, and were converted
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## In cluster.log, a takeover and the move back are two incidents
@@ -205,19 +207,20 @@ trace 10:00:13 '[RCM] move of group Sales from N2(2) to N2(2) of type MoveType::
 trace 10:01:30 '[RCM] move of group Sales from N2(2) to N1(1) of type MoveType::Manual is about to succeed'
 cp N2_cluster.log N3_cluster.log
 told
-#> 2 FAILOVERS  1 fault among them; at 2026-03-10 10:01:30: a person or a tool ordered a move
-#> WHEN                 ROLE   FROM  TO  AWAY     WHY
-#> 2026-03-10 10:00:13  Sales  N1    N2  unknown  heartbeats-lost
-#> 2026-03-10 10:01:30  Sales  N2    N1  unknown  admin-move
-#> Effect   at 10:01:30, role Sales moved from N2 to N1
-#> Unknown  who ordered the move: a person or a patch tool
+#> 2 FAILOVERS  1 planned, 1 unplanned; shown below: manual failover at 2026-03-10 10:01:30
+#> WHEN                 ROLE   FROM  TO  DOWNTIME  CAUSE
+#> 2026-03-10 10:00:13  Sales  N1    N2  unknown   heartbeats-lost
+#> 2026-03-10 10:01:30  Sales  N2    N1  unknown   admin-move
+#> Cause    a person or a tool requested a failover
+#> Impact   role Sales failed over from N2 to N1
+#> Unknown  who requested the failover, a person or a patch tool
 #> Time     2026-03-10, in UTC, unless the log was made with local times
 
 ## A connection that is lost without missed heartbeats is a stop
 file cluster.log; trace 10:00:12 '[NETWORK] Lost connection to node N1'
 told
-#> 1 INCIDENT  probable cause, not certain: N1 was shut down, or its Cluster service was stopped
-#> Unknown  who ordered the stop
+#> 1 INCIDENT  probable cause: Windows or the Cluster service was stopped on N1
+#> Unknown  who requested the stop
 #>          whether this came first or only came with the failure; read the minutes before it
 #> Time     2026-03-10, in UTC, unless the log was made with local times
 
@@ -228,33 +231,33 @@ trace 10:00:01 "Cluster node 'N1' has been quarantined. The node experienced '3'
 callboard explain cluster.log | sed -n '1p; /^Next/p; /what-if/p'
 #> 1 INCIDENT  the cluster lost contact with N1, and then the cluster quarantined N1
 #>            callboard what-if shipped:replica-pair network-cut N1 lasts=40s --then network-cut N1 lasts=40s --then network-cut N1 lasts=40s
-#> Next     read the logs of the other node for that minute; if it kept running, check the network, its load and snapshots; a quarantined node stays out for 2 hours by default; fix why it left the cluster, then start it with the switch ClearQuarantine of `Start-ClusterNode`
+#> Next     read the logs of the other node for that minute; if it kept running, check the network, its load and snapshots; a quarantined node stays out for 2 hours by default; fix why it left the cluster, then start it with the ClearQuarantine switch of `Start-ClusterNode`
 rm cluster.log; file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:09
 for at in 10:00 10:05; do no_quorum $at:00; secondary $at:50; done; no_quorum 10:58:00
 callboard explain . | grep quarantine
-#>          whether the cluster has quarantined that node, which lost quorum 3 times within an hour; `Get-ClusterNode` and event 1672 can
+#>          whether the cluster has quarantined that node, which lost quorum 3 times within an hour; event 1672 shows that
 
 ## A secondary leaves its role before Windows shuts down, and the group stays online if the primary's log shows it
 file b/ERRORLOG; start 01:00:00 N2; secondary 01:00:12; no_quorum 10:00:00; waits 10:00:00; shutdown 10:00:07
 told
 #> 1 INCIDENT  Windows was shut down or restarted on N2
-#> Effect   it was a secondary then
-#> Unknown  who ordered the stop
+#> Impact   it was a secondary replica at the time
+#> Unknown  who requested the stop
 #> Time     2026-03-10, in local time of N2, UTC+01:00
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 10:00:11 "A connection timeout has occurred on a previously established connection to availability replica 'N2'."
 told
 #> 1 INCIDENT  Windows was shut down or restarted on N2
-#> Effect   it was a secondary then, and role Sales stayed online on N1
-#> Unknown  who ordered the stop
+#> Impact   it was a secondary replica at the time, and role Sales stayed online on N1
+#> Unknown  who requested the stop
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A shutdown long after a move did not cause the move
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05; no_quorum 10:01:16; shutdown 10:01:24
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:03
 told
-#> 1 FAILOVER  probable cause, not certain: a person or a tool ordered a move, and then Windows was shut down or restarted on N1
-#> Effect   role Sales moved from N1 to N2, and was away for 3 s
-#> Unknown  whether a failed health check took the role offline instead, which reads alike; cluster.log can
+#> 1 FAILOVER  probable cause: a person or a tool requested a failover, and then Windows was shut down or restarted on N1
+#> Impact   role Sales failed over from N1 to N2 and was down for 3 s
+#> Unknown  whether a failed health check took the role offline instead, which looks the same here; cluster.log shows that
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## The first replica to start takes over from nobody, unless its partner ran in the meantime
@@ -263,16 +266,9 @@ file b/ERRORLOG; start 09:10:40 N2; alive 09:10:40 09:08:00; secondary 09:10:47
 told
 #> NO INCIDENT  these lines show no failover and no failed role
 #> Caution  that says nothing about other times or nodes
-#> Message  SQL error 35202 · two replicas have connected
-#> Cause    this is normal after a start, a failover or a lost connection
-#> Fix      if it repeats, look for error 35206 before it
 rm b/ERRORLOG; start 09:10:40 N2; alive 09:10:40 09:10:15; secondary 09:10:47
 told
-#> 1 FAILOVER  role Sales moved from N2 to N1, and was away for at least 2 s
-#> Message  SQL error 35202 · two replicas have connected
-#> Cause    this is normal after a start, a failover or a lost connection
-#> Fix      if it repeats, look for error 35206 before it
-#> Effect   these lines do not say why
+#> 1 FAILOVER  role Sales failed over from N2 to N1 and was down for at least 2 s; these lines do not say why
 #> Unknown  why the role left N2; that is in the error log of that server for that time
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -280,24 +276,20 @@ told
 file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:11; knows 01:00:12 N1 N2; waits 10:00:00; primary 10:00:02
 file b/ERRORLOG; start 01:00:00 N2; secondary 01:00:11; waits 10:00:00; secondary 10:00:04
 told
-#> 1 FAILOVER  role Sales moved from another server to N1, and was away for at least 2 s
-#> Message  SQL error 35202 · two replicas have connected
-#> Cause    this is normal after a start, a failover or a lost connection
-#> Fix      if it repeats, look for error 35206 before it
-#> Effect   these lines do not say why
+#> 1 FAILOVER  role Sales failed over from another server to N1 and was down for at least 2 s; these lines do not say why
 #> Unknown  which server was the primary before, and why it lost the role; that is in its error log
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 rm b/ERRORLOG; file b/ERRORLOG.1; start 01:00:00 N2; secondary 01:00:11; stop 08:00:00
 file b/ERRORLOG; start 12:00:00 N2; alive 12:00:00 08:00:00; secondary 12:00:05
 told
-#> 2 INCIDENTS  1 fault among them; at 2026-03-10 10:00:02: role Sales moved from another server to N1, and was away for at least 2 s
-#> WHEN                 ROLE   FROM     TO  AWAY          WHY
+#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: the one at 2026-03-10 10:00:02
+#> WHEN                 ROLE   FROM     TO  DOWNTIME      CAUSE
 #> 2026-03-10 10:00:02  Sales  unknown  N1  at least 2 s  unknown
-#> Effect   at 10:00:02, these lines do not say why
+#> Cause    role Sales failed over from another server to N1 and was down for at least 2 s; these lines do not say why
 #> Unknown  which server was the primary before, and why it lost the role; that is in its error log
 #> Time     2026-03-10, in local time of N1, UTC+01:00
-#> WHEN                 LOG                  CAUSE        INCIDENT WITHOUT A MOVE
-#> 2026-03-10 08:00:00  b/ERRORLOG.1 line 6  sql-stopped  The SQL Server service stopped on N2. It was a secondary then.
+#> WHEN                 LOG                  CAUSE        INCIDENT WITHOUT A FAILOVER
+#> 2026-03-10 08:00:00  b/ERRORLOG.1 line 6  sql-stopped  The SQL Server service was stopped on request on N2. It was a secondary replica at the time.
 
 ## A fatal exception speaks for a crash of the process only if the log ends with it
 file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; exception 11:20:31
@@ -305,13 +297,13 @@ file a/ERRORLOG; start 11:40:00 N1; secondary 11:40:05
 file b/ERRORLOG; start 01:00:00 N2; waits 11:20:36; primary 11:20:43
 callboard explain . | labelled Verdict Impact Unknown Next
 #> 1 FAILOVER  SQL Server ended on N1 right after a fatal exception, so probably only its process crashed
-#> Effect   role Sales moved from N1 to N2, and was away for at least 7 s
-#> Unknown  what raised the exception; the memory dump can
-#> Next     open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed; keep the .mdmp file beside it for support. Event 7031 or 7034 in the System log confirms that Windows ran on
+#> Impact   role Sales failed over from N1 to N2 and was down for at least 7 s
+#> Unknown  what raised the exception; the memory dump shows that
+#> Next     open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed; keep the .mdmp file beside it for support; event 7031 or 7034 in the System log confirms that Windows kept running
 rm a/ERRORLOG.1; file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; exception 08:00:00
 told
-#> 1 FAILOVER  SQL Server ended on N1 without an orderly stop
-#> Effect   role Sales moved from N1 to N2, and was away for at least 7 s
+#> 1 FAILOVER  SQL Server ended on N1 without a clean shutdown
+#> Impact   role Sales failed over from N1 to N2 and was down for at least 7 s
 #> Unknown  whether only the process crashed, or the whole node failed or lost power
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -321,21 +313,18 @@ line 08:00:00 'A user request from the session with SPID 61 generated a fatal ex
 told
 #> NO INCIDENT  these lines show no failover and no failed role
 #> Caution  that says nothing about other times or nodes
-#> Message  SQL error 19406 · a replica changed its role
-#> Cause    the message gives the reason after the two states. RESOLVING means that this replica is neither primary nor secondary, so its databases are not accessible
-#> Fix      if it was not planned, give the error log and cluster.log to `callboard explain` to find the first cause
-#> Warning  the lines report other trouble; the table has the first of each kind
+#> Warning  the lines report other trouble; the table shows the first of each kind
 #> Time     local time of N1, UTC+01:00
 #> 2026-03-10 08:00:00  line 6  a session of SQL Server has a fatal exception on N1
 
 ## The log of a stalled primary alone does not date the takeover
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 03:07:42 'the lease has expired'; secondary 03:07:51; waits 06:00:00; primary 06:00:02
 told
-#> 2 FAILOVERS  1 fault among them; at 2026-03-10 06:00:02: role Sales moved from another server to N1, and was away for at least 2 s
-#> WHEN                 ROLE   FROM     TO       AWAY          WHY
+#> 2 FAILOVERS  1 of unknown cause, 1 unplanned; shown below: the one at 2026-03-10 06:00:02
+#> WHEN                 ROLE   FROM     TO       DOWNTIME      CAUSE
 #> 2026-03-10 03:07:42  Sales  N1       unknown  unknown       lease-expired; the takeover can be earlier
 #> 2026-03-10 06:00:02  Sales  unknown  N1       at least 2 s  unknown
-#> Effect   at 06:00:02, these lines do not say why
+#> Cause    role Sales failed over from another server to N1 and was down for at least 2 s; these lines do not say why
 #> Unknown  which server was the primary before, and why it lost the role; that is in its error log
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -344,7 +333,7 @@ file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 09:59:50 'LogWriter: 
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; stop 14:00:00
 callboard explain . -v | grep -A 1 '^ \{1,8\}callboard what-if'
 #>     callboard what-if shipped:replica-pair service-kill "Sales AG"
-#> No verb stops a replica's service in an orderly way. A crash ends alike, with other times.
+#> The rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ.
 #> --
 #>     callboard what-if shipped:replica-pair fail "Sales AG" --then fail "Sales AG"
-#> No verb takes a disk from a replica. This fails the group, as the loss of a database does with DB_FAILOVER.
+#> The rehearsal fails the AG instead of its disk, as the loss of a database does with DB_FAILOVER.

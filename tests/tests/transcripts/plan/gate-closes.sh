@@ -34,7 +34,7 @@ group = [{ name = 'G' }]
 resource = [{ name = 'App', type = 'Generic Application', group = 'G', command-line = 'app' }]
 checkpoint = [{ resource = 'App', key = 'SOFTWARE\App' }]
 END
-callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/]/s/^ *"(.*): not read.*/\1/p'
+callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/]/s/^ *"(.*): not collected.*/\1/p'
 #>
 
 ## A witness that was not read, or whose path was not, is not replaced
@@ -107,7 +107,7 @@ group = [{ name = 'G' }]
 resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G', volumes = ['S:'], folder = [{ path = 'S:\Store' }] }]
 checkpoint = [{ resource = 'Disk', key = 'SOFTWARE\App' }]
 END
-callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/^    ]/s/^ *"(.*): not read.*/\1/p'
+callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/^    ]/s/^ *"(.*): not collected.*/\1/p'
 #>
 
 ## A stop needs the dependencies of the others in its role, and a start its own
@@ -355,7 +355,7 @@ callboard plan current.toml new.toml | grep SSIS021
 ## A step that breaks a chain of calls gets a warning that names the client
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
 # Step 7 fails over to N2, whose account does not have the listener's SPN.
-callboard plan listener-with-two-accounts.toml --change patch | grep 'is refused'
+callboard plan listener-with-two-accounts.toml --change patch | grep 'loses access'
 #>
 sed 's/svc-sql2/svc-sql1/' listener-with-two-accounts.toml > one-account.toml
 callboard plan one-account.toml --change patch --format json | awk '/"client-refused"/ { n++ } END { print n + 0 }'

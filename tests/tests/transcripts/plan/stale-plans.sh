@@ -74,7 +74,7 @@ resource = [
 END
 sed s/1000/3000/ now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
-with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml | grep -e fits -e should; }
+with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml | grep -e matches -e should; }
 with "/'Files', owner/s/N1/N2/; s/failover-period = 1/unknown = ['failover-period'], resiliency-period = 20/"
 with "s/unknown = \['pending-timeout'\]/pending-timeout = 1000/"
 #>

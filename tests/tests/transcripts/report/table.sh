@@ -25,7 +25,7 @@ row N1; row N3; row Far
 sales '{ name = "N1", service = [{ name = "SqlTelemetry$A" }] }, { name = "N2", service = [{ name = "SqlTelemetry$A" }] }' \
     '{ name = "Usage", type = "Generic Service", group = "Sales", service-name = "SqlTelemetry$A" }'
 row Data; row Usage
-callboard report estate.toml | grep -c Usage
+callboard report estate.toml | labelled Verdict Problem Table | grep -c Usage
 #> Data All nodes lose "Data", or 6 other failures stays offline
 #> Usage "Usage" hangs, or 3 other failures no answer only Usage
 #> 1

@@ -147,7 +147,7 @@ group = [{ name = 'Web' }]
 resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
 promise = [{ group = 'Web', is = 'Online', after = 'any-faults' }, { group = 'Web', is = 'Online', after = 'any-losses' }]
 END
-callboard sweep estate.toml --only directory --show promises | grep 'kept\|tried'
+callboard sweep estate.toml --only directory --show promises | grep ' met\|kept\|tried'
 #>   kept   Web is Online once at rest after any-faults
 #>   not tried (it covers none of these faults) Web is Online once at rest after any-losses
 
@@ -156,7 +156,7 @@ cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
 END
-callboard sweep estate.toml --only directory --faults 2 --max-states 1 --show outages | grep 'tried\|INCOMPLETE'
+callboard sweep estate.toml --only directory --faults 2 --max-states 1 --show outages | grep 'tried\|Caution\|INCOMPLETE'
 #> INCOMPLETE  so far, 0 of 4 single faults would interrupt a role
 #>   none: no single fault that was tried interrupts anything
 

@@ -146,7 +146,7 @@ resource = [
 promise = [{ group = 'Web', is = 'Online', within = '40s', after = 'any-two-faults' }]
 END
 sweep() { callboard sweep estate.toml --only resources --show search --threads $1 | sed 's/ in [0-9]* kB//'; }
-sweep 1 | tee one | grep 'kept\|^  [^ ]'
+sweep 1 | tee one | grep ' met\|^  [^ ]'
 #>   timing    during each recovery and after it, with every random outcome
 #>   faults    2, of resources
 #>   tried     80 sequences, 600 runs

@@ -24,7 +24,7 @@ callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem
 #> Outage   2 roles come back automatically within about 50 s
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml
-callboard report estate.toml -o report.html | labelled Verdict Caution Problem Table
+callboard report estate.toml -o report.html | labelled Verdict Unknown Problem Table
 #> FIX NEEDED  "Clustered replica" has 1 problem
 #> Problem  N3 is a possible owner for both replicas SQLV1 and N3 of "Sales AG" (19405) (CLU047)
 #> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)

@@ -162,7 +162,7 @@ fn write_spns_of_others(editor: &mut Editor<'_>, facts: &Facts) {
         facts.spns_of_others.iter().filter(|spn| !named.contains(&folded(spn))).cloned().collect();
     if let Some(first) = spns.first() {
         editor.report(format!(
-            "an account that the report does not name has {}. The estate calls it {OTHER_ACCOUNT}; setspn -Q {first} shows its name",
+            "an account that the report does not name has {}. The estate calls it {OTHER_ACCOUNT}; `setspn -Q {first}` shows its name",
             spns.join(" and ")
         ));
     }
