@@ -152,6 +152,9 @@ to_do what-if sites.toml restart AG1
 #> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica A2 of AG1:
 #>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
 #>          AG1 then recovers from that failure within about 30 s (simulated)
+#> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica DR1 of AG1:
+#>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#>          DR1 can then run AG1 (simulated)
 #> To do    fix the cause first: no simulated repair or restart brings AG1 back
 
 ## A repair takes only what its fault takes
@@ -174,11 +177,10 @@ callboard explain placement hr.toml AG1 | labelled Verdict Table
 #> Problem  the cluster refuses `move`, because AG1 moves only with its instance "HR SQL"
 #> Next     move role HR to N2: AG1 follows its instance
 #> PLACEMENT  if its owner is lost, role AG1 moves with its instance "HR SQL" to N2
-#>
-#> Note     until then it is Online on N1
-#>
 #> NODE  CHOICE   WHY
 #> N2    skipped  it gets the role only with the instance HR SQL
+#> DR1   skipped  its replica is asynchronous
+#> N1    skipped  it owns the role already
 
 ## Without both nodes of that instance, the far replica can be forced
 clustered_primary
@@ -199,11 +201,10 @@ two_sites
 sed -i '/"A2"/s/AUTOMATIC/MANUAL/' sites.toml
 callboard explain placement sites.toml AG1 | labelled Verdict Table
 #> PLACEMENT  if its owner is lost, role AG1 has no failover target
-#>
-#> Note     until then it is Online on A1
-#>
 #> NODE  CHOICE   WHY
 #> A2    skipped  its replica has manual failover
+#> DR1   skipped  its replica is asynchronous
+#> A1    skipped  it owns the role already
 
 ## In a sweep, the recovery of such a group starts its instance too
 clustered_primary

@@ -18,6 +18,7 @@ ask move DB | without_basis
 #>
 #> Caution  role DB may not work on N2: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
 #> Outage   DB is offline for about 25 s, N1 -> N2; "Available Storage" stays online
+#> Not checked  SQL Server's account, tempdb folders and certificate on N2
 #>
 #> Next     first move the disks of its databases into its role, and make it depend on each
 #> [exit 1]
@@ -43,17 +44,14 @@ resource = [
 END
 sed "s/group = 'Available Storage'/group = 'DB'/; s/\['SQLV'\]/['SQLV', 'Data']/" bad.toml > good.toml
 callboard diff bad.toml good.toml | labelled Verdict Result Note
-#> BETTER
-#> Note     good.toml is better at a failover; it corrects this in bad.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
-#>          Apart from that: good.toml has other settings than bad.toml, and the same results in 29 simulated cases.
-#>          Not compared, because one estate lacks the dependency on the disks: Data, IP, SQL and SQLV.
+#> BETTER  good.toml is better at a failover; it corrects this in bad.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
+#> Note     not compared, because one file lacks the dependency on the disks: Data, IP, SQL and SQLV
 callboard diff good.toml bad.toml --format brief | head -1
-#> Worse: .
+#> Worse: bad.toml is worse at a failover: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027).
 sed "s/, { name = 'N3' }//" bad.toml > two-nodes.toml
 callboard diff bad.toml two-nodes.toml | labelled Verdict Result Note
-#> PARTLY WORSE
-#> Note     two-nodes.toml is partly better and partly worse than bad.toml: of 25 simulated cases, 1 show a gain and 6 a loss.
-#>          Only in bad.toml, so not compared: 4 faults.
+#> PARTLY WORSE  two-nodes.toml is better than bad.toml in 1 of 25 simulated cases, and worse in 6
+#> Note     only in bad.toml, so not compared: 4 faults
 
 ## `diff` tells of a registry that differs between nodes, and still compares the role
 reg() {
@@ -70,9 +68,7 @@ resource = [{ name = 'Till', type = 'Generic Service', group = 'Shop', service-n
 END
 sed 's/n2.reg/n1.reg/' bad.toml > good.toml
 callboard diff good.toml bad.toml | without_next
-#> WORSE
-#> Note     bad.toml is worse at a failover: the registry value Port is 1 on N1 but 2 on N2, and no checkpoint of Till covers it (CLU029)
-#>          Apart from that: No difference between good.toml and bad.toml in 14 simulated cases.
+#> WORSE  bad.toml is worse at a failover: the registry value Port is 1 on N1 but 2 on N2, and no checkpoint of Till covers it (CLU029)
 
 ## A role whose resources were not read is named when it loses its node or moves
 cat > estate.toml <<'END'

@@ -55,20 +55,45 @@ callboard explain CLU999
 #> callboard: no rule is named `CLU999`; did you mean CLU009?
 #> [exit 2]
 callboard explain CLU | cut -d';' -f1
+#> NO MATCH  callboard does not know this message
+#>
+#> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
+#>            Get-ClusterLog -UseLocalTime -Destination .
+#> From callboard's list of messages
 #> callboard: no match for `CLU`
 #> [exit 4]
 callboard explain CLUX12 | cut -d';' -f1
+#> NO MATCH  callboard does not know this message
+#>
+#> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
+#>            Get-ClusterLog -UseLocalTime -Destination .
+#> From callboard's list of messages
 #> callboard: no match for `CLUX12`
 #> [exit 4]
 callboard explain 99999 | cut -d';' -f1
+#> NO MATCH  callboard does not know this message
+#>
+#> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
+#>            Get-ClusterLog -UseLocalTime -Destination .
+#> From callboard's list of messages
 #> callboard: no match for `99999`
 #> [exit 4]
 
 ## A long text that matches nothing is quoted by its beginning
 callboard explain "$(printf 'z%.0s' $(seq 60))" | cut -d';' -f1
+#> NO MATCH  callboard does not know this message
+#>
+#> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
+#>            Get-ClusterLog -UseLocalTime -Destination .
+#> From callboard's list of messages
 #> callboard: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz`
 #> [exit 4]
 callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
+#> NO MATCH  callboard does not know this message
+#>
+#> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
+#>            Get-ClusterLog -UseLocalTime -Destination .
+#> From callboard's list of messages
 #> callboard: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz...`
 #> [exit 4]
 
@@ -91,15 +116,20 @@ found 'it ended with error5'
 
 ## A hexadecimal number is never an event
 callboard explain 0x46f | cut -d';' -f1
+#> NO MATCH  callboard does not know this message
+#>
+#> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
+#>            Get-ClusterLog -UseLocalTime -Destination .
+#> From callboard's list of messages
 #> callboard: no match for `0x46f`
 #> [exit 4]
 
 ## A word such as `error` holds for a list of numbers, and ends with it
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'errors 53 or 2'
-#> 2 MATCHES  the likeliest is error 2 · a file was not found
-#> OR EXPLAIN  IF IT MEANS
-#> error 53    the computer of a network path was not found
+#> KNOWN  error 2 · a file or folder was not found
+#> ALSO IN YOUR TEXT  MEANING
+#> error 53           the computer of a network path was not found
 found 'error 53 in line 2'
 #> KNOWN  error 53 · the computer of a network path was not found
 
@@ -112,44 +142,62 @@ callboard explain SQLV1-1135 | head -1
 ## A message with a slip is found from three words on, and a word of under four letters is taken as it is
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'anonymus logon'
+#> NO MATCH  callboard does not know this message
 #> callboard: no match for `anonymus logon`
 found 'anonymus logon authority'
-#> 6 MATCHES  the likeliest is anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
-#> OR EXPLAIN                      IF IT MEANS
-#> M-3                             double hop: SSIS could not pass on the user's credentials
-#> anonymous logon: IIS            double hop: a web site could not pass on the user's credentials
-#> anonymous logon: report server  double hop: a report server could not pass on the user's credentials
-#> anonymous logon: remoting       double hop: a remote session has no credentials for SQL Server
-#> SQL error 7413                  double hop: a linked server could not pass on the user's credentials
+#> 1 MESSAGE  mentions "anonymus logon authority". Is it the one that you got?
+#> ID               MEANING
+#> anonymous logon  double hop: SQL Server sees an anonymous logon instead of the user
 found 'access iz denied'
+#> NO MATCH  callboard does not know this message
 #> callboard: no match for `access iz denied`
 
 ## One word alone finds the titles that have it, unless there are too many
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found quorum
-#> 4 MATCHES  the likeliest is SQL error 41125 · after forced quorum, only a forced failover is possible
-#> OR EXPLAIN  IF IT MEANS
-#> error 5925  this node has no quorum
-#> event 1177  the Cluster service stopped because quorum was lost
-#> event 5396  the Cluster service stopped because other nodes were started with forced quorum
+#> 4 MESSAGES  mention "quorum". Which one did you get?
+#> ID               MEANING
+#> SQL error 41125  after forced quorum, only a forced failover is possible
+#> error 5925       this node has no quorum
+#> event 1177       the Cluster service stopped because quorum was lost
+#> event 5396       the Cluster service stopped because other nodes were started with forced quorum
 found cluster
-#> callboard: no match for `cluster`
+#> 137 MESSAGES  mention "cluster". Which one did you get?
+#> ID                           MEANING
+#> setup: cluster verification  SQL Server Setup finds no successful cluster validation
+#> setup: resource offline      SQL Server Setup could not bring a cluster resource online
+#> setup: cluster call          the cluster refused a request of SQL Server Setup
+#> setup: cluster WMI           Setup cannot query the cluster through WMI
+#> setup: cluster offline       Setup cannot reach the cluster on every node
+#> SQL error 19421              the cluster did not renew the lease in time
+#> SQL error 19471              the cluster could not create the network name of the listener
+#> SQL error 41000              SQL Server can't open the cluster
+#> SQL error 41005              SQL Server can't open the cluster resource of an availability group
+#> SQL error 41009              the cluster refused a change to a resource
+#> SQL error 41048              SQL Server has lost its cluster, so its replicas go offline
+#> SQL error 41066              the cluster could not bring a resource of the availability group online
+#> SQL error 41093              a replica went offline because its cluster resource did
+#> SQL error 41105              the cluster does not know the resource type for availability groups
+#> SQL error 41131              the cluster could not bring the availability group online
+#> ... and 122 more rows (-v)
 
 ## A few words find a title only if it has all of them
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'file share witness'
-#> 3 MATCHES  the likeliest is event 1559 · the file share witness is on a node of the cluster
-#> OR EXPLAIN           IF IT MEANS
+#> 3 MESSAGES  mention "file share witness". Which one did you get?
+#> ID                   MEANING
+#> event 1559           the file share witness is on a node of the cluster
 #> event 1562           the file share witness failed
 #> share witness setup  the file share witness could not be set up
 found 'file share witness printer'
+#> NO MATCH  callboard does not know this message
 #> callboard: no match for `file share witness printer`
 
 ## Of several messages in one text each is found once, and a whole one makes guessing needless
 found() { callboard explain "$1" | labelled Verdict Table; }
 found "Class not registered. Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'"
-#> 2 MATCHES  the likeliest is anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
-#> OR EXPLAIN           IF IT MEANS
+#> KNOWN  anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
+#> ALSO IN YOUR TEXT    MEANING
 #> REGDB_E_CLASSNOTREG  a COM component is not installed
 found 'Access is denied. Class not registred'
 #> KNOWN  error 5 · Windows denied access
@@ -158,24 +206,24 @@ found 'error 5: Acess is denied'
 
 ## A percent sign before a word is no placeholder
 callboard explain '%Access is denied' | head -1
-#> 12 MATCHES  the likeliest is error 5 · Windows denied access
+#> 13 MATCHES  the likeliest is error 5 · Windows denied access
 
 ## Slips are put right only in a text of up to 64 words
 found() { callboard explain "Class not registred $(seq -s ' ' -f 'x%g' $1)" | grep -o -e '.* · .*' -e 'no match'; }
 found 61
-#> KNOWN  REGDB_E_CLASSNOTREG · a COM component is not installed
+#> LIKELY  REGDB_E_CLASSNOTREG · a COM component is not installed
 found 62
 #> no match
 
 ## The event that only says that something failed comes after the error that says why
 callboard explain 'event 1069 error 1060' | labelled Verdict Table
-#> 2 MATCHES  the likeliest is error 1060 · the computer has no service with this name
-#> OR EXPLAIN  IF IT MEANS
-#> event 1069  a resource failed
+#> KNOWN  error 1060 · the computer has no service with this name
+#> ALSO IN YOUR TEXT  MEANING
+#> event 1069         a resource failed
 
 ## A misspelled Kerberos name is put right
 callboard explain KDC_ERR_BADOPTON | grep ' · '
-#> KNOWN  KDC_ERR_BADOPTION · the domain controller refused delegation
+#> LIKELY  KDC_ERR_BADOPTION · the domain controller refused delegation
 
 ## An entry is found by its source in any letter case
 callboard explain DELEGATION:d-43 | grep 'received the account'
@@ -206,4 +254,4 @@ callboard man validate | grep -e '^.TH' -e 'fB.-.-confine' | tail -1
 
 ## A text of more than a megabyte is read up to there, also where that is inside a character
 { printf 'Access is denied.'; yes 'é' | tr -d '\n' | head -c 1100000; } | callboard explain - | head -1
-#> 12 MATCHES  the likeliest is error 5 · Windows denied access
+#> 13 MATCHES  the likeliest is error 5 · Windows denied access

@@ -22,7 +22,7 @@ callboard import groups.txt
 #>            .\collect.ps1 -All
 #> Wrote    imported/estate.toml and 1 more file
 #>
-#> Next     No file names a node. Import the output of this into the same folder:
+#> Next     no file names a node; import the output of this into the same folder:
 #>            Get-ClusterNode | Format-List *
 #> Only files were read; your cluster was not touched. More: -v
 callboard what-if groups.txt move Shop
@@ -40,7 +40,7 @@ callboard import list.txt
 #> FILE      READ AS
 #> list.txt  no known export
 #>
-#> Next     Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node:
+#> Next     add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node:
 #>            callboard import --collector -o collect.ps1
 #> Only files were read; your cluster was not touched. More: -v
 #> [exit 2]
@@ -73,7 +73,7 @@ callboard import nodes.txt --windows-server 2019 | labelled Verdict Warning Note
 #>          nodes.txt:7: node `N3` is Paused
 #>          nodes.txt:8: node `N4` is Paused
 #>          nodes.txt:9: node `N5` is Paused
-#>          3 more findings (--show findings).
+#>          3 more findings (--show findings)
 callboard import nodes.txt --windows-server 2019 --show findings,not-understood | sed -n '/^findings/,$p' | sed -n '1,2p;$p'
 #> findings
 #>   nodes.txt:6: node `N2` is Paused

@@ -34,7 +34,15 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 
 ## A check list has no commands to undo a step that has no way back
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollback.*step/,$p' | grep -v '^$' | head -9
-#>
+#> ## Rollback steps
+#> ### Roll back step 9: back to Paused
+#> - [ ] Check first. Roles on N1 other than G: none
+#> Failover Cluster Manager: Nodes, N1, Pause, Drain Roles.
+#> ```powershell
+#> Get-ClusterNode -Name 'N1' | Suspend-ClusterNode -Drain -Wait
+#> ```
+#> ### Roll back step 8: no rollback
+#> - [ ] Check first. Roles on N1: none
 
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml
@@ -51,7 +59,8 @@ printf '[[promise]]\nresource = "SSIS"\nis = "as-intended"\nafter = "any-one-los
 printf '[[promise]]\nresource = "SQL Server"\nis = "Online"\nafter = "any-one-loss"\n' >> k2.toml
 sed '/^name = "SQLG"/a failover-threshold = 5' k2.toml > desired.toml
 callboard plan k2.toml desired.toml | grep -o -e '[0-9]* recovery objectives* met' -e 'whether this objective.*'
-#>
+#> whether this objective is met in every case: SSIS is online as intended eventually after losing a node; run `callboard sweep` on the desired estate
+#> 1 recovery objective met
 
 ## A plan is unknown where a promise covers more faults than were tried
 cat > now.toml <<'END'

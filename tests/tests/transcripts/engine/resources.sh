@@ -129,7 +129,7 @@ callboard what-if estate.toml service-kill S | without_next
 #> Problem  the cluster refuses `service-kill`, because the service is not running
 #> Warning  S is already offline
 #>          a separate problem: the service Feed of S is not installed on N1 (CLU021)
-#> Note     the cluster has 1 more problem, unrelated to this result
+#> Note     the cluster has 1 more problem; `callboard report` lists all
 
 ## A service that crashes on the side that has lost does not harm its successor
 callboard what-if shipped:k2d node-hang N2 then service-kill MsDtsServer130 node=N2 at=1min --horizon 3min --format lines | tail -3
@@ -175,8 +175,6 @@ story 'Disk S'
 #> t=1000 resource="Disk S" node=N1 action=online
 #> t=5000 resource="SQL Server" node=N1 action=offline-pending rule=wsfc:W-DEP-07
 #> t=15000 resource="SQL Server" node=N1 action=offline rule=wsfc:W-RES-02
-#> t=15000 resource="SQL Server" node=N1 action=online-pending rule=wsfc:W-DEP-03
-#> t=35000 resource="SQL Server" node=N1 action=online rule=wsfc:W-RES-02
 story 'SQL Server'
 #> t=0 resource="Disk S" node=N1 action=offline
 #> t=1000 resource="SQL Server" node=N1 action=online

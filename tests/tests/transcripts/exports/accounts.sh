@@ -146,3 +146,4 @@ import nodes.csv groups.json
 #> not understood
 #>   groups.json:1: objects other than users and computers
 #> [[node]]  name = "N1"  node-weight = 1
+#> [[import-warning]]  source = "groups.json:1"  text = "nothing was taken from it: it is no known export"

@@ -30,6 +30,7 @@ import changed.zip
 #> findings
 #>   changed.zip/a.txt: it was not read: it is damaged in the ZIP archive; copy the archive again
 #> [[node]]  name = "ALMA1"  node-weight = 1
+#> [[import-warning]]  source = "changed.zip/a.txt"  text = "it was not read: it is damaged in the ZIP archive; copy the archive again"
 ## The limits on size are checked before anything is unpacked
 cp "$PROJECT/tests/tests/fuzzed/export_zip/declares-600-mib" file.zip
 callboard import file.zip | labelled Warning Exit

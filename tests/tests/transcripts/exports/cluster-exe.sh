@@ -40,6 +40,7 @@ import all.txt
 #> [[node]]  name = "N2"  node-id = 2  state = "Paused"
 #> [[node]]  name = "W"
 #> [[group]]  name = "Sales"  owner-node = "N1"  preferred-owners = ["N2", "N1"]
+#> [[import-warning]]  source = "all.txt:12"  text = "network `Cluster Network 1` is Partitioned"
 
 ## A listing in another language is known by the widths of its columns, and a remark above it is no title
 cat > gruppen.txt <<'END'
@@ -99,6 +100,7 @@ import resources.txt
 #> [[resource]]  name = "SQL Network Name (SALES)"  group = "SQL Server (BILLING)"
 #> [[resource]]  name = "SQL IP Address 1 (WEB) on LAN"  group = "SQL Server (ORDERS)"
 #> [[resource]]  name = "Cluster Disk 2 (Log)"  group = "SQL Server (REPORTS)"
+#> [[import-warning]]  source = "resources.txt:9"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## The listing of roles tells where the name of a resource ends
 cat > all.txt <<'END'

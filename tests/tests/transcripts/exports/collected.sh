@@ -24,6 +24,8 @@ collected null '{"Part": "checkpoints", "Reason": "Access is denied"},
 #>   N1.json:6: `checkpoints` could not be read: Access is denied
 #>   N1.json:7: `ssis_registry` could not be read: Requested registry access is not allowed
 #> [[node]]  name = "N1"  node-id = 1  node-weight = 1
+#> [[import-warning]]  source = "N1.json:6"  text = "`checkpoints` could not be read: Access is denied"
+#> [[import-warning]]  source = "N1.json:7"  text = "`ssis_registry` could not be read: Requested registry access is not allowed"
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 
 ## A part that was read only in part is not taken for whole, but the other parts are
@@ -43,10 +45,12 @@ END
 collected checkpoints
 #>   N1.json:7: `checkpoints` could not be read: Access is denied
 #> [[node]]  name = "N1"  registry = "files/of-n1.reg"
+#> [[import-warning]]  source = "N1.json:7"  text = "`checkpoints` could not be read: Access is denied"
 #> unknown = ["checkpoint", "directory", "network", "windows-server"]
 collected ssis_registry
 #>   N1.json:7: `ssis_registry` could not be read: Access is denied
 #> [[node]]  name = "N1"
+#> [[import-warning]]  source = "N1.json:7"  text = "`ssis_registry` could not be read: Access is denied"
 #> unknown = ["directory", "network", "windows-server"]
 
 ## The newer of two files wins, whichever is named first
@@ -63,6 +67,7 @@ import old.json new.json
 #>   old.json:2: `priority` of `Sales` is 1000 here, but 3000 at new.json:2, which the estate has
 #> [[node]]  name = "N1"  read-at = "2026-03-14T09:00:00Z"
 #> [[group]]  name = "Sales"  priority = 3000
+#> [[import-warning]]  source = "old.json:2"  text = "`priority` of `Sales` is 1000 here, but 3000 at new.json:2, which the estate has"
 
 ## A file of a later version of the script is refused
 echo '{"schema": "collected/2", "nodes": []}' > N1.json

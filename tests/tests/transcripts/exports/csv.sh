@@ -51,6 +51,8 @@ import roles.csv
 #> [[node]]  name = "N2"
 #> [[group]]  name = "Orders"  owner-node = "N2"
 #> [[group]]  name = "Sales"  owner-node = "N1"
+#> [[import-warning]]  source = "roles.csv:6"  text = "role `Orders` is Failed"
+#> [[import-warning]]  source = "roles.csv:4"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## Blanks after the commas and quotes around the cells are no part of a name
 cat > roles.csv <<'END'
@@ -136,11 +138,12 @@ callboard validate exports | labelled Verdict Warning Unknown
 #>   windows-server = "2019"
 #> [[node]]  name = "N1"  node-id = 1  node-weight = 1
 #> [[node]]  name = "N2"  node-id = 2  node-weight = 1
+#> [[import-warning]]  source = "exports/nodes.csv:4"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 #> unknown = ["checkpoint", "directory", "network", "node", "resource"]
 #> 1 WARNING  in exports/as-imported
 #> Warning  CLU041 exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
-#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
-#>          to read it, get the collector, run it on a node, and import its file:
+#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 callboard validate exports --show skipped | grep CLU007

@@ -22,6 +22,7 @@ import session.txt
 #> [[node]]  name = "N1"  state = "Paused"
 #> [[group]]  name = "Orders"  owner-node = "N1"
 #> [[group]]  name = "Sales"  owner-node = "N1"
+#> [[import-warning]]  source = "session.txt:7"  text = "role `Orders` is Failed"
 
 ## Damaged JSON is refused with the line of the damage
 cat > session.txt <<'END'

@@ -69,6 +69,7 @@ import comment.txt
 #> [[node]]  name = "N2"
 #> [[group]]  name = "Cluster Group"  owner-node = "N2"
 #> [[group]]  name = "Sales West"  owner-node = "N1"
+#> [[import-warning]]  source = "comment.txt:4"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 ## Code fences, nested quotes, bold cells and the margins of other tools are removed
 cat > issue.md <<'END'
 > > ```powershell
@@ -92,6 +93,7 @@ import issue.md
 #> [[group]]  name = "Files"  owner-node = "N1"
 #> [[group]]  name = "Print"  owner-node = "N1"
 #> [[group]]  name = "Sales"  owner-node = "N1"
+#> [[import-warning]]  source = "issue.md:4"  text = "role `Sales` is Failed"
 ## A table that a mail program has wrapped is read
 cat > mail.txt <<'END'
 Name                          State                         OwnerGroup
@@ -127,6 +129,7 @@ import dutch.txt
 #>   dutch.txt:8: a row whose name is cut
 #> [[group]]  name = "SQL Server (MSSQLSERVER)"
 #> [[resource]]  name = "SQL Network Name (SQLPROD01)"  type = "Network Name"  group = "SQL Server (MSSQLSERVER)"
+#> [[import-warning]]  source = "dutch.txt:8"  text = "a name is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV"
 ## A list with an empty line after every line is read among ordinary text
 printf '%s\n' Hello 'here it is' 'PS> Get-ClusterNode | fl Name, NodeWeight' > post.txt
 printf '%s\n\n' 'Name : N1' 'NodeWeight : 0' 'Name : N2' 'NodeWeight : 1' >> post.txt
@@ -197,6 +200,7 @@ import exe.txt
 #> [[node]]  name = "HV01"  node-id = 1
 #> [[node]]  name = "HV02"  node-id = 2
 #> [[group]]  name = "Sales"
+#> [[import-warning]]  source = "owner.txt:6"  text = "the file ends in the middle of a listing, so the estate may lack the rest; copy it again"
 #>   exe.txt: cluster.exe
 #> findings
 #>   exe.txt:6: a row was not read, so the estate may lack what it names; export this list as CSV
@@ -204,6 +208,7 @@ import exe.txt
 #>   exe.txt:6: a row that does not fit the columns of its table
 #> [[node]]  name = "HV01"  node-id = 1
 #> [[node]]  name = "HV02"  node-id = 2
+#> [[import-warning]]  source = "exe.txt:6"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 ## cluster.exe is read without its dashes and its padding
 printf '%s\n' 'Node Node ID Status' 'N1 1 Up' 'Group Node Status' 'SQL Group N1 Partially Online' \
     'Resource Group Node Status' 'SQL Network Name (VS) SQL Group N1 Online' 'Is that normal?' > forum.txt
@@ -227,6 +232,7 @@ import post.txt
 #>   post.txt:5: a line outside any table or list
 #> [[node]]  name = "N1"
 #> [[group]]  name = "Sales"  owner-node = "N1"
+#> [[import-warning]]  source = "post.txt:5"  text = "it contains an SSIS configuration (MsDtsSrvr.ini.xml), which was not read; save that as a file of its own, without the text around it"
 ## A list of names in the JSON of a cluster gives its nodes
 echo '{"Name": "ELM.corp.example", "DynamicQuorum": 1, "ClusterNodes": ["N1", "N2"]}' > report.json
 import report.json

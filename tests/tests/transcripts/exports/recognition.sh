@@ -51,6 +51,7 @@ import roles.csv
 #>   roles.csv:1: it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8
 #> [[node]]  name = "N1"
 #> [[group]]  name = "Büro"  owner-node = "N1"
+#> [[import-warning]]  source = "roles.csv:1"  text = "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8"
 
 ## UTF-16 is no code page
 printf 'Name,OwnerNode\nBüro,N1\n' | as_powershell_saves > roles.csv
@@ -122,10 +123,10 @@ callboard validate cluster.log | head -1
 quoted() { printf '%s\n' '# Name NodeWeight' '# ---- ----------' '# N1   1' '' "$@"; }
 quoted "windows-server = '2019'" "node = [{ name = 'N1' }]" > inline.txt
 callboard validate inline.txt | head -1
-#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in inline.txt
+#> FIX NEEDED  the configuration has 1 problem to fix; no errors and 1 warning in inline.txt
 quoted "'windows-server' = '2019'" '[[node]]' "name = 'N1'" > tables.txt
 callboard validate tables.txt | head -1
-#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in tables.txt
+#> FIX NEEDED  the configuration has 1 problem to fix; no errors and 1 warning in tables.txt
 
 ## JSON that quotes a line of the log is no log
 echo '{"Description": "2026/03/14-09:15:02.957 moved", "Name": "Sales", "OwnerNode": "N1"}' > role.json

@@ -22,24 +22,24 @@ import all-results.txt
 #> [[resource]]  name = "SQL Network Name (FCI1)"  type = "Network Name"  group = "SQL Server (DR)"  dns-name = "FCI1"  possible-owners = ["N3", "N4"]
 #> [[resource]]  name = "SQL Server (DR)"  type = "SQL Server"  group = "SQL Server (DR)"  instance-name = "DR"  possible-owners = ["N3", "N4"]  virtual-server-name = "FCI1"
 #> [[replica]]  availability-group = "Sales EU"  replica-server-name = 'FCI1\DR'  availability-mode = "ASYNCHRONOUS_COMMIT"  failover-mode = "MANUAL"  endpoint-url = "TCP://fci1.alma.example:5022"  estimated-data-loss = 4  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZING"
-#> [[replica]]  availability-group = "Sales EU"  replica-server-name = "N1"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  endpoint-url = "TCP://n1.alma.example:5022"  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZED"
+#> [[replica]]  availability-group = "Sales EU"  replica-server-name = "N1"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  endpoint-url = "TCP://n1.alma.example:5022"  product-version = "15.0.4355.3"  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZED"
 #> [[replica]]  availability-group = "Sales EU"  replica-server-name = "N2"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  endpoint-url = "TCP://n2.alma.example:5022"  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZED"
 callboard what-if imported/estate.toml lose N1 | labelled Verdict Data Outage Caution Note
 #> YES, IF  nothing else fails: the cluster survives when N1 loses power
 #> Data     no committed data is lost: N2 was synchronized
-#> Outage   "Sales EU" is offline for about 35 s, N1 -> N2; 1 role stays online
-#> Note     the log can't be truncated, and grows on N2 until N1 is back in "Sales EU" or removed
-#>          not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
-#>          callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused
+#> Outage   "Sales EU" is offline for about 35 s, N1 -> N2; "SQL Server (DR)" stays online
+#> Note     the transaction log of N2 can't be truncated until N1 is back in "Sales EU" or removed
+#>          this covers availability groups only: SQL Server does not report other roles or paused nodes
 callboard report imported/estate.toml -o report.html | labelled Verdict Caution Unknown Note Table
-#> UNKNOWN  no mistake found in CLU1, but not everything is known
-#> Caution  unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
-#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
-#>          callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused
-#> IF                                                               RESULT
-#> any one server or the witness is lost                            back within about 40 s
-#> subnet "192.0.2.0/24" or "198.51.100.0/24" is lost               needs a person, by design
-#> network "192.0.2.0/24" fails or network "198.51.100.0/24" fails  needs a person, by design
+#> UNKNOWN  no problem found in CLU1, but some facts are missing
+#> Unknown  whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing
+#> Note     this covers availability groups only: SQL Server does not report other roles or paused nodes
+#> FAILURE                                                          RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
+#> subnet "192.0.2.0/24" or subnet "198.51.100.0/24" is lost        manual     until you act   none
+#> any one server or the witness is lost                            automatic  about 40 s      none
+#> network "192.0.2.0/24" fails or network "198.51.100.0/24" fails  manual     until you act   none
+#> the resource DLL of "File Share Witness" hangs                   unknown    unknown         unknown
+#> one of 10 other components fails                                 automatic  about 80 s      none
 
 ## Each form in which the results are saved gives the same estate
 take tests/tests/replicas/all-results.txt
@@ -68,8 +68,8 @@ tables | grep -e quorum -e dns-name -e '^name'
 take tests/tests/replicas/all-results.txt
 sed -i 's/^N2 192.0.2.0/N2 203.0.113.0/' all-results.txt
 callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
-#> NO  a person must act if N1 loses power
-#> Problem  role "Sales EU" stays offline until somebody acts
+#> NO  you must recover manually if N1 loses power
+#> Problem  role "Sales EU" stays offline until you act
 #> Cause    its listener has no address in the subnet of N2
 
 ## Without the result for the listeners, a failover is unknown
@@ -78,8 +78,8 @@ sed -i '/^group_name/,/OFFLINE$/d' all-results.txt
 callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power
 #> Unknown  the resources; DynamicQuorum of the cluster
-#> Caution  this answer assumes the defaults of Windows for what was not read
-#> Outage   "Sales EU" is offline for about 30 s, N1 -> N2; 1 role stays online
+#> Caution  this answer assumes Windows defaults for what was not collected
+#> Outage   "Sales EU" is offline for about 30 s, N1 -> N2; "SQL Server (DR)" stays online
 
 ## The current votes decide which loss stops two nodes without a witness
 members() { echo member_name,member_type_desc,member_state_desc,number_of_quorum_votes,number_of_current_votes; printf '%s\n' "$@"; }
@@ -102,6 +102,7 @@ votes N1,CLUSTER_NODE,UP,1,0 N2,CLUSTER_NODE,UP,1,1 'Cloud Witness,CLOUD_WITNESS
 #>   members.csv:2: the witness `Cloud Witness` is Online but has no vote, although the nodes need it; check that every node reaches it
 #> [cluster]  dynamic-quorum = 1
 #> [[node]]  name = "N1"  dynamic-weight = 0  node-weight = 1
+#> [[import-warning]]  source = "members.csv:2"  text = "the witness `Cloud Witness` is Online but has no vote, although the nodes need it; check that every node reaches it"
 
 ## A later export of the cluster replaces the names that were only implied
 take tests/tests/replicas/all-results.txt
@@ -133,17 +134,20 @@ second 's/CONNECTED 0 1/CONNECTED NULL 0/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` has not joined database `Old bills`
 #> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
+#> [[import-warning]]  source = "changed.txt:6"  text = "replica `N2` of `Sales EU` has not joined database `Old bills`"
 callboard validate imported/estate.toml | without_next | grep -A 1 CLU040
-#> Warning  CLU040 imported/estate.toml:158: replica `N2` of `Sales EU` has not joined the database `Old bills`
+#> Warning  CLU040 imported/estate.toml:159: replica `N2` of `Sales EU` has not joined the database `Old bills`
 #> Fix      seed or restore each database there, and join it to the group
 second 's/CONNECTED 0 1/CONNECTED 1 1/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`
-#> [[replica]]    estimated-data-loss = 0  synchronization-state = "NOT SYNCHRONIZING"
+#> [[replica]]    estimated-data-loss = 0  suspended-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
+#> [[import-warning]]  source = "changed.txt:6"  text = "on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`"
 second 's/ CONNECTED/ DISCONNECTED/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` is DISCONNECTED
 #> [[replica]]    estimated-data-loss = 0  synchronization-state = "NOT SYNCHRONIZING"
+#> [[import-warning]]  source = "changed.txt:6"  text = "replica `N2` of `Sales EU` is DISCONNECTED"
 second 's/bills 1 SYNCHRONIZED/bills 0 SYNCHRONIZED/'
 #>   changed.txt: the query for replicas
 #> [[replica]]    estimated-data-loss = 0  synchronization-state = "SYNCHRONIZING"
@@ -151,6 +155,7 @@ second d
 #>   changed.txt: the query for replicas
 #>   changed.txt:5: replica `N2` of `Sales EU` has no state for database `Old bills`, which it has probably not joined
 #> [[replica]]    missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
+#> [[import-warning]]  source = "changed.txt:5"  text = "replica `N2` of `Sales EU` has no state for database `Old bills`, which it has probably not joined"
 
 ## A query that failed, or came back empty, is told with its cause
 failed() { printf '%s\n' "$@" > result.txt && callboard import result.txt | labelled Warning Exit; }
@@ -242,6 +247,7 @@ import dbatools.txt | grep -v 'has no key'
 #> [[resource]]  name = "Sales_saleslsn"  type = "Network Name"  group = "Sales"  depends-on = "[Sales_192.0.2.40]"  dns-name = "saleslsn"
 #> [[replica]]  availability-group = "Sales"  replica-server-name = "N1"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  synchronization-state = "SYNCHRONIZED"
 #> [[replica]]  availability-group = "Sales"  replica-server-name = "N2"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  missing-databases = ["Audit"]  synchronization-state = "NOT SYNCHRONIZING"
+#> [[import-warning]]  source = "dbatools.txt:44"  text = "replica `N2` of `Sales` has not joined database `Audit`"
 
 ## A witness that only Get-ClusterQuorum names is in the estate, with the type that is shown or assumed
 quorum() { { nodes; printf '\nQuorumResource : %s\nQuorumType     : %s\n' "$1" "$2"; } > paste.txt && rm -rf imported && callboard import paste.txt | grep Assumed; tables | grep type; }
@@ -250,7 +256,6 @@ quorum Q NodeAndDiskMajority
 quorum 'Cloud Witness' Majority
 #> [[resource]]  name = "Cloud Witness"  type = "Cloud Witness"  group = "Cluster Group"
 quorum Arbiter Majority
-#> Note     Assumed: the witness `Arbiter` is a file share; the output of Get-ClusterResource tells
 #> [[resource]]  name = "Arbiter"  type = "File Share Witness"  group = "Cluster Group"
 
 ## sqlcmd without -u writes the code page of the console
@@ -260,3 +265,4 @@ import oem.txt | grep -o -e 'oem.txt:.*' -e 'databases = [^]]*]'
 #> oem.txt: the query for replicas
 #> oem.txt:1: it is not Unicode, so its code page was guessed; check names with accents, or run sqlcmd with -u
 #> databases = ["Bücher", "Orders"]
+#> oem.txt:1"  text = "it is not Unicode, so its code page was guessed; check names with accents, or run sqlcmd with -u"

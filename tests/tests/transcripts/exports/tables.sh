@@ -184,6 +184,7 @@ import resources.txt
 #> [[group]]  name = "Sales West"
 #> [[resource]]  name = "Backup Agent"  type = "Contoso Backup"  group = "Sales West"
 #> [[resource]]  name = "Disk 1"  type = "Physical Disk"  group = "Sales West"
+#> [[import-warning]]  source = "resources.txt:5"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## Where a web page has left one blank between cells, the state shows where the name ends
 cat > page.txt <<'END'
@@ -211,6 +212,7 @@ import page.txt
 #> [[node]]  name = "NODE2"
 #> [[group]]  name = "Reporting-Services-West"  owner-node = "NODE2"
 #> [[group]]  name = "SQL Server (SALES)"  owner-node = "NODE1"
+#> [[import-warning]]  source = "page.txt:10"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## A resource with one blank between its cells is read only if one word is a state and its type or its role is known
 cat > page.txt <<'END'
@@ -238,6 +240,7 @@ import page.txt
 #> [[resource]]  name = "Backup-Agent-1"  type = "Contoso Backup"  group = "Sales West"
 #> [[resource]]  name = "Cluster Disk 1"  type = "Physical Disk"  group = "Sales West"
 #> [[resource]]  name = "SQL Server Agent"  type = "SQL Server Agent"  group = "SQL Server (SALES)"
+#> [[import-warning]]  source = "page.txt:4"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## Cells that -Wrap has broken are joined: with a blank between words, and without one inside a word
 cat > resources.txt <<'END'
@@ -298,6 +301,7 @@ import resources.txt
 #> [[resource]]  name = "Disk 1"  type = "Physical Disk"  group = "Sales"
 #> [[resource]]  name = "Disk 2"  type = "Physical Disk"  group = "Sales"
 #> [[resource]]  name = "SQL Network Name"  type = "Network Name"  group = "Sales"
+#> [[import-warning]]  source = "resources.txt:8"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## A remark below a table does not become part of the last name
 cat > resources.txt <<'END'
@@ -407,6 +411,7 @@ import page.txt
 #>   page.txt:6: a row that does not fit the columns of its table
 #> [[node]]  name = "N1"
 #> [[group]]  name = "Mail Server"  owner-node = "N1"
+#> [[import-warning]]  source = "page.txt:6"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## A wrapped name with an umlaut is joined without a blank
 cat > x.txt <<'END'

@@ -10,7 +10,7 @@ causes shop
 #>          to collect it, run this script there, and import its file into the same folder:
 #>            callboard hop shop/estate.toml --collector -o collect-chain.ps1
 #>
-#> Next     Follow the calls:
+#> Next     follow the calls:
 #>            callboard hop shop/estate.toml
 #> Only files were read; your cluster was not touched. More: -v
 #> name = "Orders"
@@ -37,7 +37,7 @@ take tests/tests/fixtures/sqlcheck.txt
 chain | sed 's/svc-sql/svc-old/' > my.toml
 callboard import my.toml sqlcheck.txt -o shop | labelled Warning
 grep -h '^account' my.toml shop/estate.toml
-#> Warning  sqlcheck.txt: `account` of service Orders is CONTOSO\svc-sql, not CONTOSO\svc-old
+#> Warning  sqlcheck.txt: `account` of service "Orders" is CONTOSO\svc-sql, not CONTOSO\svc-old
 #> account = 'CONTOSO\svc-old'
 #> account = 'CONTOSO\svc-sql'
 
@@ -54,7 +54,7 @@ grep -c OTHER-ACCOUNT shop/estate.toml
 collected "$(account 'WEB1$' '"HOST/WEB1.contoso.example"' "$SQL"), $(account svc-sql "$SQL")" > good.json
 callboard import my.toml good.json -o shop | labelled Warning
 causes shop
-#> Warning  sqlcheck.txt: an account that the report does not name has MssqlSvc/db1.contoso.example:1433. The estate calls it OTHER-ACCOUNT; setspn -Q MssqlSvc/db1.contoso.example:1433 shows its name
+#> Warning  sqlcheck.txt: an account that the report does not name has MssqlSvc/db1.contoso.example:1433. The estate calls it OTHER-ACCOUNT; `setspn -Q MssqlSvc/db1.contoso.example:1433` shows its name
 #>       "verdict": "anonymous",
 #>       "causes": [
 #>         "\"Shop\" cannot use Kerberos for \"Orders\", because the SPN MSSQLSvc/DB1.contoso.example:1433 is a duplicate: CONTOSO\\svc-sql and CONTOSO\\OTHER-ACCOUNT have it.",
@@ -202,7 +202,7 @@ callboard import my.toml admin.txt -o admin | labelled Warning
 callboard import klist.txt -o alone
 #> IMPORTED  2 settings
 #>       "verdict": "as-user",
-#> Warning  short.txt: klist has a ticket for HTTP/web1, but the call from Anna to Shop asks for HTTP/WEB1.contoso.example; correct its `host` or the `port`
+#> Warning  short.txt: klist has a ticket for HTTP/web1, but the call from "Anna" to "Shop" asks for HTTP/WEB1.contoso.example; correct its `host` or the `port`
 #> Warning  admin.txt: nothing was taken from it: the tickets belong to admin@contoso.example, who must be the `user` of exactly one client
 #> callboard: nothing was imported: the files say nothing without a chain; name the file with your client, services and calls too. `callboard explain FILE` says what klist or a query shows
 #> [exit 2]

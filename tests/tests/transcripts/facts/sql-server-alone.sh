@@ -130,7 +130,7 @@ replica() {
     callboard validate imported/estate.toml | labelled Verdict && verdict imported/estate.toml
 }
 replica 's/n2.alma/other.alma/'
-#>          Assumed: replica `OLD\A` of `Sales EU` has an earlier name of its node; the estate calls it `N2\A`, but REPLICA ON needs `OLD\A`.
+#>          assumed: replica `OLD\A` of `Sales EU` has an earlier name of its node; the estate calls it `N2\A`, but REPLICA ON needs `OLD\A`
 #> replica-server-name = 'N2\A'
 #> NO ERRORS  in imported/estate.toml, and 1 note
 #> yes-if
@@ -145,7 +145,7 @@ replica '/^OLD/ s/COMMIT AUTOMATIC/COMMIT MANUAL/; s/n2.alma/old.alma/' | grep -
 first() { rm -rf imported && callboard import create.sql --windows-server 2019 | labelled Note Assumed | grep 'the primary of'; grep -m 1 ^replica-server imported/estate.toml; }
 check() { callboard validate imported/estate.toml --show skipped | without_next | grep CLU042; }
 { echo ':Connect n2.alma.example,51433'; create_script; } > create.sql && first && check
-#>          Assumed: the primary of `Sales` is still `N2`, on which the script creates it.
+#>          assumed: the primary of `Sales` is still `N2`, on which the script creates it
 #> replica-server-name = "N2"
 #>   CLU042   unknown          Sales: `owner-node` was not read
 create_script > create.sql && first && check
@@ -205,8 +205,8 @@ echo 'Meldung 300, Ebene 14, Status 1, Zeile 4' | callboard explain - | grep ' �
 for kind in 'Cloud Witness' 'File Share Witness'; do
     callboard explain "Cluster resource '$kind' of type '$kind' in clustered role 'Cluster Group' failed. The error code was '0x5' ('Access is denied.')." | grep -m 1 ' · '
 done
-#> 2 MATCHES  the likeliest is cloud witness denied · the cloud witness is denied access to its storage account
-#> 2 MATCHES  the likeliest is share witness setup · the file share witness could not be set up
+#> KNOWN  cloud witness denied · the cloud witness is denied access to its storage account
+#> KNOWN  share witness setup · the file share witness could not be set up
 
 ## Replicas of which a secondary knows nothing have an unknown state, and only the primary can say that one has not joined
 rows() {

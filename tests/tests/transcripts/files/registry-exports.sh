@@ -73,8 +73,7 @@ REGEDIT4
 END
 done
 callboard diff old.toml new.toml | labelled Change
-#> Change   1 setting differs:
-#>          - node N1: registry key 150\ssis\serviceconfigfile = S:/old.ini.xml -> S:/new.ini.xml
+#> Change   node N1: registry key 150\ssis\serviceconfigfile = S:/old.ini.xml -> S:/new.ini.xml
 
 ## A backslash at the end of a line is quoted alone
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Harbor]\n"Path"="S:\\\n' > n1.reg

@@ -24,8 +24,7 @@ resource = [
 ]
 END
 callboard diff old.toml new.toml | labelled Change
-#> Change   1 setting differs:
-#>          - resource App: command-line changes
+#> Change   resource App: command-line changes
 
 ## Only what is a mere spelling is taken off a value
 cat > old.toml <<'END'
@@ -48,12 +47,11 @@ virtual-server-name = '.harbor'
 packages = 'Load.v2'
 END
 callboard diff old.toml new.toml | labelled Change
-#> Change   5 settings differ:
-#>          - estate: sql-server = not stated -> 2016
-#>          - node N1: dcom-access = not stated -> harbor\Lee, Otto, ines@harbor.example, HARBOR\eva
-#>          - resource SQL: instance-name = not stated -> DWH
-#>          - resource SQL: packages = not stated -> Load.v2
-#>          - resource SQL: virtual-server-name = not stated -> .harbor
+#> Change   estate: sql-server = not stated -> 2016
+#>          node N1: dcom-access = not stated -> harbor\Lee, Otto, ines@harbor.example, HARBOR\eva
+#>          resource SQL: instance-name = not stated -> DWH
+#>          resource SQL: packages = not stated -> Load.v2
+#>          resource SQL: virtual-server-name = not stated -> .harbor
 
 ## A node is found by its DNS name, but not by the start of an address or of another text
 cat > estate.toml <<'END'

@@ -112,7 +112,7 @@ account 'WEB1$' "$LIST"
 tickets WEST 0x40e10000 WEST 0x40a10000
 imported klist.txt
 callboard hop out/estate.toml | labelled Verdict Cause Unknown
-#> Warning  klist.txt: the ticket for HTTP/WEB1.east.example comes from west.example, but by the estate the account of Shop is in another domain
+#> Warning  klist.txt: the ticket for HTTP/WEB1.east.example comes from west.example, but by the estate the account of "Shop" is in another domain
 #> unknown
 #> UNKNOWN  callboard cannot tell whether Ben reaches Orders: the logon from WS1 to WEB1 is uncertain
 #> Cause    the ticket for HTTP/WEB1.east.example was seen to come from west.example, but according to the file the account of Shop is in another domain, so its `account` or `computer` is wrong, or another account has the SPN; once it is fixed, remove `observed-realm`; to check:
@@ -125,7 +125,10 @@ for host in shop.west.example shop.com shop.co.uk www.shop.test; do
     first_call "host = \"$host\""
     fixes | grep -o 'add [^ ]* as a UPN suffix\|Shop as [^ ]*' | uniq
 done
-#>
+#> Shop as shop.east.example
+#> add shop.com as a UPN suffix
+#> add shop.co.uk as a UPN suffix
+#> add shop.test as a UPN suffix
 
 ## A trust does not route the names of the user's own forest
 ask() {

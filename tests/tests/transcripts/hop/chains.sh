@@ -23,12 +23,11 @@ callboard hop fixed.toml --fail-on broken
 #>            callboard hop fixed.toml --collector -o collect-chain.ps1
 #> Simulated from fixed.toml; nothing was changed. Assumed: 23 values. More: -v
 callboard diff fixed.toml my.toml | without_basis
-#> WORSE
+#> WORSE  users authenticate differently in my.toml
 #>
 #> Change   authentication paths differ between fixed.toml and my.toml in 1 case, and 1 is worse
 #>          worse: Anna > Orders > Stock: as user -> anonymous
-#>          1 setting differs:
-#>          - directory, account svc-sql is removed
+#>          directory, account svc-sql is removed
 #>
 #> Next     find out why before you make this change:
 #>            callboard hop my.toml

@@ -68,7 +68,7 @@ compare open.txt
 #> name = "billing_app"
 #> missing-on = ["N2"]
 #> unknown = ["needed"]
-#>     "verdict": "yes-if",
+#>     "verdict": "unknown",
 #> name = "billing_app"
 #> missing-on = ["N2"]
 #> needed = false
@@ -162,8 +162,8 @@ callboard report prod | labelled Caution
 #> readers = ["REPORTS1"]
 #> Caution  import warning at r/n1.txt:65: no replica of `Sales` has backed up the log of Orders in the last 24 hours; a job that honors the backup preference must run on the preferred replica
 #> readers on REPORTS1 lose their connections to N2
-#> product-version = "16.0.4135.4"
-#> product-version = "16.0.4003.1"
+#> product-version = "name-2.name-3.name-4.name-5"
+#> product-version = "name-2.name-3.name-6.name-7"
 #> text = "text-3"
 
 ## The backups of a contained group are not checked

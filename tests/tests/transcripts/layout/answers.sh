@@ -66,6 +66,7 @@ callboard what-if shipped:contoso patch SQL1
 #>          2 drain, patch, restart and resume SQL1
 #>          3 finally, set SQL1 and SQL2 back to automatic failover
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
+#> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:estates/contoso.toml --change fix
@@ -82,6 +83,7 @@ callboard report shipped:contoso
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #>          if network "Head office LAN" fails: a failover to SQL3 can lose about 24.6 s of data in Orders
 #> Not checked  whether logins, jobs and other server objects match on all replicas
+#>          SQL Server's account, tempdb folders and certificate on SQL2
 #>
 #> FAILURE                                         RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
 #> SQL1 is lost                                    Online, but not working  until you act   none
@@ -146,8 +148,8 @@ callboard import "$PROJECT/tests/tests/exports/alma.collected.json" -o prod
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
-#> Note     The replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`.
-#> Skipped  1 item in the files is not in the estate (--show not-understood).
+#> Note     the replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`
+#> Skipped  1 item in the files was not imported (--show not-understood)
 #> Wrote    prod/estate.toml and 3 more files
 #>
 #> Next     see whether it would survive a failure:
@@ -162,6 +164,7 @@ callboard what-if prod lose ALMA1
 #> Outage   3 roles come back automatically within about 45 s; 2 roles stay online
 #> Risk     until ALMA1 is back, ALMA2 and the witness must not fail: the whole cluster would stop
 #> To do    bring ALMA1 back
+#> Not checked  SQL Server's account, tempdb folders and certificate on ALMA2
 #>
 #> ROLE                        DOWNTIME    NODE
 #> "SQL Server (MSSQLSERVER)"  about 45 s  ALMA1 -> ALMA2
@@ -217,27 +220,28 @@ callboard hop my.toml
 
 ## Logs have every change in a table, and then one incident
 callboard explain shipped:logs
-#> 3 FAILOVERS  1 fault among them; at 2026-03-10 14:02:19: The lease between SQL Server and the cluster expired on N1
+#> 3 FAILOVERS  2 planned, 1 unplanned: lease timeout on N1 at 2026-03-10 14:02:19
 #>
-#> WHEN                 ROLE   FROM  TO  AWAY          WHY
+#> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 02:10:04  Sales  N1    N2  4 s           node-stopped
 #> 2026-03-10 02:30:02  Sales  N2    N1  2 s           admin-move
 #> 2026-03-10 14:02:19  Sales  N1    N2  at least 9 s  lease-expired
 #>
-#> Impact   at 14:02:19, Role Sales moved from N1 to N2, and was away for at least 9 s
-#> Unknown  why SQL Server, the Cluster service or the whole node stood still
-#> Note     The loss of the role is logged 6 min 11 s late by N1, as happens when a server stands still
+#> Cause    the lease between SQL Server and the cluster expired on N1
+#> Impact   role Sales failed over from N1 to N2 and was down for at least 9 s
+#> Unknown  why SQL Server, the Cluster service or the whole node was frozen
+#> Note     the old primary, N1, logged this 6 min 11 s late, which suggests that it was frozen
 #>          to rehearse it on an example:
 #>            callboard what-if shipped:replica-pair service-hang "Sales AG"
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 #>
-#> TIME      PROOF                WHAT THE LOG SHOWS
+#> TIME      EVIDENCE             WHAT THE LOG SHOWS
 #> 14:02:10  N2/ERRORLOG line 10  N2 stops being a secondary of role Sales
 #> 14:02:19  N2/ERRORLOG line 11  N2 is the primary of role Sales
 #> 14:08:30  N1/ERRORLOG line 8   N1 stops being the primary of role Sales: its lease has expired
 #> 14:08:33  N1/ERRORLOG line 9   N1 is a secondary of role Sales
 #>
-#> Next     Check that node for full CPU, paging, a memory dump or a snapshot. cluster.log lists its counters after "Lease timeout detected"
+#> Next     check that node for full CPU, paging, a memory dump or a snapshot; cluster.log lists its counters after "Lease timeout detected"
 #> Read 28 lines; your cluster was not touched. More: -v
 
 ## The brief format has the verdict, the reason, the warning about data and the next step

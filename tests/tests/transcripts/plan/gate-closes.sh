@@ -35,7 +35,10 @@ resource = [{ name = 'App', type = 'Generic Application', group = 'G', command-l
 checkpoint = [{ resource = 'App', key = 'SOFTWARE\App' }]
 END
 callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/]/s/^ *"(.*): not collected.*/\1/p'
-#>
+#> Node N2
+#> Witness
+#> Resource App
+#> Node N1
 
 ## A witness that was not read, or whose path was not, is not replaced
 cat > new.toml <<'END'
@@ -108,7 +111,16 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G', volumes = ['S:
 checkpoint = [{ resource = 'Disk', key = 'SOFTWARE\App' }]
 END
 callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/^    ]/s/^ *"(.*): not collected.*/\1/p'
-#>
+#> The setting volumes of the resource Disk
+#> Start type of Agent on N1
+#> Service Agent on N1, outside the cluster
+#> File C:\\a.xml on N1
+#> Folder S:\\Store on Disk
+#> Registry value Mode in SOFTWARE\\App on N1
+#> Registry key SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile on N1
+#> Registry value Mode in SOFTWARE\\App on N2
+#> Registry value Mode in SOFTWARE\\App on N3
+#> Registry key SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile on N3
 
 ## A stop needs the dependencies of the others in its role, and a start its own
 cat > online.toml <<'END'
@@ -356,7 +368,7 @@ callboard plan current.toml new.toml | grep SSIS021
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
 # Step 7 fails over to N2, whose account does not have the listener's SPN.
 callboard plan listener-with-two-accounts.toml --change patch | grep 'loses access'
-#>
+#> Warning  After step 6, Anna loses access that it has today.
 sed 's/svc-sql2/svc-sql1/' listener-with-two-accounts.toml > one-account.toml
 callboard plan one-account.toml --change patch --format json | awk '/"client-refused"/ { n++ } END { print n + 0 }'
 #> 0

@@ -77,7 +77,8 @@ callboard plan now.toml new.toml -o plan.json > /dev/null
 with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml | grep -e matches -e should; }
 with "/'Files', owner/s/N1/N2/; s/failover-period = 1/unknown = ['failover-period'], resiliency-period = 20/"
 with "s/unknown = \['pending-timeout'\]/pending-timeout = 1000/"
-#>
+#> Note     the export matches the plan; next is step 1 of 1: Set Priority of G to 3000
+#> Note     the export matches the plan; next is step 1 of 1: Set Priority of G to 3000
 with "s/owner-node = 'N1'/owner-node = 'N2'/; s/period = 1/period = 2/; s/unknown = [^}]*/state = 'Offline' /"
 #> Problem  FailoverPeriod of Files: should be 1, is 2
 #>          Owner node of G: should be N1, is N2

@@ -81,4 +81,4 @@ windows-server = '2019'
 node = [{ name = "AL\\u200bDER" }]
 END
 callboard redact estate.toml | grep SYN
-#> Note     its findings differ from the original's in SYN003: run `callboard validate` on both
+#> Note     its findings differ from the original's in SYN003; validate both to compare them

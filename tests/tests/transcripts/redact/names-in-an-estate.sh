@@ -10,14 +10,14 @@ node = [{ name = 'ALDER' }, { name = 'BIRCH' }]
 END
 callboard redact estate.toml
 #> Wrote redacted and redacted.private.json.
-#> REDACTED  the folder redacted has the copy to hand on: 1 file with 10 names replaced
+#> REDACTED  the copy to share is in redacted: 1 file with 10 names replaced
 #>
-#> To do    read the copy before you send it. Releases, layout, settings and times are still in it
-#>          translate an answer back:
+#> To do    review the copy before you send it: it still shows versions, topology, settings and times
+#>          restore the real names in a reply:
 #>            callboard redact --restore redacted.private.json ANSWER
 #> Note     it has the same 1 finding as the original
 #>
-#> Next     keep redacted.private.json to yourself: it has the real names
+#> Next     keep redacted.private.json private: it contains the real names
 #> Your own files were not changed.
 cat redacted/estate.toml
 #> windows-server = "2019"
@@ -307,8 +307,8 @@ order_of() {
   callboard redact $1.toml -o $1 | grep -i 'order\|sort'
 }
 order_of network
-#>          its names sort differently, so a run can break a tie the other way
+#>          its names sort differently, so a simulation can break a tie the other way
 order_of node.service
-#>          its names sort differently, so a run can break a tie the other way
+#>          its names sort differently, so a simulation can break a tie the other way
 order_of resource "type = 'Physical Disk'\ngroup = 'G'\n"
-#>          its names sort differently, so a run can break a tie the other way
+#>          its names sort differently, so a simulation can break a tie the other way

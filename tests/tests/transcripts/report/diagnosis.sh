@@ -32,6 +32,7 @@ diagnose
 #> BROKEN NOW  "Two data centers" has 1 active problem
 #> Problem  broken now: replica N3 of Orders is not synchronizing, and is at least 9 days behind
 #> Fix      find out why N3 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
+#> Risk     the primary's log cannot be truncated, and grows until N3 synchronizes again
 #> FAILURE                                               RECOVERY               DOWNTIME (RTO)  DATA LOSS (RPO)
 #> site Main is lost                                     forced failover to N3  until you act   about 9 days
 #> any one server, the witness or site Recovery is lost  automatic              about 30 s      none
@@ -46,6 +47,7 @@ callboard plan e.toml --change patch | labelled Problem
 #> Problem  broken now: replica N2 of Sales is not synchronizing
 #> Fix      find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
 #> Risk     until that is repaired, the cluster does not survive the loss of N1
+#> Risk     the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                            RECOVERY               DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                         forced failover to N2  until you act   possible
 #> N2 or the witness is lost          automatic              none            none
@@ -67,6 +69,7 @@ diagnose
 #> Fix      add N2 as a possible owner of IP
 #>          Files then recovers from that failure within about 40 s (simulated)
 #> Risk     until that is repaired, the cluster does not survive the loss of N1 or the witness
+#> Risk     the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                                                       RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                                                    manual     until you act   possible
 #> the witness is lost                                           manual     until you act   none

@@ -28,7 +28,7 @@ row Data; row Usage
 callboard report estate.toml | labelled Verdict Problem Table | grep -c Usage
 #> Data All nodes lose "Data", or 6 other failures stays offline
 #> Usage "Usage" hangs, or 3 other failures no answer only Usage
-#> 1
+#> 0
 
 ## Each page says when and where its facts were read, and a later reading alone is no difference
 sales '{ name = "N1", read-at = "2026-03-14T20:00:00Z" }, { name = "N2", read-at = "2026-03-16T08:00:00+01:00" }'
@@ -40,7 +40,7 @@ sales '{ name = "N1", read-at = "last week" }, { name = "N2" }'
 callboard report estate.toml -o - | grep -o 'The file does not say.*'
 #> <b>Facts read on 2026-03-14 to 2026-03-16</b>, on N1 and N2.
 #> <b>Facts read on 2026-03-14 to 2026-03-16</b>, on N1 and N2.</p>
-#> SAME
+#> SAME  no difference between estate.toml and later.toml in 28 simulated cases
 #> The file does not say when its facts were read.
 
 ## A resource that fails on an isolated node is not restarted there

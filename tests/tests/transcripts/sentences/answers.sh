@@ -56,7 +56,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, N1 and the witness must not fail: the whole cluster could stop.
 #> Risk: While N1 is paused or down, N2 and the witness must not fail: the whole cluster could stop.
 #> Time: about 6 s, plus however long steps 2 and 5 take.
-#> Hash to approve: 6ecf5b697b569ee3963ce9ce20c194667e51ebb5f76d56c3bd2b2a7463a638b3
+#> Hash to approve: 1f211bcf79b9c0729773eefb01c1756b91552f32c7134af1bff24b22185fe724
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        Afterwards G runs on N2. The plan does not move it back.
 #>
@@ -83,12 +83,10 @@ printf 'Name,State,Id\nN1,Up,1\nN2,Down,2\n' > nodes.csv
 callboard import nodes.csv --windows-server 2019
 #> Wrote imported/estate.toml and imported/last-import.state.
 #> Imported, with gaps: a cluster: 2 nodes.
-#> Warning: nodes.csv:3: node `N2` is Down.
-#> Imported a cluster with 2 nodes into imported/estate.toml.
-#> Finding at nodes.csv:3: node `N2` is Down.
-#> Wrote: imported/estate.toml and 1 more file.
+#> Warning: nodes.csv:3: node `N2` is Down
+#> Wrote: imported/estate.toml and 1 more file
 #> To do: See whether it would survive a failure: callboard report imported/estate.toml
-#> Unknown: some settings of the cluster, the quorum settings, the nodes, the networks, the resources and 4 more, at least in part; run the collector on any node and import its output: callboard import --collector -o collect.ps1; .\collect.ps1 -All
+#> Unknown: some settings of the cluster, the quorum settings, the nodes, the networks, the resources and 4 more, at least in part (`checkpoint`, `cross-subnet-threshold`, `directory`, `network`, `node-weight` and 4 more); run the collector on any node and import its output: callboard import --collector -o collect.ps1; .\collect.ps1 -All
 #>
 #> FILE       READ AS
 #> nodes.csv  CSV
@@ -126,9 +124,9 @@ callboard run shipped:s02-different-group-failover | head -n 2
 callboard sweep shipped:m2w --only nodes | head -n 1
 #> Swept: 0 of 4 single faults would leave a role offline; the longest downtime is 12.6 s.
 callboard diff shipped:m2 shipped:m2w | head -n 1
-#> Better: .
+#> Better: shipped:estates/m2w.toml is better than shipped:estates/m2.toml in 7 of 12 simulated cases, and worse in none.
 callboard explain shipped:logs | head -n 1
-#> lease-expired: The lease between SQL Server and the cluster expired on N1. Role "Sales" moved from N1 to N2, and was away for at least 9 s.
+#> lease-expired: The lease between SQL Server and the cluster expired on N1. Role "Sales" failed over from N1 to N2 and was down for at least 9 s.
 callboard explain event 1135 | head -n 1
 #> event 1135 · a node was removed from cluster membership
 

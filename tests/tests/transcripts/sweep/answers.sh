@@ -148,6 +148,7 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
 promise = [{ group = 'Web', is = 'Online', after = 'any-faults' }, { group = 'Web', is = 'Online', after = 'any-losses' }]
 END
 callboard sweep estate.toml --only directory --show promises | grep ' met\|kept\|tried'
+#> Result   1 of 2 objectives in the file met; 1 could not be fully tested; each covers only the faults that it lists
 #>   kept   Web is Online once at rest after any-faults
 #>   not tried (it covers none of these faults) Web is Online once at rest after any-losses
 
@@ -158,6 +159,7 @@ node = [{ name = 'N1' }]
 END
 callboard sweep estate.toml --only directory --faults 2 --max-states 1 --show outages | grep 'tried\|Caution\|INCOMPLETE'
 #> INCOMPLETE  so far, 0 of 4 single faults would interrupt a role
+#> Caution  not tested: 9 states or faults beyond the limit
 #>   none: no single fault that was tried interrupts anything
 
 ## --assumptions names the assumption that decides one promise, though another is always broken

@@ -147,6 +147,7 @@ promise = [{ group = 'Web', is = 'Online', within = '40s', after = 'any-two-faul
 END
 sweep() { callboard sweep estate.toml --only resources --show search --threads $1 | sed 's/ in [0-9]* kB//'; }
 sweep 1 | tee one | grep ' met\|^  [^ ]'
+#> Result   1 of 1 objective in the file met; each covers only the faults that it lists
 #>   timing    during each recovery and after it, with every random outcome
 #>   faults    2, of resources
 #>   tried     80 sequences, 600 runs

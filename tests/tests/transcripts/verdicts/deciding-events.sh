@@ -8,6 +8,7 @@ key_events estate.toml service-hang ClusSvc node=N1
 #> Outage   Sales is offline for about 35 s, N1 -> N2
 #> Impact   after 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
 #> Risk     until N1 is back, N2 and the witness must not fail: the whole cluster would stop
+#> Not checked  SQL Server's account, tempdb folders and certificate on N2
 #>
 #> Next     check every single failure:
 #>            callboard report estate.toml
@@ -41,7 +42,7 @@ callboard what-if estate.toml patch N2 | without_basis
 #> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
 #> To do    bring N2 back
 #> Assumed  a restart takes 60 s, not counting updates
-#> Note     the cluster has 1 more problem, unrelated to this result
+#> Note     the cluster has 1 more problem; `callboard report` lists all
 #>
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml
@@ -72,8 +73,8 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #>          until N2 is back, N1 must not fail: Orders would stay offline
 #> To do    start SQL Server on N2; the cluster will not do it for you
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
-#> Note     the transaction log on N1 can't be truncated until N2 is back in Orders or removed
-#>          the cluster has 1 more problem, unrelated to this result
+#> Note     the transaction log of N1 can't be truncated until N2 is back in Orders or removed
+#>          the cluster has 1 more problem; `callboard report` lists all
 #>
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml

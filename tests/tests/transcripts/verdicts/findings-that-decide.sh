@@ -27,6 +27,7 @@ callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem
 callboard report estate.toml -o report.html | labelled Verdict Unknown Problem Table
 #> FIX NEEDED  "Clustered replica" has 1 problem
 #> Problem  N3 is a possible owner for both replicas SQLV1 and N3 of "Sales AG" (19405) (CLU047)
+#> Unknown  whether the cluster survives the loss of N1: `callboard what-if` shows what is missing
 #> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                         unknown    unknown         unknown
 #> N2 or N3 is lost                   automatic  none            none
@@ -94,7 +95,7 @@ callboard what-if estate.toml offline Coord | grep transactions
 callboard plan estate.toml without.toml | grep transactions
 callboard diff estate.toml without.toml | grep transactions
 #> Warning  Without "MSDTC", distributed transactions of "SQL Server" may fail (8501) until SQL Server restarts and finds another MSDTC.
-#> Note     without MSDTC, distributed transactions of "SQL Server" may fail (8501) until SQL Server restarts and finds another MSDTC
+#> WORSE  without MSDTC, distributed transactions of "SQL Server" may fail (8501) until SQL Server restarts and finds another MSDTC
 callboard what-if estate.toml move Coord | grep -c transactions
 #> 0
 add resource '{ name = "Own", type = "DTC", group = "Sales", depends-on = ["SQLV1", "Data"] }'
