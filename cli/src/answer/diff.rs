@@ -42,6 +42,9 @@ pub(crate) fn diff_answer(
         || diff.chains.iter().any(|chain| chain.is_worse);
     let looks_better =
         summary.better_case_count > 0 || changes.first_corrected_finding.is_some() || !before.gaps.is_empty();
+    // A finding also ends when the collector could not read the part that showed it.
+    let knows_less =
+        before.knows_more() || changes.first_corrected_finding.is_some() && !after.import_warnings.is_empty();
     let findings = validation::describe_finding_changes(changes, a, b);
     let mut results = [only_in(b, &after.gaps), findings, only_in(a, &before.gaps)].concat();
     if results.is_empty() || !diff.differences.is_empty() {
@@ -50,10 +53,10 @@ pub(crate) fn diff_answer(
     let unknown = Headline::new(ToneV1::Unknown, "UNKNOWN");
     answer.head(if !is_worse && !after.unchecked_gaps.is_empty() {
         unknown.continued(format!("whether {b} is worse: it has a problem that was not checked in {a}"))
-    } else if !is_worse && (looks_better && before.knows_more() || !before.unchecked_gaps.is_empty()) {
+    } else if !is_worse && (looks_better && knows_less || !before.unchecked_gaps.is_empty()) {
         unknown.continued(format!("whether {b} is better: it lacks facts that {a} has"))
     } else {
-        headline(diff, is_worse, looks_better && !before.knows_more()).saying(results.remove(0))
+        headline(diff, is_worse, looks_better && !knows_less).saying(results.remove(0))
     });
     if answer.tone() == ToneV1::Unknown {
         results = only_in(a, &before.gaps);
@@ -87,7 +90,7 @@ pub(crate) fn diff_answer(
     );
     if summary.worse_case_count > 0 {
         answer.add(Statement::to_do("check the rows marked worse before you make this change"));
-    } else if answer.tone() == ToneV1::Unknown && before.knows_more() {
+    } else if answer.tone() == ToneV1::Unknown && knows_less {
         answer.add(Statement::to_do(format!("collect the missing facts for {b}, and compare again")));
     }
     answer.finish()

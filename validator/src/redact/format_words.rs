@@ -100,7 +100,7 @@ pub(super) fn is_safe_to_keep(key: &str, text: &str) -> bool {
         Some(Key::WindowsServer) => {
             releases::parse_windows_release(text).is_some_and(|release| release.name() == text)
         }
-        Some(Key::ProductVersion) => {
+        Some(found) if found.name() == Key::ProductVersion.name() => {
             releases::parse_sql_release(text).is_some()
                 && text.chars().all(|c| c.is_ascii_digit() || c == '.')
         }

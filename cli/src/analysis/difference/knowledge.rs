@@ -91,6 +91,9 @@ impl Exclusive {
                 .collect(),
             ..Exclusive::default()
         };
+        // These decide no simulated fault, but they show whether a service can start.
+        let mut of_start = other.unknown.iter().filter(|fact| ["service", "directory"].contains(&fact.key));
+        exclusive.has_more_settings |= of_start.any(|fact| !unknown.contains(&identify(other, *fact)));
         for group in &estate.availability_groups {
             let name = &estate.resources[group.resource].name;
             let resource = other.resources.find(|one| same_name(&one.name, name));

@@ -97,7 +97,7 @@ fn each_column_and_each_kind_of_row_of_the_query_is_used() {
 fn lists_after<'a>(block: &'a str, start: &'a str) -> impl Iterator<Item = &'a str> {
     block.split(start).skip(1).filter(|rest| !rest.starts_with(['$', '@'])).flat_map(|rest| {
         let is_end = |(at, _): &(usize, &str)| !rest[..*at].ends_with(',');
-        let end = rest.match_indices(['\n', '}', '|']).find(is_end).map_or(rest.len(), |(at, _)| at);
+        let end = rest.match_indices(['\n', '}', '|', ';']).find(is_end).map_or(rest.len(), |(at, _)| at);
         words(&rest[..end]).filter(|word| *word != ")")
     })
 }
@@ -107,10 +107,10 @@ fn fields_of(block: &str) -> Vec<&str> {
     let keys =
         tables.flat_map(|table| table.split([';', '\n'])).filter_map(|entry| entry.trim().split_once(" = "));
     let keys = keys.map(|(key, _)| key).filter(|key| key.chars().all(char::is_alphanumeric));
-    lists_after(block, "Select-Text ")
-        .chain(lists_after(block, "$attributes = [string[]]("))
-        .chain(keys)
-        .collect()
+    let starts = ["Select-Text ", "-Unique -Property ", "$attributes = [string[]](", "($attributes + "];
+    // A calculated property has `n` before its name.
+    let listed = starts.into_iter().flat_map(|start| lists_after(block, start)).filter(|word| *word != "n");
+    listed.chain(keys).collect()
 }
 
 #[test]
@@ -118,12 +118,15 @@ fn fields_of(block: &str) -> Vec<&str> {
 fn each_field_of_the_collector_is_used() {
     let file =
         decode(fs::read(workspace().join("tests/tests/exports/alma.collected.json")).unwrap()).unwrap();
-    let sample = Sample::new(file.text.parse().unwrap(), "collector");
+    // Only its type identifies a built-in group whose name is not the English one.
+    let sample =
+        Sample::new(file.text.replace("Available Storage", "Spare disks").parse().unwrap(), "collector");
     let mut unused = BTreeSet::new();
     let body = EXPORT_SCRIPT_TEXT.split_once("#---- The cluster").unwrap().1;
     for block in body.split("Read-Part ").skip(1) {
         let part = words(block).next().unwrap();
-        let mut fields = fields_of(block);
+        // A function between two parts belongs to neither.
+        let mut fields = fields_of(block.split("\nfunction ").next().unwrap());
         let is_made_of_others = ["other_nodes", "sql_server", "not_read"].contains(&part);
         assert!(!fields.is_empty() || is_made_of_others, "the fields of `{part}` were not found");
         fields.retain(|field| !sample.uses(part, field, |_| true));

@@ -162,8 +162,8 @@ callboard report prod | labelled Caution
 #> readers = ["REPORTS1"]
 #> Caution  import warning at r/n1.txt:65: no replica of `Sales` has backed up the log of Orders in the last 24 hours; a job that honors the backup preference must run on the preferred replica
 #> readers on REPORTS1 lose their connections to N2
-#> product-version = "name-2.name-3.name-4.name-5"
-#> product-version = "name-2.name-3.name-6.name-7"
+#> product-version = "16.0.4135.4"
+#> product-version = "16.0.4003.1"
 #> text = "text-3"
 
 ## The backups of a contained group are not checked
@@ -192,12 +192,17 @@ with_login < before/n2.txt > fixed/n2.txt
 callboard diff before unread | labelled Verdict Problem 'Not checked'
 callboard diff unread before | labelled Verdict
 callboard diff before fixed | labelled Verdict
+pair closed && sed -i /HAS_USER/d closed/n1.txt
+callboard diff before closed | labelled Verdict
+callboard diff closed before | labelled Verdict
 callboard report unread | labelled 'Not checked'
 #> UNKNOWN  whether unread/as-imported is better: it lacks facts that before/as-imported has
 #> Problem  in before/as-imported, Sales would not work on N2: login "billing_app" is missing; that was not checked in unread/as-imported
 #> Not checked  in unread/as-imported, on N2: logins, jobs, linked servers, credentials, databases in no group and 2 more
 #> UNKNOWN  whether before/as-imported is worse: it has a problem that was not checked in unread/as-imported
 #> BETTER  only in before/as-imported, Sales would not work on N2: login "billing_app" is missing
+#> UNKNOWN  whether closed/as-imported is better: it lacks facts that before/as-imported has
+#> UNKNOWN  whether before/as-imported is worse: it has a problem that was not checked in closed/as-imported
 #> Not checked  whether logins, jobs and other server objects match on all replicas
 #>          no complete, current list from N2; run the replica query there, with the rights that it names
 #>          log backups on N2
