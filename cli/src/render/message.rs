@@ -90,6 +90,9 @@ fn print_known_message(
             writeln!(layout.out, "{:LABEL_WIDTH$}    {command}", "")?;
         }
         print_labeled_paragraphs("risk", [advice.loss.to_owned()], layout)?;
+        if !advice.command.is_empty() && entry.powershell.is_empty() {
+            print_labeled_paragraphs("note", [EXAMPLE_COMMANDS_NOTE.to_owned()], layout)?;
+        }
     }
     print_labeled_paragraphs(
         "message",

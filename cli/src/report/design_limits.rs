@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::statements::{describe_component_failure, describe_failure_outcome, site_noun};
 use super::survival::{Case, Component, first_recovery_advice};
-use crate::analysis::checkup::{Checkup, Problem};
+use crate::analysis::checkup::Checkup;
 use crate::answer::checkup::name_loss;
 use crate::json::advice::AdviceKindV1;
 use crate::json::parts::{LabelV1, LineV1};
@@ -79,8 +79,8 @@ fn is_limit(checkup: &Checkup, estate: &Estate, part: &Component<'_>) -> bool {
         return part.kind.is_server_or_site();
     }
     let has_mistake = |name: &str| {
-        let harms = checkup.mistakes().map(Problem::lead).filter(|lead| lead.shows_harm());
-        harms.map(|lead| lead.victim(&exam.estate)).any(|victim| match victim {
+        let harms = checkup.mistakes().flat_map(|mistake| &mistake.symptoms).filter(|one| one.shows_harm());
+        harms.map(|harm| harm.victim(&exam.estate)).any(|victim| match victim {
             Some(HarmedObject::Role(role)) => exam.estate.groups[role].name == name,
             _ => false,
         })

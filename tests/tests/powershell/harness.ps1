@@ -55,7 +55,7 @@ function Test-EveryKill {
 
 # Runs the commands of the check list, forwards and back.
 function Test-Checklist {
-    $forwards, $back = (Get-Content -Raw checklist.md) -split '(?m)^## The undo'
+    $forwards, $back = (Get-Content -Raw checklist.md) -split '(?m)^## Rollback steps'
     foreach ($way in @{ State = 'on-by-hand.state'; Text = $forwards }, @{ State = 'back-by-hand.state'; Text = $forwards + $back }) {
         Open-Cluster $way.State
         foreach ($block in [regex]::Matches($way.Text, '(?sm)^```powershell\n(.*?)^```')) { $null = Invoke-Expression $block.Groups[1].Value }

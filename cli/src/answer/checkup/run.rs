@@ -73,7 +73,9 @@ fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1,
         if words.cause.is_some() {
             answer.withdraw(LabelV1::Cause, &subject);
         }
-        answer.withdraw(LabelV1::Fix, &subject);
+        if words.result.is_some() {
+            answer.withdraw(LabelV1::Fix, &subject);
+        }
     }
     if words.result.is_some() {
         answer.withdraw(LabelV1::Fix, &Subject::Outage(words.role.clone().unwrap_or_default()));

@@ -6,7 +6,7 @@ use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{capitalize, to_sentence};
 
 impl Statement {
-    /// Returns the sentences of the statement, on one line. A command comes last, so that it can be copied.
+    /// Returns the sentences of the statement, on one line. Its own command comes last, so that it can be copied.
     pub(crate) fn to_sentence(&self) -> String {
         let opening = match self.lead() {
             Some(lead) => format!("{lead}: {}", self.clause),
@@ -24,8 +24,14 @@ impl Statement {
             sentences.push(with_commands("Run", &self.commands));
         }
         for (number, step) in (1..).zip(&self.steps) {
-            let text = with_commands(&format!("({number}) {}", capitalize(&step.text)), &step.commands);
-            sentences.push(if step.commands.is_empty() { with_period(text) } else { text });
+            // More steps can follow, so backticks show where a command ends.
+            let commands = Vec::from_iter(step.commands.iter().map(|command| format!("`{}`", command.text)));
+            let colon = if commands.is_empty() { "" } else { ": " };
+            sentences.push(with_period(format!(
+                "({number}) {}{colon}{}",
+                capitalize(&step.text),
+                commands.join(", ")
+            )));
         }
         sentences.join(" ")
     }

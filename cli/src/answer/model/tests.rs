@@ -56,7 +56,7 @@ fn a_command_ends_its_sentence_and_stays_out_of_its_line() {
         [
             "Resume N1: Resume-ClusterNode",
             "Resume N2. It is paused. Run: Resume-ClusterNode",
-            "(1) Wait. (2) Resume: Resume-ClusterNode"
+            "(1) Wait. (2) Resume: `Resume-ClusterNode`."
         ]
     );
     assert_eq!(lines(&answer), ["To do|resume N2", "Steps|", "Next|resume N1"]);

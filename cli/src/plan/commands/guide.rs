@@ -12,7 +12,7 @@ use super::{SettingTransition, has_availability_group, releases};
 use crate::plan::planner::step::owning_object;
 use crate::text::powershell::string_literal_for_console as literal;
 
-const REPLICA_QUERY: &str = "the query of `callboard import --query`";
+pub(crate) const REPLICA_QUERY: &str = "the query of `callboard import --query`";
 const COLLECTOR: &str = "the script of `callboard import --collector`";
 
 const READ_ONLY_ACCOUNT: &str = "your account may read this cluster but not change it.";

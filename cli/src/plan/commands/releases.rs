@@ -124,7 +124,7 @@ pub(super) fn console_read_command(software: &Software) -> &'static str {
     match software {
         Software::FunctionalLevel => "Get-Cluster | Format-List ClusterFunctionalLevel",
         Software::Windows { .. } => "Get-ClusterNode | Format-Table Name, BuildNumber",
-        Software::SqlServer { .. } => "the query of `callboard import --query`",
+        Software::SqlServer { .. } => super::guide::REPLICA_QUERY,
     }
 }
 

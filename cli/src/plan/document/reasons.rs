@@ -8,7 +8,7 @@ use callboard_validator::rule::Implication;
 use super::{Objectives, groups, join_with_and, releases};
 use crate::json::parts::CommandV1;
 use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
-use crate::plan::commands::guide::Guide;
+use crate::plan::commands::guide::{Guide, REPLICA_QUERY};
 use crate::plan::planner::cloud::PortUse;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::gate::reasons::{
@@ -206,8 +206,11 @@ fn windows_release_name(version: WindowsVersion) -> &'static str {
 
 fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
     let text = format!("{setting}: not collected. Look up the value, and add it to the current estate file");
-    plan_wide_safety_problem("unread", &[&setting.to_string()], text)
-        .with_command(CommandV1::on_server(Guide::of_unread(setting).read))
+    let command = match Guide::of_unread(setting).read {
+        read if read == REPLICA_QUERY => CommandV1::callboard("import --query -o replicas.sql"),
+        read => CommandV1::on_server(read),
+    };
+    plan_wide_safety_problem("unread", &[&setting.to_string()], text).with_command(command)
 }
 
 fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {

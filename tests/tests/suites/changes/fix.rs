@@ -170,7 +170,7 @@ fn mistakes_are_cured_or_named_and_each_change_is_needed() {
                 "{context}: {after:?}"
             );
             assert!(
-                open.len() == 1 && open[0]["advice"].to_string().contains("Install the service"),
+                open.len() == 1 && open[0]["advice"].to_string().contains("install the service"),
                 "{context}"
             );
         } else {
@@ -201,6 +201,7 @@ fn each_shipped_estate_has_nothing_to_fix_or_leads_with_its_mistake() {
         ("k2d-rates", "even without"),
         ("m2", NO_WITNESS),
         ("other-side", "Online"),
+        ("second-node", "offline"),
     ];
     let healthy = "ag2w ag3 app3 bare clustered-replica k2 k2a k2d m2w m3 m3w m4 m4w m5 m5w n3 replica-pair \
                    stand-alone two-data-centers two-subnets";

@@ -80,10 +80,10 @@ fn another_spelling_or_a_default_is_no_change() {
 fn a_new_error_closes_the_gate_and_an_older_one_does_not() {
     let flaw = "resource = [{ name = 'SSIS', depends-on = ['SQL Server'] }]\ncheckpoint = false";
     let change = Change::of("k2", "", flaw);
-    assert_plan(&change, 1, "brings the error SSIS010");
+    assert_plan(&change, 1, "introduces the error SSIS010");
     assert_says(&change, "apply @plan.json --backend script", 1, "SSIS010");
     assert!(!change.0.path().join("apply.ps1").exists());
-    assert_plan(&Change::of("k2", flaw, SHARE_FOR_DISK), 0, "Older error SSIS010");
+    assert_plan(&Change::of("k2", flaw, SHARE_FOR_DISK), 0, "Existing error SSIS010");
 }
 
 #[test]
@@ -92,25 +92,29 @@ fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
         assert_plan(
             &Change::between(&estate("m2w", &[current]), &estate("m2w", &[desired, ONLY_N1])),
             1,
-            "A promise that holds today is broken",
+            "that is met today would be missed",
         );
     }
     assert_plan(
         &Change::of("m2w", &format!("{PROMISE}\n{ONLY_N1}"), "group = [{ name = 'G', priority = 3000 }]"),
         0,
-        "not kept, before or after",
+        "missed, both before and after",
     );
     assert_says(
         &Change::of("m2w", PROMISE, ""),
         "plan @current.toml --change patch",
         0,
-        "not kept for a while",
+        "temporarily missed",
     );
 }
 
 #[test]
 fn a_failure_needs_a_way_on_or_back() {
-    assert_plan(&Change::of("k2", "", NO_WITNESS), 1, "is lost in step 1, no way on or back");
+    assert_plan(
+        &Change::of("k2", "", NO_WITNESS),
+        1,
+        "is lost in step 1, neither continuing nor rolling back",
+    );
     assert_says(
         &Change::of("m2w", "", ONLY_N1),
         "plan @current.toml @desired.toml --show failures",
@@ -168,7 +172,7 @@ fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
         (
             "group = [{ name = 'SQLG', unknown = ['anti-affinity-class-names'] }]",
             "group = [{ name = 'SQLG', auto-failback-type = 1 }]",
-            "AutoFailbackType of SQLG: not read",
+            "AutoFailbackType of SQLG: not collected",
         ),
         (
             "group = [{ name = 'SQLG', unknown = 'preferred-owners' }]",
@@ -212,10 +216,10 @@ fn the_gate_wants_the_hash_and_an_export_that_fits_some_point() {
     let change = Change::of("k2", "", &format!("{first}\n{second}"));
     let hash = change.plan("").1["hash"].as_str().unwrap().to_uppercase();
     for (export, code, words) in [
-        (&[][..], 0, "Next is step 1"),
-        (&[first], 0, "Next is step 2"),
+        (&[][..], 0, "next is step 1"),
+        (&[first], 0, "next is step 2"),
         (&[first, second], 0, "nothing is left"),
-        (&["group = [{ name = 'Cluster Group', owner-node = 'N1' }]"], 0, "Next is step 1"),
+        (&["group = [{ name = 'Cluster Group', owner-node = 'N1' }]"], 0, "next is step 1"),
         (&[second], 2, "Priority of SQLG: should be 2000, is 3000"),
         (&["node = [{ name = 'N2', state = 'Paused' }]"], 2, "Node N2: should be Up, is Paused"),
         (&["resource = [{ name = 'SSIS', possible-owners = ['N1'] }]"], 2, "Possible owners of SSIS"),
@@ -318,10 +322,10 @@ fn a_plan_is_made_again_from_the_estates_that_it_carries() {
     let (_, plan) = change.plan("");
     assert_eq!(plan["version"], env!("CARGO_PKG_VERSION"));
     assert_says(&change, "plan @plan.json -o @again.json", 0, plan["hash"].as_str().unwrap());
-    assert_says(&change, "plan @current.toml", 2, "name the desired estate too");
+    assert_says(&change, "plan @current.toml", 2, "add the desired estate");
 
     let accepted = Change::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
-    assert_says(&accepted, "plan @plan.json", 1, "the gate is closed");
+    assert_says(&accepted, "plan @plan.json", 1, "blocked by a safety check");
 }
 
 #[test]
@@ -334,7 +338,7 @@ fn a_role_that_has_moved_to_a_node_that_goes_makes_the_plan_stale() {
     let facts: Vec<_> = requires.iter().map(|fact| format!("{} {}", fact["what"], fact["is"])).collect();
     assert_eq!(facts[..2], [r#""Roles on N4" "none""#, r#""Node N1" "Up""#]);
     for (node, code, words) in
-        [("N3", 0, "Next is step 1"), ("N4", 3, "Owner node of G: should be N1, is N4")]
+        [("N3", 0, "next is step 1"), ("N4", 3, "Owner node of G: should be N1, is N4")]
     {
         change.write(
             "export.toml",

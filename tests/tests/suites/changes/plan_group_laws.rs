@@ -79,9 +79,12 @@ fn described(answer: &Value, plan: &Value) -> Vec<String> {
     for table in items(&answer["result"]["tables"]) {
         for row in items(&table["rows"]) {
             let cells = items(&table["columns"]).map(|name| name.as_str().unwrap()).zip(items(row));
-            let kept = cells.filter(|(column, cell)| {
-                !is_named(column) && *column != "last_commit" && cell.get("time").is_none()
-            });
+            // The row that ends a part states when it was read.
+            let is_dated = items(row).any(|cell| cell == "WAS_READ");
+            let kept =
+                cells.filter(|(column, _)| !is_dated || *column != "fact_detail").filter(|(column, cell)| {
+                    !is_named(column) && *column != "last_commit" && cell.get("time").is_none()
+                });
             rows.push(kept.map(|(column, cell)| format!("{column}={cell} ")).collect::<String>());
         }
     }

@@ -158,10 +158,10 @@ fn what_cannot_work_is_not_ready() {
         (between(&[&locked_out], &[&locked_out, &primary("N2")]), "SYSTEM lacks permissions"),
         (between(&[down], &[down, STOCK]), "N3 does not run"),
         (between(&[], &[&group("databases = ['Billing', 'Orders', 'msdb']")]), "system database"),
-        (between(&[&group("databases = false")], &[STOCK]), "not read"),
-        (between(&["replica = false"], &["replica = false", NO_LISTENER]), "not read"),
+        (between(&[&group("databases = false")], &[STOCK]), "not collected"),
+        (between(&["replica = false"], &["replica = false", NO_LISTENER]), "not collected"),
         (between(&[], &[&group("contained = true")]), "No statement changes"),
-        (between(&[&basic[0], &basic[1]], &[&basic[0], &basic[1], STOCK]), "basic group"),
+        (between(&[&basic[0], &basic[1]], &[&basic[0], &basic[1], STOCK]), "basic"),
     ];
     for (change, reason) in refusals {
         let (said, plan) = change.plan("");
@@ -182,7 +182,7 @@ fn the_first_warning_says_what_is_lost() {
             "can lose committed data",
         ),
         (between(&[], &[&primary("N3")]), "can lose committed data"),
-        (between(&[&all_synchronous], &[]), "at the other site"),
+        (between(&[&all_synchronous], &[]), "at the DR site"),
         (between(&[], &[&replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)])]), "only backups remain"),
         (between(&[], &[&resource("ORDLSN", "dns-name = 'ORDERS'")]), "the name ORDLSN cannot connect"),
     ];
@@ -339,10 +339,10 @@ fn the_page_of_a_patch_plan_serves_a_change_board() {
     let irreversible = items(&page["steps"]).filter(|step| step["no_way_back"].is_string());
     assert_eq!(Vec::from_iter(irreversible.map(|step| &step["title"].as_str().unwrap()[..6])), ["Update"; 3]);
     assert_eq!(page["cluster"], "Two data centers");
-    assert!(items(&page["warnings"]).all(|one| one.to_string().contains("Not compared")), "{page}");
+    assert!(items(&page["warnings"]).all(|one| one.to_string().contains("was not checked")), "{page}");
     assert!(page["time"].as_str().unwrap().contains("however long steps"));
     assert!(page["protection"].to_string().contains("N3 can take over, but may lack the latest data"));
-    assert!(page["risks"].to_string().contains("does not fail over by itself"));
+    assert!(page["risks"].to_string().contains("has no automatic failover"));
     assert!(!change.run("report @plan.json -o -").out.contains("<details>"), "closed risks are not printed");
 }
 

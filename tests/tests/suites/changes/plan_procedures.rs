@@ -39,7 +39,7 @@ fn procedures_with_a_person_are_ready_and_name_their_source() {
         }
         let list = change.run("plan @current.toml @desired.toml --format checklist").out;
         let headings: Vec<&str> = list.lines().filter(|line| line.starts_with("## ")).take(4).collect();
-        assert_eq!(headings, ["## Outage", "## Time", "## Risks", "## The way back"]);
+        assert_eq!(headings, ["## Outage", "## Time", "## Risks", "## Rollback"]);
         assert!(list.contains("](https://learn.microsoft.com/"), "{name}: {list}");
         assert!(!list.lines().any(|line| line.ends_with("...")), "{name}: {list}");
         text += &format!("{name}: {}\n  {}\n", said.out.lines().next().unwrap(), steps(&plan).join("\n  "));

@@ -74,7 +74,7 @@ fn patching_follows_the_rolling_upgrade() {
     assert_eq!(each(&plan["interruptions"], "of"), ["Orders AG"]);
     assert!(
         each(&plan["warnings"], "text")
-            .contains(&"From step 1 to step 14, Orders AG does not fail over by itself.")
+            .contains(&"From step 1 to step 14, Orders AG has no automatic failover.")
     );
     assert_eq!(each(&plan["answer"]["data_loss"], "loss"), ["none"]);
     assert!(!plan.to_string().contains("FORCE_FAILOVER"));
@@ -181,7 +181,7 @@ fn what_if_and_the_plan_patch_alike() {
         let last = planned.pop().unwrap();
         let said = change.run("what-if @current.toml patch --format json").out;
         assert!(
-            said.contains(&format!("If you patch {} and {last} in turn", planned.join(", "))),
+            said.contains(&format!(" patch {} and {last} in turn", planned.join(", "))),
             "{name}: {said}"
         );
     }

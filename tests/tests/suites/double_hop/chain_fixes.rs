@@ -101,7 +101,7 @@ fn a_list_replaces_unconstrained_delegation() {
     }));
     assert_eq!(
         chain["causes"][1],
-        "The computer account C1$ has no constrained delegation, as far as the file says. That would work without the TGT."
+        "The computer account C1$ has no constrained delegation (assumed), which would work without the TGT."
     );
     assert_eq!(
         edits(&chain["fixes"][0]),
@@ -130,7 +130,7 @@ fn a_resource_based_setting_comes_before_another_service_account() {
     let chain = chain(
         &json!({ "chain": [{ "kind": "sql-server", "account": r"CONTOSO\sql" }, { "kind": "file-share" }] }),
     );
-    assert_eq!(chain["fixes"][0]["change"], "Let C2$ accept delegation from C1$ (resource-based).");
+    assert_eq!(chain["fixes"][0]["change"], "In AD, let C2$ accept delegation from C1$ (resource-based).");
     assert!(chain["fixes"][1]["change"].as_str().unwrap().starts_with(r#"Run "S1" as NETWORK SERVICE"#));
 }
 

@@ -117,21 +117,20 @@ fn the_short_answer_has_the_first_defaults_with_their_commands_and_the_long_one_
     let defaults = chain["defaults"].as_array().unwrap();
     let shown = |options: &[&str]| -> Vec<bool> {
         let said = ask("hop", &estate, options).out;
+        // The key of the file, which ends the text in JSON, is not part of the line.
         let has = |one: &Value, field: &str| {
-            plain_words(&said).contains(&plain_words(one[field].as_str().unwrap()))
+            plain_words(&said)
+                .contains(&plain_words(one[field].as_str().unwrap().split(" (`").next().unwrap()))
         };
         defaults.iter().map(|one| has(one, "assumed") && has(one, "command")).collect()
     };
     let short = shown(&[]);
     assert!(short[0] && !short[3] && short.iter().rev().is_sorted(), "{short:?}");
     assert!(defaults.len() > 3 && !shown(&["-v"]).contains(&false));
-    assert_eq!(
-        chain["causes"][0],
-        "The computer account C1$ is not allowed to delegate, as far as the file says."
-    );
+    assert_eq!(chain["causes"][0], "The computer account C1$ is not trusted for delegation (assumed).");
     let stated =
         chains(&callboard_tests::chains::estate(&shop(&json!({ "ms-ds-allowed-to-delegate-to": [] }))));
-    assert_eq!(stated[0]["causes"][0], "The computer account C1$ is not allowed to delegate.");
+    assert_eq!(stated[0]["causes"][0], "The computer account C1$ is not trusted for delegation.");
 }
 
 #[test]

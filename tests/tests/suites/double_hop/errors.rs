@@ -227,7 +227,7 @@ fn a_fix_restarts_only_the_service_whose_rights_change() {
     let afterwards = chains(&estate(&case))[0]["fixes"][0]["afterwards"].to_string();
     assert!(
         afterwards.contains("S2")
-            && afterwards.contains("databases are offline")
+            && afterwards.contains("downtime for its databases")
             && !afterwards.contains("S1"),
         "{afterwards}"
     );

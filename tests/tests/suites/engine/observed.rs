@@ -106,7 +106,7 @@ fn a_survival_by_coin_toss_is_no_yes() {
             (&json!(verdict), by_coin_toss),
             "{question}"
         );
-        assert_eq!(shown_under(answer, &["caution"]).contains("coin toss"), by_coin_toss);
+        assert_eq!(shown_under(answer, &["caution"]).contains("which node holds the vote"), by_coin_toss);
     }
     assert!(callboard(&["what-if", "shipped:k2d", "witness-loss"]).out.contains("N1 and N2 must not fail"));
 }

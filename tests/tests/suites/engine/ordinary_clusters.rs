@@ -443,7 +443,7 @@ fn a_name_that_changes_its_subnet_needs_dns() {
 fn a_paused_partner_is_named_as_the_cause() {
     let estate = Changed::of("two-subnets").with("node", "DB2", "state = 'Paused'");
     estate.says("what-if|node-power-off|DB1", "Resume-ClusterNode -Name 'DB2'");
-    estate.says("what-if|patch|DB1", "first resume DB2");
+    estate.says("what-if|patch|DB1", "resume DB2 first");
 }
 
 #[test]
@@ -465,8 +465,8 @@ fn only_a_role_that_served_comes_back_and_only_unaided_by_itself() {
     let estate = Changed::of("two-subnets");
     let outage = |line: &str| shown_under(&estate.ask(line)["answer"], &["outage"]);
     let aided = outage("what-if|offline|DBFS|then|online|DBFS|then|move|DBDTC");
-    assert!(aided.contains("2 roles") && !aided.contains("by themselves"), "{aided}");
-    assert!(outage("what-if|move|DBFS|then|move|DBDTC").contains("by themselves"));
+    assert!(aided.contains("2 roles") && !aided.contains("automatically"), "{aided}");
+    assert!(outage("what-if|move|DBFS|then|move|DBDTC").contains("automatically"));
     let idle = estate.with("resource", "File Server (DBFS)", "state = 'Offline'");
     idle.says("what-if|move|DBFS", "no role is interrupted");
 }
@@ -480,7 +480,7 @@ fn nobody_is_told_to_set_the_owners_of_an_availability_group() {
 
 #[test]
 fn without_ssis_no_hop_is_blocked() {
-    Changed::of("two-subnets").says("hop", "has no SSIS service");
+    Changed::of("two-subnets").says("hop", "no SSIS service");
 }
 
 #[test]

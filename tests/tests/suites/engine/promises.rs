@@ -69,8 +69,8 @@ fn a_script_that_no_promise_covers_shows_nothing() {
 #[test]
 fn a_broken_promise_says_when_and_what_was_there_instead() {
     let said = played(&format!("{BOTH}within = \"40s\"\n"), LOSS, "kept");
-    let expected = "expects `promise: SSIS is as-intended and C1 can list-msdb within 40s after any-one-loss`. \
-                    Found: broken at 1 min 40 s: SSIS is ";
+    let expected = "expects `promise: SSIS is as-intended and C1 can list-msdb within 40s after any-one-loss`; \
+                    found: broken at 1 min 40 s: SSIS is ";
     assert!(said.out.contains(expected), "{}", said.out);
 }
 

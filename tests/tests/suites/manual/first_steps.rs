@@ -75,7 +75,7 @@ fn a_cause_in_an_account_says_if_that_account_is_a_guess() {
     ] {
         let said = ask(&format!("chain --domain fir.example --server B --via-server A --via {middle}"), &hop);
         let cause = said["chains"][0]["error"]["causes"][0]["text"].as_str().unwrap();
-        assert_eq!(cause.ends_with("runs as the computer"), is_guess, "{middle}: {cause}");
+        assert_eq!(cause.ends_with("runs as the computer account"), is_guess, "{middle}: {cause}");
     }
 }
 

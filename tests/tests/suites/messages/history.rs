@@ -6,7 +6,6 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use callboard_tests::answers::labelled;
 use callboard_tests::callboard;
 use callboard_tests::fuzzing::Target;
 use callboard_validator::logs::{Host, LogSet};

@@ -49,7 +49,7 @@ fn lines_of_logs_are_never_markup() {
     );
     assert_eq!(page.matches("<script").count(), 1);
     assert!(
-        page.contains("Who had role &lt;img src=x&gt;")
+        page.contains("Primary of role &lt;img src=x&gt;")
             && !page.contains("<img")
             && !page.contains('\u{202e}')
     );

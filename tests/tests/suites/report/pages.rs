@@ -21,7 +21,7 @@ fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
         "Next",
         "callboard plan scenarios/estates/contoso.toml --change fix",
         "It survives the loss of SQL2, SQL3, the witness or site \"Branch\".",
-        "If site \"Head office\" is lost: All 3 roles stay offline until somebody acts. Replay",
+        "If site \"Head office\" is lost: All 3 roles stay offline until you act. Replay",
         "Would we lose data? Yes, after some failures",
     ] {
         assert!(first_screen(&page).contains(expected), "{expected}\n{}", first_screen(&page));
@@ -51,7 +51,7 @@ fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
     let page = page(&PARTIAL_EXPORT);
     let shown = first_screen(&page);
     assert!(
-        shown.contains("No mistake found, but not everything is known")
+        shown.contains("No problem found, but some facts are missing")
             && shown.contains("Would we lose data? Unknown"),
         "{shown}"
     );
@@ -70,7 +70,7 @@ fn a_role_that_is_offline_today_goes_before_the_verdict() {
     let shown = first_screen(&page_on(stopped, &[CONTOSO]));
     assert!(
         shown.contains("Broken now \"Documents file server\" of role \"Documents\" is offline.")
-            && shown.find("Broken now") < shown.find("Mistake in the setup"),
+            && shown.find("Broken now") < shown.find("Configuration problems"),
         "{shown}"
     );
 }
@@ -129,7 +129,7 @@ fn chains_are_drawn_with_the_verdict_of_hop() {
         );
     }
     let shown = first_screen(&page(&["shipped:listener-with-two-accounts"]));
-    assert!(shown.contains("a chain of calls breaks if N1 fails"), "{shown}");
+    assert!(shown.contains("authentication breaks if N1 fails"), "{shown}");
 }
 
 #[test]
@@ -143,9 +143,9 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     let shown = text(between(&page(&[&path]), "<main>", "</main>"));
     let parts = [
         "What changes",
-        "The outage Steps 6 to 9: SSIS is offline for 13 s.",
-        "The risk meanwhile",
-        "The way back",
+        "Downtime Steps 6 to 9: SSIS is offline for 13 s.",
+        "Risks during the change",
+        "Rollback",
         string(&stored["hash"]),
         "The steps",
         "9. Bring SSIS online",
@@ -179,13 +179,8 @@ fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_rep
     let folder = tempfile::tempdir().unwrap();
     let page = page(&[&plan(&folder, &["shipped:contoso", "--change", "fix"])]);
     let shown = text(between(&page, "<main>", "</main>"));
-    let parts = [
-        "READY",
-        "What it is for It cures a mistake",
-        "What changes",
-        "Add-ClusterCheckpoint",
-        "1 mistake to fix",
-    ];
+    let parts =
+        ["READY", "Purpose It fixes a problem", "What changes", "Add-ClusterCheckpoint", "1 problem to fix"];
     let positions = parts.map(|part| shown.find(part).unwrap_or_else(|| panic!("{part}\n{shown}")));
     assert!(positions.is_sorted(), "{shown}");
     let after = between(&page, "<h3>After</h3>", "<table");
@@ -205,7 +200,7 @@ fn a_closed_gate_offers_no_hash() {
         "</main>",
     ));
     assert!(
-        shown.contains("NOT READY") && shown.contains("Why not") && !shown.contains("Hash to approve"),
+        shown.contains("NOT READY") && shown.contains("Blocked by") && !shown.contains("Hash to approve"),
         "{shown}"
     );
 }

@@ -101,7 +101,7 @@ fn a_counter_example_is_facts_with_rules_and_breaks_the_same_promise_when_it_is_
         let run = callboard(&["run", &file]);
         assert_eq!(run.code, 1, "{run:?}");
         assert!(
-            run.out.contains(&format!("expects `promise: {promise}`. Found: broken at ")),
+            run.out.contains(&format!("expects `promise: {promise}`; found: broken at ")),
             "{promise}\n{}",
             run.out
         );

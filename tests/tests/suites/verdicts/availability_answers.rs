@@ -96,7 +96,7 @@ fn the_four_usual_questions_get_their_answers() {
             .iter()
             .any(|risk| risk["while_away"] == json!(["N2"]) && risk["data_loss"] == json!(["Orders"]))
     );
-    assert_shows(&patch, ADVICE, &["N2", "synchronized", "ALTER AVAILABILITY GROUP [Orders AG] FAILOVER"]);
+    assert_shows(&patch, ADVICE, &["N2", "SYNCHRONIZED", "ALTER AVAILABILITY GROUP [Orders AG] FAILOVER"]);
 
     let refused = what_if(&sites, "failover Orders to N3");
     assert_eq!((&refused["verdict"], &refused["reasons"][0]["sql_error"]), (&json!("no"), &json!(41142)));

@@ -91,7 +91,7 @@ fn each_side_effect_is_said_only_where_it_applies() {
         "land on the primary",
         "are refused",
         "redo queue",
-        "linked servers",
+        "match on all replicas",
         "no listener",
         "app3",
     ];

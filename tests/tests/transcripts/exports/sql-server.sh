@@ -250,7 +250,7 @@ import dbatools.txt | grep -v 'has no key'
 #> [[import-warning]]  source = "dbatools.txt:44"  text = "replica `N2` of `Sales` has not joined database `Audit`"
 
 ## A witness that only Get-ClusterQuorum names is in the estate, with the type that is shown or assumed
-quorum() { { nodes; printf '\nQuorumResource : %s\nQuorumType     : %s\n' "$1" "$2"; } > paste.txt && rm -rf imported && callboard import paste.txt | grep Assumed; tables | grep type; }
+quorum() { { nodes; printf '\nQuorumResource : %s\nQuorumType     : %s\n' "$1" "$2"; } > paste.txt && rm -rf imported && callboard import paste.txt | grep -i assumed:; tables | grep type; }
 quorum Q NodeAndDiskMajority
 #> [[resource]]  name = "Q"  type = "Physical Disk"  group = "Cluster Group"
 quorum 'Cloud Witness' Majority

@@ -160,9 +160,9 @@ fn write_spns_of_others(editor: &mut Editor<'_>, facts: &Facts) {
         others.flat_map(|entry| editor.list(entry, SPNS)).map(|spn| folded(&spn)).collect();
     let spns: Vec<String> =
         facts.spns_of_others.iter().filter(|spn| !named.contains(&folded(spn))).cloned().collect();
-    if let Some(first) = spns.first() {
+    if !spns.is_empty() {
         editor.report(format!(
-            "an account that the report does not name has {}. The estate calls it {OTHER_ACCOUNT}; `setspn -Q {first}` shows its name",
+            "an account that the report does not name has {}. The estate calls it {OTHER_ACCOUNT}; the chain collector finds its name",
             spns.join(" and ")
         ));
     }
