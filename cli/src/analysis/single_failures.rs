@@ -7,7 +7,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::Millis;
@@ -16,7 +16,7 @@ use callboard_sim::verdict::OfflineCause;
 use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Loss, lost_nodes};
 use callboard_sim::verdict::survival::{
-    Component, ComponentKind, Survives, is_power_loss, worst_damage_and_outage,
+    Case, Component, ComponentKind, Survives, is_power_loss, worst_damage_and_outage,
 };
 use callboard_sim::verdict::trial::Harm;
 use callboard_sim::world::World;
@@ -90,8 +90,8 @@ pub(crate) fn list<'a, T>(
     for loss in exam.diagnosis.losses_now() {
         let is_own = |fault: &Action| is_same_loss((estate, fault), (&exam.estate, &loss.fault));
         let own = components.iter().filter(|part| faults_of(part).any(is_own));
-        let swept = own.flat_map(|part| &part.cases).map(|case| worst_damage_and_outage(&case.damage));
-        let passing = swept.filter(|(harm, _)| *harm == Some(Harm::Outage)).map(|(_, time)| time);
+        let passes = |case: &&Case<'_, T>| worst_damage_and_outage(&case.damage).0 == Some(Harm::Outage);
+        let passing = own.flat_map(|part| &part.cases).filter(passes).map(downtime_of);
         let downtime =
             passing.chain(loss.outages.iter().filter_map(|hit| hit.downtime())).max().unwrap_or_default();
         let (recovery, data) = risks.judge(recovery_of_loss(loss), &is_own);
@@ -101,7 +101,8 @@ pub(crate) fn list<'a, T>(
         );
     }
     for part in components {
-        let (harm, downtime) = worst_damage_and_outage(&part.damage);
+        let harm = worst_damage_and_outage(&part.damage).0;
+        let downtime = part.cases.iter().map(downtime_of).max().unwrap_or_default();
         let worst = part.cases[0].fault;
         // A server has its row already, unless it has a fault that ends worse than its loss.
         let is_covered = is_power_loss(worst)
@@ -122,6 +123,18 @@ pub(crate) fn list<'a, T>(
         add(scope, FailureRow { losses: Vec::new(), components: vec![part], recovery, downtime, data });
     }
     rows.into_values().collect()
+}
+
+/// Returns the longest time until a role can be used again.
+fn downtime_of<T>(case: &Case<'_, T>) -> Millis {
+    case.damage.iter().map(|(role, hit)| hit.longest_outage + redo_of(case, *role)).max().unwrap_or_default()
+}
+
+/// Returns the redo after the failover of a role. A sweep ends an outage when the role is Online, so only the
+/// replay has it.
+pub(crate) fn redo_of<T>(case: &Case<'_, T>, role: GroupId) -> Millis {
+    let mut hits = case.replay.iter().flat_map(|replay| &replay.assessment.effects.interrupted_roles);
+    hits.find(|hit| hit.role == role).map_or(Millis::ZERO, |hit| hit.redo)
 }
 
 fn is_data_disk(estate: &Estate, fault: &Action) -> bool {

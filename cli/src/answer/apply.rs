@@ -6,6 +6,8 @@ use crate::json::plan::PlanV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{quote_argument, to_sentence};
 
+const MAX_BLOCKERS: usize = 6;
+
 /// What became of a stored plan. A run of the script reports by itself.
 #[derive(Clone, Copy)]
 pub(crate) enum Applied {
@@ -81,7 +83,16 @@ impl ApplyAnswer {
             Applied::Stale => Some("do not run it; review the differences, and make a new plan"),
         };
         let mut answer = Answer::new(headline.saying(&self.clause));
-        answer.add_all(self.statements.iter().cloned());
+        let (mut facts, advice): (Vec<_>, Vec<_>) =
+            self.statements.iter().cloned().partition(|one| one.to_advice().is_none());
+        if matches!(self.applied, Applied::GateClosed) && facts.len() > MAX_BLOCKERS {
+            let more = facts.split_off(MAX_BLOCKERS).len();
+            facts.push(Statement::new(
+                LabelV1::Problem,
+                format!("{more} more; `callboard report` on the plan lists all"),
+            ));
+        }
+        answer.add_all(facts.into_iter().chain(advice));
         answer.add_all(plan.safety_override_notice().map(|text| Statement::verbatim(LabelV1::Caution, text)));
         answer.add_all(usual_next_step.map(|clause| Statement::next(Priority::Advice, clause)));
         "The plan was simulated again; your cluster was not touched.".clone_into(&mut answer.basis);

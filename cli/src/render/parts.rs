@@ -106,8 +106,10 @@ pub(super) fn print_lines<'a>(
 ) -> io::Result<()> {
     let mut previous = None;
     for line in lines {
-        let title =
-            if previous.replace(line.label) == Some(line.label) { String::new() } else { line.label.title() };
+        let mut title = line.label.title();
+        if previous.replace(line.label) == Some(line.label) && title.len() < LABEL_WIDTH {
+            title.clear();
+        }
         // A rare long label sticks out, so that it does not narrow all other lines.
         let gap = if title.len() < LABEL_WIDTH { "" } else { "  " };
         print_line(&format!("{title:LABEL_WIDTH$}{gap}"), line, layout)?;

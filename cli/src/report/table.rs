@@ -18,6 +18,7 @@ use serde::Serialize;
 use super::replay::FailureTimelineV1;
 use super::roles;
 use super::survival::{Case, Component, ComponentKindV1, HarmV1, SurvivesV1, first_recovery_advice};
+use crate::analysis::single_failures::redo_of;
 use crate::analysis::sweep::SweepResult;
 use crate::answer;
 use crate::answer::phrases::actions;
@@ -90,6 +91,9 @@ pub(super) struct FailureCellV1 {
     damage: HarmV1,
     /// The longest time for which any of the role's services is down, in milliseconds; null if the role stays offline.
     offline_ms: Option<u64>,
+    /// The time until the role can be used: `offline_ms` plus the redo, where that is known.
+    #[schemars(default)]
+    downtime_ms: Option<u64>,
     /// The resources that the failure affects worst, if the role's other services are less affected.
     only: Vec<String>,
     /// Whether the simulated failure ends with the role shown as Online, although it does not answer.
@@ -226,6 +230,7 @@ impl FailureCellV1 {
             fault: None,
             damage: hit.harm.into(),
             offline_ms: (!stays_offline).then_some(hit.longest_outage.0),
+            downtime_ms: (!stays_offline).then(|| (hit.longest_outage + redo_of(case, role)).0),
             only: only.map(|one| estate.resources[*one].name.clone()).collect(),
             is_shown_online: stays_offline
                 && case.replay.as_ref().is_some_and(|one| one.kept.role_ends_unresponsive(name)),

@@ -57,7 +57,7 @@ fn add_loss_of_owner(one: &mut Readiness, loss: &Loss) {
         match harm.damage {
             Damage::Outage(_) => one.object_if(!is_explained && !harm.is_by_chance, Objection::StaysOffline),
             Damage::WrongConfiguration(service, node, _) => {
-                one.object_if(node == one.node, Objection::WrongConfiguration(service))
+                one.object_if(node == one.node, Objection::WrongConfiguration(service));
             }
             Damage::BrokenChain(_) | Damage::Refusal => one.object_if(true, Objection::ClientsRefused),
             Damage::DataLoss | Damage::NotWorking(_) => {}

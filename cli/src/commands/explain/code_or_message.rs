@@ -242,7 +242,8 @@ fn print_logs(findings: LogFindings, args: &Args, io: &mut Io<'_>) -> Result<(),
     render::parts::announce_verdict(&answer.parts, io)?;
     match args.format {
         ExplainFormat::Html => {
-            io.out.write_all(report::history::render_page(&logs, &answer.parts, &files, tables).as_bytes())?
+            io.out
+                .write_all(report::history::render_page(&logs, &answer.parts, &files, tables).as_bytes())?;
         }
         ExplainFormat::Text => {
             let in_full = |layout: &mut LayoutWriter<'_>| {

@@ -224,7 +224,7 @@ fn the_gate_wants_the_hash_and_an_export_that_fits_some_point() {
         (&["node = [{ name = 'N2', state = 'Paused' }]"], 2, "Node N2: should be Up, is Paused"),
         (&["resource = [{ name = 'SSIS', possible-owners = ['N1'] }]"], 2, "Possible owners of SSIS"),
         (&["group = [{ name = 'SQLG', unknown = ['priority'] }]"], 2, "does not show"),
-        (&["cluster.name = 'CLU2'"], 2, "of the cluster CLU2"),
+        (&["cluster.name = 'CLU2'"], 2, "from the cluster CLU2"),
     ] {
         change.write("export.toml", &estate("k2", export));
         assert_says(

@@ -83,7 +83,9 @@ fn described(answer: &Value, plan: &Value) -> Vec<String> {
             let is_dated = items(row).any(|cell| cell == "WAS_READ");
             let kept =
                 cells.filter(|(column, _)| !is_dated || *column != "fact_detail").filter(|(column, cell)| {
-                    !is_named(column) && *column != "last_commit" && cell.get("time").is_none()
+                    !is_named(column)
+                        && !["last_commit", "read_at"].contains(column)
+                        && cell.get("time").is_none()
                 });
             rows.push(kept.map(|(column, cell)| format!("{column}={cell} ")).collect::<String>());
         }

@@ -131,7 +131,7 @@ fn a_resource_based_setting_comes_before_another_service_account() {
         &json!({ "chain": [{ "kind": "sql-server", "account": r"CONTOSO\sql" }, { "kind": "file-share" }] }),
     );
     assert_eq!(chain["fixes"][0]["change"], "In AD, let C2$ accept delegation from C1$ (resource-based).");
-    assert!(chain["fixes"][1]["change"].as_str().unwrap().starts_with(r#"Run "S1" as NETWORK SERVICE"#));
+    assert!(chain["fixes"][1]["change"].as_str().unwrap().contains(r#"run "S1" as NETWORK SERVICE"#));
 }
 
 #[test]

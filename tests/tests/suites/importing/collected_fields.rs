@@ -89,7 +89,12 @@ fn each_column_and_each_kind_of_row_of_the_query_is_used() {
     let mut keywords: BTreeSet<String> =
         REPLICA_QUERY.split('\'').filter(is_keyword).map(str::to_owned).collect();
     assert!(keywords.contains("HAS_LOGIN"));
-    keywords.retain(|keyword| !sample.uses("sql_server", "fact", |row| row["fact"] == *keyword));
+    keywords.retain(|keyword| {
+        // A master key that matches has no effect until its detail differs.
+        !["fact", "fact_detail"]
+            .iter()
+            .any(|field| sample.uses("sql_server", field, |row| row["fact"] == *keyword))
+    });
     sample.assert_only_listed_are(&(&columns | &keywords));
 }
 

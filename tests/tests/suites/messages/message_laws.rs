@@ -86,8 +86,10 @@ fn the_fix_belongs_to_the_pair_or_to_the_inner_error() {
     let mut wrong = Vec::new();
     assert!(wrappers().count() > 40);
     for (row, outer) in wrappers().enumerate() {
-        for (turn, (inner, number)) in
-            (row..).zip(inner_errors(outer.traits.carries[0].numbering)).skip(row % STRIDE).step_by(STRIDE)
+        for (turn, (inner, number)) in (row..)
+            .zip(inner_errors(outer.traits.carries[0].numbering))
+            .skip(row.rem_euclid(STRIDE))
+            .step_by(STRIDE)
         {
             let message = wrap(outer, number).unwrap();
             let best = find(&message)[0];

@@ -55,8 +55,8 @@ struct Demand {
 }
 
 impl Demand {
-    fn new<'a>(kind: &'static str, facts: impl Iterator<Item = &'a str>, shown: String) -> Demand {
-        Demand { kind, facts: facts.map(plain_words).collect(), shown: plain_words(&shown) }
+    fn new<'a>(kind: &'static str, facts: impl Iterator<Item = &'a str>, shown: impl AsRef<str>) -> Demand {
+        Demand { kind, facts: facts.map(plain_words).collect(), shown: plain_words(shown.as_ref()) }
     }
 
     /// Returns the facts that are neither shown nor covered by an "N more".

@@ -90,7 +90,7 @@ fn each_side_effect_is_said_only_where_it_applies() {
         "lose their replica",
         "land on the primary",
         "are refused",
-        "redo queue",
+        "of redo on",
         "match on all replicas",
         "no listener",
         "app3",

@@ -56,3 +56,13 @@ sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine
 callboard what-if estate.toml network-cut N1 | labelled Verdict Outage
 #> YES, IF  nothing else fails: the cluster survives when the network of N1 fails
 #> Outage   Sales is offline for about 45 s, N1 -> N2
+
+## The downtime of every failover includes the redo, in the answer and on the page
+sed 's/replica-server-name = "N2"/&\nredo-time = 200/' "$PROJECT/scenarios/estates/replica-pair.toml" > estate.toml
+callboard report estate.toml | labelled Table
+grep -o 'Downtime (RTO)"><b>[^<]*' estate.html
+#> FAILURE                                RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
+#> any one server or the witness is lost  automatic  about 4 min     none
+#> network "Cluster Network 1" fails      manual     until you act   none
+#> one of 6 other components fails        automatic  about 80 s      none
+#> Downtime (RTO)"><b>about 30 s

@@ -116,7 +116,7 @@ impl<'a> Comparison<'a> {
                 Some(copy) if copy.has_other_detail(right) => wrong.push((side, Difference::Differs)),
                 Some(copy) if copy.is_disabled() => wrong.push((side, Difference::Disabled)),
                 Some(_) if is_disputed(side) && is_undisputed_somewhere => {
-                    wrong.push((side, Difference::Missing))
+                    wrong.push((side, Difference::Missing));
                 }
                 Some(_) => sound.push(side),
             }

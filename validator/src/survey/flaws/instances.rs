@@ -125,7 +125,7 @@ impl<'a> FlawSearch<'a> {
                 );
             }
             None if self.proves_absence(at, role, name) => {
-                self.add(at, FlawKind::ServiceMissing, name, node_place)
+                self.add(at, FlawKind::ServiceMissing, name, node_place);
             }
             _ => {}
         }

@@ -247,13 +247,13 @@ pub(crate) enum PlanWarning {
 impl PlanWarning {
     /// Returns whether the warning makes the verdict conditional. Readers, backups and the like do not.
     pub(crate) fn is_condition(&self) -> bool {
-        match self {
+        !matches!(
+            self,
             PlanWarning::SideEffect(_)
-            | PlanWarning::OneAddressInDns(_)
-            | PlanWarning::SeveralAddressesInDns(_)
-            | PlanWarning::Group { warning: GroupWarning::BasicBackupPriority(_), .. } => false,
-            _ => true,
-        }
+                | PlanWarning::OneAddressInDns(_)
+                | PlanWarning::SeveralAddressesInDns(_)
+                | PlanWarning::Group { warning: GroupWarning::BasicBackupPriority(_), .. }
+        )
     }
 }
 
