@@ -14,6 +14,8 @@ use crate::json::comparison::{CellV1, ComparisonV1, ValuePerEstateV1, ValueV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
+const MAX_NOTES: usize = 2;
+
 /// The labels for each row of the `compare` table: its heading, and a phrase that states the advantage of the
 /// best way of hosting SSIS in that row. The last row is not in the JSON result.
 const COMPARISON_ROW_LABELS: [(&str, &str); 6] = [
@@ -63,7 +65,7 @@ pub(crate) fn comparison_answer(
         answer.state(LabelV1::Result, [format!("with SSIS {place} ({name}), {strengths}")]);
         answer.table.columns.push(heading.to_owned());
     }
-    answer.state(LabelV1::Note, result.notes.iter().cloned());
+    answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
     answer.add(Statement::to_do("decide by the row that matters most; Microsoft recommends running SSIS on each node, outside the cluster"));
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
     answer.assumed = inputs

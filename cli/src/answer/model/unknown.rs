@@ -51,11 +51,16 @@ impl Unknown {
 
     /// Returns the fact with its detail and the way to collect it.
     pub(crate) fn to_text(&self) -> String {
-        let detail = self.detail.as_ref().map(|detail| format!(" ({detail})")).unwrap_or_default();
         match self.source.instruction() {
-            Some((how, commands)) => with_commands(&format!("{}{detail}; {how}", self.phrase), &commands),
-            None => format!("{}{detail}", self.phrase),
+            Some((how, commands)) => with_commands(&format!("{}; {how}", self.to_phrase()), &commands),
+            None => self.to_phrase(),
         }
+    }
+
+    /// Returns the fact with its detail.
+    pub(crate) fn to_phrase(&self) -> String {
+        let detail = self.detail.as_ref().map(|detail| format!(" ({detail})")).unwrap_or_default();
+        format!("{}{detail}", self.phrase)
     }
 
     /// Returns true if a reader who has seen `other` does not need this one.

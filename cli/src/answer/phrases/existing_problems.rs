@@ -81,9 +81,9 @@ pub(crate) fn existing_problems_without_paths(estate: &Estate, report: &Report) 
              target waits for its primary",
         ));
     }
-    let answer = answer.finish();
-    let unknown = answer.unknown.iter().take(MAX_UNKNOWN_FACTS).map(|fact| format!("Unknown: {fact}"));
-    answer.sentences.iter().cloned().chain(unknown).collect()
+    let unknown = std::mem::take(&mut answer.unknown).into_iter().take(MAX_UNKNOWN_FACTS);
+    answer.state(LabelV1::Unknown, unknown.map(|fact| fact.to_phrase()));
+    answer.finish().sentences
 }
 
 /// Describes the services that are offline or wrongly configured in the cluster state `world`. Skips those

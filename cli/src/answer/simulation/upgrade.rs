@@ -9,8 +9,8 @@ use callboard_sim::verdict::availability::RollingUpgrade;
 
 use crate::answer::phrases::replicas::failover_command;
 use crate::answer::phrases::wording::{format_node, format_nodes, quoted_group_name};
-use crate::answer::{Answer, Statement};
-use crate::json::parts::{LabelV1, StepV1};
+use crate::answer::{Answer, Statement, Weight};
+use crate::json::parts::{LabelV1, StepV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, singular_or_plural};
 
@@ -62,7 +62,7 @@ pub(in crate::answer) fn add_upgrade_steps(
         );
         answer.state(LabelV1::Risk, [risk]);
         let nodes = format_nodes(estate, manual);
-        steps.push(StepV1::new(format!("set {nodes} to manual failover "), []));
+        steps.push(StepV1::new(format!("set {nodes} to manual failover"), []));
         afterwards.push(format!("set {nodes} back to automatic failover"));
     }
     if !synchronous.is_empty() {
@@ -95,6 +95,8 @@ pub(in crate::answer) fn add_upgrade_steps(
         steps.push(StepV1::new(format!("finally, {}", join_list(afterwards, "and")), []));
     }
     if !steps.is_empty() {
-        answer.add(Statement::new(LabelV1::Steps, "").with_steps(steps));
+        // Below "do not patch", the steps would read as an invitation.
+        let weight = if answer.tone() == ToneV1::Bad { Weight::Verbose } else { Weight::Normal };
+        answer.add(Statement::new(LabelV1::Steps, "").with_steps(steps).weighing(weight));
     }
 }

@@ -5,8 +5,6 @@ use serde_json::Value;
 
 pub(super) const COLUMNS: usize = 120;
 const ROWS: usize = 30;
-/// The answer that needs two more rows for its warnings.
-const TALLER: &str = "what-if scenarios/estates/contoso.toml patch";
 
 /// A question with its answer.
 pub(super) struct Case {
@@ -99,8 +97,7 @@ impl Case {
         let Some(lines) = self.printed_lines() else { return true };
         let rows: usize = lines.iter().map(|line| line.chars().count().div_ceil(COLUMNS).max(1)).sum();
         let steps = if self.question.starts_with("plan") { shown_rows(&self.answer).count() } else { 0 };
-        let limit = if self.question == TALLER { ROWS + 2 } else { ROWS };
-        rows <= limit + 2 * steps
+        rows <= ROWS + 2 * steps
     }
 }
 

@@ -64,5 +64,5 @@ grep -o 'Downtime (RTO)"><b>[^<]*' estate.html
 #> FAILURE                                RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> any one server or the witness is lost  automatic  about 4 min     none
 #> network "Cluster Network 1" fails      manual     until you act   none
-#> one of 6 other components fails        automatic  about 80 s      none
-#> Downtime (RTO)"><b>about 30 s
+#> one of 6 other components fails        automatic  about 5 min     none
+#> Downtime (RTO)"><b>about 4 min
