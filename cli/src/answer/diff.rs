@@ -20,7 +20,7 @@ use crate::text::phrases::{
 use crate::text::side_effects::describe_gaps;
 use crate::text::{count_with_noun, printable};
 
-const MAX_TABLE_ROWS: usize = 14;
+const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 const MAX_LISTED: usize = 3;
 

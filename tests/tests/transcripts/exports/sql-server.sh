@@ -256,6 +256,7 @@ quorum Q NodeAndDiskMajority
 quorum 'Cloud Witness' Majority
 #> [[resource]]  name = "Cloud Witness"  type = "Cloud Witness"  group = "Cluster Group"
 quorum Arbiter Majority
+#> Note     assumed: the witness `Arbiter` is a file share; the output of Get-ClusterResource tells
 #> [[resource]]  name = "Arbiter"  type = "File Share Witness"  group = "Cluster Group"
 
 ## sqlcmd without -u writes the code page of the console

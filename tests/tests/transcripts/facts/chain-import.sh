@@ -54,7 +54,7 @@ grep -c OTHER-ACCOUNT shop/estate.toml
 collected "$(account 'WEB1$' '"HOST/WEB1.contoso.example"' "$SQL"), $(account svc-sql "$SQL")" > good.json
 callboard import my.toml good.json -o shop | labelled Warning
 causes shop
-#> Warning  sqlcheck.txt: an account that the report does not name has MssqlSvc/db1.contoso.example:1433. The estate calls it OTHER-ACCOUNT; `setspn -Q MssqlSvc/db1.contoso.example:1433` shows its name
+#> Warning  sqlcheck.txt: an account that the report does not name has MssqlSvc/db1.contoso.example:1433. The estate calls it OTHER-ACCOUNT; the chain collector finds its name
 #>       "verdict": "anonymous",
 #>       "causes": [
 #>         "\"Shop\" cannot use Kerberos for \"Orders\", because the SPN MSSQLSvc/DB1.contoso.example:1433 is a duplicate: CONTOSO\\svc-sql and CONTOSO\\OTHER-ACCOUNT have it.",

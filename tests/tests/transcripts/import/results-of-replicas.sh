@@ -204,8 +204,8 @@ callboard report unread | labelled 'Not checked'
 #> UNKNOWN  whether closed/as-imported is better: it lacks facts that before/as-imported has
 #> UNKNOWN  whether before/as-imported is worse: it has a problem that was not checked in closed/as-imported
 #> Not checked  whether logins, jobs and other server objects match on all replicas
-#>          no complete, current list from N2; run the replica query there, with the rights that it names
-#>          log backups on N2
+#> Not checked  no complete, current list from N2; run the replica query there, with the rights that it names
+#> Not checked  log backups on N2
 
 ## A few seconds more of lag are not worse
 pair r

@@ -62,9 +62,6 @@ callboard what-if shipped:contoso patch SQL1
 #> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
 #> Risk     until SQL1 is back, SQL2 must not fail: Documents and Finance would stay offline and a forced failover could lose data
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
-#> Steps    1 set SQL1 and SQL2 to manual failover
-#>          2 drain, patch, restart and resume SQL1
-#>          3 finally, set SQL1 and SQL2 back to automatic failover
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
@@ -83,7 +80,7 @@ callboard report shipped:contoso
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #>          if network "Head office LAN" fails: a failover to SQL3 can lose about 24.6 s of data in Orders
 #> Not checked  whether logins, jobs and other server objects match on all replicas
-#>          SQL Server's account, tempdb folders and certificate on SQL2
+#> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
 #> FAILURE                                         RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
 #> SQL1 is lost                                    Online, but not working  until you act   none

@@ -5,7 +5,7 @@ callboard what-if shipped:two-data-centers lose Main
 #> Cause: the cluster has no quorum.
 #> A failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured.
 #> To do: Bring N1 back; "Orders" is then online with no data loss (simulated).
-#>        Or: as a last resort, follow these steps; "Orders" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated). (2) Force quorum on N3; run on N3: Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum (3) Force a failover of "Orders" to N3; run on N3: ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS (4) Remove the vote from N1 and N2 (not simulated); run on N3: (Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0
+#>        Or: as a last resort, follow these steps; "Orders" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated). (2) Force quorum on N3; run on N3: `Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum`. (3) Force a failover of "Orders" to N3; run on N3: `ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Remove the vote from N1 and N2 (not simulated); run on N3: `(Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0`.
 #>
 #>    0 s  site "Main" loses power (N1 and N2 together)
 #>   20 s  N3 loses contact with N1
@@ -104,7 +104,7 @@ callboard hop shipped:iis-to-sql-server
 #> Assumed: "Shop" runs as the computer account; check on WEB1: & $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName
 #> Assumed: "Shop" impersonates its callers; check on WEB1: Get-ChildItem C:\inetpub -Recurse -Filter web.config | Select-String impersonate
 #> Assumed: CONTOSO\svc-sql has the SPNs of "Orders".
-#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation): Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' } (2) Purge the Kerberos tickets on WEB1: klist purge -li 0x3e7 (3) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (4) Purge the Kerberos tickets on WS1: klist purge
+#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation): `Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (2) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (3) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (4) Purge the Kerberos tickets on WS1: `klist purge`.
 #>        Or: in AD, let CONTOSO\svc-sql accept delegation from WEB1$ (resource-based). Then Anna connects as CONTOSO\anna. The delegating account can then impersonate any user to every service of the target account.
 #>        Or: on WEB1, configure "Shop" to call "Orders" with its own account, and give that account access. Then Anna connects as CONTOSO\WEB1$.
 #>        Hand the fix to a domain administrator.

@@ -30,6 +30,7 @@ callboard what-if replica-pair.toml failover Sales to=N2 | labelled Verdict Prob
 #> Recover  follow these steps; Sales is then online with no data loss (simulated):
 #>          1 fail over Sales to N1; run on N1:
 #>              ALTER AVAILABILITY GROUP [Sales AG] FAILOVER
+#> Fix      use a load balancer with a probe port, a distributed network name, or a subnet for each node (not simulated)
 
 ## A failover cluster instance needs an address for each node, or a distributed name
 cat > fci.toml <<'END'
