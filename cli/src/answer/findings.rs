@@ -153,8 +153,8 @@ pub(crate) fn validation_answer(
     );
     answer.unknown = needed_by
         .into_iter()
-        .map(|(fact, codes)| format!("{fact}, needed by {}", join_list(codes, "and")))
-        .map(|fact| Unknown::new(&subject, Source::Collector).with_detail(fact))
+        .map(|(fact, codes)| format!("{fact} (needed by {})", join_list(codes, "and")))
+        .map(|fact| Unknown::new(fact, Source::Collector).summarized_as(&subject))
         .collect();
     if skipped().any(|one| one.why == SkipReason::NeedsAnEstate) {
         answer.lacks("whether the file fits its cluster; validate the estate file that refers to it");

@@ -12,7 +12,7 @@ use crate::analysis::single_failures::{DataRisk, FailureRow, RecoveryMode};
 use crate::answer::checkup::name_loss;
 use crate::answer::phrases::wording::format_node;
 use crate::json::answer::TableV1;
-use crate::text::phrases::{display_duration, join_list, rough_duration};
+use crate::text::phrases::{display_duration, join_list, quoted_name, rough_duration};
 
 type Row<'a> = FailureRow<'a, FailureTimelineV1>;
 
@@ -44,6 +44,9 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
     let is_one_kind = row.components.iter().all(|part| part.kind == first.kind);
     if count == 1 || is_one_kind && row.recovery != RecoveryMode::Automatic {
         describe_condition(estate, &row.components)
+    } else if count == 2 {
+        let names = row.components.iter().flat_map(|part| &part.names).map(|name| quoted_name(name));
+        format!("{} fails", join_list(names, "or"))
     } else {
         format!("one of {count} other components fails")
     }

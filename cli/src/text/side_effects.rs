@@ -45,7 +45,7 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> Stri
             singular_or_plural(jobs.len(), "it is", "they are")
         ),
         SideEffect::ClientsLeftBehind { hosts, server } => format!(
-            "{} {} {} instead of the listener, and {} not follow {groups}",
+            "{} {} {} instead of the listener, and {} not reconnect to {groups}",
             list_hosts(hosts),
             singular_or_plural(hosts.len(), "connects to", "connect to"),
             display_host(server),
@@ -77,13 +77,13 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> Stri
             quoted_name(job)
         ),
         SideEffect::ReplicationWaits { databases, replicas } => format!(
-            "replication or CDC of {} stalls until {} {} back in {groups} or removed",
+            "replication or CDC of {} stalls until {} {} back or removed from {groups}",
             join_list(databases.iter().map(|name| quoted_name(name)), "and"),
             list_hosts(replicas),
             singular_or_plural(replicas.len(), "is", "are")
         ),
         SideEffect::LogHeld(replicas) => format!(
-            "the transaction log of {primary} can't be truncated until {} {} back in {groups} or removed",
+            "the transaction log of {primary} can't be truncated until {} {} back or removed from {groups}",
             list_hosts(replicas),
             singular_or_plural(replicas.len(), "is", "are")
         ),
@@ -189,9 +189,9 @@ pub(crate) fn describe_copy_side_effect(gap: &Gap) -> Option<&'static str> {
     match (gap.kind, gap.difference) {
         // dbatools keeps the SID by itself.
         (ServerObjectKind::Login, Difference::Missing) => None,
-        (ServerObjectKind::Login, _) => {
-            Some("sa takes over its databases and jobs there, and its users outside the AG are orphaned")
-        }
+        (ServerObjectKind::Login, _) => Some(
+            "sa becomes the owner of the login's databases and jobs; its users in non-AG databases are orphaned",
+        ),
         (ServerObjectKind::Job, _) => Some("the job is copied disabled, so enable it after a failover"),
         (ServerObjectKind::LinkedServer, _) => Some("you must enter its passwords again"),
         (ServerObjectKind::Credential, _) => Some("you must enter its secret again"),

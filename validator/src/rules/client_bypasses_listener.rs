@@ -20,7 +20,7 @@ fn check_clients(survey: &Survey, findings: &mut Findings<'_>) {
     for client in &survey.direct_clients {
         let group = client.availability_group;
         let message = format!(
-            "`{}` uses `{}` through the name `{}`, so it does not follow a failover",
+            "`{}` connects to `{}` by the server name `{}`, so it does not reconnect after a failover",
             client.host.value,
             survey.resources[group].name.value,
             survey.replica_at(group, client.connects_to).name.value

@@ -50,7 +50,7 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
             }
         }
         let name = &survey.resources[group].name.value;
-        let message = format!("the replicas of `{name}` differ in what it may need: {}", lists.join("; "));
+        let message = format!("the replicas of `{name}` have different server objects: {}", lists.join("; "));
         findings
             .report(name, first.name.place, message)
             .help("set `needed = true` for each that the group uses, and acknowledge CLU060 for the rest");

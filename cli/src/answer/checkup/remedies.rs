@@ -68,7 +68,7 @@ fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
         Symptom::Harm(_, harm) => match (harm.victim, cure.outage) {
             (HarmedObject::Role(role), Some(outage)) => {
                 format!(
-                    "{} then recovers from that failure within {}",
+                    "with this fix, {} is back within {}",
                     format_role(estate, role),
                     rough_duration(outage)
                 )

@@ -20,9 +20,9 @@ const MAX_NOTES: usize = 2;
 /// best way of hosting SSIS in that row. The last row is not in the JSON result.
 const COMPARISON_ROW_LABELS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
-    ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
+    ("Node overload in normal operation", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
-    ("SSIS is up without msdb, per SQL Server restart", "SSIS spends less time without its msdb"),
+    ("SSIS can't reach msdb during a SQL Server restart", "msdb is unavailable to SSIS for less time"),
     ("SSIS is offline when it moves", "SSIS moves faster"),
     ("SQL Server is offline when SSIS moves", "SQL Server has less downtime when SSIS moves"),
 ];
@@ -66,7 +66,7 @@ pub(crate) fn comparison_answer(
         answer.table.columns.push(heading.to_owned());
     }
     answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
-    answer.add(Statement::to_do("decide by the row that matters most; Microsoft recommends running SSIS on each node, outside the cluster"));
+    answer.add(Statement::to_do("choose by your priorities in the table; Microsoft recommends running SSIS on each node, outside the cluster"));
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
     answer.assumed = inputs
         .filter(|input| input.assumed)

@@ -206,7 +206,7 @@ fn denial_reason(hop: &PackageStoreRequestV1) -> &str {
 fn format_access_cell(pair: PackageStoreAccessResults<'_>) -> String {
     match (is_access_allowed(&pair[0]), pair[0].outcome) {
         (true, _) if !pair.iter().all(is_access_allowed) => "yes, until a failover".to_owned(),
-        (false, RequestVerdict::Allowed) => "expect no (Kerberos)".to_owned(),
+        (false, RequestVerdict::Allowed) => "probably not (Kerberos)".to_owned(),
         _ => format_access_verdict(pair[0].verdict),
     }
 }

@@ -146,7 +146,8 @@ pub(super) fn errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
     }
     let mut by_source: Vec<(Source, Vec<String>)> = Vec::new();
     let mut singles: Vec<String> = Vec::new();
-    for Unknown { phrase: subject, source, .. } in facts {
+    for Unknown { phrase, summary, source, .. } in facts {
+        let subject = summary.unwrap_or(phrase);
         let subjects = if source == Source::None {
             &mut singles
         } else {

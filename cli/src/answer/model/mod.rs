@@ -195,6 +195,7 @@ impl Answer {
         self.groups.push(group);
         for mut fact in other.unknown {
             fact.phrase = format!("{file}: {}", fact.phrase);
+            fact.summary = fact.summary.map(|summary| format!("{file}: {summary}"));
             self.unknown.push(fact);
         }
     }

@@ -12,6 +12,8 @@ pub(crate) struct Unknown {
     pub(super) phrase: String,
     /// The keys of the estate file, or what was assumed instead.
     detail: Option<String>,
+    /// The words that stand for this fact and others like it in their shared line.
+    pub(super) summary: Option<String>,
     pub(super) source: Source,
     pub(super) influence: SettingInfluence,
     /// The fact and its objects, if two commands come upon it in different ways.
@@ -32,7 +34,7 @@ impl Unknown {
     /// Creates a fact that decides the verdict.
     pub(crate) fn new(phrase: impl Into<String>, source: Source) -> Unknown {
         let influence = SettingInfluence::DecidesVerdict;
-        Unknown { phrase: phrase.into(), detail: None, source, influence, subject: None }
+        Unknown { phrase: phrase.into(), detail: None, summary: None, source, influence, subject: None }
     }
 
     pub(crate) fn about(self, topic: Topic, objects: impl IntoIterator<Item = String>) -> Unknown {
@@ -42,6 +44,10 @@ impl Unknown {
     /// Sets how much depends on the fact. One that affects only details has no line.
     pub(crate) fn weighing(self, influence: SettingInfluence) -> Unknown {
         Unknown { influence, ..self }
+    }
+
+    pub(crate) fn summarized_as(self, summary: impl Into<String>) -> Unknown {
+        Unknown { summary: Some(summary.into()), ..self }
     }
 
     /// Adds a phrase that only `-v` and JSON show.

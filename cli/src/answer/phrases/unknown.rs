@@ -91,7 +91,9 @@ pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[
             Object::Node(node) => Some(format_node(estate, node)),
             _ => None,
         });
-        Unknown::new(phrase, Source::of_export(export).on_nodes(nodes)).with_detail(keys).weighing(influence)
+        Unknown::new(keys, Source::of_export(export).on_nodes(nodes))
+            .summarized_as(phrase)
+            .weighing(influence)
     }));
 }
 

@@ -69,6 +69,8 @@ impl AssessedRun<'_> {
             "you must recover manually"
         } else if effects.has_wrong_configuration() {
             "a service comes back misconfigured"
+        } else if effects.availability_group_effects.groups_not_working().next().is_some() {
+            "a role is Online but not working"
         } else {
             "something stops working"
         }

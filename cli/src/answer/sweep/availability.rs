@@ -80,7 +80,7 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
             },
             join_list(counts, "and"),
             match count(&|one, _| one.data_loss != DataLoss::None) {
-                0 => "none of them puts data at risk".to_owned(),
+                0 => "no data is at risk".to_owned(),
                 risky => format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
             }
         )],

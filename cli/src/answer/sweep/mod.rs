@@ -223,7 +223,7 @@ fn single_fault_headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'
 fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -> Vec<String> {
     let others = match row.fault_count - 1 {
         0 => String::new(),
-        more => format!(", or {}", count_with_noun(more, "other fault")),
+        more => format!(", or {}", count_with_noun(more, "similar fault")),
     };
     let roles = match (row.max_roles_per_fault, row.interrupted_roles.len()) {
         (Some(1), count) => format!("one of {count}"),

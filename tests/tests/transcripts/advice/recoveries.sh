@@ -151,7 +151,7 @@ sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
 to_do what-if sites.toml restart AG1
 #> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica A2 of AG1:
 #>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
-#>          AG1 then recovers from that failure within about 30 s (simulated)
+#>          with this fix, AG1 is back within about 30 s (simulated)
 #> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica DR1 of AG1:
 #>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
 #>          DR1 can then run AG1 (simulated)

@@ -134,7 +134,6 @@ ask move Shop
 #> Next     check every single failure:
 #>            callboard report estate.toml
 callboard what-if estate.toml move Shop -v | grep -o -m 1 'preferred.owners'
-#> preferred owners
 #> preferred-owners
 echo "unknown = ['group']" >> estate.toml
 ask pause N3

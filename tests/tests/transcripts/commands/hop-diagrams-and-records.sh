@@ -55,7 +55,7 @@ callboard explain shipped:k2d > estate.toml
 callboard hop estate.toml --client N1 --target msdb --as-stated | without_next
 #> FAILS  a user on N1 can't manage packages in msdb of SQLV1 (Kerberos refuses it)
 #> FROM     msdb of SQLV1
-#> node N1  expect no (Kerberos)
+#> node N1  probably not (Kerberos)
 
 ## A record that differs is shown with what was expected, what came, and the exchange that decided
 cat > record.json <<'END'

@@ -58,7 +58,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Problem  "Import service" starts on SQL2 with the wrong configuration, yet shows Online
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          Finance then recovers from that failure within about 50 s (simulated)
+#>          with this fix, Finance is back within about 50 s (simulated)
 #> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
 #> Risk     until SQL1 is back, SQL2 must not fail: Documents and Finance would stay offline and a forced failover could lose data
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
@@ -76,21 +76,21 @@ callboard report shipped:contoso
 #> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          Finance then recovers from that failure within about 50 s (simulated)
+#>          with this fix, Finance is back within about 50 s (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #>          if network "Head office LAN" fails: a failover to SQL3 can lose about 24.6 s of data in Orders
 #> Not checked  whether logins, jobs and other server objects match on all replicas
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
-#> FAILURE                                         RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
-#> SQL1 is lost                                    Online, but not working  until you act   none
-#> site "Head office" is lost                      forced failover to SQL3  until you act   about 4 s
-#> SQL2, SQL3, the witness or site Branch is lost  automatic                about 35 s      none
-#> network "Head office LAN" fails                 forced failover to SQL3  until you act   about 24.6 s
-#> one of 4 disks fails                            manual                   until you act   since last backup
-#> "Import service" hangs                          manual                   until you act   none
-#> one of 2 other components fails                 Online, but not working  until you act   none
-#> one of 15 other components fails                automatic                about 80 s      none
+#> FAILURE                                               RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
+#> SQL1 is lost                                          Online, but not working  until you act   none
+#> site "Head office" is lost                            forced failover to SQL3  until you act   about 4 s
+#> SQL2, SQL3, the witness or site Branch is lost        automatic                about 35 s      none
+#> network "Head office LAN" fails                       forced failover to SQL3  until you act   about 24.6 s
+#> one of 4 disks fails                                  manual                   until you act   since last backup
+#> "Import service" hangs                                manual                   until you act   none
+#> "Network of SQL1" or "Cluster service of SQL1" fails  Online, but not working  until you act   none
+#> one of 15 other components fails                      automatic                about 80 s      none
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:estates/contoso.toml --change fix
@@ -119,7 +119,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Problem  In step 6, Import service comes online on SQL2 with a wrong configuration.
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          Finance then recovers from that failure within about 50 s (simulated)
+#>          with this fix, Finance is back within about 50 s (simulated)
 #> Outage   "Import service" is offline 2 times, for about 60 s in total
 #>          "Finance SQL Server" is offline 2 times, for about 50 s in total
 #>          "Documents file server" is offline for about 15 s

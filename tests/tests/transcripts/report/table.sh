@@ -5,7 +5,7 @@ callboard what-if estate.toml service-hang "SQL Server" --format json | grep -m 
 callboard sweep estate.toml --only hangs | grep '"SQL Server" hangs'
 row "SQL Server"
 #>         "offline_ms": 170500,
-#> "SQL Server" hangs                                 Sales            offline for 2 min 51 s
+#> "SQL Server" hangs                                   Sales            offline for 2 min 51 s
 #> SQL Server "SQL Server" hangs, or 3 other failures about 3 min
 
 ## A fact that was not read leaves only the rows unknown that it can change

@@ -67,7 +67,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
 callboard sweep k2.toml --only nodes --show outages | grep -i 'wrong'
 #> Problem  2 faults would leave SSIS online with the wrong configuration
-#> N1 loses power, or 1 other fault  SSIS in SQLG  online, wrong configuration
+#> N1 loses power, or 1 similar fault  SSIS in SQLG  online, wrong configuration
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
 
@@ -108,10 +108,10 @@ resource = [
 ]
 END
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
-#> N1 loses power, or 1 other fault  Mail, Print and Web  offline for up to 21.6 s
+#> N1 loses power, or 1 similar fault  Mail, Print and Web  offline for up to 21.6 s
 sed -i "/Modem/d; s/, { name = 'Fax'.*/]/" estate.toml
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
-#> N1 loses power, or 1 other fault  all 3  offline for up to 21.6 s
+#> N1 loses power, or 1 similar fault  all 3  offline for up to 21.6 s
 
 ## Sections with nothing to list say so
 cat > estate.toml <<'END'
