@@ -116,5 +116,6 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep 
 ## Without a capacity, compare does not say that no node is overloaded
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i '/^name = "SQL Server"$/a load = { cpu = 4 }' k2.toml
-callboard compare k2.toml shipped:k2d -v | grep -E '^Load above|no node is overloaded' | uniq
+callboard compare k2.toml shipped:k2d -v | grep -E '^Node overload|no node is overloaded' | uniq
+#> Node overload in normal operation                  unknown (assumed)  none (assumed)
 #>   different   0 % beyond capacity (assumed): SSIS is on N2, SQL Server on N1: no node is overloaded
