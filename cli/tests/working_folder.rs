@@ -148,7 +148,7 @@ fn exports_and_states_are_never_replaced_and_the_gate_rejects_ambiguous_exports(
         for export in ex "$samples"/{powershell-lists.txt,Get-ClusterGroup.csv}; do ends 0 $gate --windows-server 2019 --current "$export"; done
         head -n 40 ex/a.json >ex/b.json; ends 2 $gate --current ex; grep -q 'cut off' err
         rm ex/b.json; sed 's/"2000"/"1000"/' "$samples/Get-ClusterGroup.csv" >ex/b.csv
-        ends 2 $gate --current ex; grep -q 'leave open' err
+        ends 2 $gate --current ex; grep -q 'unclear' err
         "#,
     );
 }
@@ -172,7 +172,7 @@ fn a_damaged_export_is_not_quoted_and_a_partial_one_does_not_reassure() {
         echo '[{"Name":"PrimaryKey","Value":"planted' >cut.json
         ends 1 validate cut.json -v; test -z "$(grep planted out err)"
         ends 0 what-if "$ESTATES/../../tests/tests/exports/Get-ClusterGroup.csv" lose ALMA1 --windows-server 2019
-        grep -q 'ALMADTC.*must start again' out; test -z "$(grep 'no help' out)"
+        grep -q 'ALMADTC.*must restart' out; test -z "$(grep 'nothing else needs' out)"
         "#,
     );
 }

@@ -221,6 +221,8 @@ impl MessagePattern {
 
 impl MentionedNames {
     fn set_placeholder(&mut self, placeholder: Option<Placeholder>, text: &str) {
+        // Literals are matched without punctuation, so the sign of `name=value` is left over.
+        let text = text.strip_prefix('=').unwrap_or(text);
         let (field, name) = match placeholder {
             // cluster.log writes `N1(1)` for a node and `192.0.2.1:~3343~` for an address.
             Some(Placeholder::Node) => (&mut self.node, text.split('(').next()),
