@@ -47,7 +47,7 @@ impl Placeholder {
     fn is_plausible(self, text: &str) -> bool {
         match self {
             Placeholder::Node | Placeholder::TargetNodeOrAddress => text.split_whitespace().count() == 1,
-            Placeholder::Role | Placeholder::Resource => !text.trim().is_empty(),
+            Placeholder::Role | Placeholder::Resource => text.contains(char::is_alphanumeric),
             Placeholder::AnyText => true,
         }
     }

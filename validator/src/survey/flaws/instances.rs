@@ -12,6 +12,7 @@ use crate::survey::paths::PathKind;
 use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey, same_name};
 use crate::syntax::field::Field;
+use crate::words::names::folded;
 
 /// The values of the key `certificate`, each with the flaw that it means.
 pub(crate) const CERTIFICATE_STATES: [(&str, Option<FlawKind>); 5] = [
@@ -39,10 +40,21 @@ impl Survey {
     pub(crate) fn is_clustered_engine(&self, node: usize, service: &ServiceDocument) -> bool {
         let is_left_to_cluster = has_start_type(service, "Manual") || has_start_type(service, "Disabled");
         (is_left_to_cluster || service.product_version.value().is_some())
-            && self.sql_servers().iter().any(|(resource, _, instance)| {
-                self.resources[*resource].owners.contains(&node)
-                    && service.name.text().is_some_and(|name| same_name(name, &engine_service_name(instance)))
-            })
+            && service
+                .name
+                .text()
+                .is_some_and(|name| self.flaws().clustered_engines.contains(&(node, folded(name))))
+    }
+
+    pub(super) fn find_clustered_engines(&self) -> BTreeSet<(usize, String)> {
+        let mut engines = BTreeSet::new();
+        for (resource, _, instance) in self.sql_servers() {
+            let name = engine_service_name(instance);
+            let nodes = self.installations_of(&name).iter().map(|(node, _)| *node);
+            let owners = nodes.filter(|node| self.resources[*resource].owners.contains(node));
+            engines.extend(owners.map(|node| (node, folded(&name))));
+        }
+        engines
     }
 }
 

@@ -4,6 +4,8 @@ mod accounts;
 mod instances;
 mod replicas;
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::flaw::FlawKind;
 
 use self::accounts::Accounts;
@@ -34,6 +36,8 @@ pub(crate) struct Flaws {
     pub(crate) checked_starts: Vec<Placement>,
     pub(crate) checked_data: Vec<Placement>,
     pub(crate) checked_builds: Vec<Placement>,
+    /// The services of clustered instances, each as its node and its folded name.
+    clustered_engines: BTreeSet<(usize, String)>,
 }
 
 struct FlawSearch<'a> {
@@ -65,7 +69,7 @@ impl Survey {
                     _ => {}
                 }
             }
-            search.flaws
+            Flaws { clustered_engines: self.find_clustered_engines(), ..search.flaws }
         })
     }
 }
