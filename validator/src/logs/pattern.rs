@@ -181,7 +181,7 @@ impl MessagePattern {
             let tail = text.rest(position);
             let name = leading_quoted_text(tail)
                 .or_else(|| in_parentheses(tail))
-                .or_else(|| tail.split_whitespace().next());
+                .or_else(|| tail.trim_start_matches(':').split_whitespace().next());
             let mut names = MentionedNames::default();
             names.set_placeholder(Some(open), name.unwrap_or_default());
             return Some(names);
