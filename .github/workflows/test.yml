@@ -10,9 +10,11 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
-      - run: cargo fmt --all --check
-      - run: cargo clippy --workspace --all-targets --all-features -- -D warnings --cfg no_old_names
-      - run: cargo test --locked --workspace --features thorough --profile ci
+        with:
+          # The public interface is compared with a released commit.
+          fetch-depth: 0
+      - run: cargo install --locked cargo-semver-checks --version 0.51.0
+      - run: .ci/run
   windows:
     runs-on: windows-latest
     steps:

@@ -1,0 +1,80 @@
+# shellcheck shell=bash
+# Shared by the scripts of this folder, which run from the top of the repository.
+# With CALLBOARD_NO_SKIPS=1, a check that cannot run is a failure.
+
+here() { command -v "$1" >/dev/null; }
+
+# Begins the list to which this script, the scripts that it calls and the tests add what they skip.
+begin_skips() {
+    mkdir -p target
+    export CALLBOARD_SKIPS=$PWD/target/skipped-${0##*/}.txt
+    : >"$CALLBOARD_SKIPS"
+}
+
+skip() {
+    if [ "${CALLBOARD_NO_SKIPS:-}" = 1 ]; then
+        echo "error: CALLBOARD_NO_SKIPS forbids skipping $*" >&2
+        exit 1
+    fi
+    echo "skipped: $*" | tee -a "${CALLBOARD_SKIPS:-/dev/null}"
+}
+
+skip_script() {
+    skip ".ci/${0##*/}: $*"
+    exit 0
+}
+
+list_skips() {
+    if [ -s "$CALLBOARD_SKIPS" ]; then
+        echo "These checks did not run:"
+        sort -u "$CALLBOARD_SKIPS"
+    else
+        echo "No check was skipped."
+    fi
+}
+
+# A failure is only a note, because the check that needs the packages skips or fails by itself.
+apt_install() {
+    dpkg -s "$@" >/dev/null 2>&1 ||
+        { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y "$@"; } </dev/null >/dev/null 2>&1 ||
+        echo "note: could not install $*, which needs root on Debian 12"
+}
+
+has_pester() { here pwsh && pwsh -NoProfile -Command 'Import-Module Pester -MinimumVersion 5.0 -ErrorAction Stop' >/dev/null 2>&1; }
+
+# Puts PowerShell with Pester on the PATH, or fails: too many tests need it.
+require_powershell() {
+    local packed=../shared/pwsh/pwsh-linux-x64.tar.xz
+    if ! has_pester && [ -e "$packed" ]; then
+        apt_install xz-utils libicu72 libssl3 libgssapi-krb5-2 libstdc++6 zlib1g
+        PATH=$PWD/target/tmp/pwsh:$PATH
+        has_pester || { mkdir -p target/tmp && tar -C target/tmp -xJf "$packed"; }
+    fi
+    if ! has_pester; then
+        echo "error: the tests need PowerShell 7 with Pester 5 or later." >&2
+        echo "Install PowerShell (https://learn.microsoft.com/powershell/scripting/install/installing-powershell), then run:" >&2
+        echo "    pwsh -Command 'Install-Module Pester -Scope CurrentUser -Force'" >&2
+        exit 1
+    fi
+}
+
+# Starts the Samba lab until the script ends, and sets `lab` and `log`. A machine that cannot have a lab skips the
+# script. On any other, a lab that does not start is a failure.
+start_lab() {
+    [ "${CALLBOARD_KDC:-1}" != 0 ] || skip_script "CALLBOARD_KDC=0"
+    [ -e /etc/debian_version ] || skip_script "this is not Debian"
+    [ "$(id -u)" = 0 ] || skip_script "it needs root, for a network namespace"
+    unshare --net --mount true 2>/dev/null || skip_script "this machine allows no network namespace"
+    /usr/bin/python3 -c 'import tomllib' 2>/dev/null || skip_script "/usr/bin/python3 is older than 3.11"
+
+    lab=$PWD/tests/kdc-lab
+    export KDCLAB_STATE KDCLAB_NETNS=callboard-${0##*/}-$$ PYTHONDONTWRITEBYTECODE=1
+    KDCLAB_STATE=$(mktemp -d /var/tmp/callboard-lab.XXXXXX)
+    log=$(mktemp)
+    trap '"$lab/down.sh" --purge >/dev/null 2>&1 || true; rm -f "$log"' EXIT
+    if ! timeout 900 "$lab/up.sh" </dev/null >"$log" 2>&1; then
+        tail -n 20 "$log"
+        echo "error: the Samba lab did not start" >&2
+        exit 1
+    fi
+}
