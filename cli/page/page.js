@@ -1,8 +1,9 @@
 // The controls of the page. `callboard menu` says what to offer; this file knows nothing about clusters.
 import { Editor } from "./editor.js";
-import { drawForm } from "./form.js";
+import { drawForm, showError } from "./form.js";
 import { COULD_NOT, Notice, Program } from "./program.js";
-import { answers, button, element, render, save } from "./result.js";
+import { commandsIn, replyBox } from "./reply.js";
+import { answers, button, element, render, save, transcript } from "./result.js";
 import { toLine, toWords } from "./words.js";
 import { Workspace, decode, filesBelow } from "./workspace.js";
 
@@ -141,7 +142,7 @@ function choose(start) {
   const buttons = [button(example.label, () => work(() => tryExample(example))), ...tools.map(offer)];
   part("start").replaceChildren(element("p", {}, bring), element("p", { className: "row" }, ...buttons));
   if (!form) return;
-  const drawn = forms.get(form.heading) ?? drawForm(form, (command, message) => work(() => describe(command, message)));
+  const drawn = forms.get(form.heading) ?? drawForm(form, (...submitted) => work(() => describe(...submitted)));
   forms.set(form.heading, drawn);
   part("start").append(drawn);
 }
@@ -150,17 +151,22 @@ function choose(start) {
  * Starts again with the estate that the answers of a form give.
  * @param {string[]} command
  * @param {string} message
+ * @param {HTMLFormElement} form
  */
-async function describe(command, message) {
+async function describe(command, message, form) {
   const outcome = await program.run(command, new Map());
-  if (outcome.exit !== 0) throw new Notice(await outcome.printed.text());
+  if (outcome.exit !== 0) return showError(form, await outcome.printed.text());
   if (!mayLoseEdits()) return;
-  const entries = [...outcome.written];
+  // The last estate counts, and NAME-before.toml sorts before NAME.toml.
+  const entries = [...outcome.written].sort(([one], [other]) => (one < other ? -1 : 1));
   if (message.trim()) entries.push(["message.txt", new Blob([message])]);
   workspace = new Workspace();
   await addFiles(entries);
-  const summary = element("summary", {}, "This is about what you described; nothing was read from your servers.");
-  part("imported").append(element("details", { open: true }, summary, ...(await answers([outcome], runLine))));
+  const plans = commandsIn(outcome.answer).filter(([name]) => name === "plan");
+  if (plans.length > 0) await perform({ label: "The steps of your change", commands: plans });
+  // The next step of `new` has run already, and its verdict comes first.
+  const summary = element("summary", {}, "Based on your answers, not on your servers. See the assumptions");
+  part("imported").append(element("details", {}, summary, ...(await transcript([outcome]))));
 }
 
 /** @param {Action} example */
@@ -245,7 +251,16 @@ async function perform({ label, commands }, earlier = new Map()) {
   results = new Map([...earlier, ...written]);
   commandLine.value = toLine(commands[0]);
   part("title").textContent = label;
-  part("result").replaceChildren(...(await render(outcomes, runLine)));
+  /** @type {HTMLFormElement[]} */
+  const box = await replyBox(outcomes[0], (words, file, text) =>
+    work(async () => {
+      results.set(file, text);
+      await perform({ label, commands: [words] }, results);
+      // After a paste that could not be read, the user needs the box again.
+      if (!part("result").querySelector(".answer")) part("result").prepend(...box);
+    }),
+  );
+  part("result").replaceChildren(...box, ...(await render(outcomes, runLine)));
   part("answer").hidden = false;
   part("title").focus({ preventScroll: true });
   // The other questions stay in sight, unless the editor stands between them and the answer.

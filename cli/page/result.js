@@ -47,7 +47,7 @@ function baseName(path) {
  * Returns each command with what it printed.
  * @param {Outcome[]} outcomes
  */
-function transcript(outcomes) {
+export function transcript(outcomes) {
   return Promise.all(
     outcomes.map(async ({ words, printed, exit }) => {
       const text = await printed.slice(0, MAX_SHOWN_BYTES).text();
@@ -87,9 +87,23 @@ export async function answers(outcomes, run) {
   const texts = await transcript(outcomes);
   const answered = outcomes.filter(({ answer }) => answer !== "");
   if (answered.length === 0) return texts;
-  const asksForMore = (/** @type {string} */ word) => /^(-v|--verbose|--show)\b/.test(word);
   const open = outcomes.some(({ answer, words }) => answer === "" || words.some(asksForMore));
-  return [...answered.map(({ answer }) => drawAnswer(answer, run)), inTerminal(texts, open)];
+  return [...answered.map(({ answer }) => drawAnswer(answer, run)), ...(await detailButtons(outcomes, run)), inTerminal(texts, open)];
+}
+
+/** @param {string} word */
+function asksForMore(word) {
+  return /^(-v|--verbose|--show)\b/.test(word);
+}
+
+/**
+ * Returns a button that runs the first command again with `-v`, if the terminal offers that.
+ * @param {Outcome[]} outcomes
+ * @param {(line: string) => unknown} run
+ */
+async function detailButtons([{ words, out }], run) {
+  const isOffered = (await out.slice(0, MAX_SHOWN_BYTES).text()).includes("More: -v");
+  return isOffered ? [button("Show all details", () => run(toLine([...words, "-v"])))] : [];
 }
 
 /**
@@ -110,7 +124,8 @@ export async function render(outcomes, run) {
   const saves = written.map(([path, content]) => button(`Save ${baseName(path)}`, () => save(path, content)));
   if (page) {
     // A bad verdict is on the page itself.
-    const open = outcomes.some(({ exit }) => exit >= COULD_NOT);
+    const open = outcomes.some(({ exit, words }) => exit >= COULD_NOT || words.some(asksForMore));
+    saves.push(...(await detailButtons(outcomes, run)));
     return [element("p", { className: "row" }, ...saves), inTerminal(await transcript(outcomes), open), await frame(...page)];
   }
   /** @type {HTMLElement[]} */

@@ -16,9 +16,9 @@ export function toWords(line) {
 }
 
 /**
- * Tells whether a command has a word in capitals that the user must fill in, or asks questions in a terminal.
+ * Tells whether a command has a word in capitals that the user must fill in, waits for a pasted answer, or asks questions in a terminal.
  * @param {string} line
  */
 export function hasPlaceholder(line) {
-  return / (ESTATE|FILE|FOLDER|NAME|CODE|COMMAND)\b|:NAME|"MESSAGE"| new \w+$/.test(line);
+  return / (ESTATE|FILE|FOLDER|NAME|CODE|COMMAND)\b|:NAME|"MESSAGE"| --answer \S+$| new \w+$/.test(line);
 }

@@ -28,8 +28,11 @@ A domain controller of the domain below. Default: Windows chooses one.
 
 .PARAMETER Only
 Reads only the directory, or only this computer.
+
+.PARAMETER Print
+Prints the facts, and writes no file.
 #>
-param([string]$Folder = $HOME, [string]$Server, [ValidateSet('Directory', 'Computer')][string]$Only)
+param([string]$Folder = $HOME, [string]$Server, [ValidateSet('Directory', 'Computer')][string]$Only, [switch]$Print)
 
 #---- The chain ---------------------------------------------------------------------------------------------
 #CHAIN
@@ -430,6 +433,7 @@ $parts = foreach ($part in @($Found.Keys)) {
     "  `"$part`": [$($lines -join ',')]"
 }
 $text = "{`r`n  `"schema`": `"chain-facts/1`",`r`n  `"computer`": $(ConvertTo-Json -InputObject $about -Compress),`r`n$($parts -join ",`r`n")`r`n}`r`n"
+if ($Print) { return $text }
 $file = New-Item -ItemType File -Path (Join-Path -Path $Folder -ChildPath "callboard-chain-$Computer-$now.json") -Value $text -ErrorAction Stop
 foreach ($gap in $Found.not_read) { "Not read: $("$($gap.Part) $($gap.Subject)".Trim()): $($gap.Reason)" }
 "Wrote $($file.FullName)"

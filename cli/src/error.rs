@@ -203,7 +203,7 @@ impl fmt::Display for Error {
             }
             Error::Misspoken { said } => {
                 for (index, InvalidArgument { message, help }) in said.iter().enumerate() {
-                    let start = if index == 0 { "" } else { "\ncallboard: " };
+                    let start = if index == 0 { "" } else { "\nerror: " };
                     write!(f, "{start}{}", printable(message))?;
                     help.iter().try_for_each(|help| write!(f, "; {}", printable(help)))?;
                 }

@@ -74,11 +74,7 @@ impl ResolvedPath {
                     ResolvedPath::File(name) => format!("`{}`", printable(name)),
                     ResolvedPath::Folder(files) => count_with_noun(files.len(), "shipped file"),
                 };
-                writeln!(
-                    io.err,
-                    "callboard: `{}` is not there; reading {instead} instead",
-                    printable(&name)
-                )?;
+                writeln!(io.err, "note: `{}` is not there; reading {instead} instead", printable(&name))?;
                 Ok(found)
             }
         }
@@ -158,7 +154,7 @@ pub(crate) fn point_to_logs(folder: &Path, io: &mut Io<'_>) -> Result<(), Error>
         let command = format!("callboard explain {}", quote_argument(&name));
         writeln!(
             io.err,
-            "callboard: `{}` has logs; to read them, run: {}",
+            "note: `{}` has logs; to read them, run: {}",
             printable(&name),
             printable(&command)
         )?;
@@ -247,7 +243,7 @@ pub(crate) fn keep_supported_files(files: Vec<String>, io: &mut Io<'_>) -> Resul
     }
     if let Some(first) = others.first() {
         let count = count_with_noun(others.len(), "file");
-        writeln!(io.err, "callboard: skipped {count} of other programs, such as `{}`", printable(first))?;
+        writeln!(io.err, "note: skipped {count} of other programs, such as `{}`", printable(first))?;
     }
     Ok(supported)
 }
@@ -273,10 +269,10 @@ pub(crate) fn remove_stale_temp_files<'a>(
         match write::remove_stale_temp_files(path) {
             None => {}
             Some(InterruptedWrite::BeforeReplace) => {
-                writeln!(io.err, "callboard: an earlier run was interrupted before it changed `{name}`")?;
+                writeln!(io.err, "note: an earlier run was interrupted before it changed `{name}`")?;
             }
             Some(InterruptedWrite::AfterReplace) => {
-                writeln!(io.err, "callboard: an earlier run was interrupted after it changed `{name}`")?;
+                writeln!(io.err, "note: an earlier run was interrupted after it changed `{name}`")?;
             }
         }
     }

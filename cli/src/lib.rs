@@ -71,6 +71,7 @@ mod progress;
 mod quotes;
 mod saved_answer;
 mod text;
+mod workers;
 
 // The public paths of modules inside private folders.
 pub use analysis::{counter_example, difference, lessons, outcome};
@@ -168,6 +169,14 @@ impl Command {
         }
     }
 
+    /// Does what follows the result, once that is saved.
+    fn finish(&self, io: &mut Io<'_>) -> Result<(), Error> {
+        if let Command::Import(args) = self {
+            args.say_how_to_collect(io)?;
+        }
+        commands::report::save_shown_answer(io)
+    }
+
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
         match self {
             Command::Example(args) => commands::example::run(args, io),
@@ -216,18 +225,19 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
         Ok(cli) => cli,
         Err(mut usage) => {
             hints::suggest_command(&mut usage, &overview::command_names(&program));
+            hints::suggest_option(&mut usage, &arguments);
             return print_usage(&usage, &arguments, io);
         }
     };
     let files = if cli.command.handles_output_option() { cli.files.without_output() } else { cli.files };
     let done = files.run_command(&|io| cli.command.run(io), io);
-    done.and_then(|exit| commands::report::save_shown_answer(io).map(|()| exit)).unwrap_or_else(|error| {
+    done.and_then(|exit| cli.command.finish(io).map(|()| exit)).unwrap_or_else(|error| {
         match error {
             Error::ClosedPipe => Exit::CouldNot,
             error => {
                 let error = hints::suggest_shipped_file(error);
                 // If standard error is closed too, there is nowhere to report that.
-                let _ = writeln!(io.err, "callboard: {error}");
+                let _ = writeln!(io.err, "error: {error}");
                 error.exit()
             }
         }

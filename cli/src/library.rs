@@ -32,6 +32,14 @@ const RENAMED_FOLDERS: [(&str, &str); 6] = [
     ("trade-off", "ssis/same-or-separate-role/row-"),
 ];
 
+/// The SSIS layouts, each with the name under which it is listed, its file and its summary.
+const SSIS_LAYOUTS: [(&str, &str, &str); 4] = [
+    ("ssis-before", "estates/k2-before.toml", "A failover cluster instance, before SSIS is clustered."),
+    ("ssis-same-role", "estates/k2.toml", "SSIS is clustered in the role of SQL Server."),
+    ("ssis-own-role", "estates/k2d.toml", "SSIS is clustered in its own role, with its own disk and name."),
+    ("ssis-not-clustered", "estates/stand-alone.toml", "SSIS runs on each node, as Microsoft recommends."),
+];
+
 /// A file reader for the built-in files, named as `shipped:k2d` or as `scenarios/estates/k2d.toml`.
 #[derive(Debug, Clone, Copy)]
 pub struct BuiltInFileReader;
@@ -114,6 +122,11 @@ pub(crate) fn find_built_in_entry(name: &str) -> Result<BuiltInFileOrFolder, Str
     let wanted = name.trim_matches('/').to_lowercase();
     if wanted.is_empty() {
         return Ok(BuiltInFileOrFolder::Folder(files.to_vec()));
+    }
+    if let Some((_, path, _)) =
+        SSIS_LAYOUTS.iter().find(|(name, ..)| *name == wanted.trim_end_matches(".toml"))
+    {
+        return Ok(BuiltInFileOrFolder::File((*path).to_owned()));
     }
     let folders = containing_folders(files);
     let entries = folders.iter().chain(files.iter().filter(|_| !name.ends_with('/')));
@@ -316,22 +329,24 @@ fn short_file_name(path: &str) -> &str {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Topic {
     Cluster,
+    Ssis,
     DoubleHop,
 }
 
 impl Topic {
-    pub(crate) const ALL: [Topic; 2] = [Topic::Cluster, Topic::DoubleHop];
+    pub(crate) const ALL: [Topic; 3] = [Topic::Cluster, Topic::Ssis, Topic::DoubleHop];
 
     pub(crate) fn heading(self) -> &'static str {
         match self {
             Topic::Cluster => "Clusters",
+            Topic::Ssis => "SSIS layouts",
             Topic::DoubleHop => "Double hops",
         }
     }
 
     fn folder(self) -> &'static str {
         match self {
-            Topic::Cluster => "estates",
+            Topic::Cluster | Topic::Ssis => "estates",
             Topic::DoubleHop => "estates/double-hop",
         }
     }
@@ -352,7 +367,7 @@ const FEATURED_CLUSTERS: [&str; 6] =
 
 impl Example {
     pub(crate) fn is_featured(&self) -> bool {
-        self.topic == Topic::DoubleHop || FEATURED_CLUSTERS.contains(&self.name)
+        self.topic != Topic::Cluster || FEATURED_CLUSTERS.contains(&self.name)
     }
 }
 
@@ -371,7 +386,16 @@ pub(crate) fn examples() -> Vec<Example> {
     let mut all: Vec<Example> = built_in_file_paths().iter().filter_map(example).collect();
     let rank = |name| FEATURED_CLUSTERS.iter().position(|one| *one == name).unwrap_or(usize::MAX);
     all.sort_by_key(|example| (rank(example.name), example.name));
+    all.extend(SSIS_LAYOUTS.map(|(name, _, summary)| Example {
+        name,
+        topic: Topic::Ssis,
+        summary: summary.to_owned(),
+    }));
     all
+}
+
+pub(crate) fn is_ssis_layout(name: &str) -> bool {
+    matches!(find_built_in_entry(name), Ok(BuiltInFileOrFolder::File(file)) if SSIS_LAYOUTS.iter().any(|(_, path, _)| *path == file))
 }
 
 /// Returns the example that a misspelt name most likely means.

@@ -179,7 +179,7 @@ impl<'a> RunInProgress<'a> {
         self.expectations.observe(&self.world, &output.records);
         self.outages.observe(self.scenario, &self.world);
         self.split_brain_log.observe(&self.scenario.estate, &self.world);
-        self.failovers.observe(self.scenario.estate_version(self.world.estate), &self.world, &output.records);
+        self.failovers.observe(self.scenario.estate_version(self.world.estate), &self.world, output);
         self.trace.append(&mut output.records);
         true
     }

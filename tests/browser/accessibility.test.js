@@ -17,7 +17,7 @@ for (const name of readdirSync(process.env.PAGES)) {
   for (const [colorScheme, viewport] of [["light", DESKTOP], ["dark", PHONE]]) {
     test(`${name} is accessible: ${colorScheme}, ${viewport.width} px`, () =>
       withPage(browser, file, { colorScheme, viewport }, async (page) => {
-        for (const row of (await page.locator(".part a").all()).slice(0, 1)) await row.click();
+        for (const row of (await page.locator(".part a:visible").all()).slice(0, 1)) await row.click();
         await assertAccessible(page);
       }));
   }

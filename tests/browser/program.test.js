@@ -96,6 +96,30 @@ test("a few answers become a cluster, and one of them can be corrected", () =>
     }
   }));
 
+test("a wrong answer is marked at its field, and the verdict is in sight after the correction", () =>
+  usePage(async (page) => {
+    await choose(page, "survive");
+    await page.getByLabel("Which servers are in the cluster").fill("SQL1,SQL2,SQLDR");
+    await page.getByLabel("at a DR site").fill("SQLRD");
+    await press(page, "Answer");
+    assert.equal(await page.locator("[aria-invalid]:focus").inputValue(), "SQLRD");
+    assert.match(await page.locator("p:has([aria-invalid]) #form-error").innerText(), /^SQLRD is not among/);
+    await assertAccessible(page);
+    await page.getByLabel("at a DR site").fill("SQLDR");
+    await press(page, "Answer");
+    assert.equal(await page.locator("#form-error, [aria-invalid]").count(), 0);
+    const verdict = await shown(page).locator(".word").first().boundingBox();
+    assert.ok(verdict.y > 0 && verdict.y < page.viewportSize().height, `the verdict is at ${verdict.y}`);
+  }));
+
+test("a button shows what -v shows in a terminal", () =>
+  usePage(async (page) => {
+    await page.locator("#command").fill("callboard what-if shipped:k2 lose N2");
+    await press(page, "Run");
+    await press(page, "Show all details");
+    assert.match(await page.locator("#result .printed").last().innerText(), /lose N2 -v\n.*timeline/is);
+  }));
+
 test("a pasted message and the names of the servers give the causes", () =>
   usePage(async (page) => {
     await page.locator("#text").fill("Cannot generate SSPI context.");
@@ -104,7 +128,13 @@ test("a pasted message and the names of the servers give the causes", () =>
     await page.getByLabel("DNS name of your domain").fill("fir.example");
     await page.getByLabel("On which server is the service at the end").fill("DB7");
     await press(page, "Answer");
-    assert.match(await shown(page).innerText(), /setspn -F -Q 'MSSQLSvc\/DB7.fir.example:1433'/);
+    assert.match(await shown(page).innerText(), /MSSQLSvc\/DB7.fir.example:1433 is on another account/);
+    const reply = (text) => page.getByLabel("paste its output here").fill(text).then(() => press(page, "Narrow it down"));
+    const output = "callboard-answer: directory\ndomain: fir.example\nsearched: MSSQLSvc/DB7\naccount: svc-old\nuseraccountcontrol:512\n";
+    await reply(output);
+    assert.match(await page.locator("#result").innerText(), /not copied in full/);
+    await reply(`${output}serviceprincipalname:MSSQLSvc/DB7.fir.example:1433\ncallboard-answer: end\n`);
+    assert.match(await page.locator("#result .answer").innerText(), /svc-old/);
   }));
 
 test("the page asks for the release that a result lacks", () =>
@@ -127,6 +157,21 @@ test("a folder of logs becomes its history", () =>
   usePage(async (page) => {
     await page.locator("#folder").setInputFiles(project("scenarios/logs"));
     assert.match(await shown(page).innerText(), /FAILOVERS/);
+  }));
+
+test("a folder of clusters becomes one report, which an earlier one turns into the changes", () =>
+  usePage(async (page) => {
+    for (const week of ["1", "2"]) {
+      const words = [project("benches/fleet.py"), "5", `week${week}`, "--week", week, "--groups", "1"];
+      assert.equal(spawnSync("python3", words, { cwd: folder }).status, 0);
+    }
+    spawnSync(process.env.CALLBOARD, ["report", "week1"], { cwd: folder });
+    await page.locator("#folder").setInputFiles(join(folder, "week2"));
+    assert.match(await shown(page).innerText(), /FIX NEEDED\s*of 4 clusters, 2 need a fix/);
+    await idle(page);
+    await give(page, join(folder, "week1.json"));
+    assert.match(await shown(page).innerText(), /WORSE.*new in CLU04.*CLU05: no result/s);
+    assert.equal(JSON.parse(await saved(page, "week2.json")).clusters.length, 5);
   }));
 
 test("a piece of cluster.log is explained, with no complaint that it describes no cluster", () =>

@@ -67,6 +67,10 @@ test("without script every replay is on the page", () =>
 
 test("hostile names stay text, and tabs show one estate at a time", () =>
   open("hostile.html", async (page) => {
+    assert.equal(await page.locator("h1:visible").textContent(), "All clusters");
+    await page.locator('.fleet-row:has([href="#e1"]) summary').click();
+    await page.locator('.fleet-row [href="#e1"]').click();
+    await page.locator("#e1").waitFor();
     assert.equal(await page.locator("h1:visible").textContent(), "K2");
     await page.locator(".tabs a").last().click();
     await page.locator("#e2 .part a").first().click();

@@ -87,6 +87,15 @@ class Bench:
         result = json.loads(run(self.program, "hop", folder + "/estate.toml", "--format", "json"))
         return observed, result["chains"][0]
 
+    def try_question(self, message: str, words: list[str]) -> None:
+        """Runs the directory question of `hop --error`. Its output must make the fault the first cause."""
+        call = [self.program, "hop", "my.toml", "--error", message, "--format", "json"]
+        question = json.loads(run(*call))["chains"][0]["next_question"]
+        pathlib.Path("answer.txt").write_text(run("pwsh", "-NoProfile", "-Command", question["command"]))
+        first = json.loads(run(*call, "--answer", "answer.txt"))["chains"][0]["error"]["causes"][0]
+        is_named = all(word.lower() in first["text"].lower() for word in words)
+        expect(first["stated"] and is_named, "the answer to lead to %s" % words, first)
+
     def try_resource_based(self):
         """Samba 4.17 never grants it, so the recorded answer of 4.22 to the same settings counts."""
         accounts = copy.deepcopy(WORKING)
@@ -109,6 +118,7 @@ class Bench:
         expect((observed["outcome"] == "ok") == (verdict == "as-user"), "the KDC to agree", observed)
         if verdict == "as-user":
             return "works"
+        self.try_question(chain["message"], words)
         # The safest fix for a sensitive user leaves the directory alone.
         fix = next(fix for fix in chain["fixes"] if fix["verdict"] == "as-user")
         expect(fix is chain["fixes"][0] or name == "sensitive user", "the first fix to bring the user", chain)

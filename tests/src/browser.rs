@@ -1,8 +1,8 @@
 //! Runs the scripts of `tests/browser`, which open pages in a real Chromium.
 
-use std::io::Write;
 use std::process::Command;
 
+use crate::skips::skip;
 use crate::workspace;
 
 /// Runs a test script on some pages, given as file name and content. Without a browser it says so and does nothing.
@@ -13,9 +13,7 @@ use crate::workspace;
 pub fn run(script: &str, pages: &[(&str, String)]) {
     if let Err(why) = availability() {
         assert!(std::env::var_os("CALLBOARD_NEEDS_BROWSER").is_none(), "{why}");
-        // The test runner hides what `eprintln!` prints.
-        let _ = writeln!(std::io::stderr(), "skipped: tests/browser/{script}: {why}");
-        return;
+        return skip(&format!("tests/browser/{script}"), &why);
     }
     let folder = tempfile::tempdir().expect("a temporary folder");
     for (name, page) in pages {

@@ -63,6 +63,9 @@ pub fn of_instances() -> Vec<InstanceFlaw> {
         (disk("Ledger", "data-folders"), "Disk X", "yes"),
         (service("certificate = 'expired'"), "has expired", "yes"),
         (service("product-version = '16.0.1000.6'"), "older build", "yes"),
+        (service("product-version = '15.0.4385.2'"), "older major version", "no"),
+        (service("product-version = '17.0.1000.7'"), "newer major version", "unknown"),
+        (service(r"account = 'CONTOSO\svc-two'"), "different account", "yes"),
     ];
     all.into_iter().map(|(patch, words, verdict)| InstanceFlaw { patch, words, verdict }).collect()
 }
@@ -70,6 +73,7 @@ pub fn of_instances() -> Vec<InstanceFlaw> {
 /// A well-built availability group with N1 and N2 as partners and N3 far away, with more keys for N2.
 pub fn group(keys_of_partner: &str, patch: &str) -> String {
     const SOUND: &str = "compared = ['login', 'job', 'linked-server', 'credential', 'database']
+        collation = 'Latin1_General_CI_AS'
         product-version = '15.0.4385.2'\nlog-backups = ['Billing', 'Orders']\nlog-backup-jobs = ['Log backup']";
     let parse = |text: &str| text.parse::<Table>().expect("it is TOML");
     let mut all = parse(&estate("two-data-centers", &["node = [{ name = 'N3', node-weight = 0 }]", patch]));
@@ -82,7 +86,8 @@ pub fn group(keys_of_partner: &str, patch: &str) -> String {
 }
 
 /// Keys for [`group`], each with words of the warning that it causes.
-pub const OF_REPLICAS: [(&str, &str); 5] = [
+pub const OF_REPLICAS: [(&str, &str); 6] = [
+    ("collation = 'Latin1_General_CS_AS'", "collation"),
     ("lacks-trustworthy = ['Orders']", "TRUSTWORTHY"),
     ("lacks-owner = ['Orders']", "its owner"),
     ("lacks-master-key = ['Orders']", "master key"),

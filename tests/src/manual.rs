@@ -22,11 +22,11 @@ pub const EXAMPLE: &str = "scenarios/example.toml";
 /// The estate that `toml patch` and `toml script` blocks are based on.
 pub const K2: &str = "scenarios/estates/k2.toml";
 const HEAD: &str = "title = \"an example\"\nestate = \"estates/k2.toml\"\n";
-/// Examples of the keys that are too rare for the manual.
+/// Examples of each verb, and of the keys that are too rare for the manual.
 const RARE_KEYS: &str = "tests/tests/fixtures/rare-keys.md";
 /// The pages that tests generate.
 const GENERATED: [&str; 5] = [
-    "docs/assumptions.md",
+    "docs/reference/assumptions.md",
     "docs/contributing/coverage.md",
     "docs/contributing/fidelity.md",
     "docs/keys.md",

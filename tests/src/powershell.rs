@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
 
+use crate::skips::skip;
 use crate::workspace;
 
 /// A command that starts it, or why there is none.
@@ -14,9 +15,7 @@ pub fn command() -> Result<Command, &'static str> {
 
 /// Like [`command`], but prints that the test is skipped where there is no PowerShell.
 pub fn or_skip(test: &str) -> Option<Command> {
-    use std::io::Write;
-    // The test runner hides what `eprintln!` prints.
-    command().inspect_err(|why| drop(writeln!(std::io::stderr(), "skipped: {test}: {why}"))).ok()
+    command().inspect_err(|why| skip(test, why)).ok()
 }
 
 /// The path of a file below `tests/tests/powershell`.

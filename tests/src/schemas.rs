@@ -34,7 +34,8 @@ impl Schema {
 impl Schema {
     /// Says that the schema is not checked.
     pub fn new(_: &Value) -> Schema {
-        println!("skipped: the JSON Schema, which needs `--features thorough`");
+        static NOTICE: std::sync::Once = std::sync::Once::new();
+        NOTICE.call_once(|| crate::skips::skip("the JSON Schemas", "they need `--features thorough`"));
         Schema()
     }
 

@@ -118,8 +118,7 @@ impl FindingChanges {
         for (first, (these, those)) in
             [(&mut changes.first_corrected_finding, (a, b)), (&mut changes.first_new_finding, (b, a))]
         {
-            let unready = these.1.iter().filter(|one| one.implies(Implication::UnreadyNode));
-            for finding in unsimulated_problems(these.1).chain(unready).filter(|one| !is_in(one, those.1)) {
+            for finding in unsimulated_problems(these.1).filter(|one| !is_in(one, those.1)) {
                 first.get_or_insert_with(|| finding.clone());
                 if let Some(role) = role_of_finding(those.0, finding)
                     .filter(|_| finding.implies(Implication::HiddenDiskDependency))
@@ -132,7 +131,9 @@ impl FindingChanges {
             }
         }
         let errors = b.1.iter().filter(|one| one.severity == Severity::Error && !is_in(one, a.1));
+        // The readiness of nodes is compared node by node.
         changes.new_errors = errors
+            .filter(|error| !error.implies(Implication::UnreadyNode))
             .filter(|error| Some(error.code) != changes.first_new_finding.as_ref().map(|first| first.code))
             .cloned()
             .collect();

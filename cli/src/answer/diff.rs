@@ -3,13 +3,17 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 
-use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
+use super::phrases::wording::{
+    format_access_verdict, format_node, format_role, simulation_disclaimer, spell_out_states,
+};
 use super::phrases::{data_loss, validation};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement, broken_chains};
 use crate::analysis::difference::comparison::UnmatchedItemKind;
+use crate::analysis::difference::estates::NO_FAULT;
 use crate::analysis::difference::knowledge::{Exclusive, ReplicaFact, ReplicaGaps};
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
+use crate::analysis::difference::takeover::ExclusiveObjection;
 use crate::analysis::findings::FindingChanges;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingDifferenceV1};
@@ -18,35 +22,43 @@ use crate::text::phrases::{
     display_duration, display_host, join_list, quoted_name, singular_or_plural, truncate_chars,
 };
 use crate::text::side_effects::describe_gaps;
+use crate::text::takeover::describe_objection;
 use crate::text::{count_with_noun, printable};
 
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 const MAX_LISTED: usize = 3;
 
-/// Builds the answer for two clusters or two sets of runs. `unread` has the estates that lack facts.
+/// Builds the answer for two clusters or two sets of runs. `estates` has both with their paths, or none for runs.
 pub(crate) fn diff_answer(
     diff: &DiffV1,
     summary: &ComparisonSummary,
     changes: &FindingChanges,
     [before, after]: &[Exclusive; 2],
-    unread: &[(String, Box<Estate>)],
+    estates: &[(String, Box<Estate>)],
 ) -> AnswerV1 {
     let DiffV1 { a, b, .. } = diff;
     let mut answer = open_answer(diff);
     let is_worse = summary.worse_case_count > 0
         || !after.gaps.is_empty()
+        || !after.objections.is_empty()
         || !changes.new_errors.is_empty()
         || changes.first_new_finding.is_some()
         || !changes.lost_coordinators.is_empty()
         || diff.chains.iter().any(|chain| chain.is_worse);
-    let looks_better =
-        summary.better_case_count > 0 || changes.first_corrected_finding.is_some() || !before.gaps.is_empty();
+    let is_corrected = changes.first_corrected_finding.is_some() || !before.objections.is_empty();
+    let looks_better = summary.better_case_count > 0 || is_corrected || !before.gaps.is_empty();
     // A finding also ends when the collector could not read the part that showed it.
-    let knows_less =
-        before.knows_more() || changes.first_corrected_finding.is_some() && !after.import_warnings.is_empty();
+    let knows_less = before.knows_more() || is_corrected && !after.import_warnings.is_empty();
     let findings = validation::describe_finding_changes(changes, a, b);
-    let mut results = [only_in(b, &after.gaps), findings, only_in(a, &before.gaps)].concat();
+    let mut results = [
+        only_in(b, &after.gaps),
+        describe_objections(estates.last(), after),
+        findings,
+        only_in(a, &before.gaps),
+        describe_objections(estates.first(), before),
+    ]
+    .concat();
     if results.is_empty() || !diff.differences.is_empty() {
         results.push(describe_cases(diff, summary));
     }
@@ -79,7 +91,7 @@ pub(crate) fn diff_answer(
     let warnings =
         after.import_warnings.iter().map(|text| format!("new import warning in {b}: {}", printable(text)));
     answer.state_first(MAX_LISTED, LabelV1::Caution, warnings);
-    for (path, estate) in unread {
+    for (path, estate) in estates.iter().filter(|(_, estate)| !estate.unknown.is_empty()) {
         uncertainty::add_comparison_caveat(&mut answer, path, estate);
     }
     add_limits(&mut answer, diff, summary, changes);
@@ -107,6 +119,19 @@ fn describe_replica_gaps(ReplicaGaps { group, gaps }: &ReplicaGaps) -> String {
 
 fn only_in(file: &str, gaps: &[ReplicaGaps]) -> Vec<String> {
     gaps.iter().map(|gaps| format!("only in {file}, {}", describe_replica_gaps(gaps))).collect()
+}
+
+fn describe_objections(input: Option<&(String, Box<Estate>)>, own: &Exclusive) -> Vec<String> {
+    let Some((file, estate)) = input else { return Vec::new() };
+    let describe = |one: &ExclusiveObjection| {
+        let why = describe_objection(estate, &one.objection);
+        format!(
+            "only in {file}, for {} on {}: {why}",
+            format_role(estate, one.role),
+            format_node(estate, one.node)
+        )
+    };
+    own.objections.iter().map(describe).collect()
 }
 
 fn name_fact(fact: ReplicaFact) -> String {
@@ -142,7 +167,7 @@ fn describe_same_results(DiffV1 { a, b, chains, settings, .. }: &DiffV1, compare
     } else if settings.is_empty() {
         format!("no difference between {a} and {b} in {compared}")
     } else {
-        format!("{b} has other settings than {a}, and the same results in {compared}")
+        format!("{b} differs from {a} in its settings, but has the same results in {compared}")
     }
 }
 
@@ -247,12 +272,8 @@ fn change_table_row(row: &ChangeRow) -> Vec<String> {
     } else {
         a
     };
+    let case =
+        if row.most_significant_case == NO_FAULT { "normal operation" } else { &row.most_significant_case };
     let more = if row.case_count > 1 { format!(", and {} more", row.case_count - 1) } else { String::new() };
-    vec![
-        direction.to_owned(),
-        quoted_name(&row.object_name),
-        a,
-        b,
-        truncate_chars(&row.most_significant_case, 60) + &more,
-    ]
+    vec![direction.to_owned(), quoted_name(&row.object_name), a, b, truncate_chars(case, 60) + &more]
 }

@@ -90,6 +90,12 @@ fn topic(query: &str, entries: &[&Entry], lesson: Option<&str>, is_verbose: bool
     answer.table = list("ID", entries, query, if is_verbose { usize::MAX } else { MAX_TOPIC_ROWS });
     let paste = "give `callboard explain` the full message or its ID";
     match lesson {
+        _ if ["ssis", "integration services"].iter().any(|name| words.eq_ignore_ascii_case(name)) => answer
+            .suggest(
+                Priority::Proceed,
+                &format!("{paste}, or rehearse how to cluster SSIS"),
+                "plan shipped:ssis-before shipped:ssis-same-role",
+            ),
         Some(name) => answer.suggest(
             Priority::Proceed,
             &format!("{paste}, or learn the basics"),

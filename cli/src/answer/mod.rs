@@ -19,6 +19,7 @@ pub(crate) mod compare;
 pub(crate) mod diff;
 pub(crate) mod explain;
 pub(crate) mod findings;
+pub(crate) mod fleet;
 pub(crate) mod hop;
 pub(crate) mod import;
 pub(crate) mod incident;

@@ -71,7 +71,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut services = BTreeSet::new();
     let mut changed = Vec::new();
     let mut finding_changes = FindingChanges::default();
-    let mut with_unread = Vec::new();
+    let mut both = Vec::new();
     let mut chain_differences = Vec::new();
     let mut exclusive = <[Exclusive; 2]>::default();
     let comparison = match (read_diff_input(&a, io)?, read_diff_input(&b, io)?) {
@@ -79,9 +79,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             chain_differences = chains::compare_chains(&input_a, &input_b).0;
             exclusive = [Exclusive::to(&input_a, &input_b), Exclusive::to(&input_b, &input_a)];
             finding_changes = FindingChanges::between((&input_a, &findings_a), (&input_b, &findings_b));
-            let both =
-                [(&a, &input_a), (&b, &input_b)].into_iter().filter(|(_, estate)| !estate.unknown.is_empty());
-            with_unread.extend(both.map(|(path, estate)| (path.clone(), estate.clone())));
+            both = vec![(a.clone(), input_a.clone()), (b.clone(), input_b.clone())];
             services.extend(
                 input_a
                     .groups
@@ -113,7 +111,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         ..DiffV1::of(a, b, comparison)
     };
-    let answer = answer::diff::diff_answer(&result, &summary, &finding_changes, &exclusive, &with_unread);
+    let answer = answer::diff::diff_answer(&result, &summary, &finding_changes, &exclusive, &both);
     write_diff(args, &answer, &result, io)
 }
 

@@ -68,6 +68,13 @@ fn copy(name: &str, output: Option<&Path>, io: &mut Io<'_>) -> Result<(), Error>
         kind: "example",
         name: name.to_owned(),
         help: match library::similar_example(name) {
+            _ if name.eq_ignore_ascii_case("ssis") => {
+                let layouts = library::examples().into_iter().filter(|example| example.topic == Topic::Ssis);
+                format!(
+                    "choose a layout: {}",
+                    layouts.map(|example| example.name).collect::<Vec<_>>().join(", ")
+                )
+            }
             Some(near) => format!("did you mean `{near}`?"),
             None => "`callboard example --all` lists them".to_owned(),
         },
@@ -77,7 +84,16 @@ fn copy(name: &str, output: Option<&Path>, io: &mut Io<'_>) -> Result<(), Error>
     if path.extension().is_none() {
         path.set_extension("toml");
     }
-    write_new_file(output.map_or(path, Path::to_owned), bytes, io)
+    let path = output.map_or(path, Path::to_owned);
+    let has_shipped_configuration = path != Path::new(STANDARD_INPUT) && library::is_ssis_layout(name);
+    write_new_file(path, bytes, io)?;
+    if has_shipped_configuration {
+        writeln!(
+            io.err,
+            "note: the copy reads shipped XML and registry files. Copy one with `callboard example shipped:PATH`,\n      or let `callboard new cluster` write all of them with your own names."
+        )?;
+    }
+    Ok(())
 }
 
 /// Writes a file for the user to work on, or prints it for `-`. It replaces no other content.
@@ -85,6 +101,11 @@ pub(super) fn write_new_file(path: PathBuf, bytes: Vec<u8>, io: &mut Io<'_>) -> 
     if path == Path::new(STANDARD_INPUT) {
         return Ok(io.out.write_all(&bytes)?);
     }
+    save_result(&prepare_new_file(path, bytes)?, io)
+}
+
+/// Checks that a file can be written without replacing other content.
+pub(super) fn prepare_new_file(path: PathBuf, bytes: Vec<u8>) -> Result<PendingWrite, Error> {
     let refused = |why: String| Error::Unwritable { name: portable_file_name(&path), why };
     inputs::ensure_not_built_in(&portable_file_name(&path))?;
     let old = write::read_file_to_replace(&path, false).map_err(refused)?;
@@ -92,5 +113,6 @@ pub(super) fn write_new_file(path: PathBuf, bytes: Vec<u8>, io: &mut Io<'_>) -> 
     if old.as_ref().is_some_and(|old| !old.is_empty() && *old != bytes) {
         return Err(refused("it is there already; name another file with -o".to_owned()));
     }
-    save_result(&PendingWrite { path, bytes, expected_old_content: old, is_named_by_user: true }, io)
+    write::check_writable(&path, true).map_err(refused)?;
+    Ok(PendingWrite { path, bytes, expected_old_content: old, is_named_by_user: true })
 }

@@ -12,15 +12,52 @@ use crate::error::Error;
 use crate::library::{self, BuiltInFileOrFolder};
 
 /// Each command with the words that other programs have for its job.
-const SYNONYMS: [(&str, &[&str]); 7] = [
+const SYNONYMS: [(&str, &[&str]); 8] = [
     ("validate", &["check", "lint", "verify", "test"]),
     ("what-if", &["simulate", "failover", "patch", "lose", "fail"]),
-    ("example", &["init", "new", "list", "demo", "template"]),
+    ("new", &["init", "create", "describe"]),
+    ("example", &["list", "demo", "template"]),
     ("import", &["collect", "export", "scan"]),
     ("report", &["status", "show", "analyze"]),
     ("explain", &["why", "log", "logs"]),
     ("plan", &["fix", "change"]),
 ];
+
+/// Options of other programs, with the commands that the advice is for; none stands for all. The first match wins.
+const FOREIGN_OPTIONS: [(&[&str], &[&str], &str); 9] = [
+    (&["fix"], &["validate"], "'--suggest' shows the corrections, and '--suggest --write' makes them"),
+    (&["fix"], &[], "'callboard plan ESTATE --change fix' plans the fixes"),
+    (
+        &["dry-run", "whatif", "what-if"],
+        &["apply"],
+        "without '--backend', apply only rehearses; '--backend powershell --what-if' checks the real cluster",
+    ),
+    (&["dry-run", "whatif", "what-if"], &["validate"], "without '--write', validate changes nothing"),
+    (&["dry-run", "whatif", "what-if"], &[], "leave it out: this command never changes your cluster"),
+    (&["json"], &[], "use '--format json'"),
+    (&["html"], &[], "use '-o NAME.html'"),
+    (&["csv"], &["validate"], "use '--format csv'"),
+    (&["debug", "details"], &[], "use '-v'"),
+];
+
+/// Replaces clap's advice for an unknown long option, which is to pass it as a value.
+pub(crate) fn suggest_option(usage: &mut clap::Error, arguments: &[OsString]) {
+    let (ErrorKind::UnknownArgument, Some(ContextValue::String(typed))) =
+        (usage.kind(), usage.get(ContextKind::InvalidArg))
+    else {
+        return;
+    };
+    let Some(typed) = typed.strip_prefix("--").filter(|name| !name.contains(' ')) else { return };
+    let is_command = |name: &&str| arguments.get(1).is_some_and(|word| word == name);
+    let known = FOREIGN_OPTIONS.iter().find(|(names, commands, _)| {
+        find_keyword(typed, names).is_some() && (commands.is_empty() || commands.iter().any(is_command))
+    });
+    usage.remove(ContextKind::Suggested);
+    if let Some((_, _, advice)) = known {
+        usage.remove(ContextKind::SuggestedArg);
+        usage.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![(*advice).into()]));
+    }
+}
 
 /// Replaces the ways in which Windows and other programs ask for help or the version.
 pub(crate) fn translate_requests(arguments: &mut [OsString]) {

@@ -25,8 +25,8 @@ use crate::{answer, cluster_exports, inputs, render};
 ///
 /// It reads any mix of: the file of collect.ps1; the output of Get-Cluster* as text, CSV, JSON or CLIXML;
 /// cluster.exe listings; registry exports; SSIS configuration files; LDIF, setspn, Get-AD* and SharpHound;
-/// cluster.log; the result of --query; CREATE AVAILABILITY GROUP scripts; listings of dbatools. `-o FOLDER` says where the estate goes (default: imported). Importing
-/// into it again adds to it, and keeps your changes.
+/// cluster.log; the result of --query; CREATE AVAILABILITY GROUP scripts; listings of dbatools. Importing
+/// into the same folder again adds to the estate, and keeps your changes.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::import::SECTION_NAMES)))]
 #[command(after_help = "Examples:
@@ -54,7 +54,8 @@ pub(crate) struct Args {
     format: AnswerFormat,
     #[command(flatten)]
     view: VerbosityOptions,
-    #[arg(from_global)]
+    /// The folder for the estate (default: imported); with --collector or --query, the file to write
+    #[arg(long, short, value_name = "FOLDER")]
     output: Option<PathBuf>,
 }
 
@@ -62,6 +63,19 @@ impl Args {
     /// Returns true if `--output` names the folder for the estate, and not a file for the printed result.
     pub(crate) fn has_output_folder(&self) -> bool {
         !self.collector && !self.query
+    }
+
+    /// Says what to do with the script or the query. A pipeline gets only the text itself.
+    pub(crate) fn say_how_to_collect(&self, io: &mut Io<'_>) -> Result<(), Error> {
+        if self.has_output_folder() || self.output.is_none() && !io.watched {
+            return Ok(());
+        }
+        let step = if self.collector {
+            "run it with -All on one node, as administrator. Then: callboard report FILE, with the file that it writes"
+        } else {
+            "run it on each replica, and save the results in one folder. Then: callboard report FOLDER"
+        };
+        Ok(writeln!(io.err, "Next: {step}")?)
     }
 }
 

@@ -83,7 +83,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if io.asked.is_some() {
         writeln!(
             io.err,
-            "callboard: waiting for requests of the PowerShell module; `callboard serve --help` shows how \
+            "note: waiting for requests of the PowerShell module; `callboard serve --help` shows how \
              to load it"
         )?;
     }

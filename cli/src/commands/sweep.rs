@@ -196,9 +196,10 @@ pub(super) fn sweep_with_defaults(
     estate: &Estate,
     report: Report,
     faults: Option<u8>,
+    threads: Option<usize>,
     io: &mut Io<'_>,
 ) -> Result<EstateAnalysis, Error> {
-    let args = Args { faults, max_states: DEFAULT_MAX_STATES, ..Args::default() };
+    let args = Args { faults, threads, max_states: DEFAULT_MAX_STATES, ..Args::default() };
     let sweep = match run_sweep(&args, path.clone(), estate, &report, io) {
         // Single faults need a far smaller list. Promises about more faults are then reported as unknown.
         Err(Error::TooMany { .. }) => {

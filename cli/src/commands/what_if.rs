@@ -7,6 +7,7 @@ use crate::analysis::findings;
 use crate::analysis::recovery::WaysOut;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
+use callboard_sim::model::verb::Verb;
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
 use callboard_sim::verdict::SettingInfluence;
 use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
@@ -131,7 +132,12 @@ fn action_verbs_help() -> String {
         format!("  {}{target}{needed}{more}\n      {meaning}\n", info.name)
     };
     let list = |is_fault: bool| -> String {
-        VERBS.iter().filter(|info| info.fault.is_some() == is_fault).map(describe).collect()
+        // A lost database has no class, because sweeps and samples never draw it.
+        VERBS
+            .iter()
+            .filter(|info| (info.fault.is_some() || info.verb == Verb::DatabaseLoss) == is_fault)
+            .map(describe)
+            .collect()
     };
     format!("{EVERYDAY_VERBS}\n\nFaults:\n{}\nActions:\n{}\n{EXAMPLES}", list(true), list(false))
 }

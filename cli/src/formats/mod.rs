@@ -39,7 +39,7 @@ pub enum FindingsFormat {
     Junit,
     /// Workflow commands of GitHub Actions, which annotate the changed lines.
     Github,
-    /// For spreadsheets: a row for each finding and each rule that was not checked.
+    /// For spreadsheets: a row for each finding and each rule that was not checked. Excel needs `--bom` too.
     Csv,
     /// Only the verdict, its reason and the next step.
     Brief,

@@ -25,7 +25,7 @@ pub struct ProblemsV1 {
 }
 
 /// The worst kind of news about a cluster. A limit of the design is no bad news.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schemars(rename = "Status")]
 pub(crate) enum StatusV1 {

@@ -12,6 +12,7 @@ pub mod diff;
 mod due;
 pub mod explain;
 pub mod findings;
+pub(crate) mod fleet;
 pub mod graded;
 pub mod hops;
 pub(crate) mod import;

@@ -184,7 +184,7 @@ impl<'a> LessonWriter<'a> {
 
     /// Writes simulated events beside a vertical time axis.
     fn write_timeline(&mut self, facts: &[TimelineEntry]) -> io::Result<()> {
-        let column = facts.iter().map(|fact| fact.at.chars().count()).max().unwrap_or_default();
+        let column = facts.iter().map(|fact| time_label(&fact.at).chars().count()).max().unwrap_or_default();
         let bar = format!("{:INDENT_WIDTH$}{:column$}  |", "", "");
         writeln!(self.out, "{:INDENT_WIDTH$}{:column$} time\n{bar}", "", "")?;
         for fact in facts {
@@ -193,7 +193,12 @@ impl<'a> LessonWriter<'a> {
                 wrapped(&text, self.width.saturating_sub(INDENT_WIDTH + column + 6)).iter().enumerate()
             {
                 match number {
-                    0 => writeln!(self.out, "{:INDENT_WIDTH$}{:>column$}  +-- {line}", "", fact.at)?,
+                    0 => writeln!(
+                        self.out,
+                        "{:INDENT_WIDTH$}{:>column$}  +-- {line}",
+                        "",
+                        time_label(&fact.at)
+                    )?,
                     _ => writeln!(self.out, "{bar}   {line}")?,
                 }
             }
@@ -224,3 +229,14 @@ fn format_event_with_node(fact: &TimelineEntry) -> String {
 }
 
 renamed! { opening => print_introduction }
+
+/// Replaces the name of a Kerberos exchange, which is meant for programs, with the stage that it belongs to.
+fn time_label(at: &str) -> &str {
+    use callboard_sim::delegation::step::StepKind::{self, *};
+    match StepKind::ALL.into_iter().find(|kind| kind.name() == at) {
+        Some(ClientAs | FrontAs) => "sign-in",
+        Some(ClientDcom | ClientTgs | FrontAccept | ClientNtlm | ClientForward) => "hop 1",
+        Some(_) => "hop 2",
+        None => at,
+    }
+}

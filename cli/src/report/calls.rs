@@ -8,6 +8,7 @@ use serde::Serialize;
 use super::connections::ConnectionsV1;
 use super::estate_display_name;
 use super::findings::FindingGroupsV1;
+use super::fleet::row::Row;
 use crate::answer::{Answer, Headline, Priority, Statement, chains, hop};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::phrases::quote_argument;
@@ -33,14 +34,17 @@ impl ServiceCallsReportV1 {
         }
     }
 
+    pub(crate) fn to_row(&self) -> Row {
+        Row::of_calls(&self.name, &self.to_answer().finish().parts)
+    }
+
     /// Returns the worst connection path as an answer, with its reason and its first fix.
     pub(super) fn to_answer(&self) -> Answer {
         let Some(worst) = &self.connections.worst_chain else {
             let headline = Headline::new(ToneV1::Neutral, "RESULT");
             return Answer::new(headline.saying("the file describes no cluster and no authentication path"));
         };
-        let tone = hop::statements::verdict(worst).tone.max(ToneV1::Neutral);
-        let mut answer = Answer::new(Headline::new(tone, "CALLS").saying(chains::describe_result(worst)));
+        let mut answer = Answer::new(hop::statements::verdict(worst).saying(chains::describe_result(worst)));
         answer.add_all(chains::cause_statements(worst));
         if let Some(fix) = worst.clauses.fixes.first() {
             answer.add(Statement::new(LabelV1::Fix, &fix.change).simulated());

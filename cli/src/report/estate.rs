@@ -20,6 +20,7 @@ use super::diagnosis::DiagnosisV1;
 use super::drawing::ClusterDrawingV1;
 use super::findings::FindingGroupsV1;
 use super::first_action::MostUrgentActionV1;
+use super::fleet::row::Row;
 use super::recovery_table;
 use super::roles::{self, RoleSummaryV1};
 use super::source::SourceV1;
@@ -74,6 +75,9 @@ pub(crate) struct EstateReportV1 {
     /// The answer of `report` for this estate alone.
     #[serde(skip)]
     pub(super) answer: Answer,
+    /// Its row in the list of all clusters.
+    #[serde(skip)]
+    pub(crate) row: Row,
     drawing: ClusterDrawingV1,
     /// Whether each node can take each role over, the worst first.
     #[schemars(default)]
@@ -123,6 +127,7 @@ impl EstateReportV1 {
         answer.table = recovery_table::draw(&checkup.exam, estate, &failures);
         let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
         EstateReportV1 {
+            row: Row::of_cluster(estate, &checkup, &diagnosis.problems, &top),
             parts: top,
             name,
             path: swept.path.clone(),

@@ -37,6 +37,7 @@ const SHARED_TEMPLATES: &[(&str, &str)] = &[
     ("failures.html", include_str!("templates/failures.html")),
     ("connections.html", include_str!("templates/connections.html")),
     ("basis.html", include_str!("templates/basis.html")),
+    ("fleet.html", include_str!("templates/fleet.html")),
     ("calls.html", include_str!("templates/calls.html")),
     ("plan.html", include_str!("templates/plan.html")),
 ];

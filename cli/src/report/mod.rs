@@ -16,6 +16,7 @@ mod drawing;
 pub(crate) mod estate;
 mod findings;
 mod first_action;
+pub(crate) mod fleet;
 pub(crate) mod history;
 pub(crate) mod hop;
 pub(crate) mod html;
@@ -32,6 +33,7 @@ mod survival;
 mod table;
 mod takeover;
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
@@ -44,19 +46,23 @@ use self::basis::AssumptionV1;
 use self::calls::ServiceCallsReportV1;
 use self::drawing::ClusterDrawingV1;
 use self::estate::EstateReportV1;
+use self::fleet::page::FleetPage;
+use self::fleet::row::Row;
 use self::html::PageTemplate;
 use self::plan::PlanReportV1;
 use self::replay::{FailureTimelineV1, WhatIfSimulation};
 use self::source::SourceV1;
 use crate::answer::Answer;
+use crate::answer::fleet::Fleet;
 use crate::answer::phrases::wording;
 use crate::json::answer::AnswerV1;
-use crate::json::parts::LabelV1;
-use crate::text::phrases::join_list;
+use crate::json::fleet::ClusterRowV1;
+use crate::json::parts::PartsV1;
+use crate::render::parts::fits_console;
 
 const REPORT_PAGE_TEMPLATE: PageTemplate = PageTemplate {
     template: include_str!("templates/report.html"),
-    styles: &[CLUSTER_STYLESHEET, include_str!("assets/report.css")],
+    styles: &[CLUSTER_STYLESHEET, include_str!("assets/report.css"), include_str!("assets/fleet.css")],
     scripts: &[REPLAY_JAVASCRIPT, include_str!("assets/report.js")],
 };
 const WHAT_IF_PAGE_TEMPLATE: PageTemplate = PageTemplate {
@@ -73,7 +79,16 @@ const REPLAY_JAVASCRIPT: &str = include_str!("assets/replay.js");
 pub(crate) struct ReportV1 {
     /// The name and version of this format: `report/1`.
     schema: &'static str,
-    /// One report for each estate with a cluster, in the order of the command line.
+    /// The version of callboard that wrote it.
+    #[schemars(default)]
+    version: &'static str,
+    /// A row for every cluster, the worst first. `report --since` compares these.
+    #[schemars(default)]
+    pub(crate) clusters: Vec<ClusterRowV1>,
+    /// For each of `clusters`, the number of its full report on the page.
+    #[serde(skip)]
+    tabs: Vec<Option<usize>>,
+    /// One report for each estate with a cluster, in the order of the command line. Of more than 20, the worst.
     pub(crate) estates: Vec<EstateReportV1>,
     /// One report for each estate that has only services and calls, and no cluster.
     pub(crate) without_cluster: Vec<ServiceCallsReportV1>,
@@ -81,41 +96,98 @@ pub(crate) struct ReportV1 {
     pub(crate) plan: Option<PlanReportV1>,
 }
 
+/// Everything that the page shows about one estate.
+pub(crate) enum FullReport {
+    Cluster(Box<EstateReportV1>),
+    Calls(Box<ServiceCallsReportV1>),
+}
+
 impl ReportV1 {
     pub(crate) fn empty() -> ReportV1 {
-        ReportV1 { schema: "report/1", estates: Vec::new(), without_cluster: Vec::new(), plan: None }
+        ReportV1 {
+            schema: "report/1",
+            version: env!("CARGO_PKG_VERSION"),
+            clusters: Vec::new(),
+            tabs: Vec::new(),
+            estates: Vec::new(),
+            without_cluster: Vec::new(),
+            plan: None,
+        }
     }
 
-    /// Returns the text summary of all estate and plan reports on the HTML page.
+    /// The keys of `full` are the [`Row::input`] of their rows.
+    pub(crate) fn of_clusters(rows: Vec<Row>, full: BTreeMap<usize, FullReport>) -> ReportV1 {
+        let mut report = ReportV1::empty();
+        let mut full = Vec::from_iter(full);
+        full.sort_by_key(|(_, one)| matches!(one, FullReport::Calls(_)));
+        for row in rows {
+            report.tabs.push(full.iter().position(|(input, _)| row.input == Some(*input)).map(|at| at + 1));
+            report.clusters.push(row.json);
+        }
+        for (_, one) in full {
+            match one {
+                FullReport::Cluster(one) => report.estates.push(*one),
+                FullReport::Calls(one) => report.without_cluster.push(*one),
+            }
+        }
+        report
+    }
+
+    /// Returns the path and the answer of the full report with this number.
+    fn answer_of_tab(&self, tab: usize) -> (&str, Answer) {
+        match self.estates.get(tab - 1) {
+            Some(one) => (&one.path, one.answer.clone()),
+            None => {
+                let one = &self.without_cluster[tab - 1 - self.estates.len()];
+                (&one.path, one.to_answer())
+            }
+        }
+    }
+
+    /// Returns the answer about a plan, or about the only estate.
     pub(crate) fn short_answer(&self) -> AnswerV1 {
         if let Some(plan) = &self.plan {
             return plan.short_answer();
         }
-        let clusters = self.estates.iter().map(|one| (&one.path, one.answer.clone()));
-        let others = self.without_cluster.iter().map(|one| (&one.path, one.to_answer()));
-        let mut all: Vec<(&String, Answer)> = clusters.chain(others).collect();
-        let paths = join_list(all.iter().map(|(path, _)| path.to_string()), "and");
-        let mut answer = if all.len() == 1 { all.remove(0).1 } else { compare_estates(all) };
-        answer.basis = wording::simulation_disclaimer(&paths);
+        let (path, mut answer) = self.answer_of_tab(1);
+        answer.basis = wording::simulation_disclaimer(path);
         answer.finish()
+    }
+
+    /// Returns the answer about several clusters, with as many rows as fit a console unless `lists_all`.
+    pub(crate) fn fleet_answer(&self, fleet: &Fleet<'_>, lists_all: bool) -> AnswerV1 {
+        const MIN_ROWS: usize = 3;
+        const MAX_ROWS: usize = 12;
+        let fits = |rows: &usize| fits_console(&fleet.to_answer(*rows).finish().parts);
+        let rows = if lists_all { usize::MAX } else { (MIN_ROWS..=MAX_ROWS).rfind(fits).unwrap_or(MIN_ROWS) };
+        let mut answer = fleet.to_answer(rows);
+        // The lines are drawn first, because the missing facts of 20 clusters would crowd them.
+        let parts = answer.clone().finish().parts;
+        for tab in self.tabs.iter().flatten() {
+            let (path, one) = self.answer_of_tab(*tab);
+            answer.append_digest(path, one);
+        }
+        AnswerV1 { parts, ..answer.finish() }
     }
 
     pub(crate) fn to_html(&self) -> String {
         REPORT_PAGE_TEMPLATE.render(self)
     }
-}
 
-/// Returns the verdict, the problems and the data at risk of several estates, the worst first.
-fn compare_estates(mut all: Vec<(&String, Answer)>) -> Answer {
-    all.sort_by_key(|(_, answer)| std::cmp::Reverse(answer.tone()));
-    let mut answer = Answer::default();
-    if let Some((path, Some(worst))) = all.first().map(|(path, worst)| (path, worst.headline())) {
-        answer.head(worst.clone().continued(format!("in {path}, the worst of {}", all.len())));
+    /// Renders the page with the list of all clusters as its first tab.
+    pub(crate) fn to_fleet_html(&self, fleet: &Fleet<'_>, parts: &PartsV1) -> String {
+        #[derive(Serialize)]
+        struct PageData<'a> {
+            fleet: FleetPage<'a>,
+            estates: &'a [EstateReportV1],
+            without_cluster: &'a [ServiceCallsReportV1],
+        }
+        REPORT_PAGE_TEMPLATE.render(&PageData {
+            fleet: FleetPage::new(fleet, parts, &self.tabs),
+            estates: &self.estates,
+            without_cluster: &self.without_cluster,
+        })
     }
-    for (path, one) in all {
-        answer.append_digest(path, one, &[LabelV1::Problem, LabelV1::Data]);
-    }
-    answer
 }
 
 /// Renders an answer as a piece of HTML, which `callboard.html` puts on its page.

@@ -139,7 +139,10 @@ impl<'a> Installation<'a> {
     }
 
     pub(super) fn certificate(self) -> Option<Json> {
-        let state = self.value(Key::Certificate).as_str().filter(|state| *state != "missing")?;
+        let state = self
+            .value(Key::Certificate)
+            .as_str()
+            .filter(|state| !["missing", "not-found"].contains(state))?;
         Some(json!({
             "Thumbprint": self.thumbprint()?.to_uppercase(),
             "HasPrivateKey": state != "no-private-key",

@@ -23,7 +23,30 @@ pub(super) fn contradict(
         is_contradicted(route, outcome, hop, observed)
             .then_some((hop, UnknownOutcomeReason::OtherProtocolObserved(observed)))
     })?;
-    Some(unknown_from(outcome, hop, reason))
+    Some(with_observed_ntlm(route, unknown_from(outcome, hop, reason)))
+}
+
+/// Shows NTLM, without the simulated tickets, for each call that was seen to use it.
+pub(super) fn with_observed_ntlm(route: &CallRoute, mut outcome: CallChainOutcome) -> CallChainOutcome {
+    for (leg, hop) in route.legs.iter().zip(&mut outcome.hops) {
+        if leg.call.observed_authentication == Some(Authentication::Ntlm)
+            && matches!(hop.protocol, HopProtocol::Kerberos | HopProtocol::Unknown)
+        {
+            hop.protocol = HopProtocol::Ntlm;
+            hop.auth_steps.clear();
+        }
+    }
+    outcome
+}
+
+impl CallChainOutcome {
+    /// Returns the call that was seen to use NTLM, for no reason that the estate shows.
+    #[doc(hidden)]
+    pub fn unexplained_ntlm_hop(&self) -> Option<usize> {
+        let fault =
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::OtherProtocolObserved(Authentication::Ntlm));
+        self.failure_causes.iter().find(|cause| cause.fault == fault).map(|cause| cause.hop_index)
+    }
 }
 
 /// Returns an outcome of which nothing is known from one call on.
@@ -56,8 +79,7 @@ fn is_contradicted(
 ) -> bool {
     let simulated = &outcome.hops[hop];
     if observed == Authentication::Ntlm {
-        // A chain that fails for a stated reason keeps that answer, and its fix.
-        return outcome.verdict.is_success() && simulated.protocol == HopProtocol::Kerberos;
+        return simulated.protocol == HopProtocol::Kerberos;
     }
     // A ticket can be older than the directory, so it counts only where nobody has searched for the SPN.
     let was_searched = |spn: &String| {

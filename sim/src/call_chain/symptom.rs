@@ -54,6 +54,8 @@ pub enum Symptom {
     PackageNeedsWindowsLogin,
     /// callboard does not know the message.
     Unknown,
+    /// A linked server has no mapping for the login.
+    NoLoginMapping,
 }
 
 /// The content of a message that somebody got.
@@ -80,14 +82,21 @@ impl ReportedError {
     pub(super) fn can_be_about(&self, route: &CallRoute, hop: usize) -> bool {
         let leg = &route.legs[hop];
         let kind = leg.service.service_type;
-        if !self.targets.is_empty() && !self.targets.contains(&kind) {
+        let caller = hop.checked_sub(1).map(|before| route.legs[before].service.service_type);
+        // A service that cannot open its files as the user refuses the user in its own words.
+        let is_passed_on = kind == ServiceType::FileShare
+            && caller.is_some_and(|caller| {
+                let has_such_words = self.symptom == Symptom::AccessDenied
+                    || self.symptom == Symptom::Unauthorized && caller.is_web_site();
+                has_such_words && self.targets.contains(&caller)
+            });
+        if !self.targets.is_empty() && !self.targets.contains(&kind) && !is_passed_on {
             return false;
         }
 
         match self.symptom {
-            Symptom::ProxyWithoutTicket => {
-                hop > 0 && route.legs[hop - 1].service.service_type == ServiceType::ReverseProxy
-            }
+            Symptom::ProxyWithoutTicket => caller == Some(ServiceType::ReverseProxy),
+            Symptom::NoLoginMapping => caller == Some(ServiceType::SqlServer),
             Symptom::Certificate | Symptom::Forbidden | Symptom::Unknown => true,
             _ => leg.service.accepted_protocols != Some(AcceptedProtocols::None),
         }
@@ -140,6 +149,7 @@ impl ReportedError {
             | Symptom::Forbidden
             | Symptom::ClockSkew
             | Symptom::NoTgt
+            | Symptom::NoLoginMapping
             | Symptom::Unknown => false,
         }
     }

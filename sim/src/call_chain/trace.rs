@@ -6,6 +6,7 @@
 use std::cmp::Reverse;
 
 use super::answer::ChainAnswer;
+use super::change::account_mut;
 use super::defaults::{Judge, Odds, Variant, try_other_values};
 use super::fault::{ChainFault, UnknownOutcomeReason};
 use super::follow::follow_calls;
@@ -15,9 +16,10 @@ use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
 use super::repair::{Bystander, CallChainFix, find_fixes};
 use super::route::CallRoute;
 use super::symptom::{ReportedError, Symptom};
+use crate::delegation::account::UserAccountControl;
 use crate::delegation::mode::KdcMode;
 use crate::delegation::ntlm::ANONYMOUS_LOGON;
-use crate::model::call::{Authentication, SqlDriver};
+use crate::model::call::{Authentication, ProcessIdentity, SqlDriver};
 use crate::model::fact::{ChainFact, FactOwner};
 use crate::model::service_type::{AcceptedProtocols, ServiceType};
 
@@ -71,6 +73,43 @@ fn best_case(answer: &ChainAnswer) -> &CallRoute {
     unstated.map_or(&answer.route, |fix| &fix.fixed_route)
 }
 
+/// Returns the chain with computer accounts in place of those that were guessed from an SPN, if there are any. A wrong
+/// guess breaks the chain, and would hide every other cause.
+fn without_guessed_accounts(route: &CallRoute) -> Option<CallRoute> {
+    let mut route = route.clone();
+    let mut is_changed = false;
+    for leg in route.legs.iter_mut().filter(|leg| leg.service.identity_is_assumed) {
+        if let [identity @ ProcessIdentity::DomainAccount { .. }] = &mut leg.service.identity_per_node[..] {
+            *identity = ProcessIdentity::COMPUTER_ACCOUNT;
+            is_changed = true;
+        }
+    }
+    is_changed.then_some(route)
+}
+
+/// Returns the chain with unconstrained delegation in the middle, unless the estate rules that out.
+fn with_unconstrained_delegation(answer: &ChainAnswer) -> Option<CallRoute> {
+    let mut route = best_case(answer).clone();
+    let name = route.endpoint(0, &answer.role_placement).decrypting_account()?;
+    let has_list =
+        answer.route.directory.account(&name).is_some_and(|one| !one.allowed_to_delegate_to.is_empty());
+    if route.legs.len() < 2
+        || has_list
+        || route.states(&FactOwner::Account(name.clone()), ChainFact::AccountControl)
+    {
+        return None;
+    }
+    let account = account_mut(&mut route, &name);
+    account.allowed_to_delegate_to.clear();
+    account.flags = account.flags.with(UserAccountControl::TRUSTED_FOR_DELEGATION);
+    // The best case may rest on resource-based delegation, which would hide a missing TGT.
+    if let Some(target) = route.endpoint(1, &answer.role_placement).decrypting_account() {
+        let stated = answer.route.directory.account(&target).map(|one| one.allowed_to_act.clone());
+        account_mut(&mut route, &target).allowed_to_act = stated.unwrap_or_default();
+    }
+    Some(route)
+}
+
 /// Takes a message as a fact about a chain, without its causes. Returns `None` if it cannot be about the chain.
 /// `is_only_chain` says that it can be about no other.
 pub(super) fn locate(
@@ -100,7 +139,10 @@ pub(super) fn locate(
         // Earlier calls have let somebody in.
         let gets_there = answer.outcome.stopped_at_hop.is_none_or(|stop| stop >= hop);
         let start = if gets_there { &answer.outcome } else { &best_outcome };
-        end_with_error(start, hop, error.symptom, is_only_chain && hops.len() == 1)
+        observed::with_observed_ntlm(
+            route,
+            end_with_error(start, hop, error.symptom, is_only_chain && hops.len() == 1),
+        )
     };
     Some(ErrorTrace { hops, simulated_at, outcome, best_outcome, causes: Vec::new() })
 }
@@ -137,13 +179,25 @@ pub(super) fn find_causes(
     mode: KdcMode,
 ) -> Vec<TracedCause> {
     let placement = &answer.role_placement;
-    let mut search = Search { error, found: Vec::new() };
+    let ntlm_hop = answer.outcome.unexplained_ntlm_hop();
+    let mut search = Search { error, found: Vec::new(), supposes_unconstrained: false };
+    let over_ntlm = ntlm_hop.map(|hop| {
+        let mut route = answer.route.clone();
+        route.legs[hop].call.authentication = Some(Authentication::Ntlm);
+        route
+    });
     let mut starts = vec![&answer.route, best_case(answer)];
     starts.dedup_by(|one, other| std::ptr::eq(*one, *other));
-    for start in starts {
+    let as_computers = without_guessed_accounts(&answer.route);
+    starts.extend(over_ntlm.iter().chain(&as_computers));
+    let unconstrained = with_unconstrained_delegation(answer);
+    let starts = starts.into_iter().map(|start| (start, false));
+    for (start, is_supposed) in starts.chain(unconstrained.iter().map(|start| (start, true))) {
         let outcome = follow_calls(start, placement, mode);
-        // Where the message is there already, every value would seem to give it.
-        if error.hop_in(start, &outcome).is_none() {
+        search.supposes_unconstrained = is_supposed;
+        // Where the message is there already, every value would seem to give it, unless it must also explain NTLM.
+        let lacks_ntlm = ntlm_hop.is_some_and(|hop| outcome.hops[hop].protocol == HopProtocol::Kerberos);
+        if lacks_ntlm || error.hop_in(start, &outcome).is_none() {
             try_other_values(start, placement, mode, &outcome, &mut search);
         }
     }
@@ -160,9 +214,19 @@ pub(super) fn find_causes(
 struct Search<'a> {
     error: &'a ReportedError,
     found: Vec<TracedCause>,
+    /// Whether the values are tried with unconstrained delegation that the estate does not state.
+    supposes_unconstrained: bool,
 }
 
 impl Judge for Search<'_> {
+    fn is_settled(&self, _owner: &FactOwner, fact: ChainFact, _odds: Odds) -> bool {
+        let needs_unconstrained = matches!(
+            fact,
+            ChainFact::CredentialGuard | ChainFact::ForwardsTicket | ChainFact::ImpersonationLevel
+        );
+        self.supposes_unconstrained && !needs_unconstrained
+    }
+
     fn judge(&mut self, mut variant: Variant) {
         let Some(hop) = self.error.hop_in(&variant.route, &variant.outcome) else { return };
         if contradicts_observation(&variant) || only_uncovers_default(&variant) {
@@ -189,6 +253,7 @@ impl Search<'_> {
         let is_of_earlier_call = variant.outcome.first_hop_to_repair().is_some_and(|at| at < hop);
 
         match variant.fact {
+            _ if self.supposes_unconstrained => variant.odds.min(Odds::Common),
             _ if is_wrong_key && self.error.symptom == Symptom::AccessDenied => variant.odds.min(Odds::Rare),
             // Microsoft calls this the usual cause.
             ChainFact::SpnHolders if is_wrong_key => Odds::Expected,
@@ -217,10 +282,14 @@ impl Search<'_> {
     }
 }
 
-/// Whether a call would get no ticket, although it was seen to have one.
+/// Whether a call would use another protocol than it was seen to use.
 fn contradicts_observation(variant: &Variant) -> bool {
     variant.route.legs.iter().zip(&variant.outcome.hops).any(|(leg, hop)| {
-        leg.call.observed_authentication == Some(Authentication::Kerberos) && hop.ntlm_reason.is_some()
+        match leg.call.observed_authentication {
+            Some(Authentication::Kerberos) => hop.ntlm_reason.is_some(),
+            Some(Authentication::Ntlm) => hop.protocol == HopProtocol::Kerberos,
+            _ => false,
+        }
     })
 }
 

@@ -19,12 +19,25 @@ impl<I: Clone, T: Clone> Clone for SparseIdMap<I, T> {
 
 impl<I: Id, T> SparseIdMap<I, T> {
     fn binary_search(&self, id: I) -> Result<usize, usize> {
+        // In a map that has every id, the id is the position.
+        if self.get_at(id.index(), id).is_some() {
+            return Ok(id.index());
+        }
         self.0.binary_search_by_key(&id, |(known, _)| *known)
     }
 
     /// Returns the value for `id`, if any.
     pub fn get(&self, id: I) -> Option<&T> {
         self.binary_search(id).ok().map(|position| &self.0[position].1)
+    }
+
+    /// Returns the value for `id` if it is at this position, which spares the search.
+    #[inline]
+    pub(crate) fn get_at(&self, position: usize, id: I) -> Option<&T> {
+        match self.0.get(position) {
+            Some((known, value)) if *known == id => Some(value),
+            _ => None,
+        }
     }
 
     /// Returns a mutable reference to the value for `id`, if any.

@@ -68,6 +68,10 @@ fn simulate_event(
     if matches!(event, Event::ScriptStepDue(_) | Event::InterruptionEnded(_) | Event::QuarantineEnded(_)) {
         loops::resume(&mut cx);
     }
+    // The caller may have used `output` for another scenario before.
+    if matches!(event, Event::ScenarioStarted | Event::ScriptStepDue(_)) {
+        cx.idle_groups().wake_all();
+    }
     dispatch_event(&mut cx, event);
     apply_immediate_consequences(&mut cx);
 }
@@ -86,6 +90,7 @@ pub(crate) fn apply_immediate_consequences(cx: &mut StepContext<'_>) {
     while groups::continue_pending_group_actions(cx) || witness::update_witness_from_share_host(cx) {
         deliver_notifications(cx);
     }
+    cx.idle_groups().is_current = !cx.has_notifications();
     deliver_notifications(cx);
     // Replicas must also see the changes caused by the last notifications.
     while !cx.world.replication.is_empty()

@@ -4,7 +4,7 @@
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::listener::{DnsRegistration, ListenerConnectionDelay};
 use crate::decisions::availability::recovery::{RecoveryAction, RecoveryProcedure};
-use crate::history::record::{Record, RecordKind};
+use crate::history::record::{Record, RecordKind, StepOutput};
 use crate::model::availability_group::{DataLoss, FailoverKind};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, IdVec, NodeId, ReplicaId, ResourceId};
@@ -75,6 +75,8 @@ pub(crate) struct FailoverLog {
     has_availability_groups: bool,
     now: SimTime,
     replica_lags: IdVec<ReplicaId, ReplicaLag>,
+    /// For each availability group, the idle period in which its lags were last updated.
+    idle_periods: Vec<Option<u64>>,
     /// The availability groups whose replicas the estate does not list, each with the node on which it was
     /// last online.
     groups_without_replicas: Vec<(ResourceId, NodeId)>,
@@ -119,21 +121,28 @@ impl FailoverLog {
                 .collect(),
             ..FailoverLog::default()
         };
-        log.observe(estate, world, &[]);
+        log.observe(estate, world, &StepOutput::default());
         log
     }
 
     /// Updates the log of availability group failovers after a simulation step.
     #[inline]
-    pub(crate) fn observe(&mut self, estate: &Estate, world: &World, records: &[Record]) {
+    pub(crate) fn observe(&mut self, estate: &Estate, world: &World, step: &StepOutput) {
         if self.has_availability_groups {
             let passed = world.now.since(std::mem::replace(&mut self.now, world.now));
             self.replica_lags
                 .iter_mut()
                 .filter(|lag| lag.is_disconnected)
                 .for_each(|lag| lag.time_disconnected = lag.time_disconnected + passed);
-            records.iter().for_each(|record| self.observe_record(estate, world, record));
-            AvailabilityGroupView::all(estate, world).for_each(|view| self.update_lags(view));
+            step.records.iter().for_each(|record| self.observe_record(estate, world, record));
+            self.idle_periods.resize(estate.availability_groups.len(), None);
+            for (at, view) in AvailabilityGroupView::all(estate, world).enumerate() {
+                let period = step.idle_groups.idle_period(at);
+                if period.is_none() || period != self.idle_periods[at] {
+                    self.idle_periods[at] = period;
+                    self.update_lags(view);
+                }
+            }
         }
     }
 

@@ -10,6 +10,7 @@ use crate::model::states::NodeStatus;
 use crate::model::time::{Millis, SimTime};
 use crate::model::verb::Verb;
 use crate::second_hop::follow::CredentialPath;
+use crate::world::idle_groups::IdleGroups;
 use crate::world::links::NetworkState;
 use crate::world::reason::Reason;
 use crate::world::{GroupState, LoadedSsisConfig, MoveCause, NodeState, ResourceState, StartStage, Votes};
@@ -72,6 +73,8 @@ pub struct StepOutput {
     /// The Windows services that stopped during the simulation step. They are listed even if no trace is
     /// recorded.
     pub(crate) stopped_services: Vec<(ServiceId, Reason)>,
+    /// The availability groups that the next step need not look at.
+    pub(crate) idle_groups: IdleGroups,
 }
 
 impl StepOutput {

@@ -120,6 +120,15 @@ flaws! { |subject, node|
     PrivateKeyMissing "private-key-missing" Starts StopsStart "start:T-12", "its TLS certificate has no private key",
         "the TLS certificate of {subject} has no private key on {node}",
         "import the certificate with its private key on {node}, and let the service read the key";
+    OlderVersion "older-version" Starts StopsStart "upgrade:SC-48", "the node has an older version of SQL Server",
+        "{node} has an older major version of SQL Server ({subject}), which cannot open the databases",
+        "upgrade the instance on {node} with SQL Server Setup";
+    NewerVersion "newer-version" Starts Doubt "upgrade:SC-48", "the node has a newer version of SQL Server",
+        "{node} has a newer major version of SQL Server ({subject}), so a failover to it may upgrade the databases for good",
+        "finish the upgrade with SQL Server Setup, and keep {node} off the possible owners until then";
+    CertificateNotFound "certificate-not-found" Starts Warning "start:T-14", "its TLS certificate was not found",
+        "the TLS certificate of {subject} is not in the computer's store on {node}, so SQL Server may not restart there",
+        "import the certificate on {node}, unless it is in the store of the service account";
     NodeNotRead "node-not-read" Starts Doubt "start:T-06", "the node was not read",
         "the service {subject}, its tempdb folders and its certificate were not collected on {node}",
         "run `collect.ps1 -All` again when {node} accepts PowerShell remoting";
@@ -136,7 +145,7 @@ flaws! { |subject, node|
         "make SQL Server depend on the disk {subject}";
     NeedUnknown "need-unknown" Works Doubt "ag:AG-130", "an object differs that may be needed",
         "{subject} is missing or different on {node}, and the facts that show whether it is needed were not collected",
-        "run the replica query as a sysadmin on each replica, or set `needed` for {subject} in the estate file";
+        "set `needed` for {subject} in the estate file; if the replica query lacked rights, run it as a sysadmin first";
     NotTrustworthy "not-trustworthy" Works Warning "start:T-33", "a database is not TRUSTWORTHY",
         "database {subject} is not TRUSTWORTHY on {node}, so code that relies on that setting fails there (error 10314)",
         "if {subject} needs TRUSTWORTHY, which widens its rights, set it while {node} is the primary";
@@ -149,6 +158,15 @@ flaws! { |subject, node|
     ClrDisabled "clr-disabled" Works Warning "start:T-34", "CLR is disabled",
         "CLR is disabled on {node}, so the assemblies of database {subject} fail there (error 6263)",
         "set `clr enabled` to 1 with sp_configure on {node}";
+    OtherCollation "other-collation" Works Warning "ag:AG-01", "the server collation differs",
+        "{node} has a different server collation than the primary ({subject}), so joins with temporary tables may fail there (error 468)",
+        "reinstall the instance on {node} with the collation of the primary";
+    AgentDisabled "agent-disabled" Works Warning "start:T-06", "SQL Server Agent is disabled",
+        "SQL Server Agent is disabled on {node}, so no job runs there, not even a backup",
+        "set the startup type of the service {subject} on {node} to Automatic, and start it";
+    OtherAccount "other-account" ClientsConnect Warning "start:T-07", "the service account differs",
+        "SQL Server runs under a different account on {node} ({subject}), so Kerberos logons may fail there",
+        "set the same service account on every node, in SQL Server Configuration Manager";
     ComputerObjectDeleted "computer-object-deleted" ClientsConnect Warning "start:T-24", "its computer object was deleted",
         "the computer object {subject} was deleted: the name still comes online, but Kerberos logons to it may fail (event 1207)",
         "restore the computer object {subject} in Active Directory, and repair the name";

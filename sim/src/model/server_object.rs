@@ -60,7 +60,7 @@ pub const KINDS: [KindInfo; 5] = [
         plural: "logins",
         is_contained: true,
         can_be_disabled: true,
-        differs: "has another SID",
+        differs: "has a different SID",
         harm: "it can't use the databases",
         copy: Some(CopyCommand { name: "Copy-DbaLogin", parameter: "Login", switches: &[] }),
         caution: "The copy must keep the SID.",
@@ -90,7 +90,7 @@ pub const KINDS: [KindInfo; 5] = [
         plural: "linked servers",
         is_contained: false,
         can_be_disabled: false,
-        differs: "has another target",
+        differs: "has a different target",
         harm: "queries through it go wrong",
         copy: Some(CopyCommand {
             name: "Copy-DbaLinkedServer",
@@ -107,7 +107,7 @@ pub const KINDS: [KindInfo; 5] = [
         plural: "credentials",
         is_contained: false,
         can_be_disabled: false,
-        differs: "has another identity",
+        differs: "has a different identity",
         harm: "what uses it fails",
         copy: Some(CopyCommand {
             name: "Copy-DbaCredential",
@@ -173,7 +173,7 @@ impl Difference {
         }
     }
 
-    /// Returns the predicate for an object of a kind, such as "has another SID".
+    /// Returns the predicate for an object of a kind, such as "has a different SID".
     pub fn predicate(self, kind: ServerObjectKind) -> &'static str {
         match self {
             Difference::Missing => "is missing",

@@ -63,11 +63,20 @@ pub(super) fn last_resource_failure(
     role: GroupId,
     before: Option<SimTime>,
 ) -> Option<ResourceFailure> {
+    resource_failures(run, role, before).next()
+}
+
+/// Iterates over the failures of a role's resources, the latest first.
+pub(super) fn resource_failures(
+    run: &CompletedRun<'_>,
+    role: GroupId,
+    before: Option<SimTime>,
+) -> impl Iterator<Item = ResourceFailure> {
     let estate = run.estate();
-    let earlier = run.trace().iter().rev().filter(|record| before.is_none_or(|end| record.at < end));
+    let earlier = run.trace().iter().rev().filter(move |record| before.is_none_or(|end| record.at < end));
     earlier
         .filter_map(ResourceFailure::from_record)
-        .find(|failure| estate.resources[failure.resource].group == role)
+        .filter(move |failure| estate.resources[failure.resource].group == role)
 }
 
 /// Returns the failover threshold that refused the latest attempt to fail the role over; `None` if that

@@ -3,7 +3,7 @@
 use super::availability::{ReplicaCommandFailure, check_failover_target, explain_failed_command};
 use super::causes::paused_nodes;
 use super::completed_run::CompletedRun;
-use super::failures::{CommandFailure, ResourceFailure, last_resource_failure};
+use super::failures::{CommandFailure, ResourceFailure, last_resource_failure, resource_failures};
 use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, StateReason};
 use crate::history::record::{Record, RecordKind};
@@ -13,6 +13,7 @@ use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::scenario::ScriptStep;
 use crate::model::time::SimTime;
 use crate::model::verb::Action;
+use crate::world::ResourceState;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, World};
 
@@ -128,10 +129,16 @@ fn check_command_effect(
     let next = run.steps().iter().map(|later| later.at).find(|at| *at > step.at);
     let is_down = |one: &ResourceId| !world.serving(estate, *one);
     let (failure, subject) = match step.action {
-        Action::Move { group, to } => (
-            CommandFailure::RoleLeavesTarget(group, missed_move_destination(run, group, to, step.at, next)?),
-            Subject::Group(group),
-        ),
+        Action::Move { group, to } => {
+            let failure = match missed_move_destination(run, group, to, step.at, next) {
+                Some(node) => CommandFailure::RoleLeavesTarget(group, node),
+                None if next.is_none() && stays_failed(run, group) => {
+                    CommandFailure::NotOnlineOnTarget(group, world.groups[group].owner)
+                }
+                None => return None,
+            };
+            (failure, Subject::Group(group))
+        }
         Action::Failover { availability_group, to, .. } => (
             check_failover_target(run, (availability_group, to), step.at, next.is_none())?,
             Subject::Group(estate.resources[availability_group].group),
@@ -151,7 +158,15 @@ fn check_command_effect(
     };
     let failed = match subject {
         Subject::Group(role) => {
-            last_resource_failure(run, role, next).map(CommandFailureCause::ResourceFailed)
+            let on_target = match failure {
+                CommandFailure::RoleLeavesTarget(_, node) => {
+                    resource_failures(run, role, next).find(|one| one.node == node)
+                }
+                _ => None,
+            };
+            on_target
+                .or_else(|| last_resource_failure(run, role, next))
+                .map(CommandFailureCause::ResourceFailed)
         }
         _ => None,
     };
@@ -164,6 +179,16 @@ fn check_command_effect(
             .map(CommandFailureCause::DerivedFromFinalState)
     });
     Some(FailedCommand { failure, cause })
+}
+
+/// Returns whether a service that was down before a move fails on the new owner node too. It has no outage in the
+/// run, although people move a role in the hope that it starts.
+fn stays_failed(run: &CompletedRun<'_>, role: GroupId) -> bool {
+    let estate = run.estate();
+    impact::services(estate, role).into_iter().any(|one| {
+        !run.initial_world().serving(estate, one)
+            && run.final_world().resources[one].state == ResourceState::Failed
+    })
 }
 
 /// Returns the node that a role was to move to, if the role does not end up there. If the command named no

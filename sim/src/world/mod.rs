@@ -8,6 +8,7 @@ pub mod diagnostics;
 pub mod event;
 pub mod failovers;
 pub mod faults;
+pub(crate) mod idle_groups;
 pub mod links;
 pub(crate) mod loops;
 pub mod partition;

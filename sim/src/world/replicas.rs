@@ -2,7 +2,7 @@
 
 use crate::containers::sparse::SparseIdMap;
 use crate::model::availability_group::ReplicaModes;
-use crate::model::ids::{NodeSet, ReplicaId, ResourceId};
+use crate::model::ids::{Id, NodeSet, ReplicaId, ResourceId};
 use crate::world::World;
 
 /// The state of all availability groups. It is empty where the estate has none.
@@ -116,8 +116,13 @@ impl World {
     }
 
     /// The state of a replica.
+    #[inline]
     pub fn replica(&self, replica: ReplicaId) -> &ReplicaWorld {
-        self.replication.replicas.get(replica).expect(MISSING_STATE_PANIC_MESSAGE)
+        let replicas = &self.replication.replicas;
+        match replicas.get_at(replica.index(), replica) {
+            Some(state) => state,
+            None => replicas.get(replica).expect(MISSING_STATE_PANIC_MESSAGE),
+        }
     }
 
     pub(crate) fn replica_mut(&mut self, replica: ReplicaId) -> &mut ReplicaWorld {

@@ -106,6 +106,7 @@ const CLI: &[&str] = &[
     "saved_answer",
     "dashes",
     "quotes",
+    "workers",
     "progress",
     "io",
     "library",

@@ -13,8 +13,8 @@ as_powershell_saves() { printf '\377\376' && sed 's/$/\r/' | iconv -f UTF-8 -t U
 # `Verdict` stands for line 1, `Table` for the tables with headings, and `Exit` for the exit code. A refusal or a panic is always kept.
 labelled() {
     awk -v wanted="|$(IFS='|' && echo "$*")|" '
-        /^callboard: assumed/ { next }
-        /^(callboard: |error[:[]|thread .* panicked)/ { print; next }
+        /^note: assumed/ { next }
+        /^(note: |error[:[]|thread .* panicked)/ { print; next }
         /^\[exit / { label = "Exit" }
         /^$/ { label = "" }
         /^[^ []/ && label != "Table" {

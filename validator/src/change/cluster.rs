@@ -18,6 +18,7 @@ use super::description::{ClusterDescription, Kind};
 use super::manual::ManualTaskStatuses;
 use super::object::{ObjectMetadata, UnsimulatedState, list_items, list_items_mut, text_or_empty};
 use super::registry::{Registry, RegistryData};
+use super::server_objects::DeferredLogins;
 use super::setting::{Setting, Value};
 use crate::check;
 use crate::document::keys::{ChangedBy, Key};
@@ -63,6 +64,7 @@ pub struct LiveCluster {
     /// The databases that secondaries keep in the state RESTORING since they left a group, as folded names of
     /// instance and database.
     pub(super) old_copies: BTreeSet<(String, String)>,
+    pub(super) deferred_logins: DeferredLogins,
     index_by_name: Arc<BTreeMap<(Kind, String), usize>>,
 }
 
@@ -113,6 +115,7 @@ impl LiveCluster {
             spare: Arc::new(spare.with_releases_stated_for(&description)),
             description: Arc::new(description),
             stalled_checkpoints: Vec::new(),
+            deferred_logins: DeferredLogins::default(),
             old_copies: BTreeSet::new(),
         };
         cluster.copy_registries_from_simulation();
@@ -338,8 +341,10 @@ impl LiveCluster {
 
     /// Makes `next`, an edited copy of the cluster description, the current configuration, or fails if it is
     /// invalid.
-    pub(super) fn commit_description(&mut self, next: ClusterDescription) -> Result<(), Refusal> {
+    pub(super) fn commit_description(&mut self, mut next: ClusterDescription) -> Result<(), Refusal> {
+        self.deferred_logins.apply_to(&mut next);
         let estate = build_model(&next)?;
+        self.deferred_logins = DeferredLogins::default();
         (self.description, self.index_by_name) = (Arc::new(next), build_name_index(&estate));
         self.simulate(|simulation| simulation.reconfigure(estate));
         Ok(())

@@ -24,6 +24,10 @@ impl ClusterDescription {
             FlawKind::CertificateMissing | FlawKind::PrivateKeyMissing => {
                 next.service_table(node, service)[Key::Certificate] = json!("present");
             }
+            FlawKind::OlderVersion => {
+                // The new build is not known, and without one the node has the version of the instance.
+                next.service_table(node, service).as_object_mut()?.remove(Key::ServiceBuild.name());
+            }
             FlawKind::AccountDeleted | FlawKind::NameCannotStart => {
                 next.account_table(subject)[Key::AccountExists] = json!(true);
             }

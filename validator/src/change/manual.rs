@@ -18,27 +18,29 @@ pub(super) struct ManualTaskStatuses {
     /// nodes that join later.
     initial_nodes: Arc<[String]>,
     /// The status that was last written for each manual task, by [`Setting::identity`].
-    status_by_task: BTreeMap<String, Value>,
+    status_by_task: Arc<BTreeMap<Arc<str>, Arc<Value>>>,
 }
 
 impl ManualTaskStatuses {
     pub(super) fn new(estate: &Estate) -> ManualTaskStatuses {
         let first_nodes = estate.cluster.nodes.iter().map(|node| node.name.clone()).collect();
-        ManualTaskStatuses { initial_nodes: first_nodes, status_by_task: BTreeMap::new() }
+        ManualTaskStatuses { initial_nodes: first_nodes, status_by_task: Arc::default() }
     }
 
     pub(super) fn task_status(&self, setting: &Setting) -> Value {
-        self.status_by_task.get(&setting.identity()).cloned().unwrap_or_else(|| match setting {
-            Setting::InstanceSetupOnNode { node, .. }
-                if self.initial_nodes.iter().any(|initial| same_name(initial, node)) =>
-            {
-                Value::PRESENT
+        self.status_by_task.get(&*setting.identity()).map(Arc::as_ref).cloned().unwrap_or_else(|| {
+            match setting {
+                Setting::InstanceSetupOnNode { node, .. }
+                    if self.initial_nodes.iter().any(|initial| same_name(initial, node)) =>
+                {
+                    Value::PRESENT
+                }
+                _ => Value::None,
             }
-            _ => Value::None,
         })
     }
 
     pub(super) fn set_task_status(&mut self, setting: &Setting, to: &Value) {
-        self.status_by_task.insert(setting.identity(), to.clone());
+        Arc::make_mut(&mut self.status_by_task).insert(setting.identity().into(), Arc::new(to.clone()));
     }
 }

@@ -174,8 +174,11 @@ impl LiveCluster {
                 self.set_replica_key(work, key, to)?
             }
             Some(ReplicaOperation::Supply(gap)) => {
+                if self.deferred_logins.defer(work) {
+                    return Ok(());
+                }
                 let mut next = self.snapshot();
-                next.supply(&work.availability_group, &gap);
+                next.supply(&work.availability_group, &[gap]);
                 next
             }
             Some(ReplicaOperation::Add(table)) => {

@@ -1,14 +1,19 @@
 //! Edits of the tables that name replicas: `[[server-object]]`, `[[direct-client]]` and routing lists.
 
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
 use callboard_sim::impact::Gap;
 use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 use serde_json::Value as Json;
 
+use super::cluster::LiveCluster;
 use super::description::{ClusterDescription, Kind};
 use super::object::{list_items, list_items_mut, text_or_empty};
+use super::replicas::{ReplicaOperation, ReplicaTask};
 use super::routing::RoutingList;
 use crate::document::keys::Key;
-use crate::words::names::same_name;
+use crate::words::names::{folded, same_name};
 
 /// The keys that list the replicas with a difference, in the order of `Difference::ALL`.
 const DIFFERENCE_KEYS: [Key; 3] = [Key::MissingOn, Key::DiffersOn, Key::DisabledOn];
@@ -32,6 +37,50 @@ fn is_table_of(object: &Json, group: &str, gap: &Gap) -> bool {
         && has_name(object, Key::ServerObjectGroup, group)
 }
 
+/// The logins that were supplied since the model was built. The engine reads no login, so a series of them
+/// needs only one new model.
+#[derive(Debug, Clone, Default)]
+pub(super) struct DeferredLogins {
+    announced: Option<Arc<ReplicaTask>>,
+    done: Arc<Vec<Arc<ReplicaTask>>>,
+}
+
+impl DeferredLogins {
+    /// Returns false if the task was not announced, and so must be applied now.
+    pub(super) fn defer(&mut self, task: &ReplicaTask) -> bool {
+        let is_same = |announced: &mut Arc<ReplicaTask>| match (&announced.operation, &task.operation) {
+            (ReplicaOperation::Supply(one), ReplicaOperation::Supply(other)) => {
+                one == other && announced.availability_group == task.availability_group
+            }
+            _ => false,
+        };
+        let Some(task) = self.announced.take_if(is_same) else { return false };
+        Arc::make_mut(&mut self.done).push(task);
+        true
+    }
+
+    pub(super) fn apply_to(&self, description: &mut ClusterDescription) {
+        let mut by_group: BTreeMap<&str, Vec<Gap>> = BTreeMap::new();
+        for task in self.done.iter() {
+            if let ReplicaOperation::Supply(gap) = &task.operation {
+                by_group.entry(&task.availability_group).or_default().push(gap.clone());
+            }
+        }
+        for (group, gaps) in by_group {
+            description.supply(group, &gaps);
+        }
+    }
+}
+
+impl LiveCluster {
+    /// Announces that another login follows the one that `task` supplies. The description and the model then
+    /// show this one only after the next change of the configuration.
+    #[doc(hidden)]
+    pub fn defer_login(&mut self, task: &ReplicaTask) {
+        self.deferred_logins.announced = Some(Arc::new(task.clone()));
+    }
+}
+
 impl ClusterDescription {
     /// Returns whether the object of a gap has a table, whatever that says.
     pub fn lists_server_object(&self, group: &str, gap: &Gap) -> bool {
@@ -41,13 +90,21 @@ impl ClusterDescription {
     /// Returns a copy in which these gaps are closed as [`super::ReplicaOperation::Supply`] closes them.
     pub fn with_supplied(&self, group: &str, gaps: &[Gap]) -> ClusterDescription {
         let mut next = self.clone();
-        gaps.iter().for_each(|gap| next.supply(group, gap));
+        next.supply(group, gaps);
         next
     }
 
-    pub(super) fn supply(&mut self, group: &str, gap: &Gap) {
+    pub(super) fn supply(&mut self, group: &str, gaps: &[Gap]) {
+        let mut by_name: BTreeMap<String, Vec<&Gap>> = BTreeMap::new();
+        for gap in gaps {
+            by_name.entry(folded(&gap.name)).or_default().push(gap);
+        }
         self.retain_tables(Key::ServerObjects, |object| {
-            if is_table_of(object, group, gap) {
+            let name = folded(text_or_empty(&object[Key::ServerObjectName]));
+            for gap in by_name.get(&name).into_iter().flatten() {
+                if !is_table_of(object, group, gap) {
+                    continue;
+                }
                 clear_differences(object, &gap.replica);
                 if gap.kind == ServerObjectKind::Job && gap.difference != Difference::Disabled {
                     list_items_mut(&mut object[Key::DisabledOn]).push(gap.replica.as_str().into());

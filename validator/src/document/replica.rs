@@ -103,6 +103,8 @@ pub struct ReplicaDocument {
     /// Whether trace flag 1448 is on, so that replication does not wait for asynchronous secondaries. Default
     /// 0.
     pub trace_flag_1448: Field<Flag>,
+    /// The server collation. `import` states it only where the replicas differ. Default: the same on all.
+    pub collation: Field<String>,
 }
 
 /// An object of a SQL Server instance that is not the same on all replicas of an availability group.

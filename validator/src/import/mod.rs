@@ -24,6 +24,7 @@ mod merge;
 mod names;
 mod notes;
 mod origin;
+mod parts;
 mod read;
 mod recognize;
 mod record;
@@ -41,10 +42,14 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::version::WindowsVersion;
 
+#[doc(hidden)]
+pub use chain::{ChainQuestion, shows_missing_login_mapping};
 pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
+#[doc(hidden)]
+pub use parts::{ClusterNames, ExportPart, PartCondition};
 pub use read::formats::{
     FileCommand, ForeignFile, describe_binary_file, describe_foreign_file, identify, identify_foreign_file,
     is_log,

@@ -21,6 +21,6 @@ pub(super) static RULE: Rule = rule! {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     report_flaws(survey, findings, "has mixed builds", |kind, _| {
-        matches!(kind, FlawKind::OlderBuild | FlawKind::NewerBuild)
+        matches!(kind, FlawKind::OlderBuild | FlawKind::NewerBuild | FlawKind::NewerVersion)
     });
 }

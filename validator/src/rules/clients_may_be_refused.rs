@@ -24,7 +24,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     report_flaws(survey, findings, "may refuse clients", |kind, _| {
         matches!(
             kind,
-            FlawKind::ComputerObjectDeleted | FlawKind::ComputerObjectDisabled | FlawKind::CertificateExpired
+            FlawKind::ComputerObjectDeleted
+                | FlawKind::ComputerObjectDisabled
+                | FlawKind::CertificateExpired
+                | FlawKind::CertificateNotFound
+                | FlawKind::OtherAccount
         )
     });
 }

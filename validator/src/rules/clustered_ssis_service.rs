@@ -23,8 +23,10 @@ fn check_ssis_is_clustered(survey: &Survey, findings: &mut Findings<'_>) {
     }
     for resource in ssis {
         let name = &survey.resources[resource].name;
-        let message =
-            format!("`{}` runs SSIS as a cluster resource. Microsoft does not recommend this.", name.value);
+        let message = format!(
+            "Integration Services is clustered (resource `{}`), which Microsoft does not recommend",
+            name.value
+        );
         findings.report(&name.value, name.place, message).help(
             "run SSIS on each node outside the cluster, or accept it with [[acknowledge]] rule = \"SSIS001\"",
         );

@@ -1,4 +1,4 @@
-//! CLU071: each replica should have the owner, TRUSTWORTHY, master key and CLR settings that a database uses.
+//! CLU071: each replica should have the instance settings that its databases use.
 
 use callboard_sim::model::flaw::FlawKind;
 
@@ -11,7 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU071",
     name: "database-settings-stay-behind",
     severity: Severity::Warning,
-    summary: "each replica should have the owner, TRUSTWORTHY, master key and CLR settings that a database uses",
+    summary: "each replica should have the instance settings that its databases use",
     grade: Grade::Derived,
     sources: &["start:T-30", "start:T-33", "start:T-34"],
     page: include_str!("database_settings_stay_behind.md"),
@@ -28,6 +28,8 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 | FlawKind::OtherOwner
                 | FlawKind::MasterKeyClosed
                 | FlawKind::ClrDisabled
+                | FlawKind::OtherCollation
+                | FlawKind::AgentDisabled
         )
     });
 }

@@ -2,8 +2,9 @@
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
-use crate::survey::Survey;
 use crate::survey::server_names::split_server_name;
+use crate::survey::{ResourceType, Survey};
+use crate::words::names::same_name;
 
 pub(super) static RULE: Rule = rule! {
     code: "DEL001",
@@ -65,18 +66,29 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
     let nodes = survey.ssis_nodes();
     let Some((sql, ..)) = survey.sql_servers().first() else { return };
     for client in survey.clients.iter().filter(|client| client.node.is_none()) {
-        let Some(typed) = &client.connects_to else { continue };
-        let Some(node) = survey.node(&split_server_name(&typed.value).0) else { continue };
-        if !nodes.contains(&node) {
-            continue;
-        }
-        let (name, sql) = (&survey.nodes[node].name.value, &survey.resources[*sql].name);
+        let typed = client.connects_to.as_ref();
+        // SQL Server's own name leads to the service on its owner node. `hop` assumes it if none is stated.
+        let is_name_of_sql = |host: &str| {
+            let mut names = survey
+                .resources_of_type(ResourceType::NetworkName)
+                .filter(|name| survey.shares_group(*sql, *name));
+            names.any(|name| survey.dns_name(name).is_some_and(|name| same_name(&name, host)))
+        };
+        let place = match typed.map(|typed| split_server_name(&typed.value).0) {
+            Some(host) if !is_name_of_sql(&host) => {
+                let Some(node) = survey.node(&host).filter(|node| nodes.contains(node)) else { continue };
+                format!("`{}`", survey.nodes[node].name.value)
+            }
+            _ if nodes.is_empty() => continue,
+            _ => "a node".to_owned(),
+        };
+        let sql = &survey.resources[*sql].name;
         let message = format!(
-            "users on {} cannot manage packages in msdb: SSIS on `{name}` cannot pass credentials to `{}` (double hop)",
+            "users on {} cannot manage packages in msdb: SSIS on {place} cannot pass credentials to `{}` (double hop)",
             client.name.value, sql.value
         );
         findings
-            .report(&client.name.value, typed.place, message)
+            .report(&client.name.value, typed.map_or(client.name.place, |typed| typed.place), message)
             .help("run Management Studio on that node, or connect to an SSIS service on the client computer")
             .add_related(sql.place, "runs as a separate server");
     }

@@ -36,7 +36,7 @@ fn check_jobs(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(&job.name.value, job.name.place, message)
-                .help("enable it after each failover, or on all replicas with a first step that ends it on a secondary");
+                .help("enable the job after each failover; or enable it everywhere, and have step 1 check for the primary role");
         }
     }
 }

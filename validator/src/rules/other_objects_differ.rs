@@ -1,5 +1,7 @@
 //! CLU060: the instances of a group should have the same logins, jobs and other objects.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 
 use crate::finding::{Findings, Grade, Severity};
@@ -22,9 +24,9 @@ pub(super) static RULE: Rule = rule! {
 const MAX_NAMED: usize = 7;
 
 const DIFFERENCES: [(Difference, &str); 3] = [
-    (Difference::Differs, "not the same"),
-    (Difference::Missing, "missing on one"),
-    (Difference::Disabled, "disabled on one"),
+    (Difference::Differs, "different"),
+    (Difference::Missing, "missing"),
+    (Difference::Disabled, "disabled"),
 ];
 
 fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
@@ -39,6 +41,11 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
         let mut lists = Vec::new();
         for (difference, label) in DIFFERENCES {
             let mut objects = others.iter().filter(|one| one.differences[0].1 == difference);
+            let places: BTreeSet<_> = objects.clone().map(|one| one.differences[0].0).collect();
+            let replicas: Vec<_> = places
+                .into_iter()
+                .map(|on| format!("`{}`", survey.replica_at(group, on).name.value))
+                .collect();
             let named = objects.by_ref().take(MAX_NAMED);
             let mut names: Vec<String> =
                 named.map(|one| format!("{} `{}`", one.kind.info().noun, one.name.value)).collect();
@@ -46,7 +53,7 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
                 names.push(format!("and {more} more"));
             }
             if !names.is_empty() {
-                lists.push(format!("{} ({label})", names.join(", ")));
+                lists.push(format!("{} ({label} on {})", names.join(", "), replicas.join(" or ")));
             }
         }
         let name = &survey.resources[group].name.value;

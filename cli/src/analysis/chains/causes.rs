@@ -3,9 +3,10 @@
 use std::cmp::Reverse;
 
 use callboard_sim::call_chain::{
-    CallChainFix, ChainAnswer, ChainFault, ErrorTrace, FailureCause, Odds, ReportedError, Symptom,
-    TracedCause, Variant,
+    CallChainFix, ChainAnswer, ChainFault, ErrorTrace, FailureCause, NoKerberosReason, Odds, ReportedError,
+    Symptom, TracedCause, Variant,
 };
+use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::model::call::CalledService;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::TicketDecryptionAccount;
@@ -32,6 +33,8 @@ pub(crate) enum Evidence<'a> {
     },
     /// The chain gives the message with another value of a default.
     OtherValue { variant: &'a Variant, earlier_ntlm_hop: Option<usize>, fix: Option<&'a CallChainFix> },
+    /// The directory has SPNs for another port or name than the assumed one, so the assumption may be what is wrong.
+    OtherAddress { owner: FactOwner, fact: ChainFact },
     /// The call fits a known cause that cannot be simulated.
     Row { row: &'static Cause, call: Situation<'a> },
 }
@@ -42,7 +45,10 @@ impl RankedCause<'_> {
         match (&self.evidence, &other.evidence) {
             (Simulated { cause, .. }, Simulated { cause: known, .. }) => cause == known,
             (OtherValue { variant, .. }, OtherValue { variant: known, .. }) => {
-                variant.owner == known.owner && variant.fact == known.fact
+                // Another instance has another port, so these two are one cause.
+                let is_address = |fact| matches!(fact, ChainFact::Port | ChainFact::Instance);
+                variant.owner == known.owner
+                    && (variant.fact == known.fact || is_address(variant.fact) && is_address(known.fact))
             }
             (Row { row, .. }, Row { row: known, .. }) => {
                 row.id == known.id && (self.hop == other.hop || !differs_by_call(row))
@@ -68,10 +74,40 @@ pub(crate) fn rank_causes<'a>(
     // If the message stays whatever the estate leaves out, its stated facts are the cause.
     let is_certain = trace.simulated_at.is_some()
         && trace.best_outcome == answer.outcome
+        && trace.causes.is_empty()
         && found.iter().all(|cause| matches!(cause.evidence, Evidence::Simulated { is_stated: true, .. }));
     if !is_certain {
         found.extend(fitting_rows(error, answer, trace));
         found.extend(trace.causes.iter().map(from_other_value));
+    }
+    if let Some(hop) = answer.outcome.unexplained_ntlm_hop() {
+        add_reasons_for_ntlm(
+            &mut found,
+            Situation {
+                error,
+                route: &answer.route,
+                hop,
+                outcome: &answer.outcome.hops[hop],
+                to: answer.route.endpoint(hop, &answer.role_placement),
+            },
+        );
+    }
+    if trace.simulated_at.is_some() {
+        let chain = SimulatedChain::of(answer);
+        let is_listed = |wanted: &FactOwner, fact| {
+            trace.causes.iter().any(|one| one.variant.owner == *wanted && one.variant.fact == fact)
+        };
+        for (hop, owner, fact) in
+            answer.outcome.failure_causes.iter().filter_map(|cause| chain.doubtful_address(cause))
+        {
+            if !is_listed(&owner, fact) {
+                found.push(RankedCause {
+                    hop,
+                    odds: Odds::Usual,
+                    evidence: Evidence::OtherAddress { owner, fact },
+                });
+            }
+        }
     }
     found.sort_by_key(|cause| Reverse(cause.odds));
     let mut causes = Vec::new();
@@ -83,8 +119,29 @@ pub(crate) fn rank_causes<'a>(
     causes
 }
 
+/// Adds the rows that explain why a call was seen to use NTLM, and puts the other rows last.
+fn add_reasons_for_ntlm<'a>(found: &mut Vec<RankedCause<'a>>, call: Situation<'a>) {
+    if !matches!(call.error.symptom, Symptom::Anonymous | Symptom::AccessDenied) {
+        return;
+    }
+    for cause in found
+        .iter_mut()
+        .filter(|cause| cause.hop > call.hop && matches!(cause.evidence, Evidence::Row { .. }))
+    {
+        cause.odds = cause.odds.min(Odds::Rare);
+    }
+    for row in CAUSES.iter().filter(|row| row.id != "query-on-server" && (row.applies)(&call)) {
+        let evidence = Evidence::Row { row, call };
+        found.extend(row.odds(Symptom::UsesNtlm).map(|odds| RankedCause { hop: call.hop, odds, evidence }));
+    }
+}
+
 /// Returns the faults that the estate states, and that would give another message.
-pub(crate) fn other_faults<'a>(answer: &'a ChainAnswer, trace: &ErrorTrace) -> &'a [FailureCause] {
+pub(crate) fn other_faults<'a>(answer: &'a ChainAnswer, trace: &'a ErrorTrace) -> &'a [FailureCause] {
+    // These remain once the call uses Kerberos.
+    if answer.outcome.unexplained_ntlm_hop().is_some() {
+        return &trace.best_outcome.failure_causes;
+    }
     let fails_otherwise = trace.simulated_at.is_none() && trace.best_outcome.stopped_at_hop.is_some();
     if fails_otherwise { &answer.outcome.failure_causes } else { &[] }
 }
@@ -172,6 +229,32 @@ impl<'a> SimulatedChain<'a> {
         services
             .find(|(hop, service)| service.identity_is_assumed && has_account(*hop))
             .map(|(_, service)| service)
+    }
+
+    /// Returns the assumed port or name behind a missing SPN, if the account has an SPN with another.
+    fn doubtful_address(self, cause: &FailureCause) -> Option<(usize, FactOwner, ChainFact)> {
+        if cause.fault != ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered) {
+            return None;
+        }
+        let (route, hop) = (self.call_route, cause.hop_index);
+        let to = route.endpoint(hop, self.role_placement);
+        let asked = SpnParts::parse(self.outcome.hops[hop].spn.as_ref()?)?;
+        let account = route.directory.account(&to.decrypting_account()?)?;
+        let held = account
+            .spns
+            .iter()
+            .filter_map(|spn| SpnParts::parse(spn))
+            .filter(|held| held.class.eq_ignore_ascii_case(asked.class));
+        // SQL Server registers a second SPN without a port, which says nothing about the port.
+        let held = held.filter(|held| held.port_or_instance.is_some() == asked.port_or_instance.is_some());
+        let differences = held.map(|held| {
+            if held.port_or_instance == asked.port_or_instance {
+                (hop, FactOwner::Call(route.legs[hop].call.index_in_file), ChainFact::Host)
+            } else {
+                (hop, FactOwner::Service(to.service.name.clone()), ChainFact::Port)
+            }
+        });
+        differences.filter(|(_, owner, fact)| !route.states(owner, *fact)).min_by_key(|(.., fact)| *fact)
     }
 
     fn drops_user(self) -> bool {

@@ -3,6 +3,7 @@
 
 mod basis;
 pub(crate) mod causes;
+pub(crate) mod questions;
 pub(crate) mod refresh;
 pub(crate) mod suspects;
 #[cfg(test)]

@@ -159,7 +159,7 @@ fn for_policy(estate: &Estate, role: GroupId, cause: Option<&OfflineCause>) -> V
 fn for_flaws(estate: &Estate, role: GroupId) -> Vec<Edit> {
     let fix = |(resource, flaw): (ResourceId, &Flaw)| match flaw.kind {
         FlawKind::ServiceDisabled => Some(Edit::StartType(flaw.node, flaw.subject.clone(), "Manual")),
-        FlawKind::NodeNotRead | FlawKind::NeedUnknown => None,
+        FlawKind::NodeNotRead | FlawKind::NeedUnknown | FlawKind::NewerVersion => None,
         kind => (kind.info().effect != FlawEffect::Warning).then(|| Edit::FixFlaw(resource, flaw.clone())),
     };
     estate.flaws_of(role).filter_map(fix).collect()

@@ -5,6 +5,7 @@
 
 pub(crate) mod attribution;
 mod candidates;
+pub(crate) mod causes;
 mod edit;
 mod exam;
 mod problem;

@@ -11,6 +11,8 @@ use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::{SettingInfluence, list_unknown_settings};
 use callboard_validator::words::names::{folded, same_name};
 
+use super::takeover::{self, ExclusiveObjection};
+
 /// A fact about a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ReplicaFact {
@@ -30,6 +32,7 @@ pub(crate) struct ReplicaGaps {
 /// All that only one of two estates shows.
 #[derive(Default)]
 pub(crate) struct Exclusive {
+    pub(crate) objections: Vec<ExclusiveObjection>,
     /// The gaps that the other estate is known not to have.
     pub(crate) gaps: Vec<ReplicaGaps>,
     /// The gaps that the other estate could not have shown.
@@ -78,6 +81,7 @@ impl Exclusive {
         let unknown: BTreeSet<_> = estate.unknown.iter().map(|fact| identify(estate, *fact)).collect();
         let is_new = |text: &String| other.import_warnings.iter().all(|known| known.text != *text);
         let mut exclusive = Exclusive {
+            objections: takeover::only_in(estate, other),
             has_more_settings: has_more_checked_starts(estate, other)
                 || list_unknown_settings(other).iter().any(|one| {
                     one.influence == SettingInfluence::DecidesVerdict
@@ -150,6 +154,9 @@ impl Exclusive {
     }
 
     pub(crate) fn knows_more(&self) -> bool {
-        self.has_more_settings || !self.facts.is_empty() || !self.unchecked_gaps.is_empty()
+        self.objections.iter().any(|one| one.is_unknown_in_other)
+            || self.has_more_settings
+            || !self.facts.is_empty()
+            || !self.unchecked_gaps.is_empty()
     }
 }

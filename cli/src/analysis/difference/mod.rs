@@ -11,6 +11,7 @@ mod lasting_changes;
 mod outcomes;
 pub mod runs;
 pub(crate) mod summary;
+pub(crate) mod takeover;
 
 pub(crate) use lasting_changes::lasting_changes;
 

@@ -215,8 +215,8 @@ fn describe_identity_at_sql(case: &Case, outcome: &HopTrace) -> String {
 fn hop_step_to_entry(step: &callboard_sim::delegation::step::HopStep) -> TimelineEntry {
     let result = match (step.refusal(), step.ticket()) {
         (Some(refusal), _) => format!("refused: {refusal}"),
-        (None, Some(ticket)) if ticket.flags.names().is_empty() => "ticket issued".to_owned(),
-        (None, Some(ticket)) => format!("ticket issued, {}", ticket.flags.names().join(", ")),
+        (None, Some(ticket)) if ticket.flags.forwardable => "forwardable ticket issued".to_owned(),
+        (None, Some(_)) => "ticket issued".to_owned(),
         (None, None) => "accepted".to_owned(),
     };
     let (from, to, who) = (&step.from, &step.to, &step.acting_as);

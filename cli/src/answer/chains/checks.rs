@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use callboard_sim::call_chain::{CallRoute, ServiceEndpoint};
 use callboard_sim::model::call::{Call, short_host_name};
-use callboard_sim::model::fact::FactOwner;
+use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::ServiceType;
 
 use super::cmdlets::{account_argument, account_cmdlet, dsacls, sqlcmd};
@@ -23,6 +23,41 @@ pub(crate) fn place(run_on: Option<&str>) -> String {
         None => String::new(),
         Some(CONTROLLER) => format!(" on {CONTROLLER}"),
         Some(computer) => format!(" on {}", display_host(computer)),
+    }
+}
+
+/// Returns the output of a fact's check which confirms that the fact is the cause.
+pub(super) fn confirming_output(fact: ChainFact) -> &'static str {
+    use ChainFact::*;
+    match fact {
+        KdcUpdate => "an old installation date",
+        DefaultEncTypes | KdcEncTypes | EncTypes => "a value without RC4 (4) or without AES (24)",
+        Ntlm => "a value above 0",
+        SpnHolders => "no account, the wrong one, or two",
+        OneWay => "Inbound or Outbound",
+        TgtDelegation | SelectiveAuthentication | CredentialGuard => "True",
+        NameSuffixes => "an entry for the server's DNS suffix",
+        AccountControl => "that setting",
+        Spns => "a missing or misplaced SPN",
+        AllowedToDelegateTo => "a list without the target's SPN",
+        AllowedToAct | AllowedToAuthenticate | TokenGroupsReadable => "no entry for the caller or its groups",
+        MemberOf => "that group membership",
+        HasAesKeys => "a date before the domain had Windows Server 2008",
+        User | ServiceAccount => "another account",
+        Computer => "the server's name",
+        Forwardable => "a krbtgt ticket without the forwardable flag",
+        ImpersonationLevel => "an impersonation level other than Delegation",
+        ForwardsTicket => "no entry that allows delegation",
+        AcceptedProtocols | OfferedProtocol => "only that protocol",
+        Port | Instance => "another port or instance",
+        KernelMode => "useKernelMode=false",
+        AppPoolCredentials => "that value of useAppPoolCredentials",
+        Host => "another name, or no entry for the server",
+        CnameOf => "a second name",
+        CallAs => "that way of logging on",
+        IncludePortInSpn | Driver => "an SPN in that form",
+        AutomaticLogon => "Internet, or no ticket",
+        ExecuteAs => "a TSQL step",
     }
 }
 

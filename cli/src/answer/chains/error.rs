@@ -3,8 +3,10 @@
 use callboard_sim::call_chain::{ChainAnswer, Odds, ReportedError};
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_validator::document::keys::Key;
 
+use super::checks::confirming_output;
 use super::cmdlets::{account_cmdlet, sql_address};
 use super::facts::describe_assumed_account;
 use super::fixes::describe_fix;
@@ -43,6 +45,13 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
             }
             cause
         }
+        Evidence::OtherAddress { owner, fact } => {
+            let text = format!(
+                "the SPNs in the directory suggest another port or name, but callboard assumes that {}",
+                chain.describe_fact(owner, *fact).assumed
+            );
+            chain.cause_from_fact(owner, *fact, ranked, text)
+        }
         Evidence::Row { row, call } => describe_row(row, ranked.odds, call),
     }
 }
@@ -68,6 +77,17 @@ impl CallChainDescriber<'_> {
             run_on: check.run_on,
             message: self.outcome.error_message.clone(),
             cure: None,
+            confirmed_by: confirming_output(fact),
+            is_settled_by_answer: matches!(
+                fact,
+                ChainFact::Spns
+                    | ChainFact::SpnHolders
+                    | ChainFact::AllowedToDelegateTo
+                    | ChainFact::AllowedToAct
+                    | ChainFact::AccountControl
+                    | ChainFact::MemberOf
+                    | ChainFact::EncTypes
+            ),
             cautions: Vec::new(),
             caution_clauses: Vec::new(),
             is_stated: false,
@@ -97,6 +117,8 @@ fn describe_row(row: &Cause, odds: Odds, call: &Situation<'_>) -> ErrorCauseV1 {
         },
         message: None,
         cure: Some(fill(row.cure, &in_text)),
+        confirmed_by: row.sign,
+        is_settled_by_answer: false,
         cautions: Vec::new(),
         caution_clauses: Vec::new(),
         is_stated: false,
@@ -145,6 +167,9 @@ fn name_of(placeholder: &str, call: &Situation<'_>) -> String {
         "server" => short_host_name(call.to.computer).to_owned(),
         "host" => call.to.called_host(call.call()),
         "instance" => sql_address(call.to),
+        "calling-instance" => {
+            sql_address(call.route.endpoint(call.hop.saturating_sub(1), &RolePlacement::default()))
+        }
         "host-spn" => format!("HOST/{}", call.to.full_name()),
         "spn" => call.outcome.spn.clone().unwrap_or_else(|| call.to.canonical_spn()),
         "spn-without-port" => call.to.spn_without_port(call.call()).unwrap_or_default(),

@@ -197,7 +197,7 @@ impl Subject<'_> {
                     format!("Credential Guard is off for {client}, although it is the default in Windows 11")
                 },
                 format!(
-                    "Credential Guard keeps the TGT of {client} on the computer, as is the default in Windows 11"
+                    "Credential Guard is on for {client} (the default in Windows 11), which blocks unconstrained delegation"
                 ),
                 self.read_credential_guard(),
             ),
@@ -219,7 +219,9 @@ impl Subject<'_> {
             }
             Fact::ForwardsTicket => row(
                 format!("{client} forwards the TGT to trusted servers, and to no others"),
-                format!("the program of {client} does not ask for delegation, so it sends no TGT"),
+                format!(
+                    "the program of {client} does not ask for delegation, so unconstrained delegation gets no TGT"
+                ),
                 self.read_logons(),
             ),
             Fact::ServiceAccount => row(
@@ -263,9 +265,11 @@ impl Subject<'_> {
                 self.read_authentication(),
             ),
             Fact::Host => row(
-                format!("{from} calls {service} as {host}, not by an alias, a short name or an address"),
                 format!(
-                    "{from} calls {service} by an alias, a short name or an address, and so asks for another SPN"
+                    "{from} connects to {service} as {host}, not with an alias, short name or IP address"
+                ),
+                format!(
+                    "{from} connects to {service} with an alias, short name or IP address that has no matching SPN"
                 ),
                 self.read_called_name(),
             ),

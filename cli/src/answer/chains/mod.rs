@@ -7,6 +7,7 @@ pub(super) mod error;
 mod facts;
 mod fixes;
 mod program_steps;
+mod questions;
 mod refresh;
 pub(crate) mod result;
 mod steps;

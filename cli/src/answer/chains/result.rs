@@ -15,6 +15,7 @@ use super::error::describe_ranked_cause;
 use super::fixes::describe_fix;
 use super::wording::CallChainDescriber;
 use crate::analysis::chains::causes::{other_faults, rank_causes};
+use crate::analysis::chains::questions::{Reply, next_question};
 use crate::analysis::chains::without_repeats;
 use crate::json::chains::{
     BrokenChainV1, ChainBaselineV1, ChainClauses, ChainErrorV1, ChainHopV1, ChainQuestionV1, ChainV1,
@@ -41,19 +42,22 @@ pub(crate) fn from_regression(estate: &Estate, change: &ChainRegression) -> Chai
 }
 
 /// Converts the result of a chain of calls to JSON, with a message taken as a fact.
-pub(crate) fn with_error(estate: &Estate, answer: &ChainAnswer, reported: &ReportedError) -> ChainV1 {
+pub(crate) fn with_error(
+    estate: &Estate,
+    answer: &ChainAnswer,
+    reported: &ReportedError,
+    replies: &[Reply],
+) -> ChainV1 {
     let mut chain = from_answer(estate, answer);
     let Some(trace) = &answer.error_trace else { return chain };
     let wording = CallChainDescriber::of(answer);
     let others: Vec<StepV1> =
         other_faults(answer, trace).iter().map(|cause| wording.describe_cause(cause)).collect();
+    let ranked = rank_causes(reported, answer, trace);
     let error = ChainErrorV1 {
         hops: trace.hops.iter().map(|hop| hop + 1).collect(),
         simulated: trace.simulated_at.is_some(),
-        causes: rank_causes(reported, answer, trace)
-            .iter()
-            .map(|cause| describe_ranked_cause(answer, cause))
-            .collect(),
+        causes: ranked.iter().map(|cause| describe_ranked_cause(answer, cause)).collect(),
         other_faults: others.iter().map(cause_to_sentence).collect(),
     };
     if trace.outcome != answer.outcome {
@@ -68,6 +72,8 @@ pub(crate) fn with_error(estate: &Estate, answer: &ChainAnswer, reported: &Repor
     }
     chain.clauses.other_faults = others;
     chain.error = Some(error);
+    chain.next_question =
+        next_question(&answer.route, &ranked, replies).map(|question| wording.describe_question(question));
     chain
 }
 
@@ -244,6 +250,7 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
         kerberos_fix: None,
         question: None,
         error: None,
+        next_question: None,
         doubts,
         doubtful_defaults: Vec::new(),
         before: None,

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::Defect;
 
@@ -17,12 +18,30 @@ use crate::text::phrases::{display_duration, display_host, join_list, singular_o
 /// Fills in `summary`, `fix` and `command`.
 pub(super) fn describe(estate: &Estate, defect: &Defect, problem: &mut ProblemV1) {
     problem.summary = summarize(estate, defect);
+    if let Some(service) = service_installed_nowhere(estate, defect) {
+        problem.fix =
+            vec![format!("correct the service name, or install the service: no node has `{service}`")];
+        return;
+    }
     problem.fix = vec![advise(estate, defect)];
     problem.command = match defect {
         Defect::Offline(..) => Some("Get-ClusterLog -TimeSpan 60".to_owned()),
         Defect::NodePaused(_) => Some("Resume-ClusterNode".to_owned()),
         _ => None,
     };
+}
+
+/// Finds a reason for an offline resource that needs no look at the cluster log.
+fn service_installed_nowhere<'a>(estate: &'a Estate, defect: &Defect) -> Option<&'a str> {
+    let Defect::Offline(_, resources) = defect else { return None };
+    resources.iter().find_map(|resource| match &estate.resources[*resource].kind {
+        ResourceKind::GenericService { service_name, installed, .. }
+            if installed.iter().all(Option::is_none) =>
+        {
+            Some(service_name.as_str())
+        }
+        _ => None,
+    })
 }
 
 fn summarize(estate: &Estate, defect: &Defect) -> String {

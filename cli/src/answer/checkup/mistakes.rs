@@ -127,13 +127,13 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
         ),
         (HarmedObject::Role(role), Damage::Outage(Some(OfflineCause::OutOfReach(_)))) => {
             format!(
-                "{} {} Online, but not working, if {lost} fails",
+                "if {lost} fails, {} {} Online, but not working",
                 format_role(estate, role),
                 verb("is", "can be")
             )
         }
         (HarmedObject::Role(role), Damage::NotWorking(gaps)) => format!(
-            "{} {} Online on {}, but not working, if {lost} fails",
+            "if {lost} fails, {} {} Online on {}, but not working",
             format_role(estate, role),
             verb("is", "can be"),
             other_side::name_replica(gaps)

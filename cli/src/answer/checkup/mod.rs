@@ -1,5 +1,6 @@
 //! Words the problems of a cluster and their remedies, the same way for every command.
 
+mod causes;
 mod defects;
 mod doubts;
 mod mistakes;
@@ -16,6 +17,7 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 
+pub(crate) use self::causes::{describe_causes, describe_first_doubt};
 pub(crate) use self::doubts::deciding_facts;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan};
@@ -161,6 +163,8 @@ pub(super) fn describe_empty_plan(problems: &ProblemsV1) -> &'static str {
         "the problems need manual work or a decision"
     } else if !problems.undecided.is_empty() {
         "no problem was found, but some facts are missing"
+    } else if problems.other_warnings > 0 {
+        "no failover problem to fix; `callboard report` lists warnings that need your decision"
     } else {
         "the cluster has no problem to fix"
     }

@@ -89,6 +89,10 @@ fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
 fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
     let node = |id: &NodeId| format_node(estate, *id);
     match edit {
+        // One edit corrects every such value of the resource, and the help names only one.
+        Edit::Suggestion(finding) if finding.code == "SSIS022" => {
+            "use the service name, registry key and paths of the installed SSIS version".to_owned()
+        }
         // The help on a checkpoint also asks for work that the checkpoint makes needless.
         Edit::Suggestion(finding) => match &finding.suggestion[..] {
             [FileEdit::Estate(EstateEdit::Checkpoint { resource, key })] => {

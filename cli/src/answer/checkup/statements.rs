@@ -104,7 +104,7 @@ pub(super) fn fix(one: &ProblemV1) -> Statement {
     if one.fix.is_empty() {
         return Statement::verbatim(LabelV1::Fix, &one.advice);
     }
-    let lead = if one.remedy == RemedyV1::Decision { "your decision: " } else { "" };
+    let lead = if one.remedy == RemedyV1::Decision { "manual step: " } else { "" };
     let fix = Statement::new(LabelV1::Fix, format!("{lead}{}", one.fix.join("; then ")))
         .with_commands(one.command.iter().map(CommandV1::on_server))
         .with_remarks(one.result.iter().map(|result| format!("{result} (simulated)")))

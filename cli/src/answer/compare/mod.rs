@@ -14,7 +14,7 @@ use crate::json::comparison::{CellV1, ComparisonV1, ValuePerEstateV1, ValueV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
-const MAX_NOTES: usize = 2;
+const MAX_NOTES: usize = 1;
 
 /// The labels for each row of the `compare` table: its heading, and a phrase that states the advantage of the
 /// best way of hosting SSIS in that row. The last row is not in the JSON result.
@@ -23,7 +23,7 @@ const COMPARISON_ROW_LABELS: [(&str, &str); 6] = [
     ("Node overload in normal operation", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
     ("SSIS can't reach msdb during a SQL Server restart", "msdb is unavailable to SSIS for less time"),
-    ("SSIS is offline when it moves", "SSIS moves faster"),
+    ("SSIS is offline when it moves", "SSIS is offline for less time"),
     ("SQL Server is offline when SSIS moves", "SQL Server has less downtime when SSIS moves"),
 ];
 
@@ -66,7 +66,9 @@ pub(crate) fn comparison_answer(
         answer.table.columns.push(heading.to_owned());
     }
     answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
-    answer.add(Statement::to_do("choose by your priorities in the table; Microsoft recommends running SSIS on each node, outside the cluster"));
+    answer.add(Statement::to_do(
+        "choose by your priorities; Microsoft recommends SSIS on each node, outside the cluster",
+    ));
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
     answer.assumed = inputs
         .filter(|input| input.assumed)

@@ -8,14 +8,20 @@ use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::wording::{display_server, service_on_server};
 use crate::answer::{Answer, Headline, Priority, Statement, Weight};
 use crate::json::advice::AdviceV1;
-use crate::json::chains::{ChainErrorV1, ChainV1, ErrorCauseV1};
+use crate::json::chains::{ChainErrorV1, ChainV1, ErrorCauseV1, NextQuestionV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::text::count_with_noun;
-use crate::text::phrases::join_list;
+use crate::text::phrases::{join_list, quote_argument};
 
-/// The most causes that fit a screen, alone and beside the steps of a fix.
-const MAX_CAUSES: usize = 7;
-const MAX_CAUSES_BESIDE_FIX: usize = 4;
+const MAX_CAUSES: usize = 3;
+
+/// The way to hand the output of a question or a check back.
+pub(crate) struct FollowUp {
+    /// The file in which to save it.
+    pub(crate) file: String,
+    /// The arguments of the call that reads it, with the message and the earlier answers.
+    pub(crate) arguments: String,
+}
 
 /// Lists the chains that the message can be about, beginning with the one that explains it best.
 pub(crate) fn rank_by_error(chains: &[ChainV1]) -> Vec<(&ChainV1, &ChainErrorV1)> {
@@ -24,13 +30,18 @@ pub(crate) fn rank_by_error(chains: &[ChainV1]) -> Vec<(&ChainV1, &ChainErrorV1)
     meant
 }
 
-pub(crate) fn error_answer(file: &str, chains: &[ChainV1], reported: &ReportedError) -> Answer {
+pub(crate) fn error_answer(
+    file: &str,
+    chains: &[ChainV1],
+    reported: &ReportedError,
+    follow_up: &FollowUp,
+) -> Answer {
     let meant = rank_by_error(chains);
     let mut answer = match meant.first() {
         _ if reported.symptom == Symptom::Unknown => unknown_message(),
         None => no_such_call(reported),
         Some((chain, error)) => {
-            let mut answer = causes_answer(file, chain, error, reported.symptom);
+            let mut answer = causes_answer(file, chain, error, reported.symptom, follow_up);
             let others =
                 meant.iter().filter(|(other, _)| other.path != chain.path && !other.after_failover).count();
             if others > 0 {
@@ -45,7 +56,7 @@ pub(crate) fn error_answer(file: &str, chains: &[ChainV1], reported: &ReportedEr
     answer
 }
 
-fn unknown_message() -> Answer {
+pub(super) fn unknown_message() -> Answer {
     let headline = Headline::new(ToneV1::Unknown, "UNKNOWN MESSAGE");
     let mut answer =
         Answer::new(headline.saying("callboard does not recognize this message as a logon error"));
@@ -68,7 +79,13 @@ fn no_such_call(reported: &ReportedError) -> Answer {
     answer
 }
 
-fn causes_answer(file: &str, chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> Answer {
+fn causes_answer(
+    file: &str,
+    chain: &ChainV1,
+    error: &ChainErrorV1,
+    symptom: Symptom,
+    follow_up: &FollowUp,
+) -> Answer {
     let verdict = match chain.failing_hop {
         _ if symptom == Symptom::UsesNtlm => Headline::new(ToneV1::Caution, "USES NTLM"),
         Some(hop) => Headline::new(ToneV1::Bad, format!("FAILS AT HOP {hop}")),
@@ -79,7 +96,8 @@ fn causes_answer(file: &str, chain: &ChainV1, error: &ChainErrorV1, symptom: Sym
     statements::add_path(&mut answer, chain);
     let warn = |fault: &StepV1| {
         let clause = format!("the file shows another problem: {}", fault.text);
-        vec![Statement::new(LabelV1::Warning, clause).with_commands(fault.commands.clone())]
+        let commands = fault.commands.iter().filter(|_| chain.next_question.is_none()).cloned();
+        vec![Statement::new(LabelV1::Warning, clause).with_commands(commands)]
     };
     answer.add_first(1, chain.clauses.other_faults.iter().map(warn).collect());
     let Some(first) = error.causes.first() else {
@@ -91,23 +109,50 @@ fn causes_answer(file: &str, chain: &ChainV1, error: &ChainErrorV1, symptom: Sym
         return answer;
     };
     let fix = chain.clauses.fixes.first().or(chain.clauses.kerberos_fix.as_ref());
-    add_causes(&mut answer, &error.causes, if fix.is_some() { MAX_CAUSES_BESIDE_FIX } else { MAX_CAUSES });
-    statements::add_question(&mut answer, chain);
-    if let Some(fix) = fix {
-        statements::add_fix(&mut answer, chain, fix, if first.is_stated { "" } else { "for cause 1: " });
+    let question = chain.next_question.as_ref();
+    add_causes(&mut answer, &error.causes, question.is_none());
+    let condition = if first.is_stated { "" } else { "for cause 1: " };
+    match fix {
+        // No change is proposed on a guess while a question can settle it.
+        Some(fix) if question.is_some() || !first.is_stated => {
+            let group = statements::fix_with_warnings(chain, fix, condition);
+            answer.add_group(group.into_iter().map(|one| one.weighing(Weight::Verbose)).collect());
+            let brief = Statement::new(
+                LabelV1::Fix,
+                format!("{condition}{}; -v shows the steps and their risks", fix.change),
+            );
+            answer.add_all(question.is_none().then(|| brief.weighing(Weight::Count).without_advice()));
+        }
+        Some(fix) => statements::add_fix(&mut answer, chain, fix, condition),
+        None => {}
     }
     for (number, cause) in (1..).zip(&error.causes) {
-        let weight = if number == 1 && fix.is_none() { Weight::Normal } else { Weight::Verbose };
+        let weight =
+            if number == 1 && fix.is_none() && question.is_none() { Weight::Normal } else { Weight::Verbose };
         answer.add_group(fix_for_cause(number, cause).into_iter().map(|one| one.weighing(weight)).collect());
     }
-    if error.causes.iter().any(|cause| cause.table.is_some() && !cause.is_stated)
-        && statements::example_name(file).is_none()
-    {
-        statements::suggest_collector(&mut answer, file, "confirm the cause before any change");
+    if let Some(question) = question {
+        ask(&mut answer, file, question, follow_up);
+        return answer;
+    }
+    statements::add_question(&mut answer, chain);
+    if !first.is_stated && first.is_settled_by_answer {
+        let clause = format!("run check 1, save its command line and output as {}, then run", follow_up.file);
+        answer.suggest(Priority::Fetch, &clause, &follow_up.arguments);
     } else if !first.is_stated || fix.is_none() {
         answer.add(Statement::next(Priority::Fetch, "confirm the cause first, with its command above"));
     }
     answer
+}
+
+fn ask(answer: &mut Answer, file: &str, question: &NextQuestionV1, follow_up: &FollowUp) {
+    let collector = format!("hop {} --collector -o collect-chain.ps1", quote_argument(file));
+    let preparation = question.needs_collector.then(|| CommandV1::callboard(collector));
+    let commands = preparation.into_iter().chain(question.command.lines().map(CommandV1::on_server));
+    answer.add(Statement::to_do(format!("{} (read-only)", question.text)).with_commands(commands));
+    let clause =
+        format!("save the output as {} (an empty file skips the question), then run", follow_up.file);
+    answer.suggest(Priority::Fetch, &clause, &follow_up.arguments);
 }
 
 fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String {
@@ -132,6 +177,7 @@ fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String 
         Symptom::Anonymous => {
             format!("{from} cannot pass the user's credentials to {}", display_server(&hop.to_computer))
         }
+        Symptom::NoLoginMapping => format!("{from} has no credentials to use for {to}"),
         Symptom::LoginFailed | Symptom::Forbidden => {
             format!("{to} authenticates the caller from {from}, but denies that account access")
         }
@@ -139,25 +185,36 @@ fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String 
     }
 }
 
-fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], limit: usize) {
+/// Lists the likeliest causes. While a question is open, their checks are left to `-v`.
+fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool) {
+    let instruction =
+        |cause: &ErrorCauseV1| format!("check{} for {}", place(cause.run_on.as_deref()), cause.confirmed_by);
     let check = |cause: &ErrorCauseV1| {
-        let clause = match &cause.run_on {
-            Some(computer) => format!("{}; check{}", cause.text, place(Some(computer))),
-            None => cause.text.clone(),
+        let clause = if cause.is_stated {
+            format!("{}; to confirm{}", cause.text, place(cause.run_on.as_deref()))
+        } else {
+            format!("{}; {}", cause.text, instruction(cause))
         };
         StepV1::new(clause, [CommandV1::on_server(&cause.command)])
     };
-    let shown = causes.iter().take(limit).filter(|cause| cause.odds > Odds::Remote).count().max(1);
+    let is_settled = shows_checks && causes[0].is_stated;
+    let is_shown = |cause: &&ErrorCauseV1| cause.odds > Odds::Remote && (cause.is_stated || !is_settled);
+    let shown = causes.iter().take(MAX_CAUSES).take_while(is_shown).count().max(1);
     let lead = match causes {
-        [first, ..] if first.is_stated => "according to the file, with a command to confirm it",
-        [_] => "the only one that fits, with a command to confirm it",
-        _ => "most likely first, each with a command to confirm it",
+        _ if is_settled => "according to the facts that you gave",
+        [_] => "the only one that fits",
+        _ => "most likely first",
     };
     let rest =
         if shown < causes.len() { format!("; {} more (-v)", causes.len() - shown) } else { String::new() };
-    let mut group = vec![
-        Statement::new(LabelV1::Cause, format!("{lead}{rest}")).with_steps(causes[..shown].iter().map(check)),
-    ];
+    let steps = causes[..shown]
+        .iter()
+        .map(|cause| if shows_checks { check(cause) } else { StepV1::new(&cause.text, []) });
+    let mut group = vec![Statement::new(LabelV1::Cause, format!("{lead}{rest}")).with_steps(steps)];
+    for (number, cause) in (1..).zip(&causes[..shown]).filter(|_| !shows_checks) {
+        let statement = Statement::new(LabelV1::Cause, format!("for cause {number}, {}", instruction(cause)));
+        group.push(statement.with_commands([CommandV1::on_server(&cause.command)]).weighing(Weight::Verbose));
+    }
     for (number, StepV1 { text, commands }) in (1..).zip(causes.iter().map(check)).skip(shown) {
         group.push(
             Statement::new(LabelV1::Cause, format!("({number}) {text}"))

@@ -3,6 +3,7 @@
 pub(crate) mod chains;
 pub(crate) mod error;
 pub(crate) mod package_stores;
+pub(crate) mod ssis_error;
 pub(crate) mod statements;
 pub(crate) mod tables;
 

@@ -12,6 +12,8 @@ use crate::text::phrases::{display_host, quote_argument};
 
 /// The number of deciding defaults that are shown for a chain that works.
 const LIKELIEST_DEFAULTS: usize = 3;
+const STEPS_THAT_FILL_A_SCREEN: usize = 5;
+const MAX_NAMED_ADMINISTRATORS: usize = 2;
 const MAX_ALTERNATIVE_FIXES: usize = 2;
 
 /// Returns the verdict word and its tone, to which the caller adds the clause.
@@ -77,6 +79,12 @@ pub(crate) fn fix_with_warnings(chain: &ChainV1, fix: &FixClauses, lead: &str) -
 }
 
 pub(crate) fn handover(fix: &FixClauses) -> Statement {
+    if fix.who.len() > MAX_NAMED_ADMINISTRATORS {
+        return Statement::next(
+            Priority::Proceed,
+            "hand the fix to your administrators; --show fixes says who can do each step",
+        );
+    }
     Statement::next(Priority::Proceed, format!("hand the fix to {}", fix.who.join("; and to ")))
 }
 
@@ -130,8 +138,11 @@ pub(super) fn suggest_collector(answer: &mut Answer, file: &str, purpose: &str) 
 pub(super) fn add_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
     let is_asked = |key: &str| chain.question.as_ref().is_some_and(|question| question.key == key);
     let defaults: Vec<_> = chain.doubtful_defaults.iter().filter(|default| !is_asked(default.key)).collect();
-    let shown =
-        if chain.arrival.is_success() && chain.kerberos_fix.is_none() { LIKELIEST_DEFAULTS } else { 1 };
+    let shown = match chain.clauses.fixes.first() {
+        Some(fix) if fix.steps.len() >= STEPS_THAT_FILL_A_SCREEN => 0,
+        _ if chain.arrival.is_success() && chain.kerberos_fix.is_none() => LIKELIEST_DEFAULTS,
+        _ => 1,
+    };
     for (rank, default) in defaults.iter().enumerate().take(LIKELIEST_DEFAULTS) {
         answer.add(default_with_check(default).weighing(if rank < shown {
             Weight::Normal
@@ -166,7 +177,7 @@ pub(crate) fn message_and_assumptions(chain: &ChainV1) -> Vec<Statement> {
 }
 
 /// Returns the name by which `callboard example` knows a shipped file.
-pub(super) fn example_name(file: &str) -> Option<&str> {
+fn example_name(file: &str) -> Option<&str> {
     let path = file.strip_prefix(BUILT_IN_FILE_PREFIX)?;
     Some(path.rsplit('/').next().unwrap_or(path).trim_end_matches(".toml"))
 }

@@ -154,7 +154,7 @@ fn to_block(mut table: TableV1) -> Option<BlockV1> {
     Some(BlockV1::Table { table })
 }
 
-pub(super) fn unquote(text: &str) -> String {
+pub(crate) fn unquote(text: &str) -> String {
     spans(text).map(without_needless_quotes).collect()
 }
 

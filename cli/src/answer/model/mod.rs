@@ -18,6 +18,7 @@ use callboard_sim::verdict::SettingInfluence;
 
 use self::fetch::Source;
 pub(crate) use self::headline::Headline;
+pub(crate) use self::layout::unquote;
 use self::layout::{Group, Layout};
 pub(crate) use self::statement::{Priority, Statement, Subject, Weight};
 pub(crate) use self::unknown::{Topic, Unknown};
@@ -28,7 +29,6 @@ use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::reasons::VerdictReasonV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::quote_argument;
 
 /// A short answer while it is being built. [`AnswerV1`] describes the fields that it passes on.
 #[derive(Clone, Default)]
@@ -167,26 +167,14 @@ impl Answer {
         self.assumed.extend(other.assumed);
     }
 
-    /// Adds the answer about one of several files, the worst of which comes first. Only its verdict and the
-    /// statements under `labels` get lines.
-    pub(crate) fn append_digest(&mut self, file: &str, mut other: Answer, labels: &[LabelV1]) {
+    /// Adds the answer about one of several files to the sentences and the advice. It gets no lines.
+    pub(crate) fn append_digest(&mut self, file: &str, mut other: Answer) {
         let Some(Headline { word, clause, tone, .. }) = other.headline.clone() else { return };
-        if self.groups.is_empty() {
-            let report = format!("report {}", quote_argument(file));
-            self.suggest(Priority::Look, "see the full answer for the first of them", report);
-        }
         layout::sort(&mut other.groups, tone);
-        let mut group = vec![Statement::verbatim(
-            LabelV1::Result,
-            format!("{file}: {word}  {}", layout::unquote(&clause)),
-        )];
-        for mut statement in other.groups.into_iter().flatten() {
-            if !labels.contains(&statement.label) {
-                if statement.weight == Weight::Count {
-                    continue;
-                }
-                statement.weight = Weight::Verbose;
-            }
+        let verdict = Statement::verbatim(LabelV1::Result, format!("{file}: {word}  {}", unquote(&clause)));
+        let mut group = vec![verdict.weighing(Weight::Verbose)];
+        for mut statement in other.groups.into_iter().flatten().filter(|one| one.weight != Weight::Count) {
+            statement.weight = Weight::Verbose;
             if statement.advice.is_some() {
                 statement = statement.introduced_by(&format!("for {file}, "));
             }

@@ -216,7 +216,10 @@ fn action_phrases(estate: &Estate, mut actions: &[&Action]) -> Vec<Phrase> {
                 }
             }
             1 => Phrase::Order(format!("patch {}", patched[0])),
-            _ => Phrase::Order(format!("patch {} in turn", join_list(patched.iter().cloned(), "and"))),
+            _ => Phrase::Order(format!(
+                "start a rolling patch of {}",
+                join_list(patched.iter().cloned(), "and")
+            )),
         });
         follows_patch = !patched.is_empty();
     }

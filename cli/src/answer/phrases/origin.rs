@@ -18,7 +18,7 @@ pub(crate) fn import_warnings(estate: &Estate) -> impl Iterator<Item = Statement
 }
 
 pub(crate) fn describe_answers(estate: &Estate) -> Option<String> {
-    let clause = "this rests on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it";
+    let clause = "this is based on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it";
     estate.is_from_answers.then(|| clause.to_owned())
 }
 

@@ -55,12 +55,12 @@ pub(crate) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Ve
         let again =
             if risks.iter().all(|risk| matches!(risk.fault, Action::Fail(_))) { " again" } else { "" };
         format!(
-            "{when}, {} must not fail{again}: {}",
+            "{when}, {} if {} failed{again}",
+            describe_consequences(estate, &risks),
             join_list(
                 risks.iter().map(|risk| failing_component(estate, &risk.fault)).collect::<BTreeSet<_>>(),
-                "and"
-            ),
-            describe_consequences(estate, &risks)
+                "or"
+            )
         )
     };
     let mut clauses: Vec<String> = node_sets.iter().take(MAX_RISK_CLAUSES).map(clause).collect();

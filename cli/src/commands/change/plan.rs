@@ -267,7 +267,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
     {
         writeln!(
             io.err,
-            "callboard: {}",
+            "error: {}",
             printable(&format!("the estates describe two clusters, {one} and {other}; a plan changes one"))
         )?;
         return Ok(None);

@@ -161,7 +161,7 @@ impl ExplainInput {
 pub(super) fn shipped_logs(word: &str) -> Option<Vec<String>> {
     let name = word.trim().strip_prefix(BUILT_IN_FILE_PREFIX)?;
     let Ok(BuiltInFileOrFolder::Folder(paths)) = library::find_built_in_entry(name) else { return None };
-    let are_logs = paths.iter().all(|path| path.starts_with(library::LOGS_FOLDER));
+    let are_logs = paths.iter().all(|path| path.starts_with(library::LOGS_FOLDER) || path.ends_with(".log"));
     are_logs.then(|| paths.iter().map(|path| format!("{BUILT_IN_FILE_PREFIX}{path}")).collect())
 }
 

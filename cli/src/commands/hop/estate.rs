@@ -4,13 +4,13 @@
 use std::path::PathBuf;
 
 use callboard_sim::call_chain::{
-    self, CallRoute, ChainAnswer, ChainQuery, MAX_SIMULATIONS_PER_QUERY, ReportedError,
+    self, CallRoute, ChainAnswer, ChainQuery, MAX_SIMULATIONS_PER_QUERY, ReportedError, Symptom,
 };
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::seats::with_client_on_each_node;
+use callboard_sim::second_hop::seats::{assume_server_name, with_client_on_each_node};
 use callboard_sim::second_hop::table::{MAX_ROWS, Row, table};
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
@@ -18,19 +18,26 @@ use clap::ValueEnum;
 use super::KdcOption;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
+use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
 use crate::answer::{self, Answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
+use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
+use crate::json::parts::LabelV1;
+use crate::reference::messages::logon::{recognize, recognize_for_ssis};
 use crate::render;
 use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
 use crate::render::layout::LayoutWriter;
+use crate::text::phrases::quote_argument;
+
+const MAX_REMARKS: usize = 2;
 
 /// The options of `hop ESTATE`.
 #[derive(Debug, clap::Args)]
@@ -43,6 +50,9 @@ pub struct Args {
     /// List the causes of this error message; also a file that has it, or `-` for standard input
     #[arg(long, value_name = "TEXT", allow_hyphen_values = true, conflicts_with_all = ["collector", "ntlm", "kdc_update"])]
     error: Option<String>,
+    /// A file with the output of a question or a check of --error; may be repeated
+    #[arg(long = "answer", value_name = "FILE")]
+    answers: Vec<PathBuf>,
     /// Print a read-only PowerShell script that collects the facts about the chains, for `import`
     #[arg(long, conflicts_with_all = ["clients", "targets", "as_stated", "fail_on", "format"])]
     collector: bool,
@@ -117,7 +127,15 @@ enum HopsFormat {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
     let name = inputs::resolve_estate(path, io)?;
-    let error = args.error.as_ref().map(|argument| super::message::read(argument, &name, io)).transpose()?;
+    let message =
+        args.error.as_ref().map(|argument| super::message::read(argument, &name, io)).transpose()?;
+    let answers = super::answers::apply(&args.answers, &name, io)?;
+    let mut error = message.as_deref().map(recognize);
+    if let Some(error) =
+        error.as_mut().filter(|error| error.symptom == Symptom::Anonymous && answers.lacks_login_mapping)
+    {
+        error.symptom = Symptom::NoLoginMapping;
+    }
     let (mut estate, report) = read_estate_cluster_optional(&name, io)?;
     if args.collector {
         return super::collector::print_script(&name, &estate, &report, io);
@@ -127,11 +145,21 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     // Without SSIS, an estate with calls has nobody who could open a package store.
     let has_stores = estate.call_graph.calls.is_empty() || has_ssis;
     let stated_clients: Vec<String> = estate.clients.iter().map(|client| client.name.clone()).collect();
-    let estate = if has_stores { with_client_on_each_node(estate) } else { estate };
+    let mut estate = if has_stores { with_client_on_each_node(estate) } else { estate };
+    let assumed_name = if has_ssis { assume_server_name(&mut estate) } else { None };
     let filter = HopFilter::new(&estate, has_stores, &args.clients, &args.targets)?;
-    let rows =
-        if error.is_some() { Vec::new() } else { simulate_store_access(&estate, &filter, args, &name)? };
-    let chains = simulate_chains(&estate, &filter, args, baseline, error.as_ref(), &name)?;
+    let mut chains = simulate_chains(&estate, &filter, args, baseline, error.as_ref(), &name)?;
+    // A message that no chain can produce is taken for one from the SSIS service.
+    let ssis_message =
+        message.as_deref().filter(|_| has_ssis && chains.iter().all(|chain| chain.error_trace.is_none()));
+    let rows = if error.is_some() && ssis_message.is_none() {
+        Vec::new()
+    } else {
+        simulate_store_access(&estate, &filter, args, &name)?
+    };
+    if ssis_message.is_some() && !rows.is_empty() {
+        chains.clear();
+    }
     if rows.is_empty() && chains.is_empty() {
         let has_services = !estate.call_graph.services.is_empty() || estate.cluster.nodes.is_empty();
         let what = if has_services || error.is_some() {
@@ -143,7 +171,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let mut hops = HopsV1::of(&estate, args.mode.0, &rows);
     let to_json = |chain| match &error {
-        Some(error) => answer::chains::result::with_error(&estate, chain, error),
+        Some(error) => answer::chains::result::with_error(&estate, chain, error, &answers.replies),
         None => answer::chains::result::from_answer(&estate, chain),
     };
     hops.chains = chains.iter().map(to_json).collect();
@@ -158,14 +186,35 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
             effect = Some(package_stores::describe_lost_access(&change, &before, &hops));
         }
-        stores_answer = Some(package_stores::package_store_access_answer(&name, &estate, &hops, effect));
+        let mut answer = package_stores::package_store_access_answer(&name, &estate, &hops, effect);
+        answer.state(
+            LabelV1::Assumed,
+            assumed_name.map(|name| {
+                format!("users connect to SSIS as {name}; set `connects-to` if they use another name")
+            }),
+        );
+        if let Some(message) = ssis_message {
+            answer = answer::hop::ssis_error::with_message(
+                &name,
+                answer,
+                &requests_of(&stated_clients, &hops),
+                recognize_for_ssis(message),
+            );
+        }
+        stores_answer = Some(answer);
     }
     let mut chains_answer = match &error {
         _ if hops.chains.is_empty() => None,
-        Some(error) => Some(answer::hop::error::error_answer(&name, &hops.chains, error)),
+        Some(error) => Some(answer::hop::error::error_answer(
+            &name,
+            &hops.chains,
+            error,
+            &follow_up(args, message.as_deref().unwrap_or_default(), &answers.files),
+        )),
         None => Some(build_chain_answer(&name, &estate, &hops, args, baseline)),
     };
     if let Some(answer) = stores_answer.as_mut().or(chains_answer.as_mut()) {
+        answer.state_first(MAX_REMARKS, LabelV1::Note, answers.remarks);
         add_estate_problems(answer, &name, &estate, &report, !rows.is_empty());
         answer::hop::qualify_if_cluster_is_down(answer, &estate, &hops);
     }
@@ -173,9 +222,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         hops.assumed.clone_from(&answer.assumed);
     }
     write_hop_results(args, &name, &hops, &chains, (chains_answer, stores_answer), io)?;
-    // The clients that were added on each node are not in the estate, so `--fail-on` ignores them.
-    let requests: Vec<&PackageStoreRequestV1> =
-        hops.hops.iter().filter(|hop| has_ssis && stated_clients.contains(&hop.client)).collect();
+    let requests = if has_ssis { requests_of(&stated_clients, &hops) } else { Vec::new() };
     if hops.chains.is_empty() && requests.is_empty() && !args.fail_on.is_empty() {
         writeln!(
             io.err,
@@ -185,6 +232,34 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let request_failures = requests.into_iter().filter_map(HopFailOn::from_ssis_request);
     let mut results = hops.chains.iter().filter_map(HopFailOn::from_chain).chain(request_failures);
     Ok(if results.any(|result| args.fail_on.contains(&result)) { Exit::Failed } else { Exit::Ok })
+}
+
+/// Leaves out the clients that were added on each node, because they are not in the estate.
+fn requests_of<'a>(stated_clients: &[String], hops: &'a HopsV1) -> Vec<&'a PackageStoreRequestV1> {
+    hops.hops.iter().filter(|hop| stated_clients.contains(&hop.client)).collect()
+}
+
+/// Repeats the call with one more answer.
+fn follow_up(args: &Args, message: &str, answers: &[String]) -> FollowUp {
+    let mut names = (1..=answers.len() + 1).rev().map(|number| format!("answer{number}.txt"));
+    let file = names.find(|name| !answers.contains(name)).unwrap_or_default();
+    let message = args.error.as_deref().filter(|typed| *typed != STANDARD_INPUT).unwrap_or(message);
+    // Windows PowerShell cuts an argument at its double quotes.
+    let message = message.lines().collect::<Vec<_>>().join(" ").replace('"', "'");
+    let estate = args.estate.as_deref().map(portable_file_name).unwrap_or_default();
+    let mut words = vec!["hop", &estate, "--error", &message];
+    words.extend(args.as_stated.then_some("--as-stated"));
+    if args.mode.0 != KdcMode::Windows {
+        words.extend(["--mode", args.mode.0.name()]);
+    }
+    for (option, values) in
+        [("--client", &args.clients[..]), ("--target", &args.targets[..]), ("--answer", answers)]
+    {
+        words.extend(values.iter().flat_map(|value| [option, value.as_str()]));
+    }
+    words.extend(["--answer", &file]);
+    let arguments = words.into_iter().map(quote_argument).collect::<Vec<_>>().join(" ");
+    FollowUp { file, arguments }
 }
 
 fn simulate_store_access(

@@ -1,15 +1,13 @@
 //! Reads the message of `hop --error`: the text itself, a file, or standard input.
 
-use callboard_sim::call_chain::ReportedError;
 use callboard_validator::files::FileNameOrigin;
 
 use crate::disk::{STANDARD_INPUT, path_from_portable_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
-use crate::reference::messages::logon::recognize;
 
-pub(super) fn read(argument: &str, estate: &str, io: &Io<'_>) -> Result<ReportedError, Error> {
+pub(super) fn read(argument: &str, estate: &str, io: &Io<'_>) -> Result<String, Error> {
     let usage = |help: &str| Error::Usage { what: "--error", help: help.to_owned() };
     if argument == STANDARD_INPUT && estate == STANDARD_INPUT {
         return Err(usage("standard input can have the estate or the message, not both"));
@@ -26,5 +24,5 @@ pub(super) fn read(argument: &str, estate: &str, io: &Io<'_>) -> Result<Reported
     if text.trim().is_empty() {
         return Err(usage("the message is empty; give its text in quotes, or a file that has it"));
     }
-    Ok(recognize(&text))
+    Ok(text)
 }

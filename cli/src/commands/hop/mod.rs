@@ -1,5 +1,6 @@
 //! The `hop` command: simulates Kerberos and NTLM double hops.
 
+mod answers;
 mod collector;
 mod domain_change;
 pub mod estate;

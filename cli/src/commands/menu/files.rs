@@ -107,6 +107,10 @@ impl<'a> Sorted<'a> {
         self.newest.iter().map(String::as_str).all(|name| self.logs.contains(&name) || !self.describes(name))
     }
 
+    pub(super) fn asks_for_logs(&self) -> bool {
+        self.asks_for_cause() && self.newest.iter().any(|name| self.is_log(name))
+    }
+
     fn describes(&self, name: &str) -> bool {
         [&self.estates, &self.plans, &self.exports, &self.facts, &self.parts]
             .iter()

@@ -4,6 +4,7 @@
 
 mod faults;
 mod files;
+mod fleet;
 mod starts;
 
 use callboard_sim::model::estate::Estate;
@@ -41,7 +42,7 @@ pub(crate) struct Args {
     goal: Option<Goal>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Default, Serialize)]
 struct Menu {
     /// What each file is.
     files: Vec<String>,
@@ -101,6 +102,18 @@ fn words(command: &[&str]) -> Vec<String> {
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let sorted = files::Sorted::new(&args.files, args.newest, args.goal == Some(Goal::Logon), io);
+    let is_about_clusters = args.before.is_none() && !sorted.asks_for_logs();
+    if is_about_clusters && let Some(question) = fleet::question(&args.files, args.newest, io) {
+        let menu = Menu {
+            files: sorted.descriptions,
+            questions: vec![question],
+            starts: starts::all(),
+            examples: examples(),
+            ..Menu::default()
+        };
+        write_json(&menu, io.out)?;
+        return Ok(Exit::Ok);
+    }
     let inputs = sorted.to_import();
     let release = io.windows.map_or_else(Vec::new, |release| vec![RELEASE_OPTION, release.name()]);
     let import = (!inputs.is_empty()).then(|| {
@@ -218,7 +231,7 @@ fn estate_questions(
     let report: &[&str] = &["report", name, "-o", "report.html"];
     let mut hop = vec!["hop", name, "-o", "hop.html"];
     if let Some(file) = logon_error
-        && has_calls
+        && (has_calls || has_ssis)
     {
         hop.extend(["--error", file]);
     }

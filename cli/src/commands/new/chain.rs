@@ -1,18 +1,19 @@
 //! The questions about a chain of calls, and the estate that the answers give.
 
 use callboard_sim::model::service_type::{ServiceType, TicketDecryptionAccount};
+use callboard_sim::model::version::WindowsVersion;
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
 use super::draft::Draft;
 use super::invalid;
-use super::questions::NEEDED;
+use super::questions::Answers;
 use crate::error::Error;
 
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub(crate) struct ChainAnswers {
     /// What is the DNS name of your domain? `cmd /c echo %USERDNSDOMAIN%` shows it
-    #[arg(long, value_name = "corp.example", help_heading = NEEDED)]
+    #[arg(long, value_name = "corp.example")]
     domain: Option<String>,
     /// Which user gets the error?
     #[arg(long, value_name = r"CORP\anna")]
@@ -20,7 +21,7 @@ pub(crate) struct ChainAnswers {
     /// On which computer does that user work?
     #[arg(long, value_name = "PC1")]
     client: Option<String>,
-    /// Which system does that computer have?
+    /// Which operating system does that computer run?
     #[arg(long, value_parser = [PossibleValue::new("windows").help("Windows"), PossibleValue::new("linux").help("Linux or macOS")])]
     system: Option<String>,
     /// Which service, if any, is in the middle? For a linked server, it is the first SQL Server
@@ -32,19 +33,19 @@ pub(crate) struct ChainAnswers {
     /// Under which account does the service in the middle run?
     #[arg(long, value_name = r"CORP\svc-web")]
     via_account: Option<String>,
-    /// By which alias, if any, is the service in the middle called?
+    /// Which alias, if any, is used to reach the service in the middle?
     #[arg(long, value_name = "shop.corp.example")]
     via_alias: Option<String>,
     /// Which service is at the end?
     #[arg(long, value_enum, value_name = "KIND")]
     to: Option<ServiceKind>,
     /// On which server is the service at the end? Add its instance or port, if it has one
-    #[arg(long, value_name = r"DB1\SALES,50001", help_heading = NEEDED)]
+    #[arg(long, value_name = r"DB1\SALES,50001")]
     server: Option<String>,
     /// Under which account does the service at the end run?
     #[arg(long, value_name = r"CORP\svc-sql")]
     account: Option<String>,
-    /// By which alias or listener, if any, is the service at the end called?
+    /// Which alias or listener, if any, is used to reach the service at the end?
     #[arg(long, value_name = "sales.corp.example")]
     alias: Option<String>,
 }
@@ -80,13 +81,31 @@ impl ValueEnum for ServiceKind {
 struct Service<'a> {
     name: String,
     kind: ServiceType,
-    server: &'a str,
+    server: Address<'a>,
     account: Option<&'a str>,
-    alias: Option<&'a str>,
+    alias: Option<Address<'a>>,
 }
 
-impl ChainAnswers {
-    pub(super) fn to_draft(&self) -> Result<Draft, Error> {
+impl Answers for ChainAnswers {
+    const COMMAND: &str = "chain";
+
+    fn default_of(option: &str) -> Option<&'static str> {
+        match option {
+            "--domain" | "--server" => None,
+            "--user" => Some("any domain user"),
+            "--client" => Some("a separate computer"),
+            "--system" => Some("Windows"),
+            "--to" => Some(SQL_SERVER.1),
+            "--account" | "--via-account" => Some("the computer account"),
+            _ => Some("none"),
+        }
+    }
+
+    fn applies(&self, option: &str) -> bool {
+        self.via.is_some() || !option.starts_with("--via-")
+    }
+
+    fn to_draft(&self, _: Option<WindowsVersion>) -> Result<Draft, Error> {
         let services = self.services()?;
         let Some(domain) = self.domain.as_deref().filter(|domain| domain.contains('.')) else {
             return Err(invalid(
@@ -114,13 +133,15 @@ impl ChainAnswers {
         }
         let mut caller = client;
         for service in &services {
-            service.add_to(&mut draft, caller)?;
+            service.add_to(&mut draft, caller);
             caller = &service.name;
         }
         draft.assume("nobody has set up delegation, and only the usual SPNs exist");
         Ok(draft)
     }
+}
 
+impl ChainAnswers {
     fn services(&self) -> Result<Vec<Service<'_>>, Error> {
         let Some(server) = self.server.as_deref() else {
             return Err(invalid("--server", "name the server at the end of the chain, as in --server DB1"));
@@ -131,24 +152,33 @@ impl ChainAnswers {
             Some(via) if via.0 == kind => format!("{title} 2"),
             _ => title.to_owned(),
         };
-        let last =
-            Service { name, kind, server, account: self.account.as_deref(), alias: self.alias.as_deref() };
+        let last = Service {
+            name,
+            kind,
+            server: Address::parse("--server", server)?,
+            account: self.account.as_deref(),
+            alias: self.alias.as_deref().map(|alias| Address::parse("--alias", alias)).transpose()?,
+        };
         let account = self.via_account.as_deref();
-        let alias = self.via_alias.as_deref();
+        let alias =
+            self.via_alias.as_deref().map(|alias| Address::parse("--via-alias", alias)).transpose()?;
         match (self.via, self.via_server.as_deref()) {
             (Some(ServiceKind(kind, title)), Some(server)) => {
+                let server = Address::parse("--via-server", server)?;
                 Ok(vec![Service { name: title.to_owned(), kind, server, account, alias }, last])
             }
             (None, None) if account.is_none() && alias.is_none() => Ok(vec![last]),
-            _ => Err(invalid("--via", "a service in the middle needs both its kind and its server")),
+            (via, _) => {
+                let missing = if via.is_some() { "--via-server" } else { "--via" };
+                Err(invalid(missing, "a service in the middle needs both its kind and its server"))
+            }
         }
     }
 }
 
 impl Service<'_> {
-    fn add_to(&self, draft: &mut Draft, caller: &str) -> Result<(), Error> {
-        let own = Address::parse(self.server)?;
-        let alias = self.alias.map(Address::parse).transpose()?;
+    fn add_to(&self, draft: &mut Draft, caller: &str) {
+        let Service { server: own, alias, .. } = self;
         let row = self.kind.properties();
         draft.summary += &format!(" to {} on {}", self.name, own.host);
         draft.named("service", &self.name).set("kind", row.name).set("computer", own.host);
@@ -164,8 +194,7 @@ impl Service<'_> {
             .table("[[call]]")
             .set("from", caller)
             .set("to", self.name.as_str())
-            .set_if_given("host", alias.map(|alias| alias.host));
-        Ok(())
+            .set_if_given("host", alias.as_ref().map(|alias| alias.host));
     }
 }
 
@@ -178,7 +207,7 @@ struct Address<'a> {
 }
 
 impl Address<'_> {
-    fn parse(written: &str) -> Result<Address<'_>, Error> {
+    fn parse<'a>(option: &'static str, written: &'a str) -> Result<Address<'a>, Error> {
         let rest = written.split_once("://").map_or(written, |(_, rest)| rest);
         let rest = rest.trim().trim_start_matches("tcp:").trim_start_matches('\\');
         let rest = rest.split('/').next().unwrap_or(rest);
@@ -186,7 +215,7 @@ impl Address<'_> {
             rest.split_once([',', ':']).map_or((rest, None), |(rest, port)| (rest, Some(port.trim())));
         let port = port.map(str::parse).transpose();
         let port = port.map_err(|_| {
-            invalid("--server", &format!("`{written}` is not one server; only a port may follow its name"))
+            invalid(option, &format!("`{written}` is not one server; only a port may follow its name"))
         })?;
         let (host, path) = rest.split_once('\\').map_or((rest, None), |(host, path)| (host, Some(path)));
         Ok(Address { host, path, port })

@@ -1,11 +1,13 @@
 //! The questions about a cluster, and the estate that the answers give.
 
+use callboard_sim::model::version::SqlVersion;
 use callboard_sim::model::version::WindowsVersion;
 use clap::ValueEnum;
 
 use super::draft::Draft;
 use super::invalid;
-use super::questions::NEEDED;
+use super::questions::Answers;
+use super::ssis::{self, Layout, Ssis};
 use crate::error::Error;
 use crate::text::phrases::join_list;
 
@@ -13,43 +15,68 @@ const DEFAULT_RELEASE: &str = "2022";
 const CORE_GROUP: &str = "Cluster Group";
 const WITNESS: &str = "Witness";
 const WITNESS_SHARE: &str = r"\\WITNESS-SERVER\witness";
+const SHARED_DISK: &str = "Shared disk";
+const SSIS_NAME: &str = "SSISNAME";
+const SSIS_ADDRESS: &str = "192.0.2.20";
 const MAIN_SITE: &str = "Main";
 const FAR_SITE: &str = "Recovery";
 
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub(crate) struct ClusterAnswers {
     /// Which servers are in the cluster? Begin with the active one
-    #[arg(long, value_name = "SQL1,SQL2", help_heading = NEEDED)]
+    #[arg(long, value_name = "SQL1,SQL2")]
     servers: Option<String>,
-    /// What runs on them?
+    /// What runs on the cluster?
     #[arg(long, value_enum)]
     role: Option<Role>,
-    /// What is its name?
+    /// What is its name? For an FCI, give the network name
     #[arg(long, value_name = "Sales")]
     name: Option<String>,
+    /// Which of the servers, if any, are asynchronous replicas at a DR site?
+    #[arg(long, visible_alias = "dr", value_name = "SQL3")]
+    far: Option<String>,
     /// Which witness does the cluster have?
     #[arg(long, value_enum)]
     witness: Option<Witness>,
-    /// In an availability group, how are the replicas at the main site set?
+    /// Which modes do the AG replicas at the main site use?
     #[arg(long, value_enum)]
     failover: Option<Failover>,
-    /// Which servers, if any, have an asynchronous replica at a recovery site?
-    #[arg(long, value_name = "SQL3")]
-    far: Option<String>,
+
     /// Which servers, if any, have no vote?
     #[arg(long, value_name = "SQL3")]
     no_vote: Option<String>,
-    /// Which release of Windows Server is it?
+    /// Which version of Windows Server do the servers run?
     #[arg(long, value_parser = WindowsVersion::ALL.map(|(_, name)| name))]
     release: Option<String>,
+    /// Do you want to cluster Integration Services (SSIS) with the FCI?
+    #[arg(long, value_enum)]
+    ssis: Option<Layout>,
+    /// Which version of SSIS is installed?
+    #[arg(long, value_parser = ["2012", "2014", "2016", "2017", "2019", "2022", "2025"])]
+    ssis_version: Option<String>,
+    /// Which shared drive gets the SSIS configuration and packages?
+    #[arg(long, value_name = "S")]
+    ssis_drive: Option<String>,
+/// What is that drive's disk resource called in Failover Cluster Manager?
+#[arg(long, value_name = "Cluster Disk 2")]
+ssis_disk: Option<String>,
+/// What is the SQL Server role called there, if not like its network name?
+#[arg(long, value_name = "SQL Server (MSSQLSERVER)")]
+sql_role: Option<String>,
+    /// If SSIS gets its own role, what is its network name?
+    #[arg(long, value_name = "SSIS1")]
+    ssis_name: Option<String>,
+    /// If SSIS gets its own role, what is its IP address?
+    #[arg(long, value_name = "10.0.0.20")]
+    ssis_address: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, ValueEnum)]
 enum Role {
-    /// An availability group of SQL Server
+    /// An Always On availability group (AG)
     #[value(alias = "ag")]
     AvailabilityGroup,
-    /// A failover cluster instance of SQL Server, on a shared disk
+    /// A SQL Server failover cluster instance (FCI), on a shared disk
     #[value(alias = "fci")]
     ClusteredInstance,
     /// A file server, on a shared disk
@@ -62,7 +89,7 @@ enum Witness {
     None,
     /// A file share at the main site
     FileShare,
-    /// A file share at the recovery site
+    /// A file share at the DR site
     FileShareFar,
     /// A file share at a third site
     FileShareElsewhere,
@@ -87,6 +114,7 @@ struct Cluster<'a> {
     name: &'a str,
     near: Vec<&'a str>,
     far: Vec<&'a str>,
+    ssis: Option<Ssis<'a>>,
     draft: Draft,
 }
 
@@ -99,14 +127,103 @@ fn has(list: &[&str], name: &str) -> bool {
     list.iter().any(|one| one.eq_ignore_ascii_case(name))
 }
 
+impl Answers for ClusterAnswers {
+    const COMMAND: &str = "cluster";
+
+    fn default_of(option: &str) -> Option<&'static str> {
+        match option {
+            "--servers" => None,
+            "--role" => Some("availability group"),
+            "--sql-role" => Some("its network name"),
+"--name" | "--ssis-disk" | "--ssis-name" | "--ssis-address" => Some("a placeholder"),
+            "--ssis" => Some("no"),
+            "--ssis-version" => Some(ssis::DEFAULT_VERSION),
+            "--ssis-drive" => Some(ssis::DEFAULT_DRIVE),
+            "--witness" => Some("unknown"),
+            "--failover" => Some("automatic"),
+            "--release" => Some(DEFAULT_RELEASE),
+            _ => Some("none"),
+        }
+    }
+
+    fn applies(&self, option: &str) -> bool {
+        match option {
+            "--far" => self.role != Some(Role::FileServer),
+            "--ssis" => self.role == Some(Role::ClusteredInstance) && split(self.far.as_deref()).is_empty(),
+            "--ssis-version" | "--ssis-drive" | "--ssis-disk" | "--sql-role" => self.has_ssis(),
+            "--ssis-name" | "--ssis-address" => self.ssis == Some(Layout::OwnRole),
+            "--failover" => self.role.is_none_or(|role| role == Role::AvailabilityGroup),
+            _ => true,
+        }
+    }
+
+    fn to_draft(&self, release: Option<WindowsVersion>) -> Result<Draft, Error> {
+        let ssis = self.checked_ssis()?;
+        let mut draft = self.describe(release, ssis)?;
+        if let Some(ssis) = ssis {
+            let before = self.describe(release, Some(Ssis { is_clustered: false, ..ssis }))?;
+            draft.before = Some(before.to_text());
+            draft.attachments.extend(before.attachments);
+        }
+        Ok(draft)
+    }
+}
+
 impl ClusterAnswers {
-    /// `release` is that of the global option, which stands in for an answer.
-    pub(super) fn to_draft(&self, release: Option<WindowsVersion>) -> Result<Draft, Error> {
+    fn has_ssis(&self) -> bool {
+        self.ssis.is_some_and(|layout| layout != Layout::None)
+    }
+
+    fn checked_ssis(&self) -> Result<Option<Ssis<'_>>, Error> {
+        if !self.has_ssis() {
+            return Ok(None);
+        }
+        if self.role.is_some_and(|role| role != Role::ClusteredInstance)
+            || !split(self.far.as_deref()).is_empty()
+        {
+            return Err(invalid(
+                "--ssis",
+                "it needs a failover cluster instance at one site; import any other cluster",
+            ));
+        }
+        if self
+            .name
+            .as_deref()
+            .is_some_and(|name| name.trim().contains(|c: char| !c.is_alphanumeric() && !"-_".contains(c)))
+        {
+            return Err(invalid(
+                "--ssis",
+                "SSIS connects to the name of the role, so give the network name of SQL Server as --name",
+            ));
+        }
+        let drive =
+            self.ssis_drive.as_deref().unwrap_or(ssis::DEFAULT_DRIVE).trim().trim_end_matches([':', '\\']);
+        let Ok(drive @ 'D'..='Z') = drive.to_ascii_uppercase().parse::<char>() else {
+            return Err(invalid("--ssis-drive", "give the letter of a shared drive, such as S"));
+        };
+        let version = SqlVersion::named(self.ssis_version.as_deref().unwrap_or(ssis::DEFAULT_VERSION))
+            .ok_or_else(|| invalid("--ssis-version", "give the year of the version, such as 2022"))?;
+        let name = self.ssis_name.as_deref().map_or(SSIS_NAME, str::trim);
+        let address = self.ssis_address.as_deref().map_or(SSIS_ADDRESS, str::trim);
+        if address.parse::<std::net::Ipv4Addr>().is_err() {
+            return Err(invalid("--ssis-address", "give an IPv4 address, such as 10.0.0.20"));
+        }
+        let own_role = (self.ssis == Some(Layout::OwnRole)).then_some((name, address));
+        let disk = self.ssis_disk.as_deref().map(str::trim);
+let sql_role = self.sql_role.as_deref().map(str::trim);
+Ok(Some(Ssis { version, drive, disk, sql_role, own_role, is_clustered: true }))
+    }
+
+    fn describe(&self, release: Option<WindowsVersion>, ssis: Option<Ssis<'_>>) -> Result<Draft, Error> {
         let servers = split(self.servers.as_deref());
         let far = split(self.far.as_deref());
         let no_vote = split(self.no_vote.as_deref());
         self.check(&servers, &far, &no_vote)?;
-        let role = self.role.unwrap_or(Role::AvailabilityGroup);
+        let role = self.role.unwrap_or(if ssis.is_some() {
+            Role::ClusteredInstance
+        } else {
+            Role::AvailabilityGroup
+        });
         let (kind, default_name) = match role {
             Role::AvailabilityGroup => ("an availability group", "AG1"),
             Role::ClusteredInstance => ("a failover cluster instance", "SQLFCI"),
@@ -122,10 +239,11 @@ impl ClusterAnswers {
         draft
             .set("name", format!("{name} cluster"))
             .set("windows-server", release.unwrap_or(DEFAULT_RELEASE))
+            .set_if_given("sql-server", ssis.map(|ssis| ssis.version.ssis_names().name))
             .set("from-answers", true);
 
         let (far, near) = servers.iter().partition(|server| has(&far, server));
-        let mut cluster = Cluster { name, near, far, draft };
+        let mut cluster = Cluster { name, near, far, ssis, draft };
         cluster.add_nodes(&no_vote);
         cluster.add_witness(self.witness);
         match role {
@@ -135,7 +253,7 @@ impl ClusterAnswers {
         }
         let mut draft = cluster.draft;
         draft.assume("everything is healthy today, and all other settings have their defaults");
-        draft.assume("the names that were not asked are made up, so plan a change only from an import");
+        draft.assume("all other names are placeholders, so check them before you run a script");
         Ok(draft)
     }
 
@@ -146,11 +264,14 @@ impl ClusterAnswers {
         if servers.iter().any(|server| server.contains('\\')) {
             return Err(invalid("--servers", "name the computers, without their instances"));
         }
+        if let Some(at) = (1..servers.len()).find(|at| has(&servers[..*at], servers[*at])) {
+            return Err(invalid("--servers", &format!("{} is listed twice", servers[at])));
+        }
         for (option, list) in [("--far", far), ("--no-vote", no_vote)] {
             if let Some(stranger) = list.iter().find(|name| !has(servers, name)) {
                 return Err(invalid(
                     option,
-                    &format!("{stranger} is not among the servers of the cluster; name it there too"),
+                    &format!("{stranger} is not among the servers that you listed: {}", servers.join(", ")),
                 ));
             }
         }
@@ -166,7 +287,7 @@ impl ClusterAnswers {
         if self.witness == Some(Witness::FileShareFar) && far.is_empty() {
             return Err(invalid(
                 "--witness",
-                "no server is at a recovery site; name one, or choose the share at a third site",
+                "no server is at a DR site; name one, or choose the share at a third site",
             ));
         }
         Ok(())
@@ -191,6 +312,9 @@ impl<'a> Cluster<'a> {
             if has(no_vote, server) {
                 self.draft.set("node-weight", 0);
             }
+            if let Some(ssis) = self.ssis {
+                ssis.add_to_node(&mut self.draft);
+            }
         }
         if no_vote.is_empty() {
             self.draft.assume("every server has a vote");
@@ -205,10 +329,6 @@ impl<'a> Cluster<'a> {
 
     fn add_group(&mut self, name: &str) {
         self.draft.named("group", name).set("owner-node", self.near[0]);
-    }
-
-    fn add_resource(&mut self, group: &str, name: &str, kind: &str) -> &mut Draft {
-        self.draft.named("resource", name).set("type", kind).set("group", group)
     }
 
     /// Returns the servers that reach a shared disk, unless all do.
@@ -231,11 +351,12 @@ impl<'a> Cluster<'a> {
             Witness::FileShareFar => self.add_witness_share(FAR_SITE),
             Witness::FileShareElsewhere => self.add_witness_share("Elsewhere"),
             Witness::Cloud => {
-                self.add_resource(CORE_GROUP, WITNESS, "Cloud Witness");
+                self.draft.resource(CORE_GROUP, WITNESS, "Cloud Witness");
             }
             Witness::Disk => {
                 let owners = self.owners_of_disks();
-                self.add_resource(CORE_GROUP, WITNESS, "Physical Disk")
+                self.draft
+                    .resource(CORE_GROUP, WITNESS, "Physical Disk")
                     .set_if_given("possible-owners", owners);
             }
         }
@@ -244,7 +365,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn add_witness_share(&mut self, site: &str) {
-        self.add_resource(CORE_GROUP, WITNESS, "File Share Witness").set("share-path", WITNESS_SHARE);
+        self.draft.resource(CORE_GROUP, WITNESS, "File Share Witness").set("share-path", WITNESS_SHARE);
         self.draft.assume("the witness share is not on one of these servers");
         if !self.far.is_empty() {
             self.draft.table("[[share]]").set("path", WITNESS_SHARE).set("site", site);
@@ -253,22 +374,38 @@ impl<'a> Cluster<'a> {
 
     fn add_role_on_disk(&mut self, kind: &str) {
         let name = self.name;
+let role = self.ssis.and_then(|ssis| ssis.sql_role).unwrap_or(role);
+let disk = self.shared_disk();
         let owners = self.owners_of_disks();
         let network = self.sites().first().map(|(site, _)| format!("{site} network"));
-        self.add_group(name);
-        self.add_resource(name, "Shared disk", "Physical Disk")
+        self.add_group(role);
+        self.draft
+            .resource(role, disk, "Physical Disk")
             .set_if_given("possible-owners", owners.clone());
-        self.add_resource(name, "IP address", "IP Address").set_if_given("network", network);
-        self.add_resource(name, "Network name", "Network Name")
+        if let Some(ssis) = self.ssis.filter(|ssis| ssis.own_role.is_none()) {
+            ssis.add_to_disk(&mut self.draft, name);
+        }
+        self.draft.resource(role, "IP address", "IP Address").set_if_given("network", network);
+        self.draft
+            .resource(role, "Network name", "Network Name")
             .set("dns-name", name)
             .set("depends-on", vec!["IP address"]);
-        self.add_resource(name, kind, kind)
-            .set("depends-on", vec!["Network name", "Shared disk"])
+        self.draft
+            .resource(role, kind, kind)
+            .set("depends-on", vec!["Network name", disk])
             .set_if_given("possible-owners", owners);
     }
 
+fn shared_disk(&self) -> &'a str {
+self.ssis.filter(|ssis| ssis.own_role.is_none()).and_then(|ssis| ssis.disk).unwrap_or(SHARED_DISK)
+}
+
     fn add_instance(&mut self) {
         self.add_role_on_disk("SQL Server");
+        if let Some(ssis) = self.ssis {
+            let disk = self.shared_disk();
+ssis.add_service(&mut self.draft, self.name, self.near[0], disk);
+        }
         if !self.far.is_empty() {
             // The cluster moves the instance, so its replica cannot fail over by itself.
             self.add_availability_group(&format!("{} AG", self.name), &[(self.name, Failover::Manual)]);
@@ -297,15 +434,15 @@ impl<'a> Cluster<'a> {
         let mut addresses = Vec::new();
         for (site, _) in self.sites() {
             let address = format!("Listener IP {site}");
-            self.add_resource(name, &address, "IP Address").set("network", format!("{site} network"));
+            self.draft.resource(name, &address, "IP Address").set("network", format!("{site} network"));
             addresses.push(format!("[{address}]"));
         }
         if addresses.is_empty() {
-            self.add_resource(name, "Listener IP", "IP Address");
+            self.draft.resource(name, "Listener IP", "IP Address");
             addresses.push("[Listener IP]".to_owned());
         }
-        self.add_resource(name, "Listener", "Network Name").set("depends-on", addresses.join(" or "));
-        self.add_resource(name, name, "SQL Server Availability Group").set("depends-on", vec!["Listener"]);
+        self.draft.resource(name, "Listener", "Network Name").set("depends-on", addresses.join(" or "));
+        self.draft.resource(name, name, "SQL Server Availability Group").set("depends-on", vec!["Listener"]);
         self.draft.assume("clients connect through a listener");
         let far = self.far.iter().map(|server| (*server, Failover::Asynchronous));
         for (server, mode) in near.iter().copied().chain(far) {

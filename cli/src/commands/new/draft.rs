@@ -1,16 +1,22 @@
 //! An estate that is being written from answers, with what they leave open.
 
+use std::collections::BTreeMap;
+
 use toml::Value;
 
 use crate::text::printable;
 
 #[derive(Default)]
-pub(super) struct Draft {
+pub(in crate::commands) struct Draft {
     /// The estate in one clause.
     pub(super) summary: String,
     /// The defaults that stand in for what was not asked or not answered.
     pub(super) assumed: Vec<String>,
     pub(super) unknown: Vec<String>,
+    /// The files that the estate refers to, by their names.
+    pub(super) attachments: BTreeMap<String, String>,
+    /// The estate before the change that the answers ask for.
+    pub(super) before: Option<String>,
     body: String,
 }
 
@@ -36,6 +42,16 @@ impl Draft {
             Some(value) => self.set(key, value),
             None => self,
         }
+    }
+
+    pub(super) fn resource(&mut self, group: &str, name: &str, kind: &str) -> &mut Draft {
+        self.named("resource", name).set("type", kind).set("group", group)
+    }
+
+    /// Sets a key to a file that is written beside the estate.
+    pub(super) fn attach(&mut self, key: &str, name: String, content: String) {
+        self.set(key, name.as_str());
+        self.attachments.insert(name, content);
     }
 
     pub(super) fn assume(&mut self, default: impl Into<String>) {

@@ -5,7 +5,9 @@
 mod chain;
 mod cluster;
 mod draft;
+mod interview;
 pub(super) mod questions;
+mod ssis;
 
 use std::path::{Path, PathBuf};
 
@@ -14,7 +16,10 @@ use callboard_validator::finding::Severity;
 use clap::Subcommand;
 
 use self::draft::Draft;
-use super::example::write_new_file;
+use self::interview::Interview;
+use self::questions::{Answers, with_default_in_help};
+use super::example::{prepare_new_file, write_new_file};
+use super::options::output_name::save_result;
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
@@ -29,13 +34,14 @@ use crate::text::phrases::quote_argument;
 pub(super) use chain::ChainAnswers;
 pub(super) use cluster::ClusterAnswers;
 
-/// Describe your own cluster or chain of calls with a few answers
+/// Describe your own cluster or double hop by answering a few questions
 ///
-/// In a terminal it asks its questions. Each is also an option.
+/// Without options, it asks its questions in the terminal.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard new cluster
   callboard new cluster --servers SQL1,SQL2 --witness file-share
+  callboard new cluster --servers SQL1,SQL2 --name SALES --ssis same-role
   callboard new chain --domain corp.example --via iis --via-server WEB1 --server DB1")]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -47,43 +53,80 @@ pub(crate) struct Args {
 #[derive(Debug, Subcommand)]
 enum Subject {
     /// A failover cluster with one role; writes cluster.toml
+    #[command(mut_args = with_default_in_help::<ClusterAnswers>)]
     Cluster(ClusterAnswers),
     /// A user who calls a server, directly or through another; writes chain.toml
+    #[command(mut_args = with_default_in_help::<ChainAnswers>)]
     Chain(ChainAnswers),
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let can_ask = io.asked.is_some();
-    let draft = match &args.subject {
-        Subject::Cluster(given) if can_ask && *given == ClusterAnswers::default() => {
-            questions::ask::<ClusterAnswers>(io)?.to_draft(io.windows)?
-        }
-        Subject::Cluster(given) => given.to_draft(io.windows)?,
-        Subject::Chain(given) if can_ask && *given == ChainAnswers::default() => {
-            questions::ask::<ChainAnswers>(io)?.to_draft()?
-        }
-        Subject::Chain(given) => given.to_draft()?,
-    };
     let (default_name, purpose, next) = match args.subject {
         Subject::Cluster(_) => ("cluster.toml", "see whether it would survive", "report"),
         Subject::Chain(_) => {
-            ("chain.toml", "see who arrives; add --error with the message that you got", "hop")
+            ("chain.toml", "check the logon; add --error with the message that you got", "hop")
         }
     };
-    let text = draft.to_text();
-    refuse_invalid(&text)?;
+
     let path = args.output.as_deref().unwrap_or(Path::new(default_name));
-    write_new_file(path.to_owned(), text.into_bytes(), io)?;
+    let draft = match &args.subject {
+        Subject::Cluster(given) => describe(given, path, io)?,
+        Subject::Chain(given) => describe(given, path, io)?,
+    };
     if path != Path::new(STANDARD_INPUT) {
-        let command = CommandV1::callboard(format!("{next} {}", quote_argument(&portable_file_name(path))));
+        let quoted = |path: &Path| quote_argument(&portable_file_name(path));
+        let (purpose, next) = match draft.before {
+            Some(_) => ("get the steps that cluster SSIS", format!("plan {}", quoted(&path_of_before(path)))),
+            None => (purpose, next.to_owned()),
+        };
+        let command = CommandV1::callboard(format!("{next} {}", quoted(path)));
         print_answer(draft, purpose, command, io)?;
     }
     Ok(Exit::Ok)
 }
 
+/// Writes the estate that the options describe. Without options, a terminal is asked.
+fn describe<A: Answers>(given: &A, path: &Path, io: &mut Io<'_>) -> Result<Draft, Error> {
+    if io.asked.is_none() || *given != A::default() {
+        return write_estate(given, path, io);
+    }
+    if path != Path::new(STANDARD_INPUT) {
+        prepare_new_file(path.to_owned(), Vec::new())?;
+    }
+    let mut interview = Interview::default();
+    let written = interview.ask::<A>(io).and_then(|answers| write_estate(&answers, path, io));
+    if written.is_err() {
+        interview.print_as_command::<A>(io)?;
+    }
+    written
+}
+
+fn write_estate(answers: &impl Answers, path: &Path, io: &mut Io<'_>) -> Result<Draft, Error> {
+    let draft = answers.to_draft(io.windows)?;
+    let text = draft.to_text();
+    refuse_invalid(&draft)?;
+    let mut others = Vec::from_iter(draft.before.iter().map(|before| (path_of_before(path), before)));
+    others.extend(draft.attachments.iter().map(|(name, content)| (path.with_file_name(name), content)));
+    if path == Path::new(STANDARD_INPUT) && !others.is_empty() {
+        return Err(invalid("--ssis", "it writes several files, so name a file with -o"));
+    }
+    // All are checked before the first is written.
+    let others =
+        others.into_iter().map(|(path, content)| prepare_new_file(path, content.clone().into_bytes()));
+    let others = others.collect::<Result<Vec<_>, _>>()?;
+    write_new_file(path.to_owned(), text.into_bytes(), io)?;
+    others.iter().try_for_each(|file| save_result(file, io))?;
+    Ok(draft)
+}
+
+fn path_of_before(path: &Path) -> PathBuf {
+    path.with_file_name(format!("{}-before.toml", path.file_stem().unwrap_or_default().to_string_lossy()))
+}
+
 /// Refuses answers that no cluster or chain can have, such as two servers of one name.
-fn refuse_invalid(text: &str) -> Result<(), Error> {
-    let files = |_: &str| Ok(text.as_bytes().to_vec());
+fn refuse_invalid(draft: &Draft) -> Result<(), Error> {
+    let files =
+        |name: &str| Ok(draft.attachments.get(name).cloned().unwrap_or_else(|| draft.to_text()).into_bytes());
     let report = check::estate(&files, "new.toml");
     match report.findings.iter().find(|finding| finding.severity == Severity::Error) {
         Some(finding) if report.model_for_call_analysis().is_none() => Err(invalid("new", &finding.message)),

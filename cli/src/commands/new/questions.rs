@@ -1,103 +1,82 @@
 //! The options of `new` as questions, for a terminal and for the form of `callboard.html`.
 
+use callboard_sim::model::version::WindowsVersion;
+use clap::builder::PossibleValue;
 use clap::{Arg, Command};
 use serde::Serialize;
 
-use super::invalid;
+use super::draft::Draft;
 use crate::error::Error;
-use crate::io::Io;
 
-/// The heading in `--help` of the options without which there is no estate.
-pub(super) const NEEDED: &str = "Needed";
+/// A set of options that describes an estate. An answer may depend only on those before it.
+pub(in crate::commands) trait Answers: clap::Args + Default + PartialEq {
+    /// The subcommand of `new`.
+    const COMMAND: &str;
+
+    /// Returns the meaning of a skipped question, or `None` if it needs an answer.
+    fn default_of(option: &str) -> Option<&'static str>;
+
+    /// Returns false for a question that the earlier answers make pointless.
+    fn applies(&self, option: &str) -> bool;
+
+    /// Makes the estate. `windows` is the global option. An error names the later of two conflicting options.
+    fn to_draft(&self, windows: Option<WindowsVersion>) -> Result<Draft, Error>;
+}
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Question {
     /// The option that takes the answer, such as `--servers`.
-    option: String,
-    label: String,
+    pub(super) option: String,
+    pub(super) label: String,
     /// An answer that shows the form.
-    example: String,
-    is_needed: bool,
+    pub(super) example: String,
+    pub(super) is_needed: bool,
+    pub(super) default: Option<&'static str>,
     /// The possible answers; empty for free text.
-    choices: Vec<Choice>,
+    pub(super) choices: Vec<Choice>,
 }
 
 #[derive(Debug, Serialize)]
-struct Choice {
-    value: String,
-    label: String,
+pub(super) struct Choice {
+    pub(super) value: String,
+    pub(super) label: String,
+    #[serde(skip)]
+    pub(super) spellings: PossibleValue,
 }
 
-fn command<Answers: clap::Args>() -> Command {
-    Answers::augment_args(Command::new("new").no_binary_name(true))
+pub(super) fn command<A: Answers>() -> Command {
+    A::augment_args(Command::new("new").no_binary_name(true))
 }
 
-pub(crate) fn list<Answers: clap::Args>() -> Vec<Question> {
-    command::<Answers>().get_arguments().map(Question::of).collect()
+pub(in crate::commands) fn list<A: Answers>() -> Vec<Question> {
+    command::<A>().get_arguments().map(Question::of::<A>).collect()
 }
 
-/// Asks each question in the terminal.
-pub(super) fn ask<Answers: clap::Args>(io: &mut Io<'_>) -> Result<Answers, Error> {
-    writeln!(io.err, "Press Enter to skip a question. The result names what it assumes.")?;
-    let mut arguments = Vec::new();
-    for question in list::<Answers>() {
-        arguments.extend(question.ask(io)?.map(|answer| format!("{}={answer}", question.option)));
-    }
-    let matches = command::<Answers>().try_get_matches_from(arguments);
-    matches
-        .and_then(|matches| Answers::from_arg_matches(&matches))
-        .map_err(|error| invalid("new", &error.to_string()))
+/// Adds the default of each option to its help.
+pub(super) fn with_default_in_help<A: Answers>(argument: Arg) -> Arg {
+    let Question { label, default, .. } = Question::of::<A>(&argument);
+    argument.help(match default {
+        Some(default) => format!("{label} [default: {default}]"),
+        None => format!("{label} [required]"),
+    })
 }
 
 impl Question {
-    fn of(option: &Arg) -> Question {
-        let choices = option.get_possible_values().into_iter().map(|choice| Choice {
+    fn of<A: Answers>(argument: &Arg) -> Question {
+        let choices = argument.get_possible_values().into_iter().map(|choice| Choice {
             value: choice.get_name().to_owned(),
             label: choice.get_help().map_or_else(|| choice.get_name().to_owned(), ToString::to_string),
+            spellings: choice,
         });
+        let option = format!("--{}", argument.get_long().unwrap_or_default());
+        let default = A::default_of(&option);
         Question {
-            option: format!("--{}", option.get_long().unwrap_or_default()),
-            label: option.get_help().map(ToString::to_string).unwrap_or_default(),
-            example: option.get_value_names().unwrap_or_default().iter().map(ToString::to_string).collect(),
-            is_needed: option.get_help_heading() == Some(NEEDED),
+            option,
+            label: argument.get_help().map(ToString::to_string).unwrap_or_default(),
+            example: argument.get_value_names().unwrap_or_default().iter().map(ToString::to_string).collect(),
+            is_needed: default.is_none(),
+            default,
             choices: choices.collect(),
-        }
-    }
-
-    /// Asks until the answer is valid; `None` if it is skipped.
-    fn ask(&self, io: &mut Io<'_>) -> Result<Option<String>, Error> {
-        writeln!(io.err, "\n{}", self.label)?;
-        for (number, choice) in (1..).zip(&self.choices) {
-            writeln!(io.err, "  {number}  {}", choice.label)?;
-        }
-        let hint = if self.choices.is_empty() {
-            format!("such as {}", self.example)
-        } else {
-            format!("1 to {}", self.choices.len())
-        };
-        loop {
-            write!(io.err, "({hint}) > ")?;
-            io.err.flush()?;
-            let mut line = String::new();
-            if io.asked.as_mut().map_or(Ok(0), |input| input.read_line(&mut line))? == 0 {
-                return Err(invalid(
-                    "new",
-                    "the input ended before the last question, so nothing was written",
-                ));
-            }
-            let typed = line.trim();
-            if typed.is_empty() && !self.is_needed {
-                return Ok(None);
-            }
-            if !typed.is_empty() && self.choices.is_empty() {
-                return Ok(Some(typed.to_owned()));
-            }
-            let is_meant = |(number, choice): &(usize, &Choice)| {
-                typed.parse() == Ok(*number) || choice.value.eq_ignore_ascii_case(typed)
-            };
-            if let Some((_, choice)) = (1..).zip(&self.choices).find(is_meant) {
-                return Ok(Some(choice.value.clone()));
-            }
         }
     }
 }

@@ -26,14 +26,15 @@ pub(crate) struct FileOptions {
     #[arg(long, short, global = true, value_name = "FILE")]
     output: Option<PathBuf>,
     /// Begin the result with a byte order mark, which Excel needs to read a CSV file as UTF-8
-    #[arg(long, global = true)]
+    // The help of the CSV format names it.
+    #[arg(long, global = true, hide = true)]
     bom: bool,
     /// Refuse files outside this folder that an estate names or a link leads to; for builds that check other
     /// people's files
     #[arg(long, global = true, value_name = "FOLDER")]
     confine_to: Option<PathBuf>,
     /// The Windows Server version, such as 2019, for exports that don't name it
-    #[arg(long, global = true, value_name = "RELEASE", value_parser = parse_windows_release)]
+    #[arg(long, global = true, value_name = "VERSION", value_parser = parse_windows_release)]
     windows_server: Option<WindowsVersion>,
 }
 

@@ -1,6 +1,5 @@
 //! The `validate` command: checks files against the rules.
 
-mod clusters;
 pub mod show_harm;
 pub mod suggest;
 mod targets;

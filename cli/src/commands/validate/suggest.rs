@@ -36,7 +36,7 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
             Some(known) if known.after == file.after => {}
             Some(_) => writeln!(
                 io.err,
-                "callboard: two estates need different changes to {}; the first is used",
+                "note: two estates need different changes to {}; the first is used",
                 printable(&file.name)
             )?,
         }

@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::import::{Imported, Note};
 
-use super::clusters::{self, ClusterExports};
-use crate::cluster_exports;
+use crate::cluster_exports::{self, grouping};
 use crate::disk::{files_below, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::inputs::{self, ResolvedPath};
 use crate::io::Io;
 use crate::text::printable;
+use crate::workers;
 
 /// The files and imported clusters that `validate` checks.
 #[derive(Default)]
@@ -47,7 +47,7 @@ impl ValidationTargets {
 
     fn add_folder(&mut self, path: &Path, folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
         let (found, before) = (
-            clusters::find_clusters_in_folder(folder, io),
+            grouping::find_clusters(folder, workers::core_count(), io).clusters,
             self.always_checked_files.len() + self.config_and_registry_files.len(),
         );
         if found.is_empty() || !files_below(folder, &["toml"]).is_empty() {
@@ -58,9 +58,11 @@ impl ValidationTargets {
             self.config_and_registry_files.extend(artefacts);
         }
         let mut skipped = Vec::new();
-        for ClusterExports { path, import_result: imported, .. } in found {
-            let (name, is_cluster) =
-                (portable_file_name(&path), imported.as_ref().map_or(true, |one| one.counts[0] > 0));
+        for cluster in found {
+            let imported = cluster.import(io);
+            let shares_file = cluster.parts.iter().any(|part| part.is_split);
+            let name = if shares_file { cluster.name() } else { portable_file_name(&cluster.path) };
+            let is_cluster = imported.as_ref().map_or(true, |one| one.counts[0] > 0);
             if let Err(error) = imported.and_then(|imported| self.add_cluster(&name, imported, io)) {
                 skipped.push((name, is_cluster, error));
             }
@@ -74,7 +76,7 @@ impl ValidationTargets {
             let text = format!("`{name}` is not checked as a cluster: {why}");
             match is_cluster {
                 true => self.import_notes.push((name.clone(), vec![Note { place: name, text }])),
-                false => writeln!(io.err, "callboard: {}", printable(&text))?,
+                false => writeln!(io.err, "note: {}", printable(&text))?,
             }
         }
         Ok(())

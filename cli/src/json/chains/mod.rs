@@ -64,6 +64,9 @@ pub struct ChainV1 {
     /// The causes of the message of `--error`, if it can be about this chain.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<ChainErrorV1>,
+    /// With `--error`, the question that narrows down the causes. `--answer` takes its output.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next_question: Option<NextQuestionV1>,
     /// The assumptions against which the estate or a source speaks.
     #[serde(skip)]
     pub(crate) doubts: Vec<String>,
@@ -121,6 +124,21 @@ pub struct ChainQuestionV1 {
     pub run_on: Option<String>,
 }
 
+/// A block of commands that reads facts about a chain of calls, and changes nothing.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct NextQuestionV1 {
+    /// `directory`, `protocol` or `names`.
+    pub id: &'static str,
+    /// What it reads, and where to run it.
+    pub text: String,
+    /// The lines to paste.
+    pub command: String,
+    /// The computer on which to run it; null for any in the domain.
+    pub run_on: Option<String>,
+    /// Whether it calls the script that `hop --collector` writes.
+    pub needs_collector: bool,
+}
+
 /// The bearing of an error message on a chain of calls.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ChainErrorV1 {
@@ -157,6 +175,8 @@ pub struct ErrorCauseV1 {
     pub message: Option<String>,
     /// The cure once it is confirmed. Of the simulated causes, only the likeliest has one.
     pub cure: Option<String>,
+    /// The output of `command` that confirms the cause.
+    pub confirmed_by: &'static str,
     /// The risks of that cure.
     pub cautions: Vec<String>,
     /// Whether the estate states the cause.
@@ -164,6 +184,9 @@ pub struct ErrorCauseV1 {
     pub is_stated: bool,
     #[serde(skip)]
     pub(crate) odds: Odds,
+    /// Whether `--answer` confirms it or rules it out, given the output of `command`.
+    #[serde(skip)]
+    pub(crate) is_settled_by_answer: bool,
     /// The clauses behind `cautions`.
     #[serde(skip)]
     pub(crate) caution_clauses: Vec<String>,

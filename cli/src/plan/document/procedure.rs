@@ -122,10 +122,14 @@ pub(super) fn describe_checkpoint_order_effects(
         persists_if_made_online: lasts_when_online,
     }: &OverwrittenRegistryEdit,
 ) -> Vec<String> {
-    let whose = if created_ssis_resource(plan) == Some(resource) { ", as on Microsoft's page" } else { "" };
+    let whose = if created_ssis_resource(plan) == Some(resource) {
+        " (Microsoft's page has the opposite order)"
+    } else {
+        ""
+    };
     let lost = format!(
-        "With the checkpoint before the registry edit{whose}, the edit is lost: when {resource} comes \
-         online, {node} has {restored} again."
+        "Edit the registry before you add the checkpoint{whose}. Otherwise the cluster restores the old value \
+         on {node} when {resource} comes online: {restored}."
     );
     let also_safe = format!(
         "Also safe, with one more outage: edit the registry of {node} while {resource} is online, then \

@@ -86,6 +86,12 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
     }
 }
 
+/// Returns whether a setting is the copy of a login, a job or the like. Only its own step changes it, so a plan
+/// with hundreds of them need not read each after every step.
+pub(super) fn is_supply(setting: &Setting) -> bool {
+    matches!(setting, Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Supply(_)))
+}
+
 pub(super) fn run_until_stable(cluster: &mut LiveCluster) {
     cluster.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
 }

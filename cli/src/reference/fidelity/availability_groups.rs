@@ -141,7 +141,7 @@ rows! {
         "A contained availability group takes logins and jobs along.";
     "AG-123" Documented OutOfScope "it has no cluster"
         "A read-scale availability group has no automatic failover.";
-    "AG-130" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::only_the_primary_at_the_end_counts"]
+    "AG-130" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::only_a_replica_that_becomes_the_primary_counts"]
         "Logins, Agent jobs, linked servers, credentials and other databases stay on their instance. A user is tied to its login by the SID.";
     "AG-131" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
         "Only clients of the listener follow a failover.";

@@ -8,7 +8,7 @@ use crate::reference::evidence_links;
 
 const TABLE_LEGEND: &str = "\
 A grade says how reliable a rule is: *documented* by Microsoft, *observed* on real systems, *derived* from documented rules,
-*secondary* (from books and the community), or *assumed*. You can change most [assumptions](../assumptions.md). Years are
+*secondary* (from books and the community), or *assumed*. You can change most [assumptions](../reference/assumptions.md). Years are
 releases of Windows Server, and other numbers in parentheses are event IDs.
 
 Each row names its main source. For an id from JSON or `-v`, `callboard explain wsfc:W-NODE-06` lists all sources, and

@@ -15,6 +15,21 @@ pub fn recognize(message: &str) -> ReportedError {
     report(message, matches.iter().copied().filter(|entry| found.advice_applies(entry)).chain(hinted))
 }
 
+/// A message that somebody got from the SSIS service.
+pub(crate) enum SsisError {
+    DoubleHop,
+    Other(&'static Entry),
+}
+
+/// Reads a message as one from the SSIS service, where "Access is denied" has causes of its own.
+pub(crate) fn recognize_for_ssis(message: &str) -> Option<SsisError> {
+    if recognize(message).symptom == Symptom::Anonymous {
+        return Some(SsisError::DoubleHop);
+    }
+    let found = search_messages(&format!("Integration Services: {message}"));
+    found.matches.first().copied().filter(|_| found.quality != MatchQuality::Topic).map(SsisError::Other)
+}
+
 impl MessageSearchResult {
     /// Returns the logon error that the best match is.
     pub(crate) fn logon_error(&self, message: &str) -> ReportedError {

@@ -1,5 +1,5 @@
 //! The causes of logon errors that the simulation cannot try, because no key of an estate states them, or because
-//! they need two faults. `docs/logon-errors.md` has the sources. No source counts causes, so the odds are estimates.
+//! they need two faults. `docs/double-hop.md` has the sources. No source counts causes, so the odds are estimates.
 
 use callboard_sim::call_chain::Odds::{self, *};
 use callboard_sim::call_chain::Symptom::{self, *};
@@ -38,6 +38,8 @@ pub(crate) struct Cause {
     pub(crate) text: &'static str,
     /// The one command that confirms it.
     pub(crate) check: (Place, &'static str),
+    /// The output of that command which confirms it.
+    pub(crate) sign: &'static str,
     pub(crate) cure: &'static str,
 }
 
@@ -64,6 +66,7 @@ pub(crate) const CAUSES: &[Cause] = &[
             Place::Caller,
             "Get-ChildItem -Recurse -Include *.config, *.json | Select-String 'Integrated Security|Trusted_Connection'",
         ),
+        sign: "True, Yes or SSPI",
         cure: "remove that keyword from the connection string",
     },
     Cause {
@@ -73,6 +76,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "at a hosted server",
         text: "{host} is outside the domain, so it cannot check a Windows account",
         check: (Place::Anywhere, "setspn -F -Q {host-spn}"),
+        sign: "No such SPN found",
         cure: "use a SQL login, and remove Integrated Security from the connection string, because it overrides the login",
     },
     Cause {
@@ -82,6 +86,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "from .NET on Linux",
         text: "the driver asks for {spn-without-port}, without the port, and no account has that",
         check: (Place::Caller, TRACE_KERBEROS),
+        sign: "an SPN without a port",
         cure: "write the server as HOST,PORT in the connection string",
     },
     Cause {
@@ -99,6 +104,7 @@ pub(crate) const CAUSES: &[Cause] = &[
             Place::Server,
             r"(Get-ItemProperty HKLM:\SYSTEM\CurrentControlSet\Control\Lsa\MSV1_0).BackConnectionHostNames",
         ),
+        sign: "a list without that name",
         cure: "add the name to the registry value BackConnectionHostNames",
     },
     Cause {
@@ -108,6 +114,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "if event 4 names another computer",
         text: "DNS or a hosts file leads {host} to another computer",
         check: (Place::Caller, "{resolve} {host}"),
+        sign: "another computer's address",
         cure: "correct the record in DNS, or the line in the hosts file",
     },
     Cause {
@@ -120,6 +127,7 @@ pub(crate) const CAUSES: &[Cause] = &[
             Place::Server,
             r"Get-ChildItem Cert:\LocalMachine\My | Format-List Subject, DnsNameList, Issuer",
         ),
+        sign: "a missing name or an unknown issuer",
         cure: "connect with a name that the certificate has, or install a trusted one for {host}",
     },
     Cause {
@@ -129,6 +137,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "on Linux",
         text: "{user} has no ticket on {caller}, or it has expired (kinit)",
         check: (Place::Caller, "klist"),
+        sign: "no valid krbtgt ticket",
         cure: "run kinit as the account of the program, and renew the ticket before it expires",
     },
     Cause {
@@ -138,6 +147,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the password of {user} has changed or expired while a session stayed open, or the account is locked",
         check: (Place::Anywhere, "{get-user} -Properties PasswordLastSet, PasswordExpired, LockedOut"),
+        sign: "True, or a date after the sign-in",
         cure: "unlock the account, and sign out of {caller} and in again; a service needs the new password",
     },
     Cause {
@@ -147,6 +157,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the password of {key} was changed without a restart of the service, or the account is locked",
         check: (Place::Anywhere, "{get-key} -Properties PasswordLastSet, LockedOut"),
+        sign: "a lockout, or a date after the service started",
         cure: "unlock the account, give the service its new password, and restart it",
     },
     Cause {
@@ -162,6 +173,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "DNS, reverse DNS or a hosts file leads {host} to another name or server",
         check: (Place::Caller, "{resolve} {host}"),
+        sign: "another name or address",
         cure: "correct the record in DNS, or the line in the hosts file",
     },
     Cause {
@@ -171,6 +183,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "a SQL alias on {caller} leads to another server or port",
         check: (Place::Caller, r"Get-ItemProperty HKLM:\SOFTWARE\Microsoft\MSSQLServer\Client\ConnectTo"),
+        sign: "an entry with the server's name",
         cure: "remove or correct the alias, also the one for 32-bit programs",
     },
     Cause {
@@ -180,6 +193,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the password of {key} differs between {server} and a domain controller, as after a restore",
         check: (Place::Server, "nltest /sc_verify:$env:USERDNSDOMAIN"),
+        sign: "a status other than 0",
         cure: "repair the replication of the domain, or the computer's secure channel",
     },
     Cause {
@@ -191,6 +205,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the program runs as a local user, or as one of a domain that {server} does not trust",
         check: (Place::Caller, "whoami"),
+        sign: "a local or untrusted account",
         cure: "run it under an account of a trusted domain, or use a SQL login",
     },
     Cause {
@@ -200,15 +215,17 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "{server} reaches no domain controller, or its LSASS hangs",
         check: (Place::Server, "nltest /sc_query:$env:USERDNSDOMAIN"),
+        sign: "a status other than 0",
         cure: "repair DNS or the network between {server} and the domain controllers",
     },
     Cause {
         id: "caller-without-controller",
-        gives: &[(NoController, Usual), (SspiContext, Occasional), (UsesNtlm, Rare)],
+        gives: &[(NoController, Usual), (SspiContext, Occasional), (UntrustedDomain, Rare), (UsesNtlm, Rare)],
         applies: |call| call.is_remote(),
         only: "",
         text: "{caller} reaches no domain controller of the server's domain, or a trust is broken",
         check: (Place::Caller, "{get-ticket} {spn}"),
+        sign: "error 0xc000005e or an unreachable KDC",
         cure: "repair DNS or the network between {caller} and the domain controllers",
     },
     Cause {
@@ -218,6 +235,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the clocks of {caller}, {server} and the domain controllers differ by more than 5 minutes",
         check: (Place::Server, "w32tm /monitor"),
+        sign: "an offset above 300 s",
         cure: "let all of them take their time from the domain",
     },
     Cause {
@@ -230,6 +248,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the call falls back to NTLM, which is blocked or which {user} may not use (Protected Users)",
         check: (Place::Caller, "{get-ticket} {spn}"),
+        sign: "an error instead of a ticket",
         cure: "make Kerberos work for {spn}",
     },
     Cause {
@@ -239,6 +258,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "a policy of {server} denies the logon from the network, or its Security log is full",
         check: (Place::Server, READ_REFUSED_LOGONS),
+        sign: "status 0xC000015B",
         cure: "correct the right \"Access this computer from the network\", or archive the log",
     },
     Cause {
@@ -248,6 +268,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "{arrived} has no login on {server}, or no permission in the database",
         check: (Place::Server, READ_LOGINS),
+        sign: "no enabled login for the account or its groups",
         cure: "if this account is meant to connect, create its login, and its user in the database",
     },
     Cause {
@@ -260,6 +281,7 @@ pub(crate) const CAUSES: &[Cause] = &[
             Place::Server,
             "sqlcmd -S {instance} -E -C -Q 'EXEC xp_readerrorlog 0, 1, N''Login failed'''",
         ),
+        sign: "an entry for this login",
         cure: "correct what the error log gives as the reason",
     },
     Cause {
@@ -269,36 +291,52 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "in SQL Server",
         text: "{arrived} has no permission in the database, or that is missing or offline on {server}",
         check: (Place::Server, "sqlcmd -S {instance} -E -C -Q 'SELECT name, state_desc FROM sys.databases'"),
+        sign: "a database that is missing or not ONLINE",
         cure: "if the database is online, create a user for the login in it",
     },
     Cause {
         id: "no-file-permission",
-        gives: &[(Forbidden, Expected), (AccessDenied, Usual)],
+        gives: &[(Forbidden, Expected), (AccessDenied, Usual), (Unauthorized, Rare)],
         applies: |call| call.goes_to(ServiceType::FileShare) || call.to.service.service_type.is_web_site(),
         only: "for a file",
         text: "{arrived} has no permission on the folder or its share",
         check: (Place::Server, "Get-Acl 'FOLDER' | Format-List"),
+        sign: "no entry for the account or its groups",
         cure: "grant it access to the folder, and to the share if there is one",
     },
     Cause {
         id: "no-remoting-permission",
-        gives: &[(AccessDenied, Usual)],
+        gives: &[(AccessDenied, Usual), (Unauthorized, Common)],
         applies: |call| call.goes_to(ServiceType::WinRm),
         only: "in remoting",
         text: "{arrived} has no permission for remoting on {server}",
         check: (Place::Server, "Get-PSSessionConfiguration"),
+        sign: "no entry for the account or its groups",
         cure: "add it to the local group Remote Management Users",
     },
     Cause {
         id: "windows-authentication-off",
         gives: &[(Unauthorized, Occasional)],
         applies: |call| {
-            !call.goes_to(ServiceType::ReportServer) && call.to.service.accepted_protocols.is_none()
+            call.to.service.service_type.is_web_site()
+                && !call.goes_to(ServiceType::ReportServer)
+                && call.to.service.accepted_protocols.is_none()
         },
         only: "",
         text: "Windows authentication is off for the site",
         check: (Place::Server, READ_IIS_AUTHENTICATION),
+        sign: "enabled=false",
         cure: "install and enable Windows Authentication in IIS",
+    },
+    Cause {
+        id: "login-mapping",
+        gives: &[(NoLoginMapping, Expected), (Anonymous, Occasional)],
+        applies: |call| call.may_lack_login_mapping(),
+        only: "with a linked server",
+        text: "the linked server on {caller} has no login mapping for this login, so it connects without a security context",
+        check: (Place::Caller, "sqlcmd -S {calling-instance} -E -C -Q 'EXEC sp_helplinkedsrvlogin'"),
+        sign: "neither a self mapping nor a remote login",
+        cure: "map the login with sp_addlinkedsrvlogin; a job whose owner is not a sysadmin needs a remote login",
     },
     Cause {
         id: "old-tickets",
@@ -312,6 +350,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "a ticket is older than the last change, or has expired in a session of more than 10 hours",
         check: (Place::Caller, "klist sessions"),
+        sign: "a session of the user that predates the change",
         cure: "run klist purge on the client, and connect again",
     },
     Cause {
@@ -321,6 +360,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "with one hop",
         text: "the program runs as LocalService, as the computer over NTLM, or inside a remote session",
         check: (Place::Caller, "whoami /all"),
+        sign: "LOCAL SERVICE, SYSTEM or the group NETWORK",
         cure: "run it under a domain account; if it acts for a remote user, add that first call to the file",
     },
     Cause {
@@ -330,6 +370,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the query ran on {server} itself, where NTLM is normal",
         check: (Place::Server, READ_CONNECTIONS),
+        sign: "Shared memory or the server's own address",
         cure: "run the query from another computer",
     },
     Cause {
@@ -337,8 +378,9 @@ pub(crate) const CAUSES: &[Cause] = &[
         gives: &[(UsesNtlm, Occasional), (Anonymous, Rare)],
         applies: |call| call.goes_to_sql() && call.is_remote_from_windows() && !call.error.is_over_tcp,
         only: "",
-        text: "an old driver connects over named pipes, and then never uses Kerberos",
+        text: "an old driver on {caller} connects over named pipes, and then never uses Kerberos",
         check: (Place::Server, READ_CONNECTIONS),
+        sign: "Named pipe",
         cure: "write tcp: before the server's name, or use a current driver",
     },
     Cause {
@@ -348,6 +390,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "on Linux",
         text: "krb5.conf puts {host} into the wrong realm",
         check: (Place::Caller, "{get-ticket} {spn}"),
+        sign: "another realm after the @",
         cure: "correct default_realm or [domain_realm] in krb5.conf",
     },
     Cause {
@@ -357,6 +400,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "in remoting",
         text: "the library asks for an SPN of the class WSMAN, which {server} has not registered",
         check: (Place::Caller, TRACE_KERBEROS),
+        sign: "an SPN that starts with WSMAN/",
         cure: "let the library ask for the class HTTP or HOST",
     },
     Cause {
@@ -366,6 +410,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "{key} allows only RC4, and the policy of {caller} only AES, or the other way round",
         check: (Place::Anywhere, "{get-key} -Properties KerberosEncryptionType"),
+        sign: "only RC4, or only AES",
         cure: "allow AES for the account and in the policy",
     },
     Cause {
@@ -375,6 +420,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the policy of {server} forbids the encryption type of the ticket",
         check: (Place::Server, READ_ALLOWED_CIPHERS),
+        sign: "SupportedEncryptionTypes without RC4 (4) or AES (24)",
         cure: "allow AES for {key}",
     },
     Cause {
@@ -384,6 +430,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "across domains",
         text: "a trust does not allow AES",
         check: (Place::Anywhere, "Get-ADTrust -Filter * -Properties msDS-SupportedEncryptionTypes"),
+        sign: "no value, or 4",
         cure: "allow AES on both sides of the trust",
     },
     Cause {
@@ -393,6 +440,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "across domains",
         text: "another domain has a computer with the name of {server}",
         check: (Place::Caller, "{get-ticket} {spn}"),
+        sign: "a ticket from another domain",
         cure: "call the server by its full name",
     },
     Cause {
@@ -402,6 +450,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "a trust has selective authentication, and {user} is not \"Allowed to authenticate\" on {server}",
         check: (Place::Anywhere, "Get-ADTrust -Filter * | Format-Table Name, SelectiveAuthentication"),
+        sign: "True",
         cure: "grant that right on {key}",
     },
     Cause {
@@ -411,6 +460,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the policy of {caller} does not list {host} for CredSSP",
         check: (Place::Caller, "Get-WSManCredSSP"),
+        sign: "a list without the server",
         cure: "add the server with Enable-WSManCredSSP; it then gets the user's password",
     },
     Cause {
@@ -420,6 +470,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the share is misspelled, or exists only under another name of {server}",
         check: (Place::Server, "Get-SmbShare"),
+        sign: "no such share, or another ScopeName",
         cure: "correct the path; a clustered share needs the network name of its role",
     },
 ];

@@ -1,11 +1,14 @@
 //! The circumstances of a call that decide whether a cause can apply to it.
 
-use callboard_sim::call_chain::{CallRoute, HopOutcome, HopProtocol, ReportedError, ServiceEndpoint};
+use callboard_sim::call_chain::{
+    CallRoute, HopOutcome, HopProtocol, ReportedError, ServiceEndpoint, Symptom,
+};
 use callboard_sim::model::call::{Call, CallAccount, SqlDriver, short_host_name};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::ServiceType;
 
 /// One call that a message can be about, as it is simulated if all that the estate leaves out is in order.
+#[derive(Clone, Copy)]
 pub(crate) struct Situation<'a> {
     pub(crate) error: &'a ReportedError,
     pub(crate) route: &'a CallRoute,
@@ -25,6 +28,14 @@ impl Situation<'_> {
 
     pub(super) fn goes_to_sql(&self) -> bool {
         self.to.type_info().has_sql_logins
+    }
+
+    /// Whether the call goes through a linked server whose login mapping is in doubt.
+    pub(super) fn may_lack_login_mapping(&self) -> bool {
+        let is_linked = self.goes_to_sql()
+            && self.hop > 0
+            && self.route.legs[self.hop - 1].service.service_type == ServiceType::SqlServer;
+        is_linked && (self.error.symptom == Symptom::NoLoginMapping || self.call().calling_account.is_none())
     }
 
     pub(super) fn is_on_linux(&self) -> bool {

@@ -153,7 +153,7 @@ impl Viewer<'_> {
             "productversion" => self.product_version().into(),
             "productmajorversion" => version(release)[0].to_string().into(),
             "productbuild" => self.product_version().split('.').nth(2).into(),
-            "collation" => "SQL_Latin1_General_CP1_CI_AS".into(),
+            "collation" => self.collation().unwrap_or("SQL_Latin1_General_CP1_CI_AS").into(),
             "productlevel" => "RTM".into(),
             "productupdatelevel" => Value::Null,
             "edition" => self.edition().0.into(),

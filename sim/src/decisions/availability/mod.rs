@@ -38,7 +38,15 @@ impl<'a> AvailabilityGroupView<'a> {
 
     /// Returns the primary replica, or the most recent primary while the availability group is not online.
     pub fn primary(self) -> ReplicaId {
-        self.world.availability_group(self.group.resource).primary
+        // The world has the groups in the order of the estate, so the position in one spares a search in the other.
+        let offset = std::ptr::from_ref(self.group)
+            .addr()
+            .wrapping_sub(self.estate.availability_groups.as_ptr().addr());
+        let states = &self.world.replication.availability_groups;
+        match states.get_at(offset / size_of::<AvailabilityGroup>(), self.group.resource) {
+            Some(state) => state.primary,
+            None => self.world.availability_group(self.group.resource).primary,
+        }
     }
 
     /// Returns the replicas other than the primary, in the order in which they were added.

@@ -20,6 +20,7 @@ use crate::model::states::NodeStatus;
 use crate::model::time::{Millis, Timing};
 use crate::world::choices::{ChoicePoint, Choices};
 use crate::world::event::Event;
+use crate::world::idle_groups::IdleGroups;
 use crate::world::queue::Timer;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, GroupState, Machine, ResourceState, ResourceWorld, World};
@@ -80,6 +81,11 @@ impl<'a> StepContext<'a> {
         {
             self.notifications.push_back(notification);
         }
+    }
+
+    #[inline]
+    pub(crate) fn idle_groups(&mut self) -> &mut IdleGroups {
+        &mut self.step_output.idle_groups
     }
 
     pub(crate) fn has_notifications(&self) -> bool {

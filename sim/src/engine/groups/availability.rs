@@ -20,7 +20,11 @@ pub(super) fn advance_availability_groups(cx: &mut StepContext<'_>) -> bool {
 fn update_replicas_and_move_roles(cx: &mut StepContext<'_>) -> bool {
     replicas::update_replicas(cx);
     let mut began = false;
-    for group in &cx.estate.availability_groups {
+    for (at, group) in cx.estate.availability_groups.iter().enumerate() {
+        // The move of one role can change what the others depend on.
+        if !began && cx.idle_groups().was_idle(at) {
+            continue;
+        }
         update_primary_availability(cx, group);
         began |= match cx.world.availability_group(group.resource).failover_request {
             Some(request) => advance_failover_request(cx, group, request),

@@ -3,7 +3,7 @@
 use super::{anti_affinity, moves, ownership, start_order};
 use crate::decisions::placement;
 use crate::engine::context::StepContext;
-use crate::engine::resources::{loops, offline, restart};
+use crate::engine::resources::{loops, offline, online, restart};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::{AssumedValue, Assumption, assumed};
 use crate::model::group::Priority;
@@ -72,6 +72,14 @@ pub(super) fn assign_owner_but_stay_offline(cx: &mut StepContext<'_>, group: Gro
     cx.record(Some(from), RecordKind::NowhereToGo { group }, Reason::NoEligibleNode);
     if let Some(to) = cx.world.view.intersection(cx.world.alive()).iter().next() {
         moves::assign_owner_without_starting(cx, group, to, MoveCause::NodeDown);
+        // A paused node still runs the witness (MS-CMRP 3.1.4.2.70).
+        if let Some(witness) = cx.estate.cluster.witness.map(|witness| witness.resource)
+            && cx.estate.resources[witness].group == group
+            && cx.world.nodes[to].paused
+            && online::may_resource_start(cx, witness)
+        {
+            online::start(cx, witness, Reason::GroupComesOnline);
+        }
     }
 }
 

@@ -372,14 +372,20 @@ impl<'a> OutcomeComparison<'a> {
             return;
         }
         let nodes_differ = outcomes::can_placement_matter(trial.estate());
-        let coverage =
-            trial.each_outcome(Budget { varies_votes, ..Budget::of(self.max_runs()) }, |mut outcome| {
-                let Some(other) = self.evaluate(&mut outcome) else { return };
-                if other.random_decisions != *decisions && (varies_votes || nodes_differ) {
-                    self.add_further_failure_risks(&other, &mut outcome.what_if.scenario);
-                }
-                self.compare_outcome(other);
-            });
+        // An enumeration that cannot end would only vary the last two drains, among nodes that are all alike.
+        // Each role is still tried on each node.
+        let is_endless = self.max_runs() < trial.estate().cluster.nodes.len().saturating_sub(1).pow(2);
+        let is_futile = is_endless
+            && self.reported_outcome.ends_without_harm()
+            && outcomes::is_maintenance_of_equal_nodes(&trial.what_if().scenario);
+        let runs = if is_futile { 1 } else { self.max_runs() };
+        let coverage = trial.each_outcome(Budget { varies_votes, ..Budget::of(runs) }, |mut outcome| {
+            let Some(other) = self.evaluate(&mut outcome) else { return };
+            if other.random_decisions != *decisions && (varies_votes || nodes_differ) {
+                self.add_further_failure_risks(&other, &mut outcome.what_if.scenario);
+            }
+            self.compare_outcome(other);
+        });
         // After one fault among equal nodes, an untried placement ends like a tried one.
         let script = &trial.what_if().scenario.script;
         let faults = script.iter().filter(|step| FaultClass::of(&step.action).is_some()).count();

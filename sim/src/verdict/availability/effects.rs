@@ -78,9 +78,13 @@ impl AvailabilityGroupEffects {
         });
         let unplaced =
             all.iter().filter(|failover| failover.missing_fact == Some(MissingFailoverInput::Replicas));
-        let lasting = side_effects_until(run, world);
-        let passing =
-            if upgrade.is_some() { passing_side_effects(run, states, &lasting) } else { Vec::new() };
+        let mut lasting = side_effects_until(run, world);
+        let mut passing = Vec::new();
+        if upgrade.is_some() || states.len() > 1 && all.len() > 1 {
+            passing = passing_side_effects(run, states, &lasting);
+            // A failback does not make up for the time in which the application could not work.
+            lasting.extend(passing.extract_if(.., |one| matches!(one.effect, SideEffect::NotWorking(_))));
+        }
         AvailabilityGroupEffects {
             side_effects: lasting,
             passing_side_effects: passing,
@@ -121,7 +125,7 @@ impl AvailabilityGroupEffects {
         })
     }
 
-    /// Iterates over the groups that are Online at the end, but not working.
+    /// Iterates over the groups that are Online but not working, at the end or between two steps.
     pub fn groups_not_working(&self) -> impl Iterator<Item = ResourceId> {
         self.gaps()
             .map(|(group, _)| group)

@@ -5,11 +5,14 @@ use std::ops::RangeInclusive;
 
 use crate::chain::WhatIfSequenceOutcome;
 use crate::history::record::RecordKind;
+use crate::judge::promise::ScenarioPromiseChecker;
 use crate::model::decision::{ChoicePoint, Decision};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeSet};
 use crate::model::resource::{Resource, ResourceKind};
+use crate::model::scenario::Scenario;
 use crate::model::time::Millis;
+use crate::model::verb::Action;
 use crate::sweep::coupling::RoleCoupling;
 use crate::sweep::exhaustive::Exhaustive;
 use crate::sweep::side_by_side::for_each_outcome;
@@ -161,4 +164,40 @@ pub fn can_placement_matter(estate: &Estate) -> bool {
         || estate.call_graph.service_roles().next().is_some()
         || doubts::roles(estate).next().is_some()
         || estate.resources.iter().any(|resource| !resource.flaws.is_empty() || differs(resource))
+}
+
+/// Returns whether a script only drains, restarts and resumes every node in turn, in a cluster where no role,
+/// load or promise can tell one node from another.
+pub(in crate::verdict) fn is_maintenance_of_equal_nodes(scenario: &Scenario) -> bool {
+    let estate = &scenario.estate;
+    let nodes = estate.cluster.all_nodes();
+    let mut drained = NodeSet::EMPTY;
+    for turn in scenario.script.chunks(3) {
+        let [drain, restart, resume] = turn else { return false };
+        match (&drain.action, &restart.action, &resume.action) {
+            (
+                Action::Drain { node, .. },
+                Action::NodeReboot(restarted),
+                Action::Resume { node: resumed, .. },
+            ) if node == restarted && node == resumed => {
+                drained.insert(*node);
+            }
+            _ => return false,
+        }
+    }
+    let coupling = RoleCoupling::from_scenario(scenario);
+    let runs_anywhere = |resource: &Resource| {
+        resource.possible_owners == nodes
+            && resource.unreachable_on.is_empty()
+            && resource.load == Default::default()
+    };
+    drained == nodes
+        && estate.unknown.is_empty()
+        && estate.replicas.is_empty()
+        && estate.clients.is_empty()
+        && estate.cluster.nodes.iter().all(|node| node.node_weight && node.starts_up && !node.starts_paused)
+        && estate.groups.pairs().all(|(id, role)| role.core || coupling.is_independent(id))
+        && estate.resources.iter().all(runs_anywhere)
+        && !can_placement_matter(estate)
+        && ScenarioPromiseChecker::all_for_scenario(scenario).is_empty()
 }

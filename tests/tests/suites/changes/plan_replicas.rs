@@ -180,10 +180,7 @@ fn what_if_and_the_plan_patch_alike() {
         let mut planned: Vec<&str> = planned.collect();
         let last = planned.pop().unwrap();
         let said = change.run("what-if @current.toml patch --format json").out;
-        assert!(
-            said.contains(&format!(" patch {} and {last} in turn", planned.join(", "))),
-            "{name}: {said}"
-        );
+        assert!(said.contains(&format!(" patch of {} and {last}", planned.join(", "))), "{name}: {said}");
     }
 }
 

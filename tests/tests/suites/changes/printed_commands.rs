@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::{Write, stderr};
 use std::path::Path;
 
 use callboard::messages::entries;
 use callboard_tests::powershell;
+use callboard_tests::skips::skip;
 use callboard_tests::{callboard, chains, workspace};
 use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
@@ -212,8 +212,7 @@ fn the_checker_finds_nothing() {
             assert!(real.is_empty(), "{real:#?}");
             assert!(!control.is_empty() && control.iter().all(|found| found["line"] == 1), "{control:#?}");
         }
-        // Unlike `eprintln!`, this is shown when the test passes.
-        Err(why) => writeln!(stderr(), "skipped: the check of printed commands: {why}").unwrap(),
+        Err(why) => skip("the check of printed commands", why),
     }
 }
 

@@ -4,11 +4,11 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::{Write, stderr};
 
 use callboard::messages::entries;
 use callboard_tests::changes::Change;
 use callboard_tests::groups::{self, between, resource, with_keys};
+use callboard_tests::skips::skip;
 use callboard_tests::{callboard, powershell, workspace};
 use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
@@ -152,7 +152,7 @@ fn slow_the_parser_of_microsoft_accepts_every_text() {
     let parser = workspace().join("target/tools/Microsoft.SqlServer.SqlParser.dll");
     let Some(mut shell) = powershell::or_skip("printed_sql") else { return };
     if !parser.exists() {
-        return drop(writeln!(stderr(), "skipped: printed_sql: run .ci/tsql-parser first"));
+        return skip("printed_sql", "run .ci/tsql-parser first");
     }
     let sources = [(of_plans(), 90), (of_advice(), 7), (fixed_texts(), 25)];
     let mut texts = BTreeSet::new();

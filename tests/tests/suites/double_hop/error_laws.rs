@@ -18,7 +18,7 @@ use super::chain_laws::{Dice, random_estates};
 use super::errors::with_error;
 
 /// Returns an estate as it is, or after its first fix, if the user then arrives.
-fn made_to_work(estate: Value) -> Option<Value> {
+pub(super) fn made_to_work(estate: Value) -> Option<Value> {
     let chain = chains(&estate).remove(0);
     if chain["verdict"] == "as-user" {
         return Some(estate);
@@ -28,7 +28,7 @@ fn made_to_work(estate: Value) -> Option<Value> {
 }
 
 /// Lists the ways to break one fact of an estate: the pointer to a table, a key, and its bad value.
-fn faults(estate: &Value) -> Vec<(String, &'static str, Value)> {
+pub(super) fn faults(estate: &Value) -> Vec<(String, &'static str, Value)> {
     let mut faults = vec![("/directory".to_owned(), "ntlm", json!("blocked"))];
     for (list, key, value) in [
         ("/client", "credential-guard", json!(true)),
@@ -94,7 +94,14 @@ fn places_of_hidden_faults(step: usize) -> Vec<usize> {
             assert_ne!(chain["verdict"], "as-user", "{message}\n{}", text(&estate));
             let causes = chain["error"]["causes"].as_array().unwrap();
             for cause in causes.iter().filter(|cause| !cause["table"].is_null()) {
-                assert!(are_alike(cause["message"].as_str().unwrap(), &message), "{message}\n{cause}");
+                // A site answers 401 when its share refuses it, and so does WinRM to a client other than PowerShell.
+                let target =
+                    &estate["service"][usize::try_from(cause["hop"].as_u64().unwrap()).unwrap() - 1]["kind"];
+                let is_reworded = message.contains("401") && (target == "file-share" || target == "winrm");
+                assert!(
+                    is_reworded || are_alike(cause["message"].as_str().unwrap(), &message),
+                    "{message}\n{cause}"
+                );
             }
             match causes.iter().position(|cause| cause["id"] == key && cause["name"] == name) {
                 Some(place) => places.push(place),
@@ -120,12 +127,12 @@ fn a_hidden_fault_is_among_the_causes_of_its_message_in_every_chain() {
     assert!(early * 3 > places.len());
 }
 
-fn model(estate: &Value) -> Estate {
+pub(super) fn model(estate: &Value) -> Estate {
     let files = Overlay([(ESTATE.to_owned(), text(estate).into_bytes())].into());
     check::estate(&files, ESTATE).model_for_call_analysis().unwrap().clone()
 }
 
-fn simulate(route: &CallRoute) -> callboard_sim::call_chain::CallChainOutcome {
+pub(super) fn simulate(route: &CallRoute) -> callboard_sim::call_chain::CallChainOutcome {
     simulate_chain(route, &RolePlacement::default(), KdcMode::Windows)
 }
 

@@ -132,7 +132,7 @@ fn what_is_absent_is_skipped_and_nothing_at_all_is_not_well() {
     }
     assert!(verify(&table, &[]).out.ends_with("0 unknown\n89 passed, 0 failed\n"));
     let said = verify(&table, &["--mode", "windows"]);
-    assert_eq!((said.code, said.err.as_str()), (4, "callboard: no recorded case to compare in `t.json`\n"));
+    assert_eq!((said.code, said.err.as_str()), (4, "error: no recorded case to compare in `t.json`\n"));
     assert_eq!(verify(&json!({"cases": []}), &[]).code, 4);
     assert_eq!(verify(&json!({}), &[]).code, 4);
     table["cases"] = json!([table["cases"][0]]);

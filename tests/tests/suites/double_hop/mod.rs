@@ -14,5 +14,8 @@ mod hop_estate;
 mod hop_programs;
 mod hop_verify;
 mod lab;
+mod question_laws;
+mod questions;
 mod sequencers;
+mod ssis_service;
 mod trusts;

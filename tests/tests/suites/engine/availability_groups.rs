@@ -341,3 +341,48 @@ proptest! {
         prop_assert_eq!(run.trace, run::run_every_poll(&scenario, &mut Nominal).trace);
     }
 }
+
+/// Three groups on the same three instances, two of them with the same primary.
+fn several_groups() -> String {
+    let mut text = String::from("windows-server = '2022'\nsql-server = '2022'\n");
+    for node in 1..=3 {
+        text += &format!("[[node]]\nname = 'N{node}'\n");
+    }
+    text += "[[group]]\nname = 'Cluster Group'\nowner-node = 'N1'\n";
+    for (number, owner) in [1, 2, 1].into_iter().enumerate() {
+        text += &format!(
+            "[[group]]\nname = 'R{number}'\nowner-node = 'N{owner}'\n\
+             [[resource]]\nname = 'G{number}'\ngroup = 'R{number}'\ntype = 'SQL Server Availability Group'\n\
+             required-synchronized-secondaries-to-commit = {number}\n"
+        );
+        for node in 1..=3 {
+            text += &format!(
+                "[[replica]]\navailability-group = 'G{number}'\nreplica-server-name = 'N{node}'\n\
+                 availability-mode = 'SYNCHRONOUS_COMMIT'\nfailover-mode = 'AUTOMATIC'\ncatch-up-time = {}\n",
+                number * node
+            );
+        }
+    }
+    text
+}
+
+proptest! {
+    /// A run with every health check also updates every group after each step.
+    #[test]
+    fn skipping_idle_groups_changes_nothing(lines in prop::collection::vec((any_line(), 0..3), 1..9)) {
+        let mut now = 0;
+        let mut asked = Vec::new();
+        for ((line, wait), group) in lines {
+            now += wait;
+            let line = line.replace("ROLE", &format!("R{group}")).replace("AG", &format!("G{group}"));
+            asked.push(RequestedAction { at: Some(format!("{now}s")), ..words(&line) });
+        }
+        let WhatIfSequence { scenario, .. } = question(&several_groups(), &asked).unwrap().chain;
+        let scenario = Scenario { horizon: SimTime::START + Millis::seconds(now + 200), ..scenario };
+        let skipping = run::run(&scenario, &mut Nominal);
+        let every = run::run_every_poll(&scenario, &mut Nominal);
+        prop_assert_eq!(skipping.trace, every.trace);
+        prop_assert_eq!(format!("{:?}", skipping.failovers), format!("{:?}", every.failovers));
+        prop_assert_eq!(skipping.last.replication, every.last.replication);
+    }
+}

@@ -108,7 +108,7 @@ fn a_survival_by_coin_toss_is_no_yes() {
         );
         assert_eq!(shown_under(answer, &["caution"]).contains("which node holds the vote"), by_coin_toss);
     }
-    assert!(callboard(&["what-if", "shipped:k2d", "witness-loss"]).out.contains("N1 and N2 must not fail"));
+    assert!(callboard(&["what-if", "shipped:k2d", "witness-loss"]).out.contains("if N1 or N2 failed"));
 }
 
 #[test]

@@ -32,7 +32,10 @@ fn each_group_moves_at_the_loss_of_its_owner_only() {
 #[ignore = "needs crm_simulate: cargo test -p callboard-tests peers:: -- --ignored"]
 fn crm_simulate_still_says_what_is_recorded() {
     let Some(release) = crm_simulate::release() else {
-        eprintln!("SKIPPED: crm_simulate is not installed (apt-get install pacemaker-cli-utils)");
+        callboard_tests::skips::skip(
+            "the comparison with Pacemaker",
+            "crm_simulate is not installed (apt-get install pacemaker-cli-utils)",
+        );
         return;
     };
     let file = std::env::temp_dir().join(format!("callboard-peers-{}.xml", std::process::id()));

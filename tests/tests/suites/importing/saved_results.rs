@@ -62,7 +62,7 @@ fn lines(rows: &[Vec<String>], separator: &str) -> String {
     rows.iter().map(|row| row.join(separator) + "\n").collect()
 }
 
-fn with_heading(grid: &Grid, separator: &str) -> String {
+pub(super) fn with_heading(grid: &Grid, separator: &str) -> String {
     grid.columns.join(separator) + "\n" + &lines(&grid.rows, separator)
 }
 

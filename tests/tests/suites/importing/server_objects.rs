@@ -10,6 +10,7 @@ use callboard_tests::groups::{between, with_keys};
 use serde_json::Value;
 
 use super::collect_all::query;
+use super::saved_results::{Grid, run_query, with_heading};
 
 const SERVERS: [&str; 3] = ["N1", "N2", "N3"];
 const FILES: &str = "@N1.txt @N2.txt @N3.txt";
@@ -125,4 +126,53 @@ fn a_missing_right_invents_no_difference() {
 fn both_laws_hold_for_many_groups() {
     assert_differences_come_back(6..100);
     assert_missing_rights_invent_nothing(1..15);
+}
+
+#[test]
+fn a_login_counts_by_the_way_in_that_it_gives() {
+    const SYSTEM: &str = "HAS_LOGIN|enabled|0x010100000000000512000000|NT AUTHORITY\\SYSTEM";
+    const ADMINISTRATORS: &str =
+        "HAS_LOGIN|enabled|0x01020000000000052000000020020000|BUILTIN\\Administrators";
+    let sid = |number: u8| format!("0x010500000000000515000000{number:032}");
+    let member = format!("HAS_LOGIN|enabled|{}|CORP\\Staff\nHAS_USER|@|{}|CORP\\app", sid(1), sid(2));
+    let connected = format!("{member}\nHAS_SESSION|@|{}|CORP\\app", sid(2));
+    let app = format!("HAS_LOGIN|enabled|0x{0:032}|app\nHAS_USER|@|0x{0:032}|app", 7);
+    let renamed = format!("HAS_LOGIN|enabled|0x{:032}|app_old", 7);
+    for (on_primary, on_partner, verdict) in [
+        (SYSTEM, "", "no"),
+        (SYSTEM, &SYSTEM.replace("enabled", "disabled"), "no"),
+        (SYSTEM, ADMINISTRATORS, "yes"),
+        ("", SYSTEM, "yes"),
+        (&member, "", "yes"),
+        (&connected, "", "unknown"),
+        (&app, &renamed, "no"),
+    ] {
+        let compared = "compared = ['login', 'job', 'linked-server', 'credential', 'database']";
+        let change = between(&[&with_keys([compared; 3])], &[]);
+        for (server, rows) in SERVERS.into_iter().zip([on_primary, on_partner, on_primary]) {
+            change.write(
+                &format!("{server}.txt"),
+                &with_facts(run_query(&change, server, "", 0), server, rows),
+            );
+        }
+        assert_eq!(change.run(&format!("import {FILES} -o @read")).code, 0);
+        let said = answer(&change, "read", "failover N1");
+        assert!(said["verdict"].as_str().unwrap().starts_with(verdict), "{on_primary}, {on_partner}: {said}");
+        assert!(differences(&change.read("read/estate.toml")).iter().all(|[.., on]| on == "N2"));
+    }
+}
+
+/// Replaces the login of SYSTEM in a result by these rows, in which `@` is the id of the group.
+fn with_facts(mut grids: Vec<Grid>, server: &str, rows: &str) -> String {
+    for grid in &mut grids {
+        grid.rows.retain(|row| !row.iter().any(|cell| cell.ends_with("\\SYSTEM")));
+        for row in rows.lines() {
+            let next_to = if row.starts_with("HAS_LOGIN") { "HAS_COLLATION" } else { "HAS_USER" };
+            if let Some(at) = grid.rows.iter().position(|known| known[1] == next_to) {
+                let line = format!("{server}|{}", row.replace('@', &grid.rows[at][2]));
+                grid.rows.insert(at, line.split('|').map(str::to_owned).collect());
+            }
+        }
+    }
+    grids.iter().map(|grid| with_heading(grid, "\t") + "\n").collect()
 }

@@ -1,30 +1,18 @@
-//! Generates `docs/assumptions.md` from the simulator's table of assumptions.
+//! Generates `docs/reference/assumptions.md` from the simulator's table of assumptions.
 
 use callboard_sim::model::assumptions::{ASSUMPTIONS, AllowedValues, AssumptionInfo};
 use callboard_tests::fresh::assert_fresh;
 
-const INTRODUCTION: &str = r#"# Assumptions
+const INTRODUCTION: &str = "# Assumptions
 
-An assumption is a value that Microsoft does not document, or documents inconsistently. If you have measured one on your
-cluster, state it in the estate:
-
-```toml
-[assumptions]
-disk-challenge-wait = "3s"
-count-node-down = "true"
-```
-
-Write words in quotes, `"true"` and `"false"` too. A bare number for a time is milliseconds.
-
-The last line of a result counts the assumptions that affected it, and `--show limits` names them.
-[`sweep --assumptions`](sweep.md#test-the-assumptions) finds those that decide whether a promise is kept.
-The built-in [start and stop times](timing.md#start-and-stop-times) are assumed too.
+Microsoft does not document these values, or documents them inconsistently. You can [override each one](../timing.md#assumptions).
+A bare number for a time means milliseconds.
 
 This page is generated from the table that the simulator uses.
 
 | Assumption | Default | Other values | It decides |
 | --- | --- | --- | --- |
-"#;
+";
 
 fn row(info: &AssumptionInfo) -> String {
     let (default, others) = match info.domain {
@@ -38,5 +26,5 @@ fn row(info: &AssumptionInfo) -> String {
 #[test]
 fn the_page_of_assumptions_is_fresh() {
     let rows: String = ASSUMPTIONS.iter().map(row).collect();
-    assert_fresh("docs/assumptions.md", &format!("{INTRODUCTION}{rows}"));
+    assert_fresh("docs/reference/assumptions.md", &format!("{INTRODUCTION}{rows}"));
 }

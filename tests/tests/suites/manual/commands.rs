@@ -1,13 +1,16 @@
 //! Each `$ callboard ...` in a code block of the README and of `docs/` prints the lines below it.
 //!
-//! The commands of a page run in order, in a temporary folder that has links to the folders of the workspace
-//! and the files of the page's `file=NAME` blocks. A line `...` stands for any number of lines. `UPDATE=1`
+//! The commands of a page run in order, in a temporary folder that has only
+//! the files of the page's `file=NAME` blocks. A line `...` stands for any number of lines. `UPDATE=1`
 //! rewrites the output that differs. Pages show the path of the temporary folder as `/path/to`.
+//!
+//! Commands that a page shows without their output run afterwards, and must not end in an error.
 
 #![cfg(unix)]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -61,10 +64,7 @@ fn working_folder(page: &str) -> TempDir {
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         std::fs::write(path, &block.text).unwrap();
     }
-    // Only folders, so that a file that somebody left in the workspace cannot change a result.
-    for name in ["benches", "cli", "docs", "scenarios", "sim", "tests", "validator"] {
-        std::os::unix::fs::symlink(workspace().join(name), folder.path().join(name)).unwrap();
-    }
+
     folder
 }
 
@@ -83,8 +83,7 @@ fn output_of(command: &str, folder: &Path) -> String {
 }
 
 /// Returns the page with the output that its commands print now, and the number of commands.
-fn with_real_output(page: &str) -> (String, usize) {
-    let folder = working_folder(page);
+fn with_real_output(page: &str, folder: &TempDir) -> (String, usize) {
     let lines: Vec<&str> = page.lines().collect();
     let (mut fresh, mut commands) = (String::new(), 0);
     for part in lines.chunk_by(|_, next| !next.starts_with("$ ") && !next.starts_with("```")) {
@@ -106,12 +105,71 @@ fn with_real_output(page: &str) -> (String, usize) {
     (fresh, commands)
 }
 
+/// Lists the commands in code spans and code blocks that have no prompt, in the order of the page.
+fn other_commands(page: &str) -> Vec<&str> {
+    let mut all = Vec::new();
+    let mut is_code = false;
+    let mut is_output = false;
+    for line in page.lines().map(str::trim) {
+        if line.starts_with("```") {
+            is_code = !is_code;
+            is_output = false;
+        } else if is_code {
+            is_output |= line.starts_with("$ ");
+            all.extend((!is_output).then_some(line));
+        } else {
+            all.extend(line.split('`').skip(1).step_by(2));
+        }
+    }
+    let mut seen = BTreeSet::new();
+    all.retain(|text| {
+        text.starts_with("callboard ") && !text.starts_with("callboard = ") && seen.insert(*text)
+    });
+    all
+}
+
+/// Runs them with a cluster as `prod` and `estate.toml`. A command that needs another file of the reader gets only as
+/// far as that file, which still checks its options.
+fn failures_of_other_commands(page: &str, folder: &TempDir) -> Vec<String> {
+    const PLACEHOLDERS: [&str; 6] = [" NAME", " CODE", " COMMAND", " ID", "...", "$"];
+    let commands = other_commands(page);
+    if commands.iter().any(|command| command.contains(" prod") || command.contains(" estate.toml")) {
+        output_of(
+            "mkdir -p prod; for to in . prod; do callboard example k2 -o $to/estate.toml; done",
+            folder.path(),
+        );
+    }
+    let failure = |command: &&str| {
+        let output = output_of(command, folder.path());
+        let error = output.lines().find(|line| line.starts_with("error: ") || line.starts_with("sh: "))?;
+        let is_only_a_name = command.split(" #").next()?.split_whitespace().count() <= 3
+            && (error.contains("required arguments") || command.starts_with("callboard new"));
+        let needs_own_file = error.contains("there is no such file") && !error.contains("shipped:");
+        (!is_only_a_name && !needs_own_file).then(|| format!("{command}\n  {error}\n"))
+    };
+    commands
+        .iter()
+        .filter(|command| !PLACEHOLDERS.iter().any(|word| command.contains(word)))
+        .filter_map(failure)
+        .collect()
+}
+
+#[test]
+fn a_wrong_command_in_the_prose_is_noticed() {
+    let page = "`callboard report x --fix`, `callboard what-if prod lose N9`, `callboard report mine`\n```sh\ncallboard run shipped:nope\n```";
+    assert_eq!(failures_of_other_commands(page, &working_folder(page)).len(), 3);
+}
+
 #[test]
 fn every_command_prints_what_its_page_shows() {
     let (mut differences, mut total) = (String::new(), 0);
     for name in all_pages().into_iter().chain(["README.md", "scenarios/README.md"].map(str::to_owned)) {
         let page = read(&name);
-        let (fresh, commands) = with_real_output(&page);
+        let folder = working_folder(&page);
+        let (fresh, commands) = with_real_output(&page, &folder);
+        differences.extend(
+            failures_of_other_commands(&page, &folder).iter().map(|failure| format!("{name}: {failure}")),
+        );
         total += commands;
         if fresh.lines().eq(page.lines()) {
             continue;

@@ -68,7 +68,8 @@ fn no_line_of_a_script_could_be_left_out() {
 #[test]
 fn every_verb_is_described_and_has_an_example() {
     let manual = Manual::read();
-    let steps = manual.scenarios().flat_map(|scenario| scenario.script);
+    let examples = Manual::with_rare_keys();
+    let steps = examples.scenarios().flat_map(|scenario| scenario.script);
     let shown: BTreeSet<Verb> = steps.map(|step| step.action.verb()).collect();
     let all: BTreeSet<Verb> = VERBS.iter().map(|info| info.verb).collect();
     assert_eq!(shown, all);

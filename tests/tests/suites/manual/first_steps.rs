@@ -91,7 +91,7 @@ fn the_page_of_a_plan_without_steps_says_what_a_person_must_do() {
 fn answers_that_contradict_each_other_are_refused_with_the_reason() {
     for (answers, reason) in [
         ("cluster", "name the servers"),
-        ("cluster --servers A,a", "two nodes are named"),
+        ("cluster --servers A,a", "is listed twice"),
         ("cluster --servers A,B --far C", "C is not among the servers"),
         ("cluster --servers A,B --far A", "the active one"),
         ("chain --server DB1 --domain CORP", "DNS name"),
@@ -107,16 +107,57 @@ fn answers_that_contradict_each_other_are_refused_with_the_reason() {
     }
 }
 
-#[test]
-fn a_terminal_asks_again_until_it_has_what_the_options_would_give() {
+/// Returns the output and the prompts of `new`, given these lines in a terminal.
+fn interview(kind: &str, file: &str, lines: &str) -> [String; 2] {
     let mut out = Vec::new();
     let mut prompts = Vec::new();
-    let typed = "\nA and B\n9\n1\nSales\nCloud\n\n\n\n2019\n";
+    let typed = lines.replace('|', "\n") + "\n";
     let mut io = Io { asked: Some(Box::new(typed.as_bytes())), ..Io::captured(&mut out, &mut prompts) };
-    callboard::run(["callboard", "new", "cluster", "-o", "-"].map(Into::into), &mut io);
+    callboard::run(["callboard", "new", kind, "-o", file].map(Into::into), &mut io);
     drop(io);
-    let options = "new cluster --servers A,B --name Sales --witness cloud --release 2019 -o -";
-    assert_eq!(String::from_utf8(out).unwrap(), callboard(&options.split(' ').collect::<Vec<_>>()).out);
+    [out, prompts].map(|bytes| String::from_utf8(bytes).unwrap())
+}
+
+#[test]
+fn a_terminal_refuses_a_wrong_answer_at_once_and_keeps_the_others() {
+    for (kind, typed, errors, options) in [
+        (
+            "cluster",
+            "|A and B|9|AG|Sales||Cloud|||2019",
+            2,
+            "--servers A,B --name Sales --witness cloud --release 2019",
+        ),
+        ("cluster", "A,a|A,B,DR|||RD|A|DR|3||C||", 4, "--servers A,B,DR --far DR --witness file-share-far"),
+        (
+            "cluster",
+            "A,B|file-server||3|<|<|<|A,C|fci|||disk|||",
+            1,
+            "--servers A,C --role fci --witness disk",
+        ),
+        ("chain", "CORP|a.example||||none||DB1,x|DB1||", 2, "--domain a.example --server DB1"),
+        (
+            "chain",
+            "a.example||||iis||W1,W2|W1||||DB1||",
+            2,
+            "--domain a.example --via iis --via-server W1 --server DB1",
+        ),
+    ] {
+        let [estate, prompts] = interview(kind, "-", typed);
+        let expected = callboard(&format!("new {kind} {options} -o -").split(' ').collect::<Vec<_>>());
+        assert_eq!((0, estate), (expected.code, expected.out), "{prompts}");
+        assert_eq!(prompts.matches("error: ").count(), errors, "{prompts}");
+        assert!(prompts.contains("; default: none) > "), "{prompts}");
+    }
+}
+
+#[test]
+fn no_answer_is_typed_in_vain() {
+    let folder = Change::between("", "");
+    std::fs::write(folder.path("mine.toml"), "name = 'mine'").unwrap();
+    let [_, prompts] = interview("cluster", &folder.path("mine.toml"), "A");
+    assert!(prompts.starts_with("error: cannot write"), "{prompts}");
+    let [_, prompts] = interview("cluster", "-", "A|fci");
+    assert!(prompts.contains("callboard new cluster --servers=A --role=clustered-instance\n"), "{prompts}");
 }
 
 /// `commands::` runs the commands of the tutorial. This is the step that its reader skips.
@@ -145,4 +186,15 @@ fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
         plan["steps"].as_array().unwrap().len()
     };
     assert_eq!([steps("@sales"), steps("@after")], [1, 0]);
+}
+
+#[test]
+fn the_steps_for_ssis_use_the_names_that_were_given() {
+    for (layout, role) in [("same-role", "'Payroll'"), ("own-role", "'ETL'")] {
+        let folder = Change::between("", "");
+        let names = "--servers A,B --name PAYSQL --sql-role Payroll --ssis-disk Disk7 --ssis-name ETL";
+        assert_eq!(folder.run(&format!("new cluster {names} --witness disk --ssis {layout} -o @c.toml")).code, 0);
+        let list = folder.run("plan @c-before.toml @c.toml --format checklist").out;
+        assert!(list.contains(role) && list.contains("[Disk7]"), "{list}");
+    }
 }

@@ -297,8 +297,8 @@ fn on_a_terminal_it_waits_and_tells_right_from_wrong() {
     assert!(said.out.ends_with("9 of 9 correct.\n"), "{}", said.out);
     assert!(!said.out.contains("Not quite."));
     let said = typed(&b"a\n".repeat(9), &["lesson", "double-hop"]);
-    assert_eq!(said.out.matches("Not quite.").count(), 3);
-    assert!(said.out.ends_with("6 of 9 correct.\n"), "{}", said.out);
+    assert_eq!(said.out.matches("Not quite.").count(), 7);
+    assert!(said.out.ends_with("2 of 9 correct.\n"), "{}", said.out);
 }
 
 #[test]

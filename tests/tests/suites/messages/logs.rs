@@ -163,7 +163,7 @@ fn a_missing_log_is_named() {
     let said = callboard(&["explain", "cluster.log"]);
     assert_eq!(
         (said.code, said.err.as_str()),
-        (4, "callboard: cannot read `cluster.log`: there is no such file\n")
+        (4, "error: cannot read `cluster.log`: there is no such file\n")
     );
 }
 

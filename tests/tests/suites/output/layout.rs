@@ -102,7 +102,9 @@ fn a_cure_stands_once_with_all_of_its_harm() {
 
 #[test]
 fn the_answer_about_logs_or_a_message_has_the_same_form() {
-    for question in ["explain shipped:logs", "explain docs/examples/cluster.log", "explain event 1069"] {
+    for question in
+        ["explain shipped:logs", "explain scenarios/exports/quorum-loss/cluster.log", "explain event 1069"]
+    {
         let mut json: Value = serde_json::from_str(&ask(question, &["--format", "json"], None)).unwrap();
         let answer = serde_json::json!({ "parts": json["parts"].take() });
         let case =

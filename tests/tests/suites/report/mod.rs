@@ -7,6 +7,7 @@ mod answer_laws;
 mod browser;
 mod diagnosis_laws;
 mod files;
+mod fleet;
 mod pages;
 mod templates;
 

@@ -364,7 +364,11 @@ fn a_checkpoint_above_the_entry_replicates_it_and_a_copy_without_it_does_not() {
 #[test]
 fn where_ssis_runs_stand_alone_names_lead_to_what_is_there() {
     let connects = "[[client]]\nname = \"C1\"\nconnects-to = \"N1\"\n";
-    check_all("DEL001", &[("stand-alone", connects, WARNING), ("stand-alone", "", None)]);
+    let on_node = "[[client]]\nname = \"C1\"\ncomputer = \"N1\"\n";
+    check_all(
+        "DEL001",
+        &[("stand-alone", connects, WARNING), ("stand-alone", "", WARNING), ("stand-alone", on_node, None)],
+    );
     let default = "[[node]]\nname = \"N1\"\n[[node.file]]\npath = 'C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml'\nfrom = \"k2/shipped-default.ini.xml\"\n";
     let instance = "[[node.service]]\nname = \"MSSQLSERVER\"\n";
     check_all(

@@ -182,7 +182,7 @@ fn everyday_words_do_what_the_verbs_do() {
     }
     assert_eq!(
         ask("what-if patch N2 shipped:k2").err,
-        "callboard: the estate comes first: callboard what-if shipped:k2 patch N2\n"
+        "error: the estate comes first: callboard what-if shipped:k2 patch N2\n"
     );
 }
 

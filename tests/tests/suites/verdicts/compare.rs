@@ -311,7 +311,7 @@ fn what_cannot_be_measured_is_an_error_with_a_sentence() {
     assert_eq!((said.code, said.out.as_str()), (2, ""));
     assert_eq!(
         said.complaints(),
-        "callboard: `scenarios/estates/n3.toml` has neither an SSIS service nor a resource of type `SQL Server`\n"
+        "error: `scenarios/estates/n3.toml` has neither an SSIS service nor a resource of type `SQL Server`\n"
     );
     let without_ssis = changed(
         ALONE,
@@ -333,7 +333,7 @@ fn what_cannot_be_measured_is_an_error_with_a_sentence() {
     let said = callboard(&["compare", K2, "nowhere.toml"]);
     assert_eq!(
         (said.code, said.err.as_str()),
-        (2, "callboard: cannot read `nowhere.toml`: there is no such file\n")
+        (2, "error: cannot read `nowhere.toml`: there is no such file\n")
     );
 }
 

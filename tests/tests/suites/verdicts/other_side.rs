@@ -36,7 +36,7 @@ fn is_not_working(answer: &Value) -> bool {
 }
 
 #[test]
-fn only_the_primary_at_the_end_counts() {
+fn only_a_replica_that_becomes_the_primary_counts() {
     for (kind, keys, question, expected) in [
         ("login", "missing-on = ['N2']", "lose N1", true),
         ("login", "differs-on = ['n2']", "failover Orders to N2", true),
@@ -48,7 +48,7 @@ fn only_the_primary_at_the_end_counts() {
         ("login", "missing-on = ['N3']", "lose N1", false),
         ("login", "missing-on = ['N2']", "lose N2", false),
         ("login", "missing-on = ['N1']", "lose N2", false),
-        ("login", "missing-on = ['N2']", "failover Orders to N2 then failover Orders to N1", false),
+        ("login", "missing-on = ['N2']", "failover Orders to N2 then failover Orders to N1", true),
         ("login", "missing-on = ['N2', 'N3'], disabled-on = ['N1']", "lose N1", false),
     ] {
         let answer = what_if(&estate(&[&object(kind, keys)]), question);

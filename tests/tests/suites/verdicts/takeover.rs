@@ -103,3 +103,41 @@ fn backups_and_replication_are_named_when_a_failure_stops_them() {
     let change = Change::between(&flaws::group("", &keys("replicated-databases = ['Orders']")), "");
     assert_says(&change, "what-if @current.toml lose N3", "YES", "replication");
 }
+
+#[test]
+fn a_service_of_one_replica_is_named_and_makes_a_diff_worse() {
+    for (service, words) in [
+        ("name = 'SQLSERVERAGENT', start-type = 'Disabled'", "Agent is disabled on N2"),
+        ("name = 'MSSQLSERVER', certificate = 'not-found'", "may not restart"),
+    ] {
+        let patch = format!("node = [{{ name = 'N2', service = [{{ {service} }}] }}]");
+        let change = Change::between(&flaws::group("", &patch), &flaws::group("", ""));
+        for line in [REPORT, PATCH, "what-if @current.toml lose N1"] {
+            assert!(change.run(line).out.replace('"', "").contains(words), "{line}: {words}");
+        }
+        assert_says(&change, "diff @desired.toml @current.toml", "WORSE", words);
+    }
+}
+
+#[test]
+fn the_site_of_the_witness_decides_a_cut_between_sites() {
+    let change = Change::between("", "");
+    let text = change.run("new cluster --servers A,B --dr B --witness file-share -o -").out;
+    for (site, verdict) in [(Some("Main"), "YES"), (Some("Recovery"), "NO"), (None, "UNKNOWN")] {
+        let mut estate: toml::Table = text.parse().expect("it is TOML");
+        match site {
+            Some(site) => estate["share"][0]["site"] = site.into(),
+            None => drop(estate.remove("share")),
+        }
+        change.write("current.toml", &estate.to_string());
+        assert_says(&change, "what-if @current.toml network-cut between=Main,Recovery", verdict, "");
+    }
+}
+
+#[test]
+fn the_witness_comes_online_on_a_paused_node() {
+    for estate in ["replica-pair", "k2"] {
+        let line = format!("what-if shipped:{estate} drain N1 then lose N2 --show after");
+        assert_says(&Change::between("", ""), &line, "NO", "Cluster Group Online on N1");
+    }
+}

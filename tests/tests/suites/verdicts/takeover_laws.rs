@@ -44,11 +44,12 @@ fn check(title: &str, name: &str, files: &Overlay, wrong: &mut Vec<String>) -> u
                 node,
             ]));
         }
-        // A service that runs on no node loses nothing by a move. It only has to be named.
-        if answers.iter().any(|said| said.contains("is already offline")) {
-            continue;
-        }
-        if has_two_nodes {
+        // A patch takes nothing from a service that runs on no node, so a refusal would be a false alarm.
+        let is_down_now = run(&["what-if", name, "witness-loss"]).contains("is already offline");
+        if is_down_now {
+            let said = run(&["what-if", name, "patch"]);
+            assert!(said.contains("is already offline"), "{title}: {said}");
+        } else if has_two_nodes {
             answers.push(run(&["what-if", name, "patch"]));
             answers.push(run(&["plan", name, "--change", "patch", "-o", &folder.path("plan.json")]));
         }

@@ -303,7 +303,7 @@ fn unquoted(text: &str) -> (String, &str) {
 /// The page shows these commands without their output.
 #[test]
 fn every_command_on_the_page_of_verbs_can_be_simulated() {
-    let page = std::fs::read_to_string(workspace().join("docs/verbs.md")).unwrap();
+    let page = std::fs::read_to_string(workspace().join("docs/reference/verbs.md")).unwrap();
     let lines = page.lines().filter_map(|line| line.strip_prefix("callboard what-if "));
     let mut played = 0;
     for line in lines {
@@ -395,7 +395,7 @@ fn what_cannot_be_meant_is_refused_in_the_words_of_the_command_line() {
     for (line, wanted) in cases {
         let said = what_if(K2, line);
         assert_eq!((said.code, said.out.as_str()), (2, ""), "{line}\n{}", said.err);
-        assert!(said.err.starts_with("callboard: ") && said.err.contains(wanted), "{line}\n{}", said.err);
+        assert!(said.err.starts_with("error: ") && said.err.contains(wanted), "{line}\n{}", said.err);
         assert!(!said.err.contains("-->"), "{line}\n{}", said.err);
     }
 }
@@ -417,7 +417,7 @@ fn what_is_no_estate_is_refused() {
         files.0.insert(MINE.to_owned(), text.as_bytes().to_vec());
         let said = callboard_on(files, &["what-if", MINE, "node-power-off", "N1"]);
         assert_eq!(said.code, 2, "{text}");
-        assert!(said.err.contains("callboard: fix the errors in "), "{text}\n{}", said.err);
+        assert!(said.err.contains("error: fix the errors in "), "{text}\n{}", said.err);
         assert!(said.err.contains("error["), "{text}\n{}", said.err);
     }
 }
@@ -455,7 +455,7 @@ fn more_verbs_than_anybody_types_are_refused() {
     let many = "pause N1 --then resume N1 --then ".repeat(501) + "pause N1";
     let said = what_if(K2, &many);
     assert_eq!(said.code, 2);
-    assert_eq!(said.err, "callboard: too many verbs and targets (1003); the limit is 1000; use fewer\n");
+    assert_eq!(said.err, "error: too many verbs and targets (1003); the limit is 1000; use fewer\n");
 }
 
 #[test]

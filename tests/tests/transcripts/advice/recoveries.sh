@@ -160,9 +160,9 @@ to_do what-if sites.toml restart AG1
 ## A repair takes only what its fault takes
 callboard what-if shipped:k2 repair N1 fault=node-power-off
 callboard what-if shipped:k2 repair "Disk S" fault=disk-corrupt node=N1
-#> callboard: `repair` does not end `node-power-off`; it ends disk-path-loss, disk-corrupt, ip-conflict, dns-loss, ad-loss, node-hang, service-hang, dll-hang; for other faults use `node-start`, `network-heal` or `witness-return`
+#> error: `repair` does not end `node-power-off`; it ends disk-path-loss, disk-corrupt, ip-conflict, dns-loss, ad-loss, node-hang, service-hang, dll-hang; for other faults use `node-start`, `network-heal` or `witness-return`
 #> [exit 2]
-#> callboard: `disk-corrupt` has no `node`; remove it
+#> error: `disk-corrupt` has no `node`; remove it
 #> [exit 2]
 
 ## A group whose primary is a clustered instance moves with that instance

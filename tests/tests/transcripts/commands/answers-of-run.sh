@@ -49,7 +49,7 @@ echo "expect.validate = ['SSIS033', 'SSIS015']" >> scenario.toml
 echo "change.acknowledge = [{ rule = 'SSIS001', reason = 'decided' }]" >> scenario.toml
 findings
 #> info SSIS033: SSIS is installed on N1, N2: each node needs a SQL Server license
-#> info SSIS001: `SSIS` runs SSIS as a cluster resource. Microsoft does not recommend this.
+#> info SSIS001: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> info SSIS015: there is no SQL Server in the role of `SSIS`; callboard assumes that it serves `SQL Server`
 
 ## A suite lists what failed and what can't be simulated, and repeats the unmet expectations

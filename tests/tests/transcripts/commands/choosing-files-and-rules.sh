@@ -185,7 +185,7 @@ printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" | callboard validat
 ## A path through a file is not called a folder
 touch notes
 callboard validate notes/estate.toml
-#> callboard: cannot read `notes/estate.toml`: Not a directory (os error 20)
+#> error: cannot read `notes/estate.toml`: Not a directory (os error 20)
 #> [exit 2]
 
 ## A backslash separates folders, as on Windows

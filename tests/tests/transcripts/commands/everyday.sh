@@ -5,17 +5,17 @@ callboard what-if shipped:k2 lose N1 then rebot N2
 callboard what-if shipped:k2 N1 fails
 callboard what-if shipped:k2 explode N1
 callboard what-if shipped:k2 lose DB7
-#> callboard: no verb is named `pach`; did you mean `patch`?
+#> error: no verb is named `pach`; did you mean `patch`?
 #> [exit 2]
-#> callboard: no verb is named `loose`; did you mean `lose`?
+#> error: no verb is named `loose`; did you mean `lose`?
 #> [exit 2]
-#> callboard: no verb is named `rebot`; did you mean `reboot`?
+#> error: no verb is named `rebot`; did you mean `reboot`?
 #> [exit 2]
-#> callboard: no verb is named `N1`; the verb comes first, as in `lose N1`
+#> error: no verb is named `N1`; the verb comes first, as in `lose N1`
 #> [exit 2]
-#> callboard: no verb is named `explode`; try patch, lose, reboot, shutdown, crash, stop, start or failover; `callboard what-if --help` lists all
+#> error: no verb is named `explode`; try patch, lose, reboot, shutdown, crash, stop, start or failover; `callboard what-if --help` lists all
 #> [exit 2]
-#> callboard: no node is named `DB7`; known: N1, N2
+#> error: no node is named `DB7`; known: N1, N2
 #> [exit 2]
 
 ## A command of another program gets the one that does its job, and a word like none gets no guess
@@ -25,7 +25,7 @@ callboard what-if '/?' | head -n 1
 #> error: unrecognized subcommand 'check'
 #>   tip: a similar subcommand exists: 'validate'
 #> error: unrecognized subcommand 'init'
-#>   tip: a similar subcommand exists: 'example'
+#>   tip: a similar subcommand exists: 'new'
 #> error: unrecognized subcommand 'reprot'
 #>   tip: a similar subcommand exists: 'report'
 #> error: unrecognized subcommand 'frobnicate'
@@ -36,11 +36,11 @@ callboard what-if '/?' | head -n 1
 callboard report contoso
 callboard validate k2.toml
 callboard hop nothing
-#> callboard: cannot read `contoso`: there is no such file; did you mean `shipped:contoso`?
+#> error: cannot read `contoso`: there is no such file; did you mean `shipped:contoso`?
 #> [exit 2]
-#> callboard: cannot read `k2.toml`: there is no such file; did you mean `shipped:k2.toml`?
+#> error: cannot read `k2.toml`: there is no such file; did you mean `shipped:k2.toml`?
 #> [exit 2]
-#> callboard: cannot read `nothing`: there is no such file
+#> error: cannot read `nothing`: there is no such file
 #> [exit 2]
 
 ## The folder of an import is an estate, and a change may follow it as a word
@@ -61,11 +61,11 @@ tail -n 1 contoso.toml
 callboard example shipped:linked-server -o my.toml
 callboard example contso
 #> Wrote contoso.toml.
-#> callboard: cannot write `contoso.toml`: it is there already; name another file with -o
+#> error: cannot write `contoso.toml`: it is there already; name another file with -o
 #> [exit 2]
 #> # mine
 #> Wrote my.toml.
-#> callboard: no example is named `contso`; did you mean `contoso`?
+#> error: no example is named `contso`; did you mean `contoso`?
 #> [exit 2]
 
 ## The name of the result chooses a format that the command has, unless --format is given

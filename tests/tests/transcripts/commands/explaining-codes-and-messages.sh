@@ -52,7 +52,7 @@ callboard explain 'Login failed for user SSIS006' | head -1
 
 ## Only a word that looks like a rule's code is answered with the nearest rule
 callboard explain CLU999
-#> callboard: no rule is named `CLU999`; did you mean CLU009?
+#> error: no rule is named `CLU999`; did you mean CLU009?
 #> [exit 2]
 callboard explain CLU | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
@@ -60,7 +60,7 @@ callboard explain CLU | cut -d';' -f1
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> From callboard's list of messages
-#> callboard: no match for `CLU`
+#> error: no match for `CLU`
 #> [exit 4]
 callboard explain CLUX12 | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
@@ -68,7 +68,7 @@ callboard explain CLUX12 | cut -d';' -f1
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> From callboard's list of messages
-#> callboard: no match for `CLUX12`
+#> error: no match for `CLUX12`
 #> [exit 4]
 callboard explain 99999 | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
@@ -76,7 +76,7 @@ callboard explain 99999 | cut -d';' -f1
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> From callboard's list of messages
-#> callboard: no match for `99999`
+#> error: no match for `99999`
 #> [exit 4]
 
 ## A long text that matches nothing is quoted by its beginning
@@ -86,7 +86,7 @@ callboard explain "$(printf 'z%.0s' $(seq 60))" | cut -d';' -f1
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> From callboard's list of messages
-#> callboard: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz`
+#> error: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz`
 #> [exit 4]
 callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
@@ -94,7 +94,7 @@ callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> From callboard's list of messages
-#> callboard: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz...`
+#> error: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz...`
 #> [exit 4]
 
 ## An error number is found in each way that tools print it
@@ -110,7 +110,7 @@ found 'it ended with 0x5'
 found 'stopped 0x9e'
 #> KNOWN  stop 0x9E · Windows stopped because a cluster process hung
 found 'stopped 158'
-#> callboard: no match for `stopped 158`
+#> error: no match for `stopped 158`
 found 'it ended with error5'
 #> KNOWN  error 5 · Windows denied access
 
@@ -121,7 +121,7 @@ callboard explain 0x46f | cut -d';' -f1
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> From callboard's list of messages
-#> callboard: no match for `0x46f`
+#> error: no match for `0x46f`
 #> [exit 4]
 
 ## A word such as `error` holds for a list of numbers, and ends with it
@@ -143,14 +143,14 @@ callboard explain SQLV1-1135 | head -1
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'anonymus logon'
 #> NO MATCH  callboard does not know this message
-#> callboard: no match for `anonymus logon`
+#> error: no match for `anonymus logon`
 found 'anonymus logon authority'
 #> 1 MESSAGE  mentions "anonymus logon authority". Is it the one that you got?
 #> ID               MEANING
 #> anonymous logon  double hop: SQL Server sees an anonymous logon instead of the user
 found 'access iz denied'
 #> NO MATCH  callboard does not know this message
-#> callboard: no match for `access iz denied`
+#> error: no match for `access iz denied`
 
 ## One word alone finds the titles that have it, unless there are too many
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
@@ -191,7 +191,7 @@ found 'file share witness'
 #> share witness setup  the file share witness could not be set up
 found 'file share witness printer'
 #> NO MATCH  callboard does not know this message
-#> callboard: no match for `file share witness printer`
+#> error: no match for `file share witness printer`
 
 ## Of several messages in one text each is found once, and a whole one makes guessing needless
 found() { callboard explain "$1" | labelled Verdict Table; }

@@ -26,7 +26,7 @@ callboard import groups.txt
 #>            Get-ClusterNode | Format-List *
 #> Only files were read; your cluster was not touched. More: -v
 callboard what-if groups.txt move Shop
-#> callboard: cannot read `groups.txt`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
+#> error: cannot read `groups.txt`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
 #> [exit 2]
 
 ## A file of no known format fails the import
@@ -48,7 +48,7 @@ callboard import list.txt
 ## A folder without exports is named
 mkdir empty other
 callboard import empty other
-#> callboard: no export in `empty`
+#> error: no export in `empty`
 #> [exit 4]
 
 ## What an import wrote is not read again with its folder, unless it is named
@@ -114,7 +114,7 @@ callboard validate . --windows-server 2019 --only SSIS021 | grep -v '^warning' |
 mkdir exports && cd exports
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\n' > nodes.txt
 callboard validate .
-#> callboard: cannot read `.`: it does not name the release of Windows Server; add it, as in --windows-server 2019
+#> error: cannot read `.`: it does not name the release of Windows Server; add it, as in --windows-server 2019
 #> [exit 2]
 take scenarios/estates/k2d/MsDtsSrvr.ini.xml
 callboard validate . | head -3

@@ -152,7 +152,7 @@ grep -m1 -B1 -A2 '"at": "client-as"' lesson.json
 #>                 "t_ms": 0,
 #>                 "at": "client-as",
 #>                 "node": null,
-#>                 "text": "alice to krbtgt, as alice: ticket issued, forwardable, initial, pre-authent",
+#>                 "text": "alice to krbtgt, as alice: forwardable ticket issued",
 
 ## A node without a role is shown as such, and a long answer is wrapped
 callboard lesson quorum --answers > page

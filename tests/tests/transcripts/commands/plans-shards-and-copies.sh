@@ -94,16 +94,16 @@ callboard sample shipped:k2d-rates --runs 2 --years 1 --threads 1 --shard 0/1 -o
 merge() { sed -E "$1" shard.json > edited.json; callboard merge edited.json | cut -d: -f1-3; }
 merge 's|shard/1|shard/2|'
 #> Wrote shard.json.
-#> callboard: cannot read `edited.json`: entry 1 is `shard/2`, and this version reads `shard/1`
+#> error: cannot read `edited.json`: entry 1 is `shard/2`, and this version reads `shard/1`
 #> [exit 2]
 merge 's/"causes":\[/&[0,"0"],/'
-#> callboard: cannot read `edited.json`: entry 1
+#> error: cannot read `edited.json`: entry 1
 #> [exit 2]
 merge 's/"packages":\[/&["P","SSIS"],/; s/,\]/]/'
-#> callboard: cannot read `edited.json`: entry 1
+#> error: cannot read `edited.json`: entry 1
 #> [exit 2]
 merge 's/"shard":\[0,1\]/"shard":[1,1]/'
-#> callboard: cannot read `edited.json`: entry 1
+#> error: cannot read `edited.json`: entry 1
 #> [exit 2]
 
 ## Runs that were all flawless can be merged

@@ -10,24 +10,24 @@ callboard explain shipped:lessons/budget | grep '^title'
 callboard explain shipped:k2d | head -1
 #> # K2D: as K2, but SSIS is in a role of its own, with its own disk, address and name.
 callboard explain shipped:k2d/
-#> callboard: no shipped file is named `shipped:k2d/`; it is a folder of MsDtsSrvr.ini.xml, n1.reg, n2.reg
+#> error: no shipped file is named `shipped:k2d/`; it is a folder of MsDtsSrvr.ini.xml, n1.reg, n2.reg
 #> [exit 2]
 
 ## An unknown name gets the nearest one, or the folders at the top
 callboard explain shipped:two-subnet
-#> callboard: no shipped file is named `shipped:two-subnet`; did you mean `shipped:two-subnets`?
+#> error: no shipped file is named `shipped:two-subnet`; did you mean `shipped:two-subnets`?
 #> [exit 2]
 callboard explain shipped:xyzzyplugh
-#> callboard: no shipped file is named `shipped:xyzzyplugh`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
+#> error: no shipped file is named `shipped:xyzzyplugh`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:exports, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
 #> [exit 2]
 # Lessons have a command of their own.
 callboard explain shipped:checkpoint-ordr
-#> callboard: no shipped file is named `shipped:checkpoint-ordr`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
+#> error: no shipped file is named `shipped:checkpoint-ordr`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:exports, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
 #> [exit 2]
 
 ## The name `shipped:` alone is the whole library
 callboard sweep shipped: | sed 's/; name one.*//'
-#> callboard: cannot read `shipped:`: it is a folder
+#> error: cannot read `shipped:`: it is a folder
 #> [exit 2]
 
 ## A copy of a shipped estate names the shipped files that it needs, and any other file is copied as it is
@@ -42,28 +42,28 @@ callboard explain shipped:k2d/MsDtsSrvr.ini.xml | cmp - "$PROJECT/scenarios/esta
 
 ## A path of the project that is not on the disk is read from the library, with a remark
 callboard validate scenarios/estates/m3.toml --only CLU009 | head -2
-#> callboard: `scenarios/estates/m3.toml` is not there; reading `shipped:estates/m3.toml` instead
+#> note: `scenarios/estates/m3.toml` is not there; reading `shipped:estates/m3.toml` instead
 #> NO ERRORS  in shipped:estates/m3.toml
 callboard validate scenarios/estates/k2d --only SSIS021 | head -2
-#> callboard: `scenarios/estates/k2d` is not there; reading 3 shipped files instead
+#> note: `scenarios/estates/k2d` is not there; reading 3 shipped files instead
 #> NO ERRORS  in 3 files
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | head -2
-#> callboard: `scenarios/conformance/estates/m3.toml` is not there; reading `shipped:estates/m3.toml` instead
+#> note: `scenarios/conformance/estates/m3.toml` is not there; reading `shipped:estates/m3.toml` instead
 #> NO ERRORS  in shipped:estates/m3.toml
 
 ## A moved file is read from the disk where the project's folder is at hand
 mkdir -p scenarios/estates
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > scenarios/estates/m3.toml
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | head -2
-#> callboard: `scenarios/conformance/estates/m3.toml` is not there; reading `scenarios/estates/m3.toml` instead
+#> note: `scenarios/conformance/estates/m3.toml` is not there; reading `scenarios/estates/m3.toml` instead
 #> 1 WARNING  in scenarios/estates/m3.toml
 
 ## A folder whose name only contains `scenarios` is not the project's
 callboard validate my-scenarios/estates/m3.toml
-#> callboard: cannot read `my-scenarios/estates/m3.toml`: there is no such file
+#> error: cannot read `my-scenarios/estates/m3.toml`: there is no such file
 #> [exit 2]
 callboard validate scenariosestates/m3.toml
-#> callboard: cannot read `scenariosestates/m3.toml`: there is no such file
+#> error: cannot read `scenariosestates/m3.toml`: there is no such file
 #> [exit 2]
 
 ## A shipped folder leaves out the files that `validate` does not read
@@ -72,8 +72,8 @@ callboard validate shipped:lessons --only CLU009 | head -1
 
 ## A folder of the project stands for its files, also under an earlier name
 callboard sweep scenarios | sed -E 's/[0-9]+ shipped/N shipped/; s/; name one.*//'
-#> callboard: `scenarios` is not there; reading N shipped files instead
-#> callboard: cannot read `scenarios`: it is a folder
+#> note: `scenarios` is not there; reading N shipped files instead
+#> error: cannot read `scenarios`: it is a folder
 #> [exit 2]
 callboard sweep scenarios/trade-off | head -1 | sed -E 's/[0-9]+ shipped/N shipped/'
-#> callboard: `scenarios/trade-off` is not there; reading N shipped files instead
+#> note: `scenarios/trade-off` is not there; reading N shipped files instead

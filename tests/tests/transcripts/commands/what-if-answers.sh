@@ -2,21 +2,21 @@
 
 ## Somebody who begins with the verb is shown the right order
 callboard what-if patch N1
-#> callboard: the estate comes first: callboard what-if ESTATE patch N1
+#> error: the estate comes first: callboard what-if ESTATE patch N1
 #> [exit 2]
 callboard what-if drain N1
-#> callboard: the estate comes first: callboard what-if ESTATE drain N1
+#> error: the estate comes first: callboard what-if ESTATE drain N1
 #> [exit 2]
 callboard what-if lose N1 prod.toml
-#> callboard: the estate comes first: callboard what-if prod.toml lose N1
+#> error: the estate comes first: callboard what-if prod.toml lose N1
 #> [exit 2]
 callboard what-if file-edit 'P:\a.xml' from=new.toml
-#> callboard: the estate comes first: callboard what-if ESTATE file-edit 'P:\a.xml' from=new.toml
+#> error: the estate comes first: callboard what-if ESTATE file-edit 'P:\a.xml' from=new.toml
 #> [exit 2]
 
 ## An estate that is missing, or is named like a verb, is not taken for a verb
 callboard what-if prod.toml lose other.toml
-#> callboard: cannot read `prod.toml`: there is no such file
+#> error: cannot read `prod.toml`: there is no such file
 #> [exit 2]
 callboard explain shipped:m3 > drain
 callboard what-if drain pause N3 | labelled Verdict Outage
@@ -53,8 +53,8 @@ callboard what-if shipped:m5 drain N1 then reboot N2 then resume N1 | labelled V
 
 ## Each mistake in the steps has a line of its own
 callboard what-if shipped:m3 drain N7 then move H
-#> callboard: no node is named `N7`; did you mean `N1`?
-#> callboard: no role is named `H`; did you mean `G`?
+#> error: no node is named `N7`; did you mean `N1`?
+#> error: no role is named `H`; did you mean `G`?
 #> [exit 2]
 
 ## The answer says when a role and a resource share the name that was set
@@ -79,9 +79,9 @@ group = [{ name = 'Shop' }]
 resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop' }]
 END
 callboard what-if estate.toml lose N5 then patch N1 N2 N3 N4 | labelled Risk
-#> Risk     until N1 and N5 are back, N2, N3 and N4 must not fail: the whole cluster would stop
-#>          until N2 and N5 are back, N1, N3 and N4 must not fail: the whole cluster would stop
-#>          until N3 and N5 are back, N1, N2 and N4 must not fail: the whole cluster would stop
+#> Risk     until N1 and N5 are back, the whole cluster would stop if N2, N3 or N4 failed
+#>          until N2 and N5 are back, the whole cluster would stop if N1, N3 or N4 failed
+#>          until N3 and N5 are back, the whole cluster would stop if N1, N2 or N4 failed
 #>          1 more (--show risks)
 
 ## A coin toss says which of its two outcomes follows
@@ -113,7 +113,7 @@ callboard what-if shipped:k2d lose N2 --horizon 15s | without_basis
 #> NO  something stops working if N2 loses power
 #>
 #> Problem  role ISG (SSIS) stays offline until the cluster brings it back after 26.6 s
-#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> Unknown  how it ends; the cluster is still changing when the simulation stops
 #>
 #> Next     bring N2 back

@@ -4,7 +4,7 @@
 take tests/tests/exports/alma.collected.json
 callboard import alma.collected.json -o prod > /dev/null
 callboard rules -o prod/last-import.state
-#> callboard: cannot write `prod/last-import.state`: it describes a cluster, and a result never replaces that: name another file
+#> error: cannot write `prod/last-import.state`: it describes a cluster, and a result never replaces that: name another file
 #> [exit 2]
 { seq 100; head -c 100 prod/last-import.state; } > report.txt
 callboard rules -o report.txt; head -1 report.txt
@@ -14,25 +14,25 @@ callboard rules -o report.txt; head -1 report.txt
 ## A result replaces neither a folder nor a pipe, and follows no link to nowhere
 mkdir reports
 callboard rules -o reports
-#> callboard: cannot write `reports`: it is a folder
+#> error: cannot write `reports`: it is a folder
 #> [exit 2]
 mkfifo pipe
 callboard rules -o pipe
-#> callboard: cannot write `pipe`: it is not a regular file
+#> error: cannot write `pipe`: it is not a regular file
 #> [exit 2]
 ln -s gone.txt link.txt
 callboard rules -o link.txt
-#> callboard: cannot write `link.txt`: it links to a file that is not there
+#> error: cannot write `link.txt`: it links to a file that is not there
 #> [exit 2]
 ln -s loop.txt loop.txt
 callboard rules -o loop.txt
-#> callboard: cannot write `loop.txt`: Too many levels of symbolic links (os error 40)
+#> error: cannot write `loop.txt`: Too many levels of symbolic links (os error 40)
 #> [exit 2]
 
 ## What an interrupted run left is removed, and files that only look like it stay
 touch .report.txt.Ab3dEf7h.callboard-new .report.txt.mine.callboard-new .report.txt.my-notes.callboard-new
 callboard rules -o report.txt
-#> callboard: an earlier run was interrupted before it changed `report.txt`
+#> note: an earlier run was interrupted before it changed `report.txt`
 #> Wrote report.txt.
 ls -A
 #> .report.txt.mine.callboard-new
@@ -42,7 +42,7 @@ ls -A
 ## `--confine-to` needs a folder
 touch notes
 callboard validate shipped:m3 --confine-to notes
-#> callboard: cannot read `notes`: there is no such folder
+#> error: cannot read `notes`: there is no such folder
 #> [exit 2]
 
 ## An import does not rewrite a file that stays the same
@@ -69,17 +69,17 @@ callboard apply plan.json --backend script | head -1
 #> untouched
 echo 'Ask Pat first.' >> checklist.md
 callboard apply plan.json --backend script
-#> callboard: cannot write `checklist.md`: it belongs to another plan, or was edited: choose another folder with -o
+#> error: cannot write `checklist.md`: it belongs to another plan, or was edited: choose another folder with -o
 #> [exit 2]
 grep -c Pat checklist.md
 #> 1
 
 ## A correction is not written to standard input or to a shipped file
 callboard explain shipped:k2d | sed 's/"Manual"/"Automatic"/' | callboard validate - --suggest --write
-#> callboard: cannot write `-`: it came from standard input
+#> error: cannot write `-`: it came from standard input
 #> [exit 2]
 callboard validate shipped:k2-before --suggest --write
-#> callboard: cannot write `shipped:estates/k2/shipped-default.ini.xml`: files that ship with callboard are never changed; name a file of your own
+#> error: cannot write `shipped:estates/k2/shipped-default.ini.xml`: files that ship with callboard are never changed; name a file of your own
 #> [exit 2]
 
 ## Nothing is suggested before the syntax is right
@@ -104,7 +104,7 @@ callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
 #> [exit 1]
 sed -i 's/SQLV1/SQLV2/' twin.toml
 callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
-#> callboard: two estates need different changes to k2d/MsDtsSrvr.ini.xml; the first is used
+#> note: two estates need different changes to k2d/MsDtsSrvr.ini.xml; the first is used
 #> --- ./k2d/MsDtsSrvr.ini.xml
 #> +++ ./k2d/MsDtsSrvr.ini.xml
 #> @@ -5,7 +5,7 @@
@@ -195,7 +195,7 @@ promise = [{ group = 'Shop', is = 'Online', after = 'any-one-loss' }]
 END
 echo '# An earlier one.' > found.toml
 callboard sweep estate.toml --counterexample found.toml
-#> callboard: cannot write `found.toml`: it is there already; --force overwrites it
+#> error: cannot write `found.toml`: it is there already; --force overwrites it
 #> [exit 2]
 callboard sweep estate.toml --counterexample found.toml --force > /dev/null
 grep -e '^estate' -e '^validate' found.toml
@@ -209,7 +209,7 @@ callboard import alma.collected.json -o build/prod --confine-to build | head -1
 #> IMPORTED, WITH GAPS  cluster ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts
 rm -r elsewhere/files && ln -s .. elsewhere/files
 callboard import alma.collected.json -o build/prod --confine-to build | head -1
-#> callboard: cannot write `build/prod/files/of-alma2.reg`: a link leads out of the folder of `--confine-to`
+#> error: cannot write `build/prod/files/of-alma2.reg`: a link leads out of the folder of `--confine-to`
 
 ## A binary patch states the size of a file of 16 KiB in three bytes, as git expects
 {

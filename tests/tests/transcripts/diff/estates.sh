@@ -87,7 +87,7 @@ REGEDIT4
 END
 done
 callboard diff old.toml new.toml --show settings | without_basis
-#> DIFFERENT  new.toml has other settings than old.toml, and the same results in 40 simulated cases
+#> DIFFERENT  new.toml differs from old.toml in its settings, but has the same results in 40 simulated cases
 #>
 #> Change   node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
 #>

@@ -37,7 +37,7 @@ callboard diff Monday.toml Tuesday.toml --show differences | grep '^in '
 #> in Monday | Tuesday
 callboard run Tuesday.toml Friday.toml --format json > several.json
 callboard diff Monday.toml several.json
-#> callboard: `Monday.toml` and `several.json` have nothing in common to compare
+#> error: `Monday.toml` and `several.json` have nothing in common to compare
 #> [exit 4]
 
 ## Further runs of one title are numbered from 2
@@ -58,11 +58,11 @@ printf "title = 'Drill'\nestate = 'shipped:m2w'\n" > drill.toml
 callboard run drill.toml --format json > runs.json
 sed 's|"runs/1"|"runs/2"|' runs.json > later.json
 callboard diff runs.json later.json
-#> callboard: cannot read `later.json`: it is neither runs/1 nor what-if/1: `runs/2` has no runs here
+#> error: cannot read `later.json`: it is neither runs/1 nor what-if/1: `runs/2` has no runs here
 #> [exit 2]
 callboard what-if shipped:m2w fail App --format json | sed 's|"what-if/1"|"what-if/2"|' > later.json
 callboard diff runs.json later.json
-#> callboard: cannot read `later.json`: it is neither runs/1 nor what-if/1: `what-if/2` has no runs here
+#> error: cannot read `later.json`: it is neither runs/1 nor what-if/1: `what-if/2` has no runs here
 #> [exit 2]
 
 ## what-if --diff lists the last change of each thing that ends otherwise, in the order of time

@@ -2,7 +2,7 @@
 
 ## Steps with times must be given in the order of time
 callboard what-if shipped:n3 pause N2 at=20s then pause N3 at=10s
-#> callboard: the step at 10 s is listed after the step at 20 s; list the steps in order of time
+#> error: the step at 10 s is listed after the step at 20 s; list the steps in order of time
 #> [exit 2]
 
 ## A step with a time can't come before the step in front of it has had its turn
@@ -10,9 +10,9 @@ callboard what-if shipped:n3 pause N2 at=20s then pause N3 at=10s
 for at in 5s 12s 14s; do
     callboard what-if shipped:n3 move A to=N2 then pause N2 then pause N3 at=$at --format lines | grep -E '^[^t]|action=pause$'
 done
-#> callboard: at 5s the cluster is still recovering from the step before `pause N3 at=5s`; remove its `--at`, or give the step before it an `--at` too
+#> error: at 5s the cluster is still recovering from the step before `pause N3 at=5s`; remove its `--at`, or give the step before it an `--at` too
 #> [exit 2]
-#> callboard: at 12s the cluster is still recovering from the step before `pause N3 at=12s`; remove its `--at`, or give the step before it an `--at` too
+#> error: at 12s the cluster is still recovering from the step before `pause N3 at=12s`; remove its `--at`, or give the step before it an `--at` too
 #> [exit 2]
 #> t=13000 node=N2 action=pause
 #> t=14000 node=N3 action=pause
@@ -52,7 +52,7 @@ outages 2001ms
 key='SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
 callboard what-if shipped:k2 checkpoint-remove SSIS "key=$key" then registry-edit N2 "key=$key" | labelled Verdict Risk
 #> YES, IF  nothing else fails: the cluster survives when you run `checkpoint-remove` and you change the registry of N2
-#> Risk     afterwards, N1 must not fail: SSIS would come back with the wrong configuration
+#> Risk     afterwards, SSIS would come back with the wrong configuration if N1 failed
 
 ## An address is taken for an alternative only where nobody has read the dependencies of its role
 estate() {
@@ -85,5 +85,5 @@ callboard what-if shipped:k2 offline SQLG then file-edit 'S:\SSIS\MsDtsSrvr.ini.
 
 ## A step with a time does not overtake the step before it that begins at the same second
 callboard what-if shipped:n3 move A to=N2 then pause N2 then resume N2 at=13s --format brief
-#> callboard: at 13s the cluster is still recovering from the step before `resume N2 at=13s`; remove its `--at`, or give the step before it an `--at` too
+#> error: at 13s the cluster is still recovering from the step before `resume N2 at=13s`; remove its `--at`, or give the step before it an `--at` too
 #> [exit 2]

@@ -24,7 +24,7 @@ notes_of cut.zip
 LC_ALL=C sed 's/Sales/Sails/' "$PROJECT/tests/tests/fuzzed/export_zip/stored" > changed.zip
 import changed.zip
 
-#> callboard: cannot read `cut.zip`: the ZIP archive is damaged or cut off; copy it again
+#> error: cannot read `cut.zip`: the ZIP archive is damaged or cut off; copy it again
 #> [exit 2]
 #>   changed.zip/b/c.csv: CSV
 #> findings
@@ -39,10 +39,10 @@ notes_of all.zip
 
 #> Warning  file.zip/a.log: it was not read: it unpacks to more than 512 MiB; unpack the files that you need, and name their folder
 #> [exit 2]
-#> callboard: cannot read `all.zip`: the ZIP archive unpacks to more than 4096 MiB; unpack the files that you need, and name their folder
+#> error: cannot read `all.zip`: the ZIP archive unpacks to more than 4096 MiB; unpack the files that you need, and name their folder
 #> [exit 2]
 ## A workbook is no folder of exports
 cp "$PROJECT/tests/tests/fuzzed/export_zip/workbook" nodes.xlsx
 notes_of nodes.xlsx
-#> callboard: cannot read `nodes.xlsx`: it is an Office document; save it as CSV or text
+#> error: cannot read `nodes.xlsx`: it is an Office document; save it as CSV or text
 #> [exit 2]

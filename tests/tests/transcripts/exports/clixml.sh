@@ -73,7 +73,7 @@ cat > nodes.xml <<'END'
   <Obj RefId="0"><Props><S N="Name">N1</S><I32 N="NodeWeight">1</I32></Props></Obj>
 END
 notes_of nodes.xml
-#> callboard: cannot read `nodes.xml`: the XML is damaged or cut off at line 3
+#> error: cannot read `nodes.xml`: the XML is damaged or cut off at line 3
 #> [exit 2]
 
 ## Elements may be nested 64 deep
@@ -84,7 +84,7 @@ notes_of 64.xml
 #>   64.xml:1: nothing was taken from it: it is no known export
 #> [exit 2]
 notes_of 65.xml
-#> callboard: cannot read `65.xml`: its elements are nested more than 64 deep
+#> error: cannot read `65.xml`: its elements are nested more than 64 deep
 #> [exit 2]
 
 ## A reference stands for a text, a list or a type of at most 2,048 characters

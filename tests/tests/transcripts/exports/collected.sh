@@ -72,7 +72,7 @@ import old.json new.json
 ## A file of a later version of the script is refused
 echo '{"schema": "collected/2", "nodes": []}' > N1.json
 notes_of N1.json
-#> callboard: cannot read `N1.json`: a later version of collect.ps1 wrote it
+#> error: cannot read `N1.json`: a later version of collect.ps1 wrote it
 #> [exit 2]
 
 ## A part that somebody has added is listed, and so is an adapter without its node

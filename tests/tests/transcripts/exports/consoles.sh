@@ -115,7 +115,7 @@ Name
 Orders
 END
 notes_of session.txt
-#> callboard: nothing was imported: the files describe EAST and WEST; choose one cluster with `callboard import --cluster NAME`
+#> error: nothing was imported: the files describe EAST and WEST; choose one cluster with `callboard import --cluster NAME`
 #> [exit 2]
 import session.txt --cluster west
 #>   session.txt: console output

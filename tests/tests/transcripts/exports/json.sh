@@ -33,7 +33,7 @@ PS> Get-ClusterGroup Sales | ConvertTo-Json
 }
 END
 notes_of session.txt
-#> callboard: cannot read `session.txt`: the JSON is damaged or cut off at line 4
+#> error: cannot read `session.txt`: the JSON is damaged or cut off at line 4
 #> [exit 2]
 
 ## Each line may hold a value, but not two
@@ -44,7 +44,7 @@ import lines.json
 #> [[node]]  name = "N2"  node-weight = 0
 tr -d '\n' < lines.json > joined.json
 notes_of joined.json
-#> callboard: cannot read `joined.json`: line 1 has more than one JSON value
+#> error: cannot read `joined.json`: line 1 has more than one JSON value
 #> [exit 2]
 
 ## The keys of a script say what its lists hold, also where PowerShell 5.1 has wrapped them

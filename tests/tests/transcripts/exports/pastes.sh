@@ -179,7 +179,7 @@ printf '%s\n' 'Name ID State' 'P1 1 Up' 'P2 2 Up' '' 'Name OwnerNode State' 'Sal
 notes_of both.txt
 import both.txt --cluster t1
 
-#> callboard: nothing was imported: the files describe a cluster with P1, P2 and a cluster with T1, T2; choose one by a node, with `callboard import --cluster NODE`
+#> error: nothing was imported: the files describe a cluster with P1, P2 and a cluster with T1, T2; choose one by a node, with `callboard import --cluster NODE`
 #> [exit 2]
 #>   both.txt: console output
 #> [[node]]  name = "T1"  node-id = 1

@@ -6,7 +6,7 @@ hide_written_files
 notes_of() {
     rm -rf imported
     callboard import "$@" --show files,findings,not-understood |
-        sed -n '/^callboard: /,$ { p; d; }; /^files$/,$ { /^files$/d; /./p; }'
+        sed -n '/^\(error\|note\): /,$ { p; d; }; /^files$/,$ { /^files$/d; /./p; }'
 }
 
 # The imported estate, each table on one line, without what is unknown.

@@ -101,7 +101,7 @@ notes_of nodes.csv N1.ini.xml
 ## Other commands take JSON for an export by its properties, unless it has the schema of a result
 echo '[{"Name": "N1", "NodeWeight": 1}]' > nodes.json
 callboard validate nodes.json | head -1
-#> callboard: cannot read `nodes.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
+#> error: cannot read `nodes.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
 echo '{"schema": "answer/1", "NodeWeight": 1}' > result.json
 callboard validate result.json | head -3
 #> 1 ERROR  in result.json
@@ -109,15 +109,15 @@ callboard validate result.json | head -3
 #> Error    SYN001 result.json:1: `result.json` is JSON; estates and scenarios are TOML
 echo '{"schema": "collected/1", "nodes": [{"Name": "N1", "State": "Up"}]}' > collected.json
 callboard validate collected.json | head -1
-#> callboard: cannot read `collected.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
+#> error: cannot read `collected.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
 
 ## Other commands take text for an export if any part of it is one
 printf 'Color : blue\n\nName       : N1\nNodeWeight : 1\n' > nodes.txt
 callboard validate nodes.txt | head -1
-#> callboard: cannot read `nodes.txt`: it does not name the release of Windows Server; add it, as in --windows-server 2019
+#> error: cannot read `nodes.txt`: it does not name the release of Windows Server; add it, as in --windows-server 2019
 echo '00000e1c.00001a40::2026/03/14-09:15:02.957 INFO  [RCM] Issuing Online(Disk) to RHS.' > cluster.log
 callboard validate cluster.log | head -1
-#> callboard: cannot read `cluster.log`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
+#> error: cannot read `cluster.log`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
 
 ## An estate that quotes a table in a comment is no export, whatever its file is called
 quoted() { printf '%s\n' '# Name NodeWeight' '# ---- ----------' '# N1   1' '' "$@"; }

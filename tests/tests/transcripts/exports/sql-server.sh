@@ -175,6 +175,7 @@ failed 'member_name member_type_desc' '----------- ----------------' '' '(0 rows
 #> Warning  result.txt:1: the query returned no rows for the cluster: the node has no quorum or is in no cluster, or Always On is not enabled; run it on the primary
 #> [exit 2]
 callboard import --query -o replicas.sql && callboard import replicas.sql | labelled Warning
+#> Next: run it on each replica, and save the results in one folder. Then: callboard report FOLDER
 #> Warning  replicas.sql:1: nothing was taken from it: it is a copy of the query itself; run it, and import its result
 
 ## A script gives the group as its statements leave it, without states

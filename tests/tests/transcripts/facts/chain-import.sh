@@ -101,14 +101,14 @@ callboard import my.toml other.txt -o shop | grep -v '^ *$' | head -3
 collected "$(account svc-sql "$SQL")" | head -3 > cut.json
 callboard import my.toml cut.json -o shop
 callboard import my.toml -o shop
-#> callboard: cannot read `pasted.txt`: the tables of SQLCHECK have lost their layout; import the file that it wrote, not a pasted copy
+#> error: cannot read `pasted.txt`: the tables of SQLCHECK have lost their layout; import the file that it wrote, not a pasted copy
 #> [exit 2]
 #> IMPORTED, WITH GAPS  no new fact
 #> Warning  other.txt: the accounts of fabrika.example were left out, because the estate's domain is contoso.example and no trust names the other
 #>          other.txt: no client or service has `computer = "DB7"`, so the settings of that computer were left out
-#> callboard: cannot read `cut.json`: the file of collect-chain.ps1 is cut off at line 3; copy it again
+#> error: cannot read `cut.json`: the file of collect-chain.ps1 is cut off at line 3; copy it again
 #> [exit 2]
-#> callboard: nothing was imported: `my.toml` describes a chain, but no file has facts about it; `callboard hop my.toml --collector` prints a script that reads the facts
+#> error: nothing was imported: `my.toml` describes a chain, but no file has facts about it; `callboard hop my.toml --collector` prints a script that reads the facts
 #> [exit 2]
 
 ## An edit of the chain file reaches the folder, and the facts stay
@@ -204,7 +204,7 @@ callboard import klist.txt -o alone
 #>       "verdict": "as-user",
 #> Warning  short.txt: klist has a ticket for HTTP/web1, but the call from "Anna" to "Shop" asks for HTTP/WEB1.contoso.example; correct its `host` or the `port`
 #> Warning  admin.txt: nothing was taken from it: the tickets belong to admin@contoso.example, who must be the `user` of exactly one client
-#> callboard: nothing was imported: the files say nothing without a chain; name the file with your client, services and calls too. `callboard explain FILE` says what klist or a query shows
+#> error: nothing was imported: the files say nothing without a chain; name the file with your client, services and calls too. `callboard explain FILE` says what klist or a query shows
 #> [exit 2]
 
 ## explain reads the output of its own checks, in the forms that tools print
@@ -247,7 +247,7 @@ callboard hop shipped:k2 --collector
 #>     @{ Host = 'web1.contoso.example'; Classes = 'HOST', 'HTTP' }
 #> )
 #>
-#> callboard: no chain of calls from a client in `shipped:estates/k2.toml`
+#> error: no chain of calls from a client in `shipped:estates/k2.toml`
 #> [exit 4]
 
 ## A SQL Server without `account` is assumed to run as the holder of its SPN, so no fix moves that SPN

@@ -13,7 +13,7 @@ done
 ## An archive is named as one
 printf 'PK\003\004' > estate.toml
 callboard validate estate.toml
-#> callboard: cannot read `estate.toml`: it is not text at byte 0: a ZIP archive or an Office document; save it as UTF-8, or export it again
+#> error: cannot read `estate.toml`: it is not text at byte 0: a ZIP archive or an Office document; save it as UTF-8, or export it again
 #> [exit 2]
 
 ## An export in ANSI is read, unless UTF-16 was appended to it or it is marked as UTF-8
@@ -22,8 +22,8 @@ printf 'REGEDIT4\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\Caf\351]\n' > ansi.reg
 { printf '\357\273\277'; cat ansi.reg; } > marked.reg
 for file in ansi appended marked; do callboard validate $file.reg | head -1; done
 #> NO ERRORS  in ansi.reg, and 1 note
-#> callboard: cannot read `appended.reg`: it is not text at byte 41: byte 0xe9 in line 2 is not UTF-8; save it as UTF-8, or export it again
-#> callboard: cannot read `marked.reg`: it is not text at byte 44: byte 0xe9 in line 2 is not UTF-8; save it as UTF-8, or export it again
+#> error: cannot read `appended.reg`: it is not text at byte 41: byte 0xe9 in line 2 is not UTF-8; save it as UTF-8, or export it again
+#> error: cannot read `marked.reg`: it is not text at byte 44: byte 0xe9 in line 2 is not UTF-8; save it as UTF-8, or export it again
 
 ## A configuration file is read in the encoding that it declares, if .NET knows that name
 declare() { printf '<?xml version="1.0" encoding="%s"?>\n<DtsServiceConfiguration/>\n' $1 > $1.xml; }
@@ -97,11 +97,11 @@ callboard what-if n1.reg node-power-off N1
 #>  = help: use the estate that refers to this file, or check the file with `callboard validate`
 #>  = note: for more, run `callboard explain SYN001`
 #>
-#> callboard: fix the errors in `n1.reg` first
+#> error: fix the errors in `n1.reg` first
 #> [exit 2]
 
 ## A file that is no text is named once
 printf "name = 'Z\374rich'\n" > estate.toml
 callboard validate estate.toml
-#> callboard: cannot read `estate.toml`: it is not text at byte 9: byte 0xfc in line 1 is not UTF-8; save it as UTF-8, or export it again
+#> error: cannot read `estate.toml`: it is not text at byte 9: byte 0xfc in line 1 is not UTF-8; save it as UTF-8, or export it again
 #> [exit 2]

@@ -32,7 +32,7 @@ ending ab; ending abc; ending abé
 callboard redact estate.toml | grep -e error -e help -e exit
 #> error[SYN008]: the estate exceeds the limit of 60000 entries
 #>       = help: describe one cluster per estate
-#> callboard: fix the errors in `estate.toml` first
+#> error: fix the errors in `estate.toml` first
 #> [exit 2]
 
 ## A long file is read to its end, although parts of it look damaged by themselves
@@ -48,8 +48,8 @@ callboard validate estate.toml --only SYN002 | without_next | grep SYN002
 # Zeros follow the comment, so a file that is read turns out to be no text.
 yes '#' | head -600 > estate.toml
 for size in 33554432 33554433; do truncate -s $size estate.toml; callboard validate estate.toml | grep -m1 estate; done
-#> callboard: cannot read `estate.toml`: it is not text at byte 1200: a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does; save it as UTF-8, or export it again
-#> callboard: cannot read `estate.toml`: it is larger than 32 MiB, the limit for TOML
+#> error: cannot read `estate.toml`: it is not text at byte 1200: a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does; save it as UTF-8, or export it again
+#> error: cannot read `estate.toml`: it is larger than 32 MiB, the limit for TOML
 
 ## The files of one estate may together be four times as large as one
 yes '#' | head -600 > 1.reg; truncate -s 32M 1.reg

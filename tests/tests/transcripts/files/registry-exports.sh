@@ -45,7 +45,7 @@ sed 's/.ServiceConfigFile//' k2.toml > estate.toml
 cp k2/n2.reg k2/n1.reg
 callboard validate estate.toml | labelled Verdict Error Warning
 #> 2 WARNINGS  in estate.toml, and 3 notes
-#> Warning  SSIS001 estate.toml:106: `SSIS` runs SSIS as a cluster resource. Microsoft does not recommend this.
+#> Warning  SSIS001 estate.toml:106: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> Warning  SSIS027 estate.toml:106: `SSIS` has no network name of its own. Microsoft asks for one in the role of `SQL Server`.
 
 ## A key exists if the export has only a key below it

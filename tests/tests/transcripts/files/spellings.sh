@@ -164,7 +164,7 @@ edit 'SOFTWARE\Harbor\HKLM\Copy' Port
 
 ## A list on the command line that names nothing is refused as a whole
 callboard hop shipped:k2 --client 'Desk, old'
-#> callboard: no client or node is named `Desk, old`; one of: C1, N1, N2
+#> error: no client or node is named `Desk, old`; one of: C1, N1, N2
 #> [exit 2]
 
 ## A no-break space in the name of an account is a blank, in an access list or outside it

@@ -182,7 +182,6 @@ for kind in forest external; do
     callboard hop my.toml | grep 'no constrained'
 done
 #>          the computer account WEB1$ has no constrained delegation (assumed), which would work without the TGT
-#> Assumed  WEB1$ has no constrained delegation list; check:
 #>          the computer account WEB1$ has no constrained delegation (assumed)
 
 ## An observed protocol settles a short name and an external trust, but not delegation over the latter

@@ -37,12 +37,12 @@ for command in 'what-if shipped:linked-server node-power-off DB1' 'sweep shipped
     callboard $command
 done | sort | uniq -c
 #>       4 [exit 2]
-#>       4 callboard: `shipped:estates/double-hop/linked-server.toml` describes no cluster, and this command needs one; `callboard hop shipped:estates/double-hop/linked-server.toml` follows its calls
+#>       4 error: `shipped:estates/double-hop/linked-server.toml` describes no cluster, and this command needs one; `callboard hop shipped:estates/double-hop/linked-server.toml` follows its calls
 
 ## An estate without a chain has nothing to show
 printf '[directory]\ndomain = "contoso.example"\n' > my.toml
 callboard hop my.toml
-#> callboard: no chain of calls from a client in `my.toml`
+#> error: no chain of calls from a client in `my.toml`
 #> [exit 4]
 
 ## Mistakes in services and calls are findings

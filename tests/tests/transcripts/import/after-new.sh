@@ -44,7 +44,7 @@ printf 'Cluster        : CLU1\nQuorumResource : File Share Witness\nQuorumType  
 callboard import quorum.txt -o ours.toml
 callboard import ours.toml quorum.txt -o prod | labelled Verdict Warning
 grep -E 'quorum|N2' prod/estate.toml
-#> callboard: cannot write `ours.toml`: -o names a folder; to add to this estate, run `callboard import ours.toml FILE -o FOLDER`
+#> error: cannot write `ours.toml`: -o names a folder; to add to this estate, run `callboard import ours.toml FILE -o FOLDER`
 #> [exit 2]
 #> IMPORTED, WITH GAPS  cluster CLU1: 2 nodes and 1 resource
 #> [quorum]
@@ -55,4 +55,4 @@ grep -E 'quorum|N2' prod/estate.toml
 callboard import shipped:tutorial/after.json -o prod > /dev/null
 printf 'REGEDIT4\n' > prod/files/other.reg
 callboard validate ./prod | grep skipped
-#> callboard: skipped 1 file of other programs, such as `./prod/files/other.reg`
+#> note: skipped 1 file of other programs, such as `./prod/files/other.reg`

@@ -335,5 +335,5 @@ callboard import most.csv -o most | head -1
 #> IMPORTED, WITH GAPS  a cluster: 256 nodes
 nodes 257 > more.csv
 callboard import more.csv -o more
-#> callboard: nothing was imported: the files have more than 256 nodes
+#> error: nothing was imported: the files have more than 256 nodes
 #> [exit 2]

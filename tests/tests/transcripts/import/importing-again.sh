@@ -287,7 +287,7 @@ callboard import prod.txt | head -1
 #> IMPORTED, WITH GAPS  cluster PROD
 sed -i 's/"PROD"/"TEST"/' imported/estate.toml
 callboard import test.txt
-#> callboard: nothing was imported: the files describe TEST, but the folder holds PROD; choose another folder with -o
+#> error: nothing was imported: the files describe TEST, but the folder holds PROD; choose another folder with -o
 #> [exit 2]
 
 ## A state file of a later version, or an estate that is no TOML, stops the import
@@ -297,11 +297,11 @@ callboard import nodes.csv -o later | head -1
 cp -R later broken
 sed -i 's|import-state/1|import-state/2|' later/last-import.state
 callboard import nodes.csv -o later
-#> callboard: nothing was imported: `last-import.state` is damaged or of a later version; without it, everything in the estate counts as written by hand
+#> error: nothing was imported: `last-import.state` is damaged or of a later version; without it, everything in the estate counts as written by hand
 #> [exit 2]
 echo '[[node' >> broken/estate.toml
 callboard import nodes.csv -o broken
-#> callboard: nothing was imported: `estate.toml` is not valid TOML; correct it first
+#> error: nothing was imported: `estate.toml` is not valid TOML; correct it first
 #> [exit 2]
 
 ## An id in a new file is resolved by what an earlier file has said
@@ -348,6 +348,6 @@ callboard import test.csv
 echo 'Dear Jo' > mail.txt
 callboard import mail.txt | tail -1
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes
-#> callboard: nothing was imported: the files describe a cluster with T1, T2, but the folder holds one with P1, P2; choose another folder with -o
+#> error: nothing was imported: the files describe a cluster with T1, T2, but the folder holds one with P1, P2; choose another folder with -o
 #> [exit 2]
 #> [exit 2]

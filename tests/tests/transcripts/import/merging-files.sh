@@ -305,10 +305,10 @@ PROD T1        Online
 END
 printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sales:1433\n' > accounts.csv
 callboard import both.txt accounts.csv
-#> callboard: nothing was imported: the files describe PROD and TEST; choose one cluster with `callboard import --cluster NAME`
+#> error: nothing was imported: the files describe PROD and TEST; choose one cluster with `callboard import --cluster NAME`
 #> [exit 2]
 callboard import both.txt accounts.csv --cluster DEV
-#> callboard: nothing was imported: the files describe PROD and TEST; choose one cluster with `callboard import --cluster NAME`
+#> error: nothing was imported: the files describe PROD and TEST; choose one cluster with `callboard import --cluster NAME`
 #> [exit 2]
 callboard import both.txt accounts.csv --cluster prod.corp.example | head -1
 #> IMPORTED, WITH GAPS  cluster PROD: 1 node, 1 role and 1 account
@@ -324,7 +324,7 @@ mkdir exports
 printf 'Name,Id,State\nN1,1,Up\n' > exports/nodes.csv
 echo '[{ "Name": "Sales", "OwnerNode":' > exports/roles.json
 callboard import exports/nodes.csv exports/roles.json
-#> callboard: cannot read `exports/roles.json`: the JSON is damaged or cut off at line 2
+#> error: cannot read `exports/roles.json`: the JSON is damaged or cut off at line 2
 #> [exit 2]
 callboard import exports | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 1 node

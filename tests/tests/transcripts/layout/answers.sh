@@ -3,19 +3,19 @@ callboard what-if shipped:k2d lose N2
 #> YES, IF  nothing else fails: the cluster survives when N2 loses power
 #>
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
-#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #>
 #> Next     bring N2 back; nothing else needs manual recovery
 #> Simulated from shipped:estates/k2d.toml; your cluster was not touched. Assumed: 1 value. More: -v
 
 ## A patch has the steps around it, and the statement of its failover on a line of its own
 callboard what-if shipped:two-data-centers patch
-#> YES, IF  nothing else fails: you can patch N3, N2 and N1 in turn
+#> YES, IF  nothing else fails: you can start a rolling patch of N3, N2 and N1
 #>
 #> Data     no committed data is lost
 #> Outage   Orders is offline for about 10 s, N1 -> N2
-#> Risk     until N2 is back, N1 must not fail: a forced failover could lose data
-#>          until N1 is back, N2 must not fail: a forced failover could lose data
+#> Risk     until N2 is back, a forced failover could lose data if N1 failed
+#>          until N1 is back, a forced failover could lose data if N2 failed
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
 #> Steps    1 set N1 and N2 to manual failover
 #>          2 drain, patch, restart and resume N3, then N2
@@ -60,7 +60,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          with this fix, Finance is back within about 50 s (simulated)
 #> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
-#> Risk     until SQL1 is back, SQL2 must not fail: Documents and Finance would stay offline and a forced failover could lose data
+#> Risk     until SQL1 is back, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
@@ -159,7 +159,7 @@ callboard what-if prod lose ALMA1
 #> Caution  this answer assumes Windows defaults for what was not collected
 #>          the replicas of role Orders were not collected; this answer assumes a synchronized replica with automatic failover on every node
 #> Outage   3 roles come back automatically within about 45 s; 2 roles stay online
-#> Risk     until ALMA1 is back, ALMA2 and the witness must not fail: the whole cluster would stop
+#> Risk     until ALMA1 is back, the whole cluster would stop if ALMA2 or the witness failed
 #> To do    bring ALMA1 back
 #> Not checked  SQL Server's account, tempdb folders and certificate on ALMA2
 #>
@@ -251,7 +251,7 @@ callboard what-if shipped:two-data-centers lose Main --format brief
 #> Next     if this happens, follow the recovery above
 callboard what-if shipped:k2d lose N2 --format brief
 #> yes-if: nothing else fails: the cluster survives when N2 loses power
-#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
 #> Next     bring N2 back; nothing else needs manual recovery
 

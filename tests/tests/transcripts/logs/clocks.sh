@@ -20,7 +20,7 @@ callboard explain . | grep '  Sales\|utc-offset'; callboard explain . --utc-offs
 #> 2026-03-10 10:20:02  Sales  N2    N1  2 s       admin-move (probable)
 #> 2026-03-10 11:00:02  Sales  N1    N2  2 s       admin-move
 callboard explain . --utc-offset other.log=-7
-#> callboard: invalid `--utc-offset`: no log or folder named `other.log` was read
+#> error: invalid `--utc-offset`: no log or folder named `other.log` was read
 #> [exit 2]
 
 ## A log in UTC meets local time on both sides of the start of summer time
@@ -90,9 +90,9 @@ told
 
 ## A folder without logs, a missing folder and the keyword of a cause are told apart
 mkdir logs; callboard explain logs; callboard explain oldlogs; callboard explain admin-move | head -1
-#> callboard: cannot read `logs`: it is a folder without logs; put ERRORLOG, cluster.log or an export of the event log into it
+#> error: cannot read `logs`: it is a folder without logs; put ERRORLOG, cluster.log or an export of the event log into it
 #> [exit 4]
-#> callboard: cannot read `oldlogs`: there is no such file or folder
+#> error: cannot read `oldlogs`: there is no such file or folder
 #> [exit 4]
 #> KNOWN  admin-move · a person or a tool moved a role
 

@@ -5,15 +5,15 @@ printf '# Patching\nparam($Node)\n' > patch.ps1; printf 'SELECT name FROM sys.da
 echo '<html><title>Failover Cluster Validation Report</title></html>' > report.htm
 take scenarios/estates/ag2.toml
 for name in LOG/ERRORLOG LOG/*.xel patch.ps1 sizes.sql report.htm; do callboard report $name -o page.html; done
-#> callboard: cannot read `LOG/ERRORLOG`: it is an error log or event log; give it to `callboard explain`
+#> error: cannot read `LOG/ERRORLOG`: it is an error log or event log; give it to `callboard explain`
 #> [exit 2]
-#> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
+#> error: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
 #> [exit 2]
-#> callboard: cannot read `patch.ps1`: it is a PowerShell script; callboard reads what a script prints: save that, and give it to `callboard import`
+#> error: cannot read `patch.ps1`: it is a PowerShell script; callboard reads what a script prints: save that, and give it to `callboard import`
 #> [exit 2]
-#> callboard: cannot read `sizes.sql`: it is a T-SQL script that creates no availability group; run the query of `callboard import --query`, and import its result
+#> error: cannot read `sizes.sql`: it is a T-SQL script that creates no availability group; run the query of `callboard import --query`, and import its result
 #> [exit 2]
-#> callboard: cannot read `report.htm`: it is a validation report; it has no roles and no votes, so run the script of `callboard import --collector` on a node
+#> error: cannot read `report.htm`: it is a validation report; it has no roles and no votes, so run the script of `callboard import --collector` on a node
 #> [exit 2]
 callboard validate LOG/ERRORLOG; callboard run - < LOG/ERRORLOG; callboard sweep LOG
 #> 1 ERROR  in LOG/ERRORLOG
@@ -25,25 +25,25 @@ callboard validate LOG/ERRORLOG; callboard run - < LOG/ERRORLOG; callboard sweep
 #>            callboard explain SYN001
 #> Only files were checked, not your cluster. More: -v
 #> [exit 1]
-#> callboard: cannot read `-`: it is an error log or event log; give it to `callboard explain`
+#> error: cannot read `-`: it is an error log or event log; give it to `callboard explain`
 #> [exit 2]
-#> callboard: `LOG` has logs; to read them, run: callboard explain LOG
-#> callboard: cannot read `LOG`: it is a folder
+#> note: `LOG` has logs; to read them, run: callboard explain LOG
+#> error: cannot read `LOG`: it is a folder
 #> [exit 2]
 callboard import System.evtx -o out; callboard import LOG -o out; callboard import LOG/ERRORLOG ag2.toml -o out | labelled Warning
-#> callboard: cannot read `System.evtx`: it is a binary event log; make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`
+#> error: cannot read `System.evtx`: it is a binary event log; make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`
 #> [exit 2]
-#> callboard: `LOG` has logs; to read them, run: callboard explain LOG
-#> callboard: no export in `LOG`
+#> note: `LOG` has logs; to read them, run: callboard explain LOG
+#> error: no export in `LOG`
 #> [exit 4]
 #> Warning  LOG/ERRORLOG:1: nothing was taken from it: it is an error log or event log; give it to `callboard explain`
 #>          ag2.toml:1: nothing was taken from it: it is an estate; give it to `callboard validate`
 callboard explain LOG/*.xel; callboard explain - < System.evtx; callboard explain ag2.toml
-#> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
+#> error: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
 #> [exit 2]
-#> callboard: cannot read `-`: it is a binary event log; make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`
+#> error: cannot read `-`: it is a binary event log; make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`
 #> [exit 2]
-#> callboard: nothing to explain in `ag2.toml`: it is an estate; give it to `callboard validate`
+#> error: nothing to explain in `ag2.toml`: it is an estate; give it to `callboard validate`
 #> [exit 4]
 
 ## A folder of logs may have other files too
@@ -64,7 +64,7 @@ callboard explain LOG | without_next
 ## A folder without logs is named as that, unless the word is a message
 mkdir empty KDC_ERR_BADOPTION
 callboard explain empty/; callboard explain KDC_ERR_BADOPTION | head -1 | cut -c 1-24
-#> callboard: cannot read `empty/`: it is a folder without logs; put ERRORLOG, cluster.log or an export of the event log into it
+#> error: cannot read `empty/`: it is a folder without logs; put ERRORLOG, cluster.log or an export of the event log into it
 #> [exit 4]
 #> KNOWN  KDC_ERR_BADOPTION
 

@@ -103,13 +103,13 @@ callboard explain logs -o logs/answer.txt 2>&1 | tail -n 1
 file logs/failover.txt && start 08:00:00 N1 && stop 09:00:00
 take tests/tests/replicas/all-results.txt
 echo '<html>mine</html>' > mine.html
-callboard explain logs -o logs/failover.txt 2>&1 | grep '^callboard:'
-callboard rules -o logs/failover.txt 2>&1 | grep '^callboard:'
-callboard import --query -o all-results.txt 2>&1 | grep '^callboard:'
-callboard explain logs -o mine.html 2>&1 | grep '^callboard:'
+callboard explain logs -o logs/failover.txt 2>&1 | grep '^error:'
+callboard rules -o logs/failover.txt 2>&1 | grep '^error:'
+callboard import --query -o all-results.txt 2>&1 | grep '^error:'
+callboard explain logs -o mine.html 2>&1 | grep '^error:'
 cat mine.html
-#> callboard: cannot write `logs/failover.txt`: it is a log, and a result never replaces that: name another file
-#> callboard: cannot write `logs/failover.txt`: it is a log, and a result never replaces that: name another file
-#> callboard: cannot write `all-results.txt`: it is one of the exports, and a result never replaces that: name another file
-#> callboard: cannot write `mine.html`: it is a file that callboard did not write, and a result never replaces that: name another file
+#> error: cannot write `logs/failover.txt`: it is a log, and a result never replaces that: name another file
+#> error: cannot write `logs/failover.txt`: it is a log, and a result never replaces that: name another file
+#> error: cannot write `all-results.txt`: it is one of the exports, and a result never replaces that: name another file
+#> error: cannot write `mine.html`: it is a file that callboard did not write, and a result never replaces that: name another file
 #> <html>mine</html>

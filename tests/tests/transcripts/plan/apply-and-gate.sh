@@ -8,7 +8,7 @@ callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
 #> NOTHING TO DO  the cluster is already in the desired state
 echo '[{"Name":"N1"}]' > nodes.json
 callboard plan shipped:ag2 shipped:ag2 -o nodes.json
-#> callboard: cannot write `nodes.json`: it is not a plan, and may be an export: name another file
+#> error: cannot write `nodes.json`: it is not a plan, and may be an export: name another file
 #> [exit 2]
 
 ## With a format, or another ending, the file gets what the screen would
@@ -28,7 +28,7 @@ head -n 1 plan.json
 printf '%s\n' "windows-server = '2019'" "cluster = { name = 'TEST' }" "node = [{ name = 'N1' }]" > test.toml
 sed s/TEST/PROD/ test.toml > prod.toml
 callboard plan test.toml prod.toml
-#> callboard: the estates describe two clusters, TEST and PROD; a plan changes one
+#> error: the estates describe two clusters, TEST and PROD; a plan changes one
 #> [exit 3]
 callboard plan test.toml test.toml --override '...' | head -n 1
 #> error: invalid value '...' for '--override <REASON>': say why
@@ -46,12 +46,12 @@ ls
 ## A file that is no plan, or was edited, is refused
 echo '{"schema":"apply/1"}' > result.json
 callboard apply result.json
-#> callboard: cannot read `result.json`: it is not a whole plan; make one with `callboard plan CURRENT DESIRED -o plan.json`
+#> error: cannot read `result.json`: it is not a whole plan; make one with `callboard plan CURRENT DESIRED -o plan.json`
 #> [exit 2]
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 sed -i 's/"Drain N2"/"Drain N1"/' plan.json
 callboard apply plan.json
-#> callboard: cannot read `plan.json`: it was edited: its content does not fit its hash; make the plan again
+#> error: cannot read `plan.json`: it was edited: its content does not fit its hash; make the plan again
 #> [exit 2]
 
 ## A rehearsal writes nothing, says how far an export has come, and takes no switch of the script
@@ -73,7 +73,7 @@ ls
 #> new.toml
 #> plan.json
 callboard apply plan.json --backend script --undo
-#> callboard: invalid `--backend`: --what-if, --step, --undo, --done and --run-sql are for --backend powershell
+#> error: invalid `--backend`: --what-if, --step, --undo, --done and --run-sql are for --backend powershell
 #> [exit 2]
 
 ## A script that was signed and a check list that was ticked stay, and a script with more code is refused
@@ -93,7 +93,7 @@ grep -m 1 -F '[x]' checklist.md
 #> - [x] Node N2: Up -> Paused
 echo 'Restart-Computer' >> apply.ps1
 callboard apply plan.json --backend script
-#> callboard: cannot write `apply.ps1`: it belongs to another plan, or was edited: choose another folder with -o
+#> error: cannot write `apply.ps1`: it belongs to another plan, or was edited: choose another folder with -o
 #> [exit 2]
 
 ## The gate takes the approved hash in capitals too, and no other
@@ -116,7 +116,7 @@ chmod +x powershell
 run() { callboard apply plan.json --backend powershell --powershell ./powershell "$@"; }
 run
 #> Wrote apply.ps1, checklist.md and ansible.yml.
-#> callboard: nothing was changed: nobody is here to agree; add --yes, or preview with --what-if
+#> error: nothing was changed: nobody is here to agree; add --yes, or preview with --what-if
 #> [exit 2]
 run --yes --step
 #> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed.

@@ -276,7 +276,7 @@ roles() {
 roles '' > now.toml
 roles 'priority = 0\nfailover-period = 1\nfailover-threshold = 1\nauto-failback-type = 1\nfailback-window-start = 1\nfailback-window-end = 2\nresiliency-period = 1\n' > new.toml
 callboard plan now.toml new.toml
-#> callboard: the estates differ in 1001 settings, and the limit is 1000; make several plans
+#> error: the estates differ in 1001 settings, and the limit is 1000; make several plans
 #> [exit 2]
 # One setting fewer. A cluster that is down refuses the first step, so nothing long is rehearsed.
 sed -i "s/'N1'/&, state = 'Down'/" now.toml new.toml

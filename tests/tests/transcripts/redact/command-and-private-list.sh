@@ -2,13 +2,13 @@
 
 ## The copy and the list need places on disk
 callboard redact shipped:bare -o -
-#> callboard: cannot write `-`: the copy needs a folder of its own: name a new one with -o
+#> error: cannot write `-`: the copy needs a folder of its own: name a new one with -o
 #> [exit 2]
 callboard redact shipped:bare -o shipped:copy
-#> callboard: cannot write `shipped:copy`: files that ship with callboard are never changed; name a file of your own
+#> error: cannot write `shipped:copy`: files that ship with callboard are never changed; name a file of your own
 #> [exit 2]
 callboard redact shipped:bare --private-list shipped:list
-#> callboard: cannot write `shipped:list`: files that ship with callboard are never changed; name a file of your own
+#> error: cannot write `shipped:list`: files that ship with callboard are never changed; name a file of your own
 #> [exit 2]
 ls
 #>
@@ -18,11 +18,13 @@ printf "title = 'A test'\nestate = 'shipped:bare'\n[cluster]\nname = 'HARBOR'\n"
 printf "[package]\nname = 'harbor'\n" > settings.toml
 callboard redact scenario.toml | grep -e ^error -e exit
 #> error[SYN005]: `scenario.toml` is a scenario, not an estate
+#> error: fix the errors in `scenario.toml` first
 #> [exit 2]
 callboard redact settings.toml | grep -e ^error -e exit
 #> error[SYN005]: the estate has no `windows-server`
 #> error[SYN005]: the estate has no node
 #> error[SYN002]: unknown key `package`
+#> error: fix the errors in `settings.toml` first
 #> [exit 2]
 ls
 #> scenario.toml

@@ -101,7 +101,7 @@ pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
 diagnose | labelled Problem Cause Fix
 #> Problem  the whole cluster can stop if N1 or N2 fails
 #> Cause    too few votes are left for quorum, and there is no witness
-#> Fix      your decision: add a file share or cloud witness outside the cluster's servers and sites
+#> Fix      manual step: add a file share or cloud witness outside the cluster's servers and sites
 #>          the cluster then keeps quorum (simulated)
 
 ## Manual failover is a mistake until it is acknowledged
@@ -128,7 +128,7 @@ callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix
 #> NO STEPS  the problems need manual work or a decision
 #> Problem  not in this plan: Sales stays offline if N1 fails
 #> Cause    replica N2 is asynchronous
-#> Fix      your decision: set replica N2 of Sales to synchronous commit; then set replica N2 of Sales to automatic failover
+#> Fix      manual step: set replica N2 of Sales to synchronous commit; then set replica N2 of Sales to automatic failover
 #>          with this fix, Sales is back within about 30 s (simulated)
 #>          side effect: commit latency rises, because commits wait for the secondary
 

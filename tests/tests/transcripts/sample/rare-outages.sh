@@ -89,7 +89,7 @@ node = [{ name = 'N1' }, { name = 'N2' }]
 rates = { mttf = { uniform = ['100h', '900h'] }, mttr = '4h' }
 END
 callboard sample estate.toml --rare
-#> callboard: invalid `--rare`: it needs every `mttf` to be exponential
+#> error: invalid `--rare`: it needs every `mttf` to be exponential
 #> [exit 2]
 cat > estate.toml <<'END'
 windows-server = '2019'
@@ -98,7 +98,7 @@ group = [{ name = 'Web', preferred-owners = ['N1'], auto-failback-type = 1, fail
 rates = { mttf = '500h', mttr = '4h' }
 END
 callboard sample estate.toml --rare --runs 2
-#> callboard: invalid `--rare`: it does not work with failback windows, which depend on the time of day
+#> error: invalid `--rare`: it does not work with failback windows, which depend on the time of day
 #> [exit 2]
 
 ## One run is too few for an estimate from cycles
@@ -147,5 +147,5 @@ callboard sample estate.toml --rare --runs 4 | labelled Verdict Result Outage No
 
 ## --rare with one run says that it needs two
 callboard sample shipped:k2d-rates --rare --runs 1
-#> callboard: invalid `--runs`: `--rare` needs 2 or more
+#> error: invalid `--runs`: `--rare` needs 2 or more
 #> [exit 2]

@@ -37,7 +37,7 @@ callboard merge part?.json | labelled Verdict Result Outage Note
 #> SAMPLED  an estimated 2 days 13 h of downtime a year for a node: 99.30 % available
 #> Outage   about 10 outages a year, with a median of 4 h 57 min; the longest in 2.0 simulated years lasted 19 h 8 min
 callboard merge $(grep -l '"lives":0' part?.json)
-#> callboard: no runs of `estate.toml` were simulated: set `--runs` to 1 or more
+#> error: no runs of `estate.toml` were simulated: set `--runs` to 1 or more
 #> [exit 2]
 
 ## Shards that hold fewer runs than were asked for are incomplete, whatever they say
@@ -62,7 +62,7 @@ callboard merge parts.json | labelled Verdict Result Outage Note
 #> Outage   no outage in 4.0 simulated years; to find rarer ones, raise --runs or use --rare
 sed '2s/"longest":0/"longest":5000/' parts.json > edited.json
 callboard merge edited.json
-#> callboard: cannot read `edited.json`: entry 2: its figures contradict each other
+#> error: cannot read `edited.json`: entry 2: its figures contradict each other
 #> [exit 2]
 
 ## What does not belong to the sample is named
@@ -74,19 +74,19 @@ END
 callboard sample estate.toml --runs 3 --shard 0/3 > part0.json
 callboard sample estate.toml --runs 3 --shard 2/3 --seed 7 > part2.json
 callboard merge part0.json part2.json
-#> callboard: cannot read `part2.json`: shard 2/3 belongs to a different sample than shard 0/3
+#> error: cannot read `part2.json`: shard 2/3 belongs to a different sample than shard 0/3
 #> [exit 2]
 cp part0.json copy.json
 callboard merge part0.json copy.json
-#> callboard: cannot read `copy.json`: shard 0/3 is there twice
+#> error: cannot read `copy.json`: shard 0/3 is there twice
 #> [exit 2]
 { cat part0.json; echo 'slurmstepd: job cancelled'; } > log.json
 callboard merge log.json
-#> callboard: cannot read `log.json`: entry 2 is not what `sample --shard` writes: expected value at line 1 column 1
+#> error: cannot read `log.json`: entry 2 is not what `sample --shard` writes: expected value at line 1 column 1
 #> [exit 2]
 : > empty.json
 callboard merge empty.json
-#> callboard: no shard in `empty.json`
+#> error: no shard in `empty.json`
 #> [exit 4]
 
 ## A shard whose runs have no length is refused
@@ -102,5 +102,5 @@ callboard merge part.json | tail -1
 ## A shard of another version is called that
 callboard sample shipped:k2d-rates --runs 2 --threads 1 --shard 0/1 | sed 's|shard/1|shard/2|' > shard.json
 callboard merge shard.json
-#> callboard: cannot read `shard.json`: entry 1 is `shard/2`, and this version reads `shard/1`
+#> error: cannot read `shard.json`: entry 1 is `shard/2`, and this version reads `shard/1`
 #> [exit 2]

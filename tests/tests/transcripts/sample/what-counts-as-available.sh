@@ -155,16 +155,16 @@ callboard sample estate.toml --runs 2 --years 2 --show statistics --show causes 
 ## A run needs a length from one millisecond to 139 years
 sample() { callboard sample shipped:k2d-rates "$@" | head -2; }
 sample --years 0
-#> callboard: invalid `--years`: write the length of a run, such as 1 or 0.5
+#> error: invalid `--years`: write the length of a run, such as 1 or 0.5
 #> [exit 2]
 sample --years inf
-#> callboard: invalid `--years`: write the length of a run, such as 1 or 0.5
+#> error: invalid `--years`: write the length of a run, such as 1 or 0.5
 #> [exit 2]
 sample --years 140
-#> callboard: invalid `--years`: a run is at most 139 years; ask for more `--runs`
+#> error: invalid `--years`: a run is at most 139 years; ask for more `--runs`
 #> [exit 2]
 sample --runs 0
-#> callboard: no runs of `shipped:estates/k2d-rates.toml` were simulated: set `--runs` to 1 or more
+#> error: no runs of `shipped:estates/k2d-rates.toml` were simulated: set `--runs` to 1 or more
 #> [exit 2]
 
 ## --precision stops at the first check at which the interval is narrow enough

@@ -21,7 +21,7 @@ callboard report shipped:m2 -o report.html
 #> The whole cluster can stop if N1 or N2 fails.
 #> Cause: too few votes are left for quorum, and there is no witness.
 #> No failover after a single failure loses committed data.
-#> To do: Your decision: add a file share or cloud witness outside the cluster's servers and sites. The cluster then keeps quorum (simulated).
+#> To do: Manual step: add a file share or cloud witness outside the cluster's servers and sites. The cluster then keeps quorum (simulated).
 #> Unknown: which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0; run this on any node: Get-ClusterNode | Format-Table Name, DynamicWeight
 #>
 #> FAILURE                             RECOVERY       DOWNTIME (RTO)  DATA LOSS (RPO)
@@ -35,7 +35,7 @@ callboard report shipped:m2 -o report.html
 ## Findings have their severity, code and place
 callboard validate shipped:k2
 #> 2 warnings in shipped:estates/k2.toml, and 3 notes.
-#> Warning: SSIS001 shipped:estates/k2.toml:106: `SSIS` runs SSIS as a cluster resource. Microsoft does not recommend this.
+#> Warning: SSIS001 shipped:estates/k2.toml:106: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> Fix: run SSIS on each node outside the cluster, or accept it with [[acknowledge]] rule = "SSIS001"
 #> Warning: SSIS027 shipped:estates/k2.toml:106: `SSIS` has no network name of its own. Microsoft asks for one in the role of `SQL Server`.
 #> Fix: add an IP Address and a Network Name that only SSIS depends on, or acknowledge SSIS027
@@ -139,7 +139,7 @@ callboard what-if shipped:m3 pause N3 | head -n 1
 callboard what-if shipped:k2d lose N2 --format brief
 #> yes-if: Yes, if nothing else fails: the cluster survives when N2 loses power.
 #> "ISG" is offline for about 30 s, N2 -> N1; "SQLG" stays online. The simulated downtime is 26.6 s.
-#> Risk: until N2 is back, N1 and the witness must not fail: the whole cluster would stop.
+#> Risk: until N2 is back, the whole cluster would stop if N1 or the witness failed.
 #>    0 s  N2 loses power
 #>    5 s  N1 loses contact with N2
 #> 11.6 s  N1 wins the witness and keeps quorum

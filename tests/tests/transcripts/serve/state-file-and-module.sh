@@ -50,7 +50,7 @@ ask '{"do":"sync"}'
 echo '{"do":"sleep","elapsed":1}' >&3
 exec 3>&-
 cat <&4
-#> callboard: cannot write `state`: somebody has emptied it
+#> error: cannot write `state`: somebody has emptied it
 #> [exit 2]
 
 ## What a killed process left of a line does not spoil the next request
@@ -86,26 +86,26 @@ END
 ## The state of another estate is refused, and so is what is no file
 callboard serve shipped:ag2 --state state
 callboard serve shipped:ag3 --state state
-#> callboard: cannot read `state`: it is not the state of this estate with this --spare; name a new file
+#> error: cannot read `state`: it is not the state of this estate with this --spare; name a new file
 #> [exit 2]
 mkfifo pipe
 callboard serve shipped:ag2 --state pipe
-#> callboard: cannot read `pipe`: it is not a regular file
+#> error: cannot read `pipe`: it is not a regular file
 #> [exit 2]
 
 ## An export needs a state that exists, and never replaces an estate
 callboard serve shipped:ag2 --state state --export now
-#> callboard: cannot read `state`: there is no such file
+#> error: cannot read `state`: there is no such file
 #> [exit 2]
 callboard serve shipped:ag2 --state state
 mkdir now && echo '# mine' > now/estate.toml
 callboard serve shipped:ag2 --state state --export now
-#> callboard: cannot write `now/estate.toml`: an export never replaces an estate: name an empty folder
+#> error: cannot write `now/estate.toml`: an export never replaces an estate: name an empty folder
 #> [exit 2]
 
 ## A request without an end is refused at 16 MiB
 head -c 16777216 /dev/zero | callboard serve shipped:ag2
-#> callboard: a request is longer than 16 MiB
+#> error: a request is longer than 16 MiB
 #> [exit 2]
 
 ## Older modules of callboard are replaced, and Microsoft's of the same name are not
@@ -120,5 +120,5 @@ grep -c -e "'0.0.1'" -e '^# older' modules/FailoverClusters/FailoverClusters.ps[
 #> modules/FailoverClusters/FailoverClusters.psm1:0
 echo "@{ Author = 'Microsoft Corporation' }" > modules/FailoverClusters/FailoverClusters.psd1
 callboard serve --module modules
-#> callboard: cannot write `modules/FailoverClusters/FailoverClusters.psd1`: it belongs to another module: name an empty folder
+#> error: cannot write `modules/FailoverClusters/FailoverClusters.psd1`: it belongs to another module: name an empty folder
 #> [exit 2]

@@ -180,7 +180,7 @@ callboard sweep estate.toml --only services --assumptions --show limits | grep -
 #>   cluster-service-restart = 15 s: how long Windows waits before it restarts a Cluster service that crashed or lost quorum [wsfc:W-NODE-12]; another value changes the result
 #>   3 combinations of assumptions tried
 callboard sweep - --only services --assumptions < estate.toml
-#> callboard: cannot read `-`: it is read once for each combination of assumptions: name a file
+#> error: cannot read `-`: it is read once for each combination of assumptions: name a file
 #> [exit 2]
 
 ## What an interrupted sweep left beside its counterexamples is removed and reported, for as many files as there are promises
@@ -194,11 +194,11 @@ sweep() {
   callboard sweep estate.toml --only directory --counterexample case.toml | grep interrupted
 }
 sweep
-#> callboard: an earlier run was interrupted before it changed `case.toml`
+#> note: an earlier run was interrupted before it changed `case.toml`
 printf "[[promise]]\ngroup = 'Web'\nis = 'Offline'\nafter = '%s'\n" any-one-fault any-one-loss >> estate.toml
 sweep
-#> callboard: an earlier run was interrupted before it changed `case.toml`
-#> callboard: an earlier run was interrupted before it changed `case-2.toml`
+#> note: an earlier run was interrupted before it changed `case.toml`
+#> note: an earlier run was interrupted before it changed `case-2.toml`
 
 ## A sweep that skips a start is incomplete
 cat > estate.toml <<'END'

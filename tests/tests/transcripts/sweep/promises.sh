@@ -165,11 +165,11 @@ estate() {
 # Each disk has 66 faults, and 65 of them can also be short.
 estate 910 > estate.toml
 callboard sweep estate.toml --only disks --faults 2
-#> callboard: `estate.toml` has 119210 possible faults, and the limit is 60000: choose some with --only
+#> error: `estate.toml` has 119210 possible faults, and the limit is 60000: choose some with --only
 #> [exit 2]
 estate 459 > estate.toml
 callboard sweep estate.toml --only disks --faults 2
-#> callboard: `estate.toml` has 60129 possible faults, and the limit is 60000: choose some with --only
+#> error: `estate.toml` has 60129 possible faults, and the limit is 60000: choose some with --only
 #> [exit 2]
 
 ## The advice begins with the fault that breaks a promise, although another fault needs a person

@@ -51,6 +51,7 @@ check SYN e.toml '' | head -1
 #> Error    SYN008 e.toml:60001: the estate exceeds the limit of 60000 entries
 callboard what-if e.toml witness-loss | grep ^error
 #> error[SYN008]: the estate exceeds the limit of 60000 entries
+#> error: fix the errors in `e.toml` first
 
 ## An estate with more than 60,000 packages is refused
 printf "windows-server = '2019'\n[[node]]\nname = 'N1'\n[[node.folder]]\npath = 'C:/P'\npackages = [%s]\n" "$(seq -f "'%g'," 60001)" > e.toml

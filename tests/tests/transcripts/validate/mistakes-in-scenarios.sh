@@ -37,7 +37,7 @@ callboard what-if s.toml witness-loss
 #>   = help: use the estate file that this scenario refers to
 #>   = note: for more, run `callboard explain SYN005`
 #>
-#> callboard: fix the errors in `s.toml` first
+#> error: fix the errors in `s.toml` first
 #> [exit 2]
 
 ## A step needs a verb, a time and values that the verb knows

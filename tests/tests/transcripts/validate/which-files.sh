@@ -7,7 +7,7 @@ printf '[package]\nname = "shop"\n' > d/Cargo.toml
 printf '\377\376<' > d/MsDtsSrvr.ini.xml
 printf '\377\376<' > d/pom.xml
 callboard validate d | grep -v ^Fix
-#> callboard: skipped 2 files of other programs, such as `d/Cargo.toml`
+#> note: skipped 2 files of other programs, such as `d/Cargo.toml`
 #> 2 ERRORS  in 2 files
 #>
 #> Error    SYN001 d/damaged.toml:1: unclosed table, expected `]`
@@ -37,10 +37,10 @@ write_over notes.txt "node = 'N1'
 was lost at noon"
 #> Wrote notes.txt.
 write_over scenario.bak "estate = 'e.toml'"
-#> callboard: cannot write `scenario.bak`: it describes a cluster, and a result never replaces that: name another file
+#> error: cannot write `scenario.bak`: it describes a cluster, and a result never replaces that: name another file
 #> [exit 2]
 write_over damaged.toml "[node"
-#> callboard: cannot write `damaged.toml`: it describes a cluster, and a result never replaces that: name another file
+#> error: cannot write `damaged.toml`: it describes a cluster, and a result never replaces that: name another file
 #> [exit 2]
 
 ## Several exports of one cluster are checked together, under the name of the first

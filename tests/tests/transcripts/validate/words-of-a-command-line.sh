@@ -28,7 +28,7 @@ offline to then A=1
 
 ## A verb is needed after `then`
 callboard what-if shipped:m2 pause N1 then
-#> callboard: the verb is missing; for example `node-power-off N1`
+#> error: the verb is missing; for example `node-power-off N1`
 #> [exit 2]
 
 ## A name of both a node and a resource means the resource for `fail`
@@ -60,7 +60,7 @@ key_events m2w.toml set CLU property=arbitration-delay value=20 then lose N1 | g
 take scenarios/estates/m2w.toml
 sed -i 's/2012 R2/2008 R2/' m2w.toml
 callboard what-if m2w.toml drain N3
-#> callboard: no node is named `N3`; did you mean `N1`?
+#> error: no node is named `N3`; did you mean `N1`?
 #> [exit 2]
 
 ## Steps and the horizon may lie up to 100 years ahead
@@ -68,9 +68,9 @@ ask() { callboard what-if shipped:m2 pause N1 "$@" | head -1; }
 ask --at 100years --horizon 100years
 #> YES  you can pause N1
 ask --at 101years
-#> callboard: `--at` or `lasts` is more than 100 years; check its unit
+#> error: `--at` or `lasts` is more than 100 years; check its unit
 ask --horizon 101years
-#> callboard: `--horizon 101years` is more than 100 years; use a shorter time; a few hours are usually enough
+#> error: `--horizon 101years` is more than 100 years; use a shorter time; a few hours are usually enough
 
 ## An estate that Windows would refuse is reported before the words are read
 cat > e.toml <<'END'
@@ -79,18 +79,18 @@ node = [{ name = 'N1' }, { name = 'n1' }]
 END
 callboard what-if e.toml pause N7 | grep -e ^error -e ^callboard
 #> error[CLU011]: two nodes are named `n1` (Windows ignores case)
-#> callboard: fix the errors in `e.toml` first
+#> error: fix the errors in `e.toml` first
 
 ## A mistyped node is called a node
 callboard what-if shipped:m3 lose N7
 callboard what-if shipped:m3 reboot N7
 callboard what-if shipped:m3 failover N7
 callboard what-if shipped:m3 stop N7
-#> callboard: no node is named `N7`; did you mean `N1`?
+#> error: no node is named `N7`; did you mean `N1`?
 #> [exit 2]
-#> callboard: no node is named `N7`; did you mean `N1`?
+#> error: no node is named `N7`; did you mean `N1`?
 #> [exit 2]
-#> callboard: no node is named `N7`; did you mean `N1`?
+#> error: no node is named `N7`; did you mean `N1`?
 #> [exit 2]
-#> callboard: no node is named `N7`; did you mean `N1`?
+#> error: no node is named `N7`; did you mean `N1`?
 #> [exit 2]

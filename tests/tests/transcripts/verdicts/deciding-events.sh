@@ -7,7 +7,7 @@ key_events estate.toml service-hang ClusSvc node=N1
 #>
 #> Outage   Sales is offline for about 35 s, N1 -> N2
 #> Impact   after 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
-#> Risk     until N1 is back, N2 and the witness must not fail: the whole cluster would stop
+#> Risk     until N1 is back, the whole cluster would stop if N2 or the witness failed
 #> Not checked  SQL Server's account, tempdb folders and certificate on N2
 #>
 #> Next     check every single failure:
@@ -22,7 +22,7 @@ verdict estate.toml service-hang ClusSvc node=N2
 #> YES, IF  nothing else fails: the cluster survives when the Cluster service hangs on N2
 #> Outage   no role is interrupted
 #> Impact   after 60 s, Windows stops N2 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
-#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 
 ## The end of a Resource Hosting Subsystem is named
 pair
@@ -39,7 +39,7 @@ callboard what-if estate.toml patch N2 | without_basis
 #> NO  you can't patch N2
 #>
 #> Problem  the cluster refuses `resume`, because its Cluster service has the startup type Manual, so Windows does not start it at boot
-#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> To do    bring N2 back
 #> Assumed  a restart takes 60 s, not counting updates
 #> Note     the cluster has 1 more problem; `callboard report` lists all
@@ -59,7 +59,7 @@ verdict estate.toml network-cut between=Near,Far
 #> YES, IF  nothing else fails: the cluster survives when the network from A1, A2 and A3 to B1 and B2 fails
 #> Outage   no role is interrupted
 #> Impact   B1 and B2 stay out of the cluster: they cannot reach all other nodes
-#> Risk     until B1 and B2 are back, A1, A2 and A3 must not fail: the whole cluster would stop
+#> Risk     until B1 and B2 are back, the whole cluster would stop if A1, A2 or A3 failed
 
 ## So has a replica whose instance does not start at boot
 replica_with_startup Manual
@@ -69,8 +69,8 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #>
 #> Outage   no role is interrupted
 #> Impact   replica N2 is not synchronizing: its SQL Server is not running, and does not start at boot (startup type Manual)
-#> Risk     afterwards, N1 and site Main must not fail: Orders could stay offline and a forced failover could lose data
-#>          until N2 is back, N1 must not fail: Orders would stay offline
+#> Risk     afterwards, Orders could stay offline and a forced failover could lose data if N1 or site Main failed
+#>          until N2 is back, Orders would stay offline if N1 failed
 #> To do    start SQL Server on N2; the cluster will not do it for you
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
 #> Note     the transaction log of N1 can't be truncated until N2 is back or removed from Orders
@@ -98,7 +98,7 @@ callboard what-if estate.toml witness-loss lasts=1m | without_basis
 #>
 #> Outage   no role is interrupted
 #> Impact   the witness stays offline until the cluster retries it after 15 min
-#> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
+#> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
 #>
 #> Next     check every single failure:
 #>            callboard report estate.toml
@@ -113,7 +113,7 @@ verdict shipped:k2 disk-corrupt Witness
 #> YES, IF  nothing else fails: the cluster survives when Witness is damaged
 #> Outage   no role is interrupted
 #> Impact   the witness stays offline: the file system on the disk is damaged
-#> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
+#> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
 
 ## A role that fails on its next node is not said to be taken over
 pair

@@ -10,7 +10,7 @@ callboard what-if estate.toml move Instance to=N3 | labelled Verdict Unknown Cau
 verdict estate.toml move Instance to=N2
 #> YES, IF  nothing else fails: you can move role Instance to N2
 #> Outage   2 roles come back automatically within about 25 s
-#> Risk     afterwards, N2 must not fail: Sales would stay offline
+#> Risk     afterwards, Sales would stay offline if N2 failed
 callboard plan clustered-replica.toml estate.toml | labelled Verdict Problem
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Problem  The plan introduces the warning CLU047: N3 is a possible owner for both replicas `SQLV1` and `N3` of `Sales AG` (19405).

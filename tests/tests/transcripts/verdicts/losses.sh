@@ -8,7 +8,7 @@ verdict estate.toml lose '\\FS1\wit' | labelled Verdict Caution Problem Outage
 #> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until you act
 #> YES, IF  nothing else fails: the cluster survives when the witness fails
 #> Outage   no role is interrupted
-#> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
+#> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
 #> YES, IF  nothing else fails: the cluster survives when the witness fails
 #> Outage   no role is interrupted
 
@@ -61,5 +61,5 @@ callboard what-if estate.toml fail Quorum | without_basis
 ## A mistyped name is still looked up among the nodes
 pair
 callboard what-if estate.toml lose N3
-#> callboard: no node is named `N3`; did you mean `N1`?
+#> error: no node is named `N3`; did you mean `N1`?
 #> [exit 2]

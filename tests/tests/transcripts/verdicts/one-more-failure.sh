@@ -4,7 +4,7 @@ verdict estate.toml patch A3
 callboard what-if estate.toml shutdown A3 --show risks | grep '^risk'
 #> YES, IF  nothing else fails: you can patch A3
 #> Outage   no role is interrupted
-#> Risk     until A3 is back, site Far and the link to site Far must not fail: the whole cluster would stop
+#> Risk     until A3 is back, the whole cluster would stop if site Far or the link to site Far failed
 #> risk  site-loss Far; without A3; offline: Mail
 #> risk  network-cut between=A1+A2+A3,B1+B2; without A3; offline: Mail
 
@@ -21,7 +21,7 @@ sed -i '/dynamic-quorum/d' estate.toml
 verdict estate.toml patch A3
 #> YES, IF  nothing else fails: you can patch A3
 #> Outage   no role is interrupted
-#> Risk     until A3 is back, site Far must not fail: the whole cluster would stop
+#> Risk     until A3 is back, the whole cluster would stop if site Far failed
 
 ## Without sites, the link between two subnets is tried
 two_sites
@@ -29,7 +29,7 @@ sed -i 's|site = "Near"|subnet = "192.0.2.0/24"|; s|site = "Far"|subnet = "198.5
 verdict estate.toml shutdown A3
 #> YES, IF  nothing else fails: you can shut down A3
 #> Outage   no role is interrupted
-#> Risk     until A3 is back, the link to the subnet of B1 and B2 must not fail: the whole cluster would stop
+#> Risk     until A3 is back, the whole cluster would stop if the link to the subnet of B1 and B2 failed
 
 ## A plan warns of the site as well
 two_sites
@@ -51,10 +51,10 @@ verdict estate.toml patch N2
 verdict estate.toml lose witness
 #> YES, IF  nothing else fails: you can patch N2
 #> Outage   no role is interrupted
-#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> YES, IF  nothing else fails: the cluster survives when the witness fails
 #> Outage   no role is interrupted
-#> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
+#> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
 sed -i 's/{ name = "N2" }/&, { name = "N3" }, { name = "N4" }, { name = "N5" }/; /^network/d' estate.toml
 verdict estate.toml patch N2
 #> YES  you can patch N2
@@ -74,8 +74,8 @@ availability-mode = "SYNCHRONOUS_COMMIT"
 failover-mode = "AUTOMATIC"
 END
 sed -i '/^name = "Sales"$/a preferred-owners = ["N1", "N3", "N2"]' estate.toml
-verdict estate.toml service-kill MSSQLSERVER node=N3 | grep 'must not'
-#> Risk     afterwards, N1 must not fail: authentication through Sales could break
+verdict estate.toml service-kill MSSQLSERVER node=N3 | grep ' if .* failed'
+#> Risk     afterwards, authentication through Sales could break if N1 failed
 
 ## A plan with many warnings shows the risk to data before a promise that is broken today as well
 callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note

@@ -111,7 +111,8 @@ pub struct ServiceDocument {
     /// An empty list means none. Default: not checked.
     pub missing_folders: Field<Vec<Located<String>>>,
     /// SQL Server: the state of the instance's TLS certificate on this node: "self-signed" if none is
-    /// configured, "present", "expired", "no-private-key" or "missing". With the last two, the instance does
+    /// configured, "present", "expired", "not-found" (it may be in the service account's store),
+    /// "no-private-key" or "missing". With the last two, the instance does
     /// not start here. Default: not checked.
     pub certificate: Field<String>,
 }

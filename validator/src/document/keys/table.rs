@@ -408,7 +408,7 @@ keys! {
         CatchUpTime "catch-up-time" => non_windows_key(Time(Seconds, 0, MAX_SQL_INT)).default_to_number(0),
         EstimatedDataLoss "estimated-data-loss" => set_by_cluster(Time(Seconds, 0, MAX_SQL_INT)).read_from_export(L::Replicas),
         ReplicaAccount "account" => changed_with_table(Text(Account)).with_default(DerivedFromOtherKeys("that of its instance")),
-        GrantedToSystem "granted-to-system" => changed_with_table(UnorderedList(M::Other)).with_default(DerivedFromOtherKeys("all that it needs")),
+        GrantedToSystem "granted-to-system" => changed_with_table(UnorderedList(M::Other)).read_from_export(L::Replicas).with_default(DerivedFromOtherKeys("all that it needs")),
     }
 
     Share ["share"] {
@@ -642,7 +642,7 @@ keys! {
     + ImportWarning: WarningText "text" => changed_with_table(Text(M::FreeText)),
     + Service: ServiceBuild "product-version" => set_by_cluster(PLAIN_TEXT_VALUE_TYPE),
     + Service: MissingFolders "missing-folders" => set_by_cluster(UnorderedList(Path)),
-    + Service: Certificate "certificate" => set_by_cluster(NamedEnum(&[&["self-signed"], &["present"], &["expired"], &["no-private-key"], &["missing"]])),
+    + Service: Certificate "certificate" => set_by_cluster(NamedEnum(&[&["self-signed"], &["present"], &["expired"], &["not-found"], &["no-private-key"], &["missing"]])),
     + Resource: SystemFolders "system-folders" => non_windows_key(UnorderedList(Path)).for_resource_types(SQL_SERVER_TYPES),
     + Resource: TempdbFolders "tempdb-folders" => non_windows_key(UnorderedList(Path)).for_resource_types(SQL_SERVER_TYPES),
     + Resource: DataFolders "data-folders" => non_windows_key(UnorderedList(Path)).for_resource_types(SQL_SERVER_TYPES),
@@ -655,5 +655,6 @@ keys! {
     + Replica: LacksOwner "lacks-owner" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
     + Replica: LacksMasterKey "lacks-master-key" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
     + Replica: LacksClr "lacks-clr" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: Collation "collation" => set_by_cluster(PLAIN_TEXT_VALUE_TYPE).read_from_export(L::Replicas),
     + Replica: TraceFlag1448 "trace-flag-1448" => set_by_cluster(Flag).read_from_export(L::Replicas).default_to_number(0),
 }

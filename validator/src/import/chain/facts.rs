@@ -29,15 +29,22 @@ pub(in crate::import) struct Facts {
     /// The rows of `sys.dm_exec_connections`.
     #[serde(skip)]
     pub(super) connections: Vec<Connection>,
+    /// What the answers to the questions of `hop --error` say about single calls.
+    #[serde(skip)]
+    pub(super) calls: Vec<CallFacts>,
+    /// The results of commands that read one thing.
+    #[serde(skip)]
+    pub(super) lookups: Vec<Lookup>,
 }
 
 impl Facts {
+    /// `chain-facts/1` has no field for this, so the collector's own words are part of the format.
+    pub(super) const NOT_FOUND: &str = " has no account with this logon name";
+
     /// Lists the accounts that the collector searched for in vain, each with the domain that it asked.
     pub(super) fn missing_accounts(&self) -> impl Iterator<Item = String> {
-        // `chain-facts/1` has no field for this, so the collector's own words are part of the format.
-        const NOT_FOUND: &str = " has no account with this logon name";
         self.not_read.iter().filter_map(|gap| {
-            let domain = gap.reason.trim_end_matches('.').strip_suffix(NOT_FOUND)?;
+            let domain = gap.reason.trim_end_matches('.').strip_suffix(Self::NOT_FOUND)?;
             Some(format!(r"{domain}\{}", crate::words::accounts::Account::of(&gap.subject).name))
         })
     }
@@ -200,4 +207,38 @@ pub(super) struct Connection {
     pub(super) is_local: bool,
     /// The instance, if the query selected `@@SERVERNAME AS server_name`.
     pub(super) server: Option<String>,
+}
+
+/// The facts about one call, and about the service that it goes to.
+#[derive(Debug, Clone, Default)]
+pub(super) struct CallFacts {
+    /// The position of the `[[call]]`, from 0.
+    pub(super) index: usize,
+    /// The server name, URL or path as the caller has it.
+    pub(super) typed: String,
+    /// The name that DNS gives for its host.
+    pub(super) canonical_host: Option<String>,
+    pub(super) port: Option<u16>,
+    pub(super) scheme: Option<String>,
+    pub(super) mapping: Option<LoginMapping>,
+    pub(super) providers: Vec<String>,
+    pub(super) use_kernel_mode: Option<bool>,
+    pub(super) use_app_pool_credentials: Option<bool>,
+}
+
+/// The security context that a linked server uses for the user.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum LoginMapping {
+    Caller,
+    RemoteLogin(String),
+    Missing,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Lookup {
+    List { account: String, key: &'static str, items: Vec<String> },
+    EncryptionTypes { account: String, bits: u32 },
+    PasswordDate { account: String },
+    Trust { trusted: String, trusting: String, key: &'static str, value: bool },
+    UnregisteredSpn(String),
 }

@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 
 use toml_edit::DocumentMut;
 
+pub use read::answer::{ChainQuestion, shows_missing_login_mapping};
 pub use read::checks::{CheckOutput, CheckResult, describe_check};
 
 use super::folder::OutputFolderReader;

@@ -323,7 +323,7 @@ impl EstateBuilder<'_> {
                 section.mark_unknown_if_missing(&["synchronization-state"]);
                 let instance = self.inventory.get(ObjectKind::Instance, &[stated]);
                 section.set_text("product-version", instance.and_then(|one| one.text_fact("ProductVersion")));
-                section.stated_if_empty = &["log-backups", "log-backup-jobs"];
+                section.stated_if_empty = &["log-backups", "log-backup-jobs", "granted-to-system"];
                 if replica.has_service_with_account(self.inventory) {
                     section.keys.remove("account");
                 }

@@ -79,6 +79,7 @@ impl<'a> Comparison<'a> {
                 let is_service_account =
                     is_windows_name(name) && service_accounts.contains(&short_account(name));
                 let is_noise = self.belongs_to_instance(object)
+                    || at > 0 && sides[0].find_renamed(object).is_some()
                     || found.need != Need::Needed && is_service_account
                     || found.need == Need::Unused && self.is_needed_elsewhere(object);
                 if !is_noise {

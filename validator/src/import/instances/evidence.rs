@@ -8,6 +8,7 @@ use super::Group;
 use super::fact::{InstanceFact, Subject};
 use super::merge::Instance;
 use super::part::Part;
+use super::side::is_windows_name;
 use crate::words::names::folded;
 
 /// The user of a database's owner, who is often an administrator that once created it.
@@ -32,6 +33,8 @@ pub(super) struct Evidence<'a> {
     has_all_users: bool,
     /// Whether every instance could tell the group of a job's database.
     has_steps: bool,
+    /// Whether a connected database user has no login, and so gets in through a Windows group that is not known.
+    has_indirect_access: bool,
 }
 
 /// Without these two rights the query sees no database of a group, and gives no error.
@@ -54,6 +57,14 @@ impl<'a> Evidence<'a> {
         let sessions = rows(Subject::Session).filter(|session| {
             !has_all_users || owners.iter().any(|owner| owner.detail.eq_ignore_ascii_case(&session.detail))
         });
+        let logins = group.instances().flat_map(|one| one.rows(Subject::Object(ServerObjectKind::Login)));
+        let with_login: BTreeSet<_> = logins.map(|login| folded(&login.detail)).collect();
+        let connected: BTreeSet<_> = rows(Subject::Session).map(|session| folded(&session.detail)).collect();
+        let has_indirect_access = users
+            .iter()
+            .filter(|user| is_windows_name(&user.name) && !user.is_detail_partial)
+            .map(|user| folded(&user.detail))
+            .any(|sid| connected.contains(&sid) && !with_login.contains(&sid));
         let used: Vec<_> = users.into_iter().chain(sessions).chain(rows(Subject::AdminSession)).collect();
         let jobs = group.instances().flat_map(|one| one.rows(Subject::Object(ServerObjectKind::Job)));
         let mut with_jobs = group.instances().filter(|one| one.complete(Part::JOBS).is_some());
@@ -63,6 +74,7 @@ impl<'a> Evidence<'a> {
             jobs: jobs.filter(|job| group.has_id(&job.detail)).map(|job| folded(&job.name)).collect(),
             has_all_users: has_all_users || group.id.is_some() && group.databases.is_empty(),
             has_steps: group.id.is_some() && with_jobs.all(sees_databases),
+            has_indirect_access,
         }
     }
 
@@ -79,9 +91,11 @@ impl<'a> Evidence<'a> {
                 return Need::Unused;
             }
         };
+        let may_be_group =
+            self.has_indirect_access && kind == ServerObjectKind::Login && is_windows_name(&object.name);
         if is_used {
             Need::Needed
-        } else if self.was_read(kind) && !object.is_detail_partial {
+        } else if self.was_read(kind) && !object.is_detail_partial && !may_be_group {
             Need::Unused
         } else {
             Need::Unknown

@@ -122,6 +122,8 @@ pub(super) fn add_instances(
         settings::add_routing(group, inventory);
         needs::add_database_settings(group, inventory);
         needs::add_backup_jobs(group, inventory);
+        needs::add_collations(group, inventory);
+        needs::add_missing_system_logins(group, inventory, notes);
         settings::add_redo_times(group, inventory);
         settings::add_direct_clients(group, inventory);
         settings::add_readers(group, inventory);

@@ -19,16 +19,15 @@ pub(super) struct Side<'a> {
     /// Whether another replica was read much later.
     pub(super) is_outdated: bool,
     is_case_sensitive: bool,
-    windows_logins_by_sid: BTreeMap<String, &'a InstanceFact>,
+    logins_by_sid: BTreeMap<String, &'a InstanceFact>,
 }
 
 pub(super) fn is_windows_name(login: &str) -> bool {
     login.contains('\\')
 }
 
-fn has_windows_sid(row: &InstanceFact) -> bool {
+fn has_sid(row: &InstanceFact) -> bool {
     row.subject == Subject::Object(ServerObjectKind::Login)
-        && is_windows_name(&row.name)
         && !row.is_detail_partial
         && row.detail != NO_VALUE
 }
@@ -50,14 +49,14 @@ impl<'a> Side<'a> {
 
     fn new(replica: &'a Replica<'a>, kind: ServerObjectKind) -> Option<Side<'a>> {
         let objects = replica.instance?.objects(kind)?;
-        let windows_logins = objects.by_name.values().flatten().copied().filter(|row| has_windows_sid(row));
+        let logins = objects.by_name.values().flatten().copied().filter(|row| has_sid(row));
         let mut collation = objects.basis.rows(Subject::Collation).flat_map(|row| row.name.split('_'));
         Some(Side {
             replica: &replica.name,
             shows_absence: objects.basis.completeness == Completeness::Complete,
             is_outdated: false,
             is_case_sensitive: collation.any(|option| ["CS", "BIN", "BIN2"].contains(&option)),
-            windows_logins_by_sid: windows_logins.map(|row| (folded(&row.detail), row)).collect(),
+            logins_by_sid: logins.map(|row| (folded(&row.detail), row)).collect(),
             objects,
         })
     }
@@ -70,10 +69,10 @@ impl<'a> Side<'a> {
     pub(super) fn find(&self, folded_name: &str, like: &InstanceFact) -> Option<&'a InstanceFact> {
         let Some(namesakes) = self.objects.by_name.get(folded_name) else {
             return self
-                .windows_logins_by_sid
+                .logins_by_sid
                 .get(&folded(&like.detail))
                 .copied()
-                .filter(|_| has_windows_sid(like));
+                .filter(|_| has_sid(like) && is_windows_name(&like.name));
         };
         let exact = namesakes.iter().find(|own| own.name == like.name);
         if self.is_case_sensitive && !is_windows_name(folded_name) {
@@ -83,8 +82,22 @@ impl<'a> Side<'a> {
         }
     }
 
+    /// Finds the SQL login that has the SID of `like` under another name. Applications log on by name.
+    pub(super) fn find_renamed(&self, like: &InstanceFact) -> Option<&'a InstanceFact> {
+        let own = self.logins_by_sid.get(&folded(&like.detail)).copied()?;
+        (has_sid(like) && !is_windows_name(&like.name) && folded(&own.name) != folded(&like.name))
+            .then_some(own)
+    }
+
     /// Explains a login that counts as missing although the replica has it in another spelling.
     pub(super) fn report_other_case(&self, folded_name: &str, like: &InstanceFact, notes: &mut Notes) {
+        if let Some(own) = self.find_renamed(like).filter(|_| self.find(folded_name, like).is_none()) {
+            let text = format!(
+                "login `{}` is named `{}` on `{}`, with the same SID; rename it there with ALTER LOGIN instead of copying it",
+                like.name, own.name, self.replica
+            );
+            notes.push_finding_once(&self.objects.basis.origin.place(own.line), text);
+        }
         if let Some([own]) = self.objects.by_name.get(folded_name).map(Vec::as_slice)
             && self.find(folded_name, like).is_none()
         {

@@ -48,6 +48,11 @@ fn service_record(
     let active = installations
         .iter()
         .find(|one| is_on_node_of(one, first) && same_name(text(one, "service"), service));
+    // Replicas are set up alike, so one whose certificate is not where the others have theirs has likely lost it.
+    let is_odd_one_out = text(first, "isclustered") != "1"
+        && installations.iter().any(|one| {
+            same_name(text(one, "service"), service) && certificate_state(one, one) == Some("present")
+        });
     let paths = |kind: &str, only_missing: bool| {
         let all = rows.iter().filter(|row| text(row, "kind") == kind).map(|row| text(row, "path"));
         let wanted = all.filter(|path| !only_missing || lists(own, "missingfolders", path));
@@ -56,7 +61,9 @@ fn service_record(
     record
         .with_text_property(
             "Certificate",
-            active.and_then(|active| certificate_state(own, active)).unwrap_or_default(),
+            active
+                .and_then(|active| certificate_state(own, active).or(is_odd_one_out.then_some("not-found")))
+                .unwrap_or_default(),
         )
         .with_list_property("SystemFolders", paths("system", false))
         .with_list_property("TempdbFolders", paths("tempdb", false))

@@ -24,13 +24,13 @@ pub(super) struct QueryResult {
     pub(super) server: Option<String>,
     pub(super) origin: Origin,
     /// The positions of its rows in [`ParsedExport::records`].
-    records: Vec<usize>,
+    pub(super) records: Vec<usize>,
     /// The positions of its rows in [`ParsedExport::instance_facts`].
     pub(super) facts: Vec<usize>,
 }
 
 impl QueryResult {
-    fn rows<'a>(&self, export: &'a ParsedExport) -> impl Iterator<Item = &'a ExportRecord> {
+    pub(super) fn rows<'a>(&self, export: &'a ParsedExport) -> impl Iterator<Item = &'a ExportRecord> {
         self.records.iter().map(|at| &export.records[*at])
     }
 
@@ -65,7 +65,7 @@ impl QueryResult {
     }
 }
 
-fn replica_name(row: &ExportRecord) -> Option<&str> {
+pub(super) fn replica_name(row: &ExportRecord) -> Option<&str> {
     row.sql_value(&["replicaservername"])
 }
 

@@ -12,13 +12,15 @@ use crate::survey::paths::PathKind;
 use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey, same_name};
 use crate::syntax::field::Field;
+use crate::words::accounts::same_account;
 use crate::words::names::folded;
 
 /// The values of the key `certificate`, each with the flaw that it means.
-pub(crate) const CERTIFICATE_STATES: [(&str, Option<FlawKind>); 5] = [
+pub(crate) const CERTIFICATE_STATES: [(&str, Option<FlawKind>); 6] = [
     ("self-signed", None),
     ("present", None),
     ("expired", Some(FlawKind::CertificateExpired)),
+    ("not-found", Some(FlawKind::CertificateNotFound)),
     ("no-private-key", Some(FlawKind::PrivateKeyMissing)),
     ("missing", Some(FlawKind::CertificateMissing)),
 ];
@@ -30,7 +32,7 @@ fn parse_build(text: &str) -> Option<(u32, u32)> {
     Some((numbers.next()??, numbers.nth(1)??))
 }
 
-fn has_start_type(service: &ServiceDocument, start_type: &str) -> bool {
+pub(super) fn has_start_type(service: &ServiceDocument, start_type: &str) -> bool {
     service.start_type.text().is_some_and(|stated| same_name(stated, start_type))
 }
 
@@ -59,7 +61,7 @@ impl Survey {
 }
 
 impl<'a> FlawSearch<'a> {
-    fn find_service(&self, node: usize, name: &str) -> Option<(usize, &'a ServiceDocument)> {
+    pub(super) fn find_service(&self, node: usize, name: &str) -> Option<(usize, &'a ServiceDocument)> {
         let (_, index) = self.survey.installations_of(name).iter().find(|(on, _)| *on == node)?;
         Some((*index, &self.survey.document.node[node].value.service[*index].value))
     }
@@ -108,7 +110,14 @@ impl<'a> FlawSearch<'a> {
                 self.flaws.checked_starts.push(at);
             }
             if let Some(on_owner) = on_owner {
+                let first = self.flaws.found.len();
                 self.check_build(at, &service.product_version, &on_owner.product_version);
+                if let Some((own, running)) = service.account.located().zip(on_owner.account.text())
+                    && !same_account(own.value, running)
+                {
+                    self.add(at, FlawKind::OtherAccount, own.value, own.place);
+                }
+                self.flaws.found[first..].iter_mut().for_each(|flaw| flaw.service = Some(index));
             }
         }
     }
@@ -178,10 +187,13 @@ impl<'a> FlawSearch<'a> {
         let Some((own, running)) = parse_build(stated.value).zip(running.text().and_then(parse_build)) else {
             return;
         };
+        let is_replica = self.survey.resources[at.resource].kind == ResourceType::AvailabilityGroup;
         match own.cmp(&running) {
             Ordering::Equal => self.flaws.checked_builds.push(at),
-            // CLU049 reports another major version.
-            _ if own.0 != running.0 => {}
+            // CLU049 reports a replica with another major version.
+            _ if own.0 != running.0 && is_replica => {}
+            _ if own.0 < running.0 => self.add(at, FlawKind::OlderVersion, stated.value, stated.place),
+            _ if own.0 > running.0 => self.add(at, FlawKind::NewerVersion, stated.value, stated.place),
             Ordering::Less => self.add(at, FlawKind::OlderBuild, stated.value, stated.place),
             Ordering::Greater => self.add(at, FlawKind::NewerBuild, stated.value, stated.place),
         }

@@ -1,10 +1,14 @@
 //! The flaws of the replicas of an availability group.
 
 use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::service::{agent_service_name, instance_of_engine_service};
 
+use super::instances::has_start_type;
 use super::{FlawSearch, Placement};
+use crate::document::estate::ServiceDocument;
 use crate::document::replica::ReplicaDocument;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
+use crate::survey::same_name;
 
 fn takes_log_backups(replica: &ReplicaDocument) -> bool {
     replica.log_backups.value().is_some_and(|databases| !databases.is_empty())
@@ -40,6 +44,8 @@ impl<'a> FlawSearch<'a> {
                     &self.table_of(primary).product_version,
                 );
                 self.check_databases(at, self.table_of(replica));
+                self.check_collation(at, replica, primary);
+                self.check_replica_agent(at, replica);
                 self.check_backup_jobs(at, replica);
                 self.check_unknown_needs(at, position);
             }
@@ -55,6 +61,34 @@ impl<'a> FlawSearch<'a> {
         ];
         for (kind, databases) in lists {
             databases.iter().for_each(|database| self.add(at, kind, &database.value, database.place));
+        }
+    }
+
+    fn check_collation(&mut self, at: Placement, replica: &ReplicaFacts, primary: &ReplicaFacts) {
+        let both = self.table_of(replica).collation.located().zip(self.table_of(primary).collation.text());
+        if let Some((own, running)) = both
+            && !same_name(own.value, running)
+        {
+            self.add(at, FlawKind::OtherCollation, own.value, own.place);
+        }
+    }
+
+    fn agent_of(&self, replica: &ReplicaFacts) -> Option<&'a ServiceDocument> {
+        let InstanceRef::StandAlone(node, service) = replica.instance else { return None };
+        let engine = self.survey.document.node[node].value.service[service].value.name.text()?;
+        Some(self.find_service(node, &agent_service_name(instance_of_engine_service(engine)?))?.1)
+    }
+
+    /// Where Agent is disabled on every replica, something else runs the jobs.
+    fn check_replica_agent(&mut self, at: Placement, replica: &ReplicaFacts) {
+        let disabled = self.agent_of(replica).filter(|agent| has_start_type(agent, "Disabled"));
+        let Some(name) = disabled.and_then(|agent| agent.name.located()) else { return };
+        let is_used = self
+            .survey
+            .replicas_of(at.resource)
+            .any(|other| self.agent_of(other).is_none_or(|agent| !has_start_type(agent, "Disabled")));
+        if is_used {
+            self.add(at, FlawKind::AgentDisabled, name.value, name.place);
         }
     }
 

@@ -106,7 +106,10 @@ fn comparison_notes(columns: &ValuePerEstateV1<Column>) -> Vec<String> {
     for ((name, column), wanted) in columns.named().zip(wanted) {
         let measured = &column.measured;
         let found = ssis_placement_name(measured);
-        if found != wanted {
+        // Any two layouts can be compared, as long as they differ.
+        let is_repeated =
+            columns.named().filter(|(_, other)| ssis_placement_name(&other.measured) == found).count() > 1;
+        if found != wanted && (is_repeated || found != "stand-alone") {
             notes.push(format!(
                 "{name}: the layout of this estate is {found}, not {wanted}; the results are shown anyway"
             ));

@@ -142,7 +142,11 @@ impl Differences {
             manual_follow_ups: not_included,
             release_obstacles: BTreeSet::new(),
         };
-        for setting in union_of_settings(&differences.desired, &current) {
+        // A rolling patch compares a cluster with itself, and a large one has thousands of settings.
+        let is_unchanged = current.estate().unknown.is_empty()
+            && current.description().has_same_files(differences.desired.description());
+        let settings = (!is_unchanged).then(|| union_of_settings(&differences.desired, &current));
+        for setting in settings.into_iter().flatten() {
             if replicas::is_derived_from_replicas(&setting, [&current, &differences.desired]) {
                 continue;
             }

@@ -14,7 +14,7 @@ use self::checkpoints::OverwrittenRegistryEdit;
 use self::queue::{Blocked, Queue};
 use super::databases::DatabaseUpgrade;
 use super::differences::Differences;
-use super::step::{Lifecycle, PlanStep, SettingChange};
+use super::step::{Lifecycle, PlanStep, SettingChange, is_supply};
 use super::tasks::Task;
 use super::workloads::WorkloadIndex;
 
@@ -126,6 +126,9 @@ fn simulate_task(
         if cluster.read(setting).is_equivalent_to(to) && is_certain(setting, *lifecycle) {
             continue;
         }
+        if let (true, Setting::ReplicaTaskDone(login)) = (task.precedes_like_login, setting) {
+            cluster.defer_login(login);
+        }
         let change = SettingChange::simulate(
             &cluster,
             setting,
@@ -176,6 +179,7 @@ fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
         change.setting =
             settings.entry(change.setting.identity()).or_insert_with(|| change.setting.clone()).clone();
     }
+    let affected: Vec<_> = settings.iter().filter(|(_, setting)| !is_supply(setting)).collect();
     for step in steps {
         let created_or_removed: Vec<String> = step
             .changes
@@ -184,7 +188,7 @@ fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
             .map(|change| change.setting.identity())
             .collect();
         for change in &mut step.changes {
-            for (identity, setting) in &settings {
+            for &(identity, setting) in &affected {
                 let (from, to) = (change.cluster_before.read(setting), change.cluster_after.read(setting));
                 if !from.is_equivalent_to(&to)
                     && *identity != change.setting.identity()

@@ -8,7 +8,9 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Software, Value};
 
-use crate::plan::planner::step::{PlanStep, SettingChange, owning_object, run_until_stable, time_between};
+use crate::plan::planner::step::{
+    PlanStep, SettingChange, is_supply, owning_object, run_until_stable, time_between,
+};
 use crate::plan::planner::workloads::WorkloadIndex;
 
 /// Maximum number of simulated failed starts. It exceeds any restart threshold used in practice.
@@ -79,9 +81,10 @@ pub(super) fn simulate_step_failures(
     workloads: &WorkloadIndex,
 ) -> Vec<StepFailures> {
     let Some(end) = steps.last().map(PlanStep::cluster_after) else { return Vec::new() };
+    let settings: Vec<Setting> = settings.iter().filter(|setting| !is_supply(setting)).cloned().collect();
     let simulator = FailureSimulator {
         steps,
-        changed_settings: settings,
+        changed_settings: &settings,
         workloads,
         intentionally_offline: workloads.offline(end),
     };

@@ -90,6 +90,9 @@ pub(super) enum Milestone {
 #[derive(Debug, Clone)]
 pub(super) struct Task {
     pub(super) title: String,
+    /// Whether this task and the next supply logins whose lack has the same cost for the same replica. Nothing
+    /// that is rehearsed changes between them.
+    pub(super) precedes_like_login: bool,
     pub(super) writes: Vec<(Setting, Value, Lifecycle)>,
     /// The settings that change without a command of their own, keyed by the index in `writes` of the
     /// change that causes them.
@@ -107,6 +110,7 @@ impl Task {
     pub(super) fn new(title: String) -> Task {
         Task {
             title,
+            precedes_like_login: false,
             writes: Vec::new(),
             implied: BTreeMap::new(),
             provided: Vec::new(),

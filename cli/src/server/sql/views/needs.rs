@@ -62,6 +62,11 @@ impl<'a> Viewer<'a> {
             self.locals().next().map(|local| find_table(replicas, Key::ReplicaServerName, local.server()));
         table.into_iter().flat_map(|table| texts(&table[Key::LogBackupJobs]))
     }
+
+    pub(in crate::server::sql) fn collation(self) -> Option<&'a str> {
+        let replicas = self.cluster.description().value("", Key::Replicas);
+        find_table(replicas, Key::ReplicaServerName, self.locals().next()?.server())[Key::Collation].as_str()
+    }
 }
 
 pub(super) fn families(viewer: Viewer<'_>) -> Table {

@@ -9,8 +9,10 @@ pub(crate) mod start;
 
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::engine::context::StepContext;
-use crate::model::availability_group::AvailabilityGroup;
+use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::ids::ReplicaId;
+use crate::world::ResourceState;
+use crate::world::idle_groups::IdleGroups;
 
 /// Returns a read-only view of an availability group in the current simulation state.
 pub(crate) fn availability_group_view<'a>(
@@ -29,9 +31,49 @@ pub(crate) fn group_of_replica<'a>(cx: &StepContext<'a>, replica: ReplicaId) -> 
 /// Updates the replicas of all availability groups with the changes of the current simulation step.
 pub(crate) fn update_replicas(cx: &mut StepContext<'_>) {
     instance::forget_crashes_of_restarted_instances(cx);
-    for group in &cx.estate.availability_groups {
-        primary::promote_replica_if_group_online(cx, group);
-        instance::monitor_primary_instance(cx, group);
-        sessions::update_sessions(cx, group);
+    let estate = cx.estate;
+    let mut idle = std::mem::take(cx.idle_groups());
+    if !IdleGroups::applies(estate, cx.world) {
+        for group in &estate.availability_groups {
+            update_group(cx, group);
+        }
+        return;
     }
+    idle.check_shared_inputs(estate, cx.world);
+    let is_current = std::mem::take(&mut idle.is_current);
+    for (at, group) in estate.availability_groups.iter().enumerate() {
+        let is_idle = if is_current { idle.was_idle(at) } else { idle.is_idle(cx.world, at, group) };
+        if !is_idle {
+            idle.begin_update(estate, cx.world, at);
+            let waits_for_quorum = update_group(cx, group);
+            let may_rest = !waits_for_quorum && is_self_contained(availability_group_view(cx, group));
+            idle.end_update(estate, cx.world, at, may_rest);
+        }
+    }
+    *cx.idle_groups() = idle;
+}
+
+/// Returns whether a change of failover readiness waits for quorum.
+fn update_group(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
+    primary::promote_replica_if_group_online(cx, group);
+    instance::monitor_primary_instance(cx, group);
+    sessions::update_sessions(cx, group)
+}
+
+/// Returns whether a group has no move ahead, and depends on no other role, no package and no time.
+fn is_self_contained(view: AvailabilityGroupView<'_>) -> bool {
+    let AvailabilityGroupView { estate, world, group } = view;
+    let state = world.availability_group(group.resource);
+    let is_settled = match world.resources[group.resource].state {
+        ResourceState::Online => view.replica_node(state.primary) == view.owner_node(),
+        _ => !group.has_ssisdb(),
+    };
+    is_settled
+        && state.failover_request.is_none()
+        && !state.is_move_to_primary_pending
+        && state.primary_was_available == view.is_primary_available()
+        && group
+            .replicas
+            .iter()
+            .all(|id| matches!(estate.replicas[*id].instance, ReplicaInstance::StandAlone(_)))
 }

@@ -14,7 +14,9 @@ use crate::world::replicas::ReplicaSessionState;
 
 /// Starts and ends the data movement sessions between a primary replica and its secondaries. Without an
 /// active primary nothing is committed, so failover readiness stays as it is (`ag:AG-06`).
-pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+/// Returns whether a change of readiness waits for quorum.
+pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
+    let mut waits_for_quorum = false;
     let (primary, owner) =
         (availability_group_view(cx, group).primary(), availability_group_view(cx, group).owner_node());
     let is_active = availability_group_view(cx, group).has_active_primary() && !cx.world.nodes[owner].cut_off;
@@ -27,7 +29,7 @@ pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGrou
             (true, false) => {}
             (false, true) => {
                 update_session(cx, group, replica);
-                update_failover_readiness(cx, group, replica);
+                waits_for_quorum |= update_failover_readiness(cx, group, replica);
             }
             // No commit was confirmed without a replica that is still ready, so it has missed nothing.
             (false, false) if cx.world.replica(replica).is_failover_ready => connect_session(cx, replica),
@@ -44,6 +46,7 @@ pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGrou
             cx.record(Some(owner), what, Reason::RequiredSecondaries { required });
         }
     }
+    waits_for_quorum
 }
 
 fn update_session(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: ReplicaId) {
@@ -146,22 +149,31 @@ pub(crate) fn on_replica_caught_up(cx: &mut StepContext<'_>, replica: ReplicaId)
 }
 
 /// Updates a secondary's failover readiness, if the primary can write to the cluster database.
-fn update_failover_readiness(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: ReplicaId) {
+/// Returns whether a change has to wait for that.
+fn update_failover_readiness(
+    cx: &mut StepContext<'_>,
+    group: &AvailabilityGroup,
+    replica: ReplicaId,
+) -> bool {
     let (view, state) = (availability_group_view(cx, group), *cx.world.replica(replica));
     let (is_ready, reason) = match state.session {
         _ if !view.is_synchronous(replica) => (false, Reason::CommitsAreAsynchronous),
-        ReplicaSessionState::Unresponsive => return,
+        ReplicaSessionState::Unresponsive => return false,
         ReplicaSessionState::Connected => (!state.never_synchronizes, Reason::HasCaughtUp),
         ReplicaSessionState::CatchingUp | ReplicaSessionState::Disconnected => {
             (false, Reason::PrimaryGoesOnAlone)
         }
     };
-    if is_ready == state.is_failover_ready || !view.can_write_to_cluster() {
-        return;
+    if is_ready == state.is_failover_ready {
+        return false;
+    }
+    if !view.can_write_to_cluster() {
+        return true;
     }
     let node = view.replica_node(replica);
     let state = cx.world.replica_mut(replica);
     (state.is_failover_ready, state.sync_state_is_unknown) = (is_ready, false);
     state.is_excluded_from_owners &= !is_ready;
     cx.record(Some(node), RecordKind::ReadinessChanged { replica, ready: is_ready }, reason);
+    false
 }

@@ -1,8 +1,10 @@
 //! Detects and reads the formats that are about a chain of calls. Each has a row in the table of formats.
 
+pub(super) mod answer;
 mod auth_scheme;
 pub(super) mod checks;
 pub(super) mod klist;
+mod lookup;
 mod sqlcheck;
 mod table;
 
@@ -67,12 +69,6 @@ pub(in crate::import) fn read_collected(
         let what = if error.is_eof() { "is cut off" } else { "is damaged" };
         format!("the file of collect-chain.ps1 {what} at line {}; copy it again", error.line())
     })?;
-    for gap in &facts.not_read {
-        let what = if gap.subject.is_empty() { &gap.part } else { &gap.subject };
-        export
-            .findings
-            .push((1, format!("`{what}` could not be read: {}", gap.reason.trim_end_matches('.'))));
-    }
     keep(facts, "collect-chain.ps1", export)
 }
 
@@ -101,6 +97,32 @@ pub(in crate::import) fn read_checks(
     keep(Facts { tickets, connections: auth_scheme::parse(text), ..Facts::default() }, format, export)
 }
 
+pub(in crate::import) fn is_answer(start: &str) -> bool {
+    answer::find_output(start).is_some()
+}
+
+pub(in crate::import) fn read_answer(
+    _: SourceId,
+    text: &str,
+    export: &mut ParsedExport,
+) -> Result<(), String> {
+    keep(answer::parse(text)?, "answer to a question of hop", export)
+}
+
+pub(in crate::import) fn is_lookup(start: &str) -> bool {
+    lookup::parse(start).is_some()
+}
+
+pub(in crate::import) fn read_lookups(
+    _: SourceId,
+    text: &str,
+    export: &mut ParsedExport,
+) -> Result<(), String> {
+    let lookups =
+        lookup::parse(text).ok_or("it has the output of other commands too; save each as its own file")?;
+    keep(Facts { lookups, ..Facts::default() }, "directory check", export)
+}
+
 fn keep(facts: Facts, format: &'static str, export: &mut ParsedExport) -> Result<(), String> {
     let counts = [
         facts.accounts.len(),
@@ -108,9 +130,17 @@ fn keep(facts: Facts, format: &'static str, export: &mut ParsedExport) -> Result
         facts.trusts.len(),
         facts.services.as_ref().map_or(0, Vec::len),
         facts.sql_ports.len(),
+        facts.calls.len(),
+        facts.lookups.len(),
     ];
     if counts.iter().any(|count| *count > MAX_OBJECTS) {
         return Err(format!("it has more than {MAX_OBJECTS} accounts, domains, trusts or services"));
+    }
+    for gap in &facts.not_read {
+        let what = if gap.subject.is_empty() { &gap.part } else { &gap.subject };
+        export
+            .findings
+            .push((1, format!("`{what}` could not be read: {}", gap.reason.trim_end_matches('.'))));
     }
     export.format = format;
     export.chain = Some(ChainPart::Facts(Box::new(facts)));

@@ -14,7 +14,7 @@ use crate::words::names::{folded, same_name};
 
 pub(super) const FLAGS: &str = "user-account-control";
 const EXISTS: &str = "exists";
-const SPNS: &str = "service-principal-name";
+pub(super) const SPNS: &str = "service-principal-name";
 const DELEGATES_TO: &str = "ms-ds-allowed-to-delegate-to";
 const ACCEPTS_FROM: &str = "ms-ds-allowed-to-act-on-behalf-of-other-identity";
 /// The name that stands for an account which has an SPN, and which the file does not name.

@@ -166,7 +166,7 @@ fn find(editor: &Editor<'_>, trusted: &str, trusting: &str) -> Option<Entry> {
     })
 }
 
-fn find_or_add(editor: &mut Editor<'_>, trusted: &str, trusting: &str) -> Entry {
+pub(super) fn find_or_add(editor: &mut Editor<'_>, trusted: &str, trusting: &str) -> Entry {
     find(editor, trusted, trusting)
         .unwrap_or_else(|| editor.add(Kind::Trust, &[("trusted", trusted), ("trusting", trusting)]))
 }

@@ -3,8 +3,10 @@
 
 mod accounts;
 mod callers;
+mod calls;
 mod domains;
 mod editor;
+mod lookups;
 mod observations;
 mod services;
 
@@ -39,6 +41,8 @@ pub(super) fn write_facts<'a>(
         editor.source = name;
         domains::write_trusts(editor, &domains, facts);
         accounts.extend(accounts::write_accounts(editor, &domains, facts));
+        accounts.extend(lookups::write_lookups(editor, &domains, facts));
+        calls::write_calls(editor, facts);
         if !has_calls {
             services::add_sql_servers(editor, facts);
         }
@@ -50,6 +54,7 @@ pub(super) fn write_facts<'a>(
         accounts::write_searched_spns(editor, &routes, facts);
         observations::write_tickets(editor, &domains, &routes, facts);
         observations::write_connections(editor, facts);
+        calls::write_schemes(editor, facts);
     }
     let is_setting = |(entry, _): &&(Entry, &str)| entry.0 != Kind::Account;
     let settings = editor.decided.iter().filter(is_setting).count();
@@ -64,7 +69,8 @@ pub(super) fn write_facts<'a>(
 fn write_computer(editor: &mut Editor<'_>, domains: &Domains, facts: &Facts) {
     let clients = callers::find_clients(editor, facts);
     let has_service = editor.all(Kind::Service).into_iter().any(|service| is_on(editor, service, facts));
-    if facts.services.is_some() && clients.is_empty() && !has_service && !editor.all(Kind::Call).is_empty() {
+    let has_settings = facts.services.is_some() || !facts.credential_guard.is_empty();
+    if has_settings && clients.is_empty() && !has_service && !editor.all(Kind::Call).is_empty() {
         let name = &facts.computer.name;
         editor.report(format!(
             "no client or service has `computer = \"{name}\"`, so the settings of that computer were left out"

@@ -52,6 +52,13 @@ pub(super) fn write_tickets(editor: &mut Editor<'_>, domains: &Domains, routes: 
         routes.iter().filter(|route| same_name(&route.client.name, &name)).collect();
     own.dedup_by_key(|route| route.legs[0].call.index_in_file);
     write_tgt(editor, domains, client, own.first().copied(), &cache);
+    // SQL Server has said which protocol the call uses, so a missing ticket needs no remark.
+    own.retain(|route| {
+        !facts
+            .calls
+            .iter()
+            .any(|call| call.index == route.legs[0].call.index_in_file && call.scheme.is_some())
+    });
     for route in own {
         write_first_hop(editor, domains, route, &cache);
     }

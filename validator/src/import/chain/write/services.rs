@@ -133,7 +133,7 @@ fn write_port(editor: &mut Editor<'_>, service: Entry, facts: &Facts, instance: 
     }
 }
 
-fn protocols(negotiate: bool, kerberos: bool, ntlm: bool) -> &'static str {
+pub(super) fn protocols(negotiate: bool, kerberos: bool, ntlm: bool) -> &'static str {
     match (negotiate, kerberos, ntlm) {
         (true, ..) | (_, true, true) => "negotiate",
         (_, true, _) => "kerberos",

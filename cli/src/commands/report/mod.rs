@@ -1,5 +1,10 @@
 //! The `report` command: writes one HTML page about estates or a change plan.
 
+mod earlier;
+mod examine;
+pub(super) mod targets;
+
+use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
@@ -7,11 +12,15 @@ use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
 use clap::ValueEnum;
 
+use self::earlier::EarlierReport;
+use self::examine::{MAX_FULL_REPORTS, examine_all};
+use self::targets::Targets;
 use super::change::plan::list_remaining_problems;
 use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::save_result;
-use super::{read_estate_cluster_optional, sweep};
+use super::{save_files, sweep};
+use crate::answer::fleet::{Earlier, Fleet};
 use crate::disk::write::{PendingWrite, write_atomically};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
@@ -19,37 +28,48 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::WithAnswer;
+use crate::json::fleet::ClusterRowV1;
 use crate::json::plan::PlanV1;
 use crate::json::write_json;
 use crate::plan::planner::Plan;
-use crate::progress::ProgressLine;
 use crate::render;
 use crate::render::parts::Detail;
-use crate::report::calls::ServiceCallsReportV1;
 use crate::report::estate::EstateReportV1;
+use crate::report::fleet::since;
 use crate::report::plan::PlanReportV1;
 use crate::report::{ReportV1, html};
-
-/// The maximum number of estates on one report page. Each can take up to 1 MB.
-const MAX_ESTATES_PER_REPORT: usize = 20;
+use crate::text::phrases::join_list;
+use crate::text::printable;
+use crate::workers;
 
 /// Write one HTML page: would we survive, what is wrong, what if each thing fails
 ///
 /// The page needs no network. Without `--output` it is written to the current folder: `prod.html` for
-/// `prod.toml`. The exit code is 0 whatever the page shows.
+/// `prod.toml`. A folder with several clusters gets a row for each, and a JSON file for the next `--since`.
+/// Without `--fail-on`, the exit code is 0 whatever the page shows.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard report shipped:contoso
   callboard report prod -o prod.html           # `prod` is the folder that `import -o prod` made
+  callboard report week2 --since week1.json    # all clusters in a folder, and what got worse
   callboard report plan.json -o change.html    # the page for a change board")]
 pub(crate) struct Args {
-    /// Estates or exports of a cluster, or one plan.json; `-` for standard input
+    /// Estates, exports, a folder with those of many clusters, or one plan.json; `-` for standard input
     #[arg(required = true, value_name = "ESTATE")]
     paths: Vec<PathBuf>,
     /// Output format [default: html; for -o NAME.json, json]
     #[arg(long, value_enum)]
     format: Option<ReportFormat>,
-    /// Show the answer in whole sentences too
+    /// Say what is new, what remains and what is fixed since this report
+    #[arg(long, value_name = "EARLIER.json")]
+    since: Option<PathBuf>,
+    /// Exit with 1 if a cluster has one of these
+    #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
+    fail_on: Vec<ReportFailOn>,
+    /// Number of threads; the result is the same (default: one per core)
+    #[arg(long, value_name = "N")]
+    threads: Option<NonZeroUsize>,
+    /// List every cluster, and show the answer in whole sentences too
     #[arg(long, short)]
     verbose: bool,
     #[arg(from_global)]
@@ -64,7 +84,39 @@ enum ReportFormat {
     Json,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum ReportFailOn {
+    /// A problem or an unknown result that the report of --since did not have.
+    New,
+    /// Anything that is broken now or needs a fix.
+    Problem,
+    /// A result that is missing, stale or unreadable, or that lacks facts.
+    Unknown,
+}
+
+impl ReportFailOn {
+    fn applies_to(self, cluster: &ClusterRowV1) -> bool {
+        match self {
+            ReportFailOn::New => cluster.is_worse(),
+            ReportFailOn::Problem => cluster.has_problem(),
+            ReportFailOn::Unknown => !cluster.unknown.is_empty(),
+        }
+    }
+}
+
+/// The files that a report is written to.
+struct Outputs {
+    /// `None` for standard output.
+    main: Option<PendingWrite>,
+    /// The JSON beside the page of a folder.
+    json: Option<PendingWrite>,
+}
+
 impl Args {
+    fn is_scheduled(&self) -> bool {
+        self.since.is_some() || !self.fail_on.is_empty()
+    }
+
     fn effective_format(&self) -> ReportFormat {
         let is_json = self
             .output
@@ -84,37 +136,107 @@ impl Args {
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
-    let paths = inputs::expand_path_arguments(&args.paths);
-    if paths.len() > MAX_ESTATES_PER_REPORT {
-        let help = format!(
-            "one page takes at most {MAX_ESTATES_PER_REPORT} estates; for the exports of one cluster, name their folder"
-        );
-        return Err(Error::Usage { what: "report", help });
-    }
+    let paths = targets::join_replica_results(inputs::expand_path_arguments(&args.paths), io);
     let file = args
         .output_file(&paths[0])
         .map(|path| prepare_html_file(&path, args.output.is_some(), io))
         .transpose()?;
+    if !paths.iter().any(|path| is_plan_file(path, io)) {
+        return report_clusters(args, &paths, file, io);
+    }
+    if paths.len() > 1 || args.is_scheduled() {
+        return Err(Error::Usage {
+            what: "report",
+            help: "a plan gets a page of its own; name it alone".to_owned(),
+        });
+    }
     let mut report = ReportV1::empty();
-    match &paths[..] {
-        [path] if is_plan_file(path, io) => report.plan = Some(build_plan_report(path, io)?),
-        _ if paths.iter().any(|path| is_plan_file(path, io)) => {
-            return Err(Error::Usage {
-                what: "report",
-                help: "a plan gets a page of its own; name it alone".to_owned(),
-            });
-        }
-        _ => paths.iter().try_for_each(|path| add_estate_report(&mut report, path, io))?,
-    }
-    let (answer, mut bytes) = (report.short_answer(), Vec::new());
-    match args.effective_format() {
-        ReportFormat::Html => bytes = report.to_html().into_bytes(),
-        ReportFormat::Json => write_json(&WithAnswer { answer: Some(&answer), result: &report }, &mut bytes)?,
-    }
-    let Some(file) = file else {
-        io.out.write_all(&bytes)?;
-        return Ok(Exit::Ok);
+    report.plan = Some(build_plan_report(&paths[0], io)?);
+    write_report(args, &report, None, Outputs { main: file, json: None }, io)?;
+    Ok(Exit::Ok)
+}
+
+fn report_clusters(
+    args: &Args,
+    paths: &[PathBuf],
+    file: Option<PendingWrite>,
+    io: &mut Io<'_>,
+) -> Result<Exit, Error> {
+    let earlier = args.since.as_ref().map(|path| EarlierReport::read(path, io)).transpose()?;
+    let threads = args.threads.map_or_else(workers::core_count, usize::from);
+    let Targets { all: targets, skipped, has_fleet } = Targets::find(paths, threads, io);
+    // A few estates that are named one by one may be versions of one cluster, and a typing error must stop them.
+    let is_one_collection = has_fleet || args.is_scheduled() || targets.len() > MAX_FULL_REPORTS;
+    let examined = examine_all(&targets, threads, is_one_collection, io)?;
+    drop(targets);
+    let before = earlier.as_ref().map_or(&[][..], |earlier| &earlier.clusters);
+    let report =
+        ReportV1::of_clusters(since::compare(examined.rows, before, is_one_collection), examined.reports);
+    let fleet = Fleet {
+        clusters: &report.clusters,
+        earlier: earlier.as_ref().map(|one| Earlier { file: &one.file, version: &one.version }),
+        sources: join_list(paths.iter().map(|path| portable_file_name(path)), "and"),
+        is_dated_by_files: examined.is_dated_by_files,
+        skipped: &skipped,
     };
+    let has_several = report.clusters.len() > 1;
+    // A week in which only one cluster has answered must not break the chain of reports.
+    let is_folder_of_several = has_fleet || has_several && paths.len() == 1;
+    let json = match &file {
+        Some(page) if is_folder_of_several && args.output.is_none() && args.format.is_none() => {
+            prepare_json_file(&page.path.with_extension("json"), args.since.as_deref(), io)?
+        }
+        _ => None,
+    };
+    let shown = (has_several || earlier.is_some()).then_some(&fleet);
+    write_report(args, &report, shown, Outputs { main: file, json }, io)?;
+    let fails = |cluster| args.fail_on.iter().any(|condition| condition.applies_to(cluster));
+    Ok(if report.clusters.iter().any(fails) { Exit::Failed } else { Exit::Ok })
+}
+
+/// Prepares the JSON file that nobody has asked for, or says why it is left out.
+fn prepare_json_file(
+    path: &Path,
+    since: Option<&Path>,
+    io: &mut Io<'_>,
+) -> Result<Option<PendingWrite>, Error> {
+    let is_input = since
+        .and_then(|since| since.canonicalize().ok())
+        .is_some_and(|since| path.canonicalize().ok() == Some(since));
+    let why = match prepare_html_file(path, false, io) {
+        Ok(_) if is_input => "--since reads it; name another file with -o".to_owned(),
+        Ok(file) => return Ok(Some(file)),
+        Err(Error::Unwritable { why, .. }) => why,
+        Err(other) => return Err(other),
+    };
+    writeln!(
+        io.err,
+        "warning: `{}` is not written: {}",
+        printable(&portable_file_name(path)),
+        printable(&why)
+    )?;
+    Ok(None)
+}
+
+fn write_report(
+    args: &Args,
+    report: &ReportV1,
+    fleet: Option<&Fleet<'_>>,
+    outputs: Outputs,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
+    let answer =
+        fleet.map_or_else(|| report.short_answer(), |fleet| report.fleet_answer(fleet, args.verbose));
+    let to_json = || {
+        let mut bytes = Vec::new();
+        write_json(&WithAnswer { answer: Some(&answer), result: report }, &mut bytes).map(|()| bytes)
+    };
+    let bytes = match (args.effective_format(), fleet) {
+        (ReportFormat::Html, Some(fleet)) => report.to_fleet_html(fleet, &answer.parts).into_bytes(),
+        (ReportFormat::Html, None) => report.to_html().into_bytes(),
+        (ReportFormat::Json, _) => to_json()?,
+    };
+    let Some(file) = outputs.main else { return Ok(io.out.write_all(&bytes)?) };
     let detail = Detail::of(args.verbose);
     render::parts::print_answer(
         &answer.parts,
@@ -122,8 +244,11 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         detail,
         io,
     )?;
-    save_result(&PendingWrite { bytes, ..file }, io)?;
-    Ok(Exit::Ok)
+    let file = PendingWrite { bytes, ..file };
+    match outputs.json {
+        Some(json) => save_files(&[file, PendingWrite { bytes: to_json()?, ..json }], io),
+        None => save_result(&file, io),
+    }
 }
 
 /// Writes the answer that a command has printed to the file that `callboard.html` reads, if it has named one.
@@ -170,20 +295,6 @@ pub(super) fn is_plan_file(path: &Path, io: &Io<'_>) -> bool {
         && inputs::read_text(&portable_file_name(path), FileNameOrigin::Typed, io).is_ok_and(is_json_plan)
 }
 
-fn add_estate_report(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Result<(), Error> {
-    let name = inputs::resolve_estate(path, io)?;
-    let (estate, report) = read_estate_cluster_optional(&name, io)?;
-    if estate.cluster.nodes.is_empty() {
-        page.without_cluster.push(ServiceCallsReportV1::new(name, &estate, &report));
-        return Ok(());
-    }
-    let examined = sweep::sweep_with_defaults(name, &estate, report, None, io)?;
-    let _progress = ProgressLine::start("simulating the replays", io);
-    let describe = || ClusterDescription::read(io.files.as_ref(), &examined.fault_sweep_result.path);
-    page.estates.push(EstateReportV1::from_analysis(&examined, describe, &io.stop));
-    Ok(())
-}
-
 fn build_plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error> {
     let stored = LoadedPlan::load(path, io)?;
     stored.refuse_if_outdated()?;
@@ -217,7 +328,7 @@ fn embedded_estate_report(
 ) -> Result<Option<EstateReportV1>, Error> {
     let mut report = check::estate(&description.files(), ESTATE_FILE);
     let Some(estate) = report.estate.take() else { return Ok(None) };
-    let examined = sweep::sweep_with_defaults(ESTATE_FILE.to_owned(), &estate, report, Some(1), io)?;
+    let examined = sweep::sweep_with_defaults(ESTATE_FILE.to_owned(), &estate, report, Some(1), None, io)?;
     // The page of a plan shows no cures.
     Ok(Some(EstateReportV1::from_analysis(&examined, || None, &io.stop)))
 }

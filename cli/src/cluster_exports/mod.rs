@@ -1,6 +1,8 @@
 //! Lets commands take exports of a real cluster instead of an estate. They are imported in memory, and
 //! nothing is written.
 
+pub(crate) mod grouping;
+
 use std::path::Path;
 
 use callboard_validator::check;
@@ -12,8 +14,10 @@ use callboard_validator::import::{self, ESTATE_FILE_NAME, ImportError, Imported,
 use crate::disk::{DiskFiles, files_below, path_from_portable_name, portable_file_name, read_to_end};
 use crate::error::Error;
 use crate::io::Io;
+use crate::library::{self, BuiltInFileOrFolder};
 use crate::text::phrases::quote_argument;
 use crate::text::printable;
+use crate::workers;
 
 /// The suffix of the virtual file name of an estate that was imported in memory. It tells the estate apart
 /// from the cluster export that it came from, whose line numbers differ.
@@ -71,19 +75,46 @@ pub(crate) fn import_if_export(path: &Path, io: &mut Io<'_>) -> Result<Option<(S
         .filter(|_| !path.exists())
         .unwrap_or(&typed)
         .to_owned();
-    let is_estate_input = name.starts_with(BUILT_IN_FILE_PREFIX)
-        || name.to_lowercase().ends_with(".toml")
+    let is_estate_input = name.to_lowercase().ends_with(".toml")
         || path_from_portable_name(&name).is_dir()
             && !files_below(&path_from_portable_name(&name), &["toml"]).is_empty();
     if is_estate_input {
         return Ok(None);
     }
     io.cache_standard_input();
-    let files = list_possible_export_files(Path::new(&name));
+    if name != typed
+        && let Some(cluster) = find_by_virtual_path(&path_from_portable_name(&name), io)
+    {
+        return Ok(Some((name, cluster.import(io)?)));
+    }
+    let files = match name.strip_prefix(BUILT_IN_FILE_PREFIX) {
+        Some(shipped) => list_shipped_exports(shipped),
+        None => list_possible_export_files(Path::new(&name)),
+    };
     if !files.iter().any(|(file, origin)| import::is_export(io.files.as_ref(), file, *origin)) {
         return Ok(None);
     }
     Ok(Some((name, import_in_memory(&files, io)?)))
+}
+
+/// Lists the files that a shipped name stands for, unless an estate is among them.
+fn list_shipped_exports(name: &str) -> Vec<(String, FileNameOrigin)> {
+    let paths = match library::find_built_in_entry(name) {
+        Ok(BuiltInFileOrFolder::File(path)) => vec![path],
+        Ok(BuiltInFileOrFolder::Folder(paths)) => paths,
+        Err(_) => Vec::new(),
+    };
+    if paths.iter().any(|path| path.ends_with(".toml")) {
+        return Vec::new();
+    }
+    paths.iter().map(|path| (format!("{BUILT_IN_FILE_PREFIX}{path}"), FileNameOrigin::Named)).collect()
+}
+
+/// Finds a cluster that has no folder of its own, by the path that `report` has printed for it.
+fn find_by_virtual_path(path: &Path, io: &Io<'_>) -> Option<grouping::ClusterExports> {
+    let root = path.parent().filter(|root| !path.exists() && root.exists())?;
+    let found = grouping::find_clusters(root, workers::core_count(), io);
+    found.clusters.into_iter().find(|cluster| cluster.virtual_path.as_deref() == Some(path))
 }
 
 /// Imports cluster exports into an in-memory estate, without merging an earlier import.
@@ -112,14 +143,19 @@ pub(crate) fn is_recognized_export(bytes: &[u8]) -> bool {
 /// estate.
 pub(crate) fn import_as_virtual_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
     let Some((name, imported)) = import_if_export(path, io)? else { return Ok(None) };
-    let (estate, notes) = add_estate_to_file_reader(&name, imported, io)?;
+    mount_with_warnings(&name, imported, io).map(Some)
+}
+
+/// Like [`add_estate_to_file_reader`], but prints the first warnings of the import.
+pub(crate) fn mount_with_warnings(name: &str, imported: Imported, io: &mut Io<'_>) -> Result<String, Error> {
+    let (estate, notes) = add_estate_to_file_reader(name, imported, io)?;
     for finding in notes.findings.iter().take(MAX_PRINTED_IMPORT_WARNINGS) {
         writeln!(io.err, "warning: {}", printable(&format!("{}: {}", finding.place, finding.text)))?;
     }
     if let more @ 1.. = notes.findings.len().saturating_sub(MAX_PRINTED_IMPORT_WARNINGS) {
-        writeln!(io.err, "warning: {more} more: callboard import {}", printable(&quote_argument(&name)))?;
+        writeln!(io.err, "warning: {more} more: callboard import {}", printable(&quote_argument(name)))?;
     }
-    Ok(Some(estate))
+    Ok(estate)
 }
 
 /// Makes an imported estate readable through [`Io::files`], and returns the file name to read it by, with the
@@ -141,7 +177,7 @@ pub(crate) fn add_estate_to_file_reader(
         );
     }
     for assumption in &imported.notes.assumptions {
-        writeln!(io.err, "callboard: assumed: {}", printable(assumption))?;
+        writeln!(io.err, "note: assumed: {}", printable(assumption))?;
     }
     let name = format!("{}/{IMPORTED_ESTATE_SUFFIX}", name.trim_end_matches('/'));
     let mounted_name =

@@ -1,0 +1,121 @@
+#!/usr/bin/env python3
+"""Measure how CPU time grows with clusters, groups and logins, and a rolling patch beside crm_simulate.
+
+Every answer is checked. Without --program, the release build is made first.
+"""
+
+import argparse
+import os
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
+
+import fleet
+import ordinary
+
+ROOT = Path(__file__).resolve().parent.parent
+
+
+@dataclass(frozen=True)
+class Cost:
+    seconds: float
+    megabytes: float
+
+
+class ClusterWithoutLogins(fleet.Cluster):
+    """A pair of replicas whose secondary lacks some logins that are in use."""
+
+    def __init__(self, count: int) -> None:
+        super().__init__(number=1, week=1, seed=1, groups=1, replicas=2)
+        self.lost = {f"lost{number}" for number in range(count)}
+        self.logins += sorted(self.lost)
+
+    def objects(self, server: str) -> list[fleet.Row]:
+        return [row for row in super().objects(server) if server == self.primary or row[3] not in self.lost]
+
+
+@dataclass(frozen=True)
+class Bench:
+    program: Path
+    folder: Path
+    rounds: int
+
+    def measure(self, line: str, expected: str, program: str | None = None) -> Cost:
+        costs = []
+        for _ in range(self.rounds):
+            with tempfile.TemporaryFile("w+") as out:
+                command = [program or str(self.program), *line.split()]
+                process = subprocess.Popen(command, cwd=self.folder, stdout=out, stderr=out)
+                _, status, used = os.wait4(process.pid, 0)
+                process.returncode = os.waitstatus_to_exitcode(status)
+                out.seek(0)
+                printed = out.read()
+            if process.returncode or expected not in printed:
+                sys.exit(f"{line}: expected {expected!r}, but got:\n{printed}")
+            costs.append(Cost(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6))
+        return Cost(statistics.median(cost.seconds for cost in costs), max(cost.megabytes for cost in costs))
+
+    def clusters(self, count: int, layout: str) -> Cost:
+        name = f"{layout}{count}"
+        # In a process of its own, because a child's peak memory starts at that of its parent.
+        command = [sys.executable, str(ROOT / "benches/fleet.py"), str(count), name, "--layout", layout]
+        subprocess.run(command, cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
+        return self.measure(f"report {name}", f"of {count} clusters, 2 are broken now and 3 need a fix")
+
+    def groups(self, count: int) -> Cost:
+        cluster = fleet.Cluster(number=1, week=1, seed=1, groups=count, replicas=3)
+        fleet.write([cluster], self.folder / f"groups{count}", "folders")
+        return self.measure(f"report groups{count}", "NOTHING TO FIX")
+
+    def logins(self, count: int) -> Cost:
+        fleet.write([ClusterWithoutLogins(count)], self.folder / f"logins{count}", "flat")
+        return self.measure(f"plan logins{count} --change fix", f"READY  {count} steps")
+
+    def patch(self) -> None:
+        problem = self.program.parent / "examples" / "problem"
+        if not shutil.which("crm_simulate") or not problem.exists():
+            print(f"skipped: the rolling patch: it needs crm_simulate (pacemaker-cli-utils) and {problem}")
+            return
+        subprocess.run([problem, "16x100", self.folder / "peer"], check=True, capture_output=True)
+        (self.folder / "ordinary.toml").write_text(ordinary.estate(16, 100))
+        peer = self.measure("--simulate --node-fail N0 --xml-file peer/cib.xml", "* Start", "crm_simulate")
+        show("patch plan / crm_simulate", self.measure("plan ordinary.toml --change patch", "READY"), peer, 0.1)
+        show("what-if patch / crm_simulate", self.measure("what-if ordinary.toml patch", "YES"), peer, 0.1)
+
+
+def show(title: str, cost: Cost, base: Cost, target: float) -> None:
+    ratio = f"{cost.seconds:6.2f} s / {base.seconds:5.2f} s = {cost.seconds / base.seconds:5.2f}"
+    print(f"{title:30} {ratio}, {cost.megabytes:4.0f} MB (target: at most {target})", flush=True)
+
+
+def main() -> None:
+    works = ["folders", "merged", "groups", "logins", "patch"]
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--program", type=Path, help="a callboard that is built already")
+    parser.add_argument("--rounds", type=int, default=3, help="300 clusters get only one")
+    parser.add_argument("--only", nargs="+", choices=works, default=works)
+    args = parser.parse_args()
+    if not args.program:
+        build = "cargo build --release -q --workspace --features thorough --bin callboard --example problem"
+        subprocess.run(build.split(), cwd=ROOT, check=True)
+    program = (args.program or ROOT / "target/release/callboard").resolve()
+    with tempfile.TemporaryDirectory() as folder:
+        bench = Bench(program, Path(folder), args.rounds)
+        for work in args.only:
+            if work == "groups":
+                show("30 groups / 3", bench.groups(30), bench.groups(3), 15)
+            elif work == "logins":
+                show("500 logins / 50", bench.logins(500), bench.logins(50), 15)
+            elif work == "patch":
+                bench.patch()
+            else:
+                many = Bench(program, Path(folder), 1).clusters(300, work)
+                show(f"300 clusters / 30, {work}", many, bench.clusters(30, work), 12)
+
+
+if __name__ == "__main__":
+    main()

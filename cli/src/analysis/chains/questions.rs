@@ -1,0 +1,128 @@
+//! Chooses the next question about a logon error: the first one that can tell its remaining causes apart.
+
+use callboard_sim::call_chain::{CallRoute, Odds};
+use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::model::service_type::ServiceType;
+use callboard_validator::import::ChainQuestion;
+
+use super::causes::{Evidence, RankedCause};
+
+/// What the user has handed back.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Reply {
+    To(ChainQuestion),
+    /// An empty file, which skips the question that was open.
+    Empty,
+}
+
+pub(crate) fn next_question(
+    route: &CallRoute,
+    causes: &[RankedCause<'_>],
+    replies: &[Reply],
+) -> Option<ChainQuestion> {
+    if matches!(causes.first()?.evidence, Evidence::Simulated { is_stated: true, .. })
+        && !causes.iter().any(casts_doubt)
+    {
+        return None;
+    }
+    let is_useful = |question: &ChainQuestion| {
+        causes.iter().any(|cause| cause.odds > Odds::Remote && bears_on(*question, route, cause))
+    };
+    first_unanswered(ChainQuestion::ALL.into_iter().filter(is_useful).collect(), replies)
+}
+
+/// Whether a cause shows that a stated one may mislead. An empty list is normal with unconstrained delegation.
+fn casts_doubt(cause: &RankedCause<'_>) -> bool {
+    match &cause.evidence {
+        Evidence::OtherAddress { .. } => true,
+        Evidence::OtherValue { variant, .. } => variant.fact == ChainFact::CredentialGuard,
+        Evidence::Simulated { .. } | Evidence::Row { .. } => false,
+    }
+}
+
+fn first_unanswered(mut open: Vec<ChainQuestion>, replies: &[Reply]) -> Option<ChainQuestion> {
+    let mut skipped = 0;
+    for reply in replies {
+        match reply {
+            Reply::Empty => skipped += 1,
+            Reply::To(answered) => {
+                open.retain(|question| question > answered || question < answered && skipped == 0);
+                skipped = 0;
+            }
+        }
+    }
+    open.get(skipped).copied()
+}
+
+fn bears_on(question: ChainQuestion, route: &CallRoute, cause: &RankedCause<'_>) -> bool {
+    match &cause.evidence {
+        Evidence::Simulated { owner, fact, is_stated, .. } => {
+            !is_stated && source_of(route, owner, *fact) == Some(question)
+        }
+        Evidence::OtherValue { variant, earlier_ntlm_hop, .. } => {
+            let shows_in_protocol =
+                *earlier_ntlm_hop == Some(0) && route.legs[0].call.observed_authentication.is_none();
+            source_of(route, &variant.owner, variant.fact) == Some(question)
+                || shows_in_protocol && question == ChainQuestion::Protocol
+        }
+        Evidence::OtherAddress { owner, fact } => source_of(route, owner, *fact) == Some(question),
+        Evidence::Row { row, .. } => {
+            row.id == "login-mapping"
+                && cause.hop == 1
+                && cause.odds < Odds::Expected
+                && question == ChainQuestion::Names
+        }
+    }
+}
+
+/// Returns the question that reads a fact.
+fn source_of(route: &CallRoute, owner: &FactOwner, fact: ChainFact) -> Option<ChainQuestion> {
+    use ChainFact::*;
+    let hop = route.legs.iter().position(|leg| match owner {
+        FactOwner::Call(index) => leg.call.index_in_file == *index,
+        FactOwner::Service(name) => leg.service.name == *name,
+        _ => false,
+    });
+    match (fact, hop) {
+        (
+            SpnHolders
+            | AccountControl
+            | Spns
+            | AllowedToDelegateTo
+            | AllowedToAct
+            | MemberOf
+            | EncTypes
+            | OneWay
+            | TgtDelegation
+            | SelectiveAuthentication
+            | NameSuffixes
+            | AllowedToAuthenticate,
+            _,
+        ) => Some(ChainQuestion::Directory),
+        (Forwardable | CredentialGuard | ForwardsTicket, _)
+        | (Host | CnameOf | Port | Instance | AutomaticLogon, Some(0)) => Some(ChainQuestion::Protocol),
+        (Host | CnameOf | Port | Instance, Some(1)) => Some(ChainQuestion::Names),
+        (AcceptedProtocols | KernelMode | AppPoolCredentials, Some(0)) if starts_at_iis(route) => {
+            Some(ChainQuestion::Names)
+        }
+        _ => None,
+    }
+}
+
+pub(crate) fn starts_at_iis(route: &CallRoute) -> bool {
+    matches!(route.legs[0].service.service_type, ServiceType::Iis | ServiceType::AspNetCore)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ChainQuestion::*;
+    use super::*;
+
+    #[test]
+    fn a_skipped_question_does_not_come_back() {
+        let next = |replies: &[Reply]| first_unanswered(ChainQuestion::ALL.into(), replies);
+        assert_eq!(next(&[Reply::Empty]), Some(Protocol));
+        assert_eq!(next(&[Reply::Empty, Reply::To(Protocol)]), Some(Names));
+        assert_eq!(next(&[Reply::To(Protocol)]), Some(Directory));
+    }
+}

@@ -1,0 +1,186 @@
+//! Gives each cause of a problem a key by which a later report recognizes it.
+//!
+//! A key is a rule or a kind, and an object. It has no sentence, figure, path, primary or holder of a vote.
+//! Saved reports hold these keys, so they must not change.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::Gap;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::server_object::{Cost, ServerObjectKind};
+use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, Defect, Obstacle};
+use callboard_validator::rule::Implication;
+use callboard_validator::words::names::folded;
+
+use super::symptom::is_about_gap;
+use super::{Checkup, Exam, Problem, Symptom};
+
+const GAP_RULE: &str = "CLU058";
+const QUORUM: &str = "quorum/cluster";
+const AUTHENTICATION: &str = "authentication/cluster";
+
+/// One thing that makes a problem. A problem can have several, such as six missing logins.
+pub(crate) struct Cause<'a> {
+    pub(crate) key: String,
+    pub(crate) problem: &'a Problem,
+    pub(crate) symptom: &'a Symptom,
+    pub(crate) gap: Option<&'a Gap>,
+}
+
+impl Checkup {
+    /// Lists the causes of all problems, each once and the worst first.
+    pub(crate) fn causes(&self) -> Vec<Cause<'_>> {
+        let mut causes = Vec::new();
+        for problem in &self.problems {
+            let gaps = || problem.symptoms.iter().flat_map(Symptom::gaps);
+            for symptom in &problem.symptoms {
+                for gap in symptom.gaps() {
+                    let key = gap_key(gap.kind, &gap.name, &gap.replica);
+                    causes.push(Cause { key, problem, symptom, gap: Some(gap) });
+                }
+                let is_consequence = match symptom {
+                    Symptom::Finding(finding) => gaps().any(|gap| is_about_gap(finding, gap)),
+                    Symptom::BrokenPromise(_) => matches!(problem.lead(), Symptom::Harm(..)),
+                    _ => false,
+                };
+                if !is_consequence {
+                    let keys = keys_of(&self.exam.estate, symptom).into_iter();
+                    causes.extend(keys.map(|key| Cause { key, problem, symptom, gap: None }));
+                }
+            }
+        }
+        let mut seen = BTreeSet::new();
+        causes.retain(|cause| seen.insert(cause.key.clone()));
+        causes
+    }
+}
+
+fn key(kind: &str, object: &[&str]) -> String {
+    format!("{kind}/{}", folded(&object.join("/")))
+}
+
+fn gap_key(kind: ServerObjectKind, name: &str, replica: &str) -> String {
+    key(GAP_RULE, &[kind.info().name, name, replica])
+}
+
+/// Returns whether two keys are about the same object, as a lag and a suspension of one replica are.
+pub(crate) fn have_same_object(one: &str, other: &str) -> bool {
+    one.split('/').skip(1).eq(other.split('/').skip(1))
+}
+
+/// Returns the keys of a symptom, except those of its gaps.
+fn keys_of(estate: &Estate, symptom: &Symptom) -> Vec<String> {
+    let only = match symptom {
+        Symptom::Incomplete(_) => return Vec::new(),
+        Symptom::Defect(defect) => return keys_of_defect(estate, defect),
+        Symptom::Harm(_, harm) => return Vec::from_iter(key_of_harm(estate, harm)),
+        Symptom::BrokenPromise(breach) => key("promise", &[&estate.promises[breach.promise].text]),
+        Symptom::UnfitTarget(target) => match target.obstacle {
+            Obstacle::WrongConfiguration(service) => key("configuration", &[&estate.resources[service].name]),
+            _ => {
+                key("takeover", &[&estate.groups[target.role].name, &estate.cluster.nodes[target.node].name])
+            }
+        },
+        Symptom::Finding(finding) if finding.implies(Implication::QuorumLoss) => QUORUM.to_owned(),
+        Symptom::Finding(finding) => {
+            // The object can be a file, whose folder changes each week and whose generated name changes with
+            // its content.
+            let is_file = [".xml", ".reg", ".toml"].iter().any(|end| folded(&finding.object).ends_with(end));
+            key(finding.code, &[if is_file { "file" } else { &finding.object }])
+        }
+        Symptom::Unsupported(windows, sql) => key("unsupported", &[windows.name(), &sql.to_string()]),
+    };
+    vec![only]
+}
+
+fn keys_of_defect(estate: &Estate, defect: &Defect) -> Vec<String> {
+    let of_replica = |kind, id: &ReplicaId| {
+        let replica = &estate.replicas[*id];
+        key(kind, &[&estate.resources[replica.availability_group].name, &replica.server_name])
+    };
+    let only = match defect {
+        Defect::Offline(_, resources) => {
+            return resources.iter().map(|one| key("offline", &[&estate.resources[*one].name])).collect();
+        }
+        Defect::NoQuorum => QUORUM.to_owned(),
+        Defect::ForcedQuorum => key("forced-quorum", &["cluster"]),
+        Defect::WrongConfiguration(service, _) => key("configuration", &[&estate.resources[*service].name]),
+        Defect::BrokenChains(_) => AUTHENTICATION.to_owned(),
+        Defect::NodeDown(node) => key("node-down", &[&estate.cluster.nodes[*node].name]),
+        Defect::NodePaused(node) => key("node-paused", &[&estate.cluster.nodes[*node].name]),
+        Defect::WitnessOffline(_) => key("witness-offline", &["cluster"]),
+        Defect::ReplicaWithoutData(replica) => of_replica("not-synchronizing", replica),
+        Defect::ReplicaBehind(replica) | Defect::ReplicaFarBehind(replica) => of_replica("lag", replica),
+        Defect::LongRedo(replica) => of_replica("redo", replica),
+    };
+    vec![only]
+}
+
+fn key_of_harm(estate: &Estate, harm: &Consequence) -> Option<String> {
+    Some(match (&harm.damage, harm.victim) {
+        (Damage::NotWorking(_), _) => return None,
+        (Damage::WrongConfiguration(service, ..), _) => {
+            key("configuration", &[&estate.resources[*service].name])
+        }
+        (Damage::BrokenChain(_), _) => AUTHENTICATION.to_owned(),
+        (_, HarmedObject::Role(role)) => key("outage", &[&estate.groups[role].name]),
+        (_, HarmedObject::CommittedData(role)) => key("data-loss", &[&estate.groups[role].name]),
+        (_, HarmedObject::Client(client)) => key("refusal", &[&estate.clients[client].name]),
+        (_, HarmedObject::Cluster | HarmedObject::FailedCommand) => QUORUM.to_owned(),
+    })
+}
+
+/// The evidence that a cause which an examination did not find is gone. The default is none.
+#[derive(Default)]
+pub(crate) struct Evidence {
+    /// The keys of the objects that still differ, even if nobody was seen to need them.
+    differences: BTreeSet<String>,
+    has_states: bool,
+    has_failovers: bool,
+    has_objects: bool,
+}
+
+impl Evidence {
+    pub(crate) fn complete() -> Evidence {
+        Evidence { has_states: true, has_failovers: true, has_objects: true, ..Evidence::default() }
+    }
+
+    pub(crate) fn of(Exam { estate, diagnosis, .. }: &Exam) -> Evidence {
+        let mut differences = BTreeSet::new();
+        for object in estate.availability_groups.iter().flat_map(|group| group.server_objects.iter()) {
+            for (replica, difference) in &object.differences {
+                // A job is copied disabled on purpose.
+                if difference.cost(object.kind, true) == Cost::NotWorking {
+                    differences.insert(gap_key(
+                        object.kind,
+                        &object.name,
+                        &estate.replicas[*replica].server_name,
+                    ));
+                }
+            }
+        }
+        let runs = !diagnosis.defects.contains(&Defect::NoQuorum);
+        Evidence {
+            differences,
+            has_states: runs
+                && diagnosis.unread_states.is_empty()
+                && estate.replicas.iter().all(|replica| !replica.synchronization_state_is_unknown),
+            has_failovers: runs
+                && diagnosis.promises.open.is_empty()
+                && diagnosis.losses.iter().all(|loss| loss.doubt.is_none()),
+            has_objects: true,
+        }
+    }
+
+    pub(crate) fn rules_out(&self, key: &str, was_broken_now: bool) -> bool {
+        if key.starts_with(GAP_RULE) {
+            self.has_objects && !self.differences.contains(key)
+        } else if was_broken_now {
+            self.has_states
+        } else {
+            self.has_failovers
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! The cells of a cluster's row, for the terminal and the page.
+
+use std::collections::BTreeMap;
+
+use callboard_validator::words::names::folded;
+
+use crate::json::checkup::StatusV1;
+use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
+use crate::text::count_with_noun;
+
+/// Names each cluster. Namesakes get a node, or their path if they share their nodes too.
+pub(crate) fn labels(clusters: &[ClusterRowV1]) -> Vec<String> {
+    let mut first_nodes: BTreeMap<String, Vec<Option<&String>>> = BTreeMap::new();
+    for cluster in clusters {
+        first_nodes.entry(folded(&cluster.name)).or_default().push(cluster.nodes.first());
+    }
+    let label = |cluster: &ClusterRowV1| {
+        let namesakes = &first_nodes[&folded(&cluster.name)];
+        let node = cluster.nodes.first();
+        let is_distinct = namesakes.iter().filter(|other| **other == node).count() == 1;
+        match node.filter(|_| is_distinct).or(cluster.path.as_ref()) {
+            Some(mark) if namesakes.len() > 1 => format!("{} ({mark})", cluster.name),
+            _ => cluster.name.clone(),
+        }
+    };
+    clusters.iter().map(label).collect()
+}
+
+pub(crate) fn day(time: Option<&str>) -> String {
+    time.and_then(|time| time.split('T').next()).unwrap_or("no date").to_owned()
+}
+
+/// Returns the causes or reasons that a row shows: those behind its verdict, the new ones first.
+fn shown(cluster: &ClusterRowV1) -> Vec<&ClusterCauseV1> {
+    let mut all: Vec<&ClusterCauseV1> = match cluster.status {
+        StatusV1::Unknown => cluster.unknown.iter().collect(),
+        _ if cluster.has_problem() => {
+            cluster.causes.iter().filter(|one| one.state <= CauseStateV1::Same).collect()
+        }
+        _ if cluster.has(CauseStateV1::NotChecked) => cluster.causes_in(CauseStateV1::NotChecked).collect(),
+        _ => cluster.causes.iter().collect(),
+    };
+    all.sort_by_key(|cause| (cause.state, !cause.broken_now));
+    all
+}
+
+pub(crate) fn since(cluster: &ClusterRowV1) -> String {
+    let Some(cause) = shown(cluster).first().copied() else { return String::new() };
+    match (cause.state, &cause.first_seen) {
+        (CauseStateV1::New, _) => "new".to_owned(),
+        (CauseStateV1::Fixed, _) => "fixed".to_owned(),
+        (_, Some(time)) => day(Some(time)),
+        (_, None) => "earlier".to_owned(),
+    }
+}
+
+pub(crate) fn why(cluster: &ClusterRowV1) -> String {
+    let causes = shown(cluster);
+    match causes.first().map(|cause| cause.state) {
+        Some(CauseStateV1::Fixed) => format!("was: {}", first_of(causes)),
+        Some(CauseStateV1::NotChecked) => format!("not confirmed as fixed: {}", first_of(causes)),
+        Some(CauseStateV1::New | CauseStateV1::Same) => first_of(causes),
+        None if cluster.lacks_comparison => "logins and jobs were not checked on all replicas".to_owned(),
+        None if cluster.warnings > 0 => format!("{} to review", count_with_noun(cluster.warnings, "warning")),
+        None => String::new(),
+    }
+}
+
+/// Names the first cause, and counts the others.
+pub(super) fn first_of<'a>(causes: impl IntoIterator<Item = &'a ClusterCauseV1>) -> String {
+    let mut causes = causes.into_iter();
+    let first = causes.next().map_or("", |cause| &cause.text);
+    match causes.count() {
+        0 => first.to_owned(),
+        more => format!("{first}, and {more} more"),
+    }
+}

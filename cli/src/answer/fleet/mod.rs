@@ -1,0 +1,249 @@
+//! The answer of `report` for several clusters.
+
+pub(crate) mod cells;
+pub(crate) mod reasons;
+
+use std::collections::BTreeMap;
+
+use super::{Answer, Headline, Priority, Statement, checkup};
+use crate::json::answer::TableV1;
+use crate::json::checkup::StatusV1;
+use crate::json::fleet::{CauseStateV1, ClusterRowV1};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_host, join_list, quote_argument, singular_or_plural};
+
+/// The most clusters that get lines of one kind above the table.
+const MAX_LISTED: usize = 2;
+
+pub(crate) struct Fleet<'a> {
+    /// Never empty, and the worst first.
+    pub(crate) clusters: &'a [ClusterRowV1],
+    pub(crate) earlier: Option<Earlier<'a>>,
+    /// The files and folders on the command line.
+    pub(crate) sources: String,
+    /// Whether a result states no time, and so has the date of its file.
+    pub(crate) is_dated_by_files: bool,
+    /// The files that are no export and no estate.
+    pub(crate) skipped: &'a [String],
+}
+
+/// The report that the clusters were compared with.
+#[derive(Clone, Copy)]
+pub(crate) struct Earlier<'a> {
+    pub(crate) file: &'a str,
+    pub(crate) version: &'a str,
+}
+
+pub(crate) fn report_command(cluster: &ClusterRowV1) -> Option<CommandV1> {
+    Some(CommandV1::callboard(format!("report {}", quote_argument(cluster.path.as_ref()?))))
+}
+
+impl Fleet<'_> {
+    /// At most `max_rows` clusters get a row of their own.
+    pub(crate) fn to_answer(&self, max_rows: usize) -> Answer {
+        let labels = cells::labels(self.clusters);
+        let labelled = || self.clusters.iter().zip(&labels);
+        let mut answer = Answer::new(if self.earlier.is_some() { self.change() } else { self.state() });
+        if let Some(Earlier { file, version }) = self.earlier {
+            if version != env!("CARGO_PKG_VERSION") {
+                let clause =
+                    format!("callboard {version} wrote {file}, so a change may come from different rules");
+                answer.state(LabelV1::Caution, [clause]);
+            }
+            answer.add_first(MAX_LISTED, labelled().map(|(one, name)| describe_new(one, name)).collect());
+        }
+        let mut unknown: Vec<_> = labelled().filter(|(one, _)| !one.unknown.is_empty()).collect();
+        unknown.sort_by_key(|(one, _)| !one.is_newly_unknown());
+        answer.state_first(
+            MAX_LISTED,
+            LabelV1::Unknown,
+            unknown.iter().map(|(one, name)| describe_unknown(one, name)),
+        );
+        self.add_witnesses(&mut answer);
+        self.add_shared_notes(&mut answer);
+        if let Some(first) = self.skipped.first() {
+            let count = count_with_noun(self.skipped.len(), "file");
+            answer.state(LabelV1::Skipped, [format!("{count} of no known cluster, such as {first}")]);
+        }
+        answer.table = self.table(&labels, max_rows);
+        answer.add(self.next_step());
+        let dates = if self.is_dated_by_files { ", using file dates" } else { "" };
+        answer.basis = format!("Simulated from {}{dates}; your clusters were not touched.", self.sources);
+        answer
+    }
+
+    /// Counts the clusters that fit, as in "2 need a fix"; `None` if there are none.
+    fn count(&self, fits: impl Fn(&ClusterRowV1) -> bool, one: &str, several: &str) -> Option<String> {
+        let count = self.clusters.iter().filter(|cluster| fits(cluster)).count();
+        (count > 0).then(|| format!("{count} {}", singular_or_plural(count, one, several)))
+    }
+
+    fn total(&self) -> String {
+        count_with_noun(self.clusters.len(), "cluster")
+    }
+
+    fn state(&self) -> Headline {
+        let counts = [
+            self.count(|one| one.status == StatusV1::BrokenNow, "is broken now", "are broken now"),
+            self.count(|one| one.status == StatusV1::Mistakes, "needs a fix", "need a fix"),
+            self.count(|one| one.status == StatusV1::Unknown, "is unknown", "are unknown"),
+        ];
+        let worst = self.clusters[0].status;
+        checkup::headline(worst).saying(match worst {
+            StatusV1::NothingToFix => format!("no problem found in {}", self.total()),
+            _ => format!("of {}, {}", self.total(), join_list(counts.into_iter().flatten(), "and")),
+        })
+    }
+
+    fn change(&self) -> Headline {
+        let new = self.count(|one| one.has(CauseStateV1::New), "has a new problem", "have new problems");
+        let unknown = self.count(|one| !one.unknown.is_empty(), "is unknown", "are unknown");
+        let fixed = self.count(|one| one.has(CauseStateV1::Fixed), "has improved", "have improved");
+        let is_broken = |one: &ClusterRowV1| one.causes_in(CauseStateV1::Same).any(|cause| cause.broken_now);
+        let remaining = [
+            self.count(is_broken, "is still broken", "are still broken"),
+            self.count(
+                |one| one.has(CauseStateV1::Same) && !is_broken(one),
+                "still needs a fix",
+                "still need a fix",
+            ),
+        ];
+        let remaining: Vec<String> = remaining.into_iter().flatten().collect();
+        let tone = if remaining.is_empty() { ToneV1::Good } else { ToneV1::Bad };
+        let (headline, changes) = if self.clusters.iter().any(ClusterRowV1::is_worse) {
+            (Headline::new(ToneV1::Bad, "WORSE"), [new, unknown])
+        } else if unknown.is_some() {
+            (Headline::new(ToneV1::Unknown, "UNKNOWN"), [unknown, fixed])
+        } else if fixed.is_some() {
+            (Headline::new(tone, "BETTER"), [fixed, None])
+        } else {
+            (Headline::new(tone, "SAME"), [Some("none has a new problem".to_owned()), None])
+        };
+        let mut clause = format!("of {}, {}", self.total(), join_list(changes.into_iter().flatten(), "and"));
+        if !remaining.is_empty() {
+            clause += &format!("; {}", join_list(remaining, "and"));
+        }
+        headline.saying(clause)
+    }
+
+    fn add_witnesses(&self, answer: &mut Answer) {
+        let witnesses = || self.clusters.iter().filter_map(|cluster| cluster.witness.as_ref());
+        let mut by_host: BTreeMap<&str, Vec<bool>> = BTreeMap::new();
+        for witness in witnesses() {
+            if let Some(host) = &witness.host {
+                by_host.entry(host).or_default().push(witness.is_loss_survived);
+            }
+        }
+        let unknown = witnesses().filter(|witness| witness.host.is_none()).count();
+        if unknown > 0 && witnesses().count() > 1 {
+            let clause = format!(
+                "the witness server of {} was not collected, and may be shared",
+                count_with_noun(unknown, "cluster")
+            );
+            answer.state(LabelV1::Note, [clause]);
+        }
+        let mut shared: Vec<_> = by_host.into_iter().filter(|(_, clusters)| clusters.len() > 1).collect();
+        shared.sort_by_key(|(_, clusters)| std::cmp::Reverse((clusters.contains(&false), clusters.len())));
+        let clauses = shared.into_iter().map(|(host, clusters)| {
+            let result = match clusters.iter().filter(|survives| !**survives).count() {
+                0 => "all survive".to_owned(),
+                count => format!("{count} may not survive"),
+            };
+            format!("{} is the witness of {} clusters; {result} its loss", display_host(host), clusters.len())
+        });
+        answer.state_first(MAX_LISTED, LabelV1::Risk, clauses);
+    }
+
+    fn add_shared_notes(&self, answer: &mut Answer) {
+        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+        for line in self.clusters.iter().flat_map(|one| &one.lines).filter(|line| line.label == LabelV1::Note)
+        {
+            *counts.entry(&line.text).or_default() += 1;
+        }
+        let shared = counts.into_iter().filter(|(_, count)| *count > 1);
+        answer.state_first(
+            MAX_LISTED,
+            LabelV1::Note,
+            shared.map(|(note, count)| format!("for {count} clusters, {note}")),
+        );
+    }
+
+    fn table(&self, labels: &[String], max_rows: usize) -> TableV1 {
+        let is_long = self.clusters.len() > max_rows;
+        let mut rows = Vec::new();
+        let mut rest: BTreeMap<StatusV1, Vec<&ClusterRowV1>> = BTreeMap::new();
+        for (cluster, label) in self.clusters.iter().zip(labels) {
+            let why = cells::why(cluster);
+            if rows.len() == max_rows || is_long && why.is_empty() {
+                rest.entry(cluster.status).or_default().push(cluster);
+            } else {
+                let day = cells::day(cluster.read_at.as_deref());
+                rows.push(vec![label.clone(), cluster.word.clone(), day, cells::since(cluster), why]);
+            }
+        }
+        for clusters in rest.values() {
+            let day = cells::day(clusters.iter().filter_map(|one| one.read_at.as_deref()).min());
+            let count = format!("{} {}", clusters.len(), if rows.is_empty() { "clusters" } else { "more" });
+            let since = match clusters.iter().filter(|one| one.is_worse()).count() {
+                0 => String::new(),
+                new => format!("{new} new"),
+            };
+            rows.push(vec![count, clusters[0].word.clone(), day, since, String::new()]);
+        }
+        let mut columns = vec!["CLUSTER", "RESULT", "READ", "SINCE", "WHY"];
+        if self.earlier.is_none() {
+            const SINCE: usize = 3;
+            columns.remove(SINCE);
+            for row in &mut rows {
+                row.remove(SINCE);
+            }
+        }
+        TableV1::of(&columns, rows, usize::MAX)
+    }
+
+    fn next_step(&self) -> Statement {
+        let find = |fits: fn(&ClusterRowV1) -> bool| self.clusters.iter().find(|cluster| fits(cluster));
+        let step = |clause: &str, cluster| {
+            Statement::next(Priority::Fix, clause).with_commands(report_command(cluster))
+        };
+        let is_compared = self.earlier.is_some();
+        if let Some(cluster) = find(|one| one.has(CauseStateV1::New)) {
+            let which = if is_compared { "new" } else { "worst" };
+            return step(&format!("see the {which} problem and its fix"), cluster);
+        }
+        if let (None, Some(cluster)) = (find(ClusterRowV1::is_newly_unknown), find(ClusterRowV1::has_problem))
+        {
+            return step("see the worst remaining problem and its fix", cluster);
+        }
+        match find(ClusterRowV1::is_newly_unknown).or_else(|| find(|one| !one.unknown.is_empty())) {
+            Some(cluster) if cluster.unknown[0].key == reasons::UNDECIDED => {
+                step("see which facts are missing", cluster)
+            }
+            Some(cluster) => Statement::next(
+                Priority::Fetch,
+                format!("collect {} again, then repeat this report", cluster.name),
+            ),
+            None => Statement::next(Priority::Look, "open the HTML report for the details of each cluster"),
+        }
+    }
+}
+
+fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
+    let Some(first) = cluster.causes_in(CauseStateV1::New).next() else { return Vec::new() };
+    let causes = cells::first_of(cluster.causes_in(CauseStateV1::New));
+    let problem = |clause: &str| Statement::new(LabelV1::Problem, format!("new in {name}: {clause}"));
+    match &first.problem {
+        Some(harm) => vec![problem(harm), Statement::new(LabelV1::Cause, causes)],
+        None => vec![problem(&causes)],
+    }
+}
+
+fn describe_unknown(cluster: &ClusterRowV1, name: &str) -> String {
+    let mut clause = format!("{name}: {}", cells::first_of(&cluster.unknown));
+    let open: Vec<_> = cluster.causes.iter().filter(|cause| cause.state != CauseStateV1::Fixed).collect();
+    if cluster.status == StatusV1::Unknown && !open.is_empty() {
+        clause += &format!("; its last known problem is that {}", cells::first_of(open));
+    }
+    clause
+}

@@ -1,0 +1,61 @@
+//! Words the reasons why the result for a cluster is incomplete.
+
+use callboard_validator::words::names::folded;
+use jiff::SignedDuration;
+
+use crate::json::fleet::{ClusterCauseV1, ClusterReadingV1};
+use crate::json::parts::{LabelV1, LineV1};
+use crate::text::phrases::display_host;
+
+/// The [`ClusterReadingV1::part`] of a whole result of the replica query.
+pub(crate) const RESULT: &str = "result";
+/// The [`ClusterReadingV1::part`] of any other file.
+pub(crate) const EXPORT: &str = "export";
+const STALE: &str = "stale";
+pub(super) const UNDECIDED: &str = "undecided";
+
+fn name_reading(ClusterReadingV1 { server, part, .. }: &ClusterReadingV1) -> String {
+    let what = match part.as_str() {
+        RESULT | EXPORT => part.clone(),
+        _ => format!("{} list", part.replace('-', " ")),
+    };
+    if server.is_empty() { what } else { format!("{what} from {}", display_host(server)) }
+}
+
+pub(crate) fn missing_cluster() -> ClusterCauseV1 {
+    ClusterCauseV1::new("missing".to_owned(), "no result".to_owned())
+}
+
+pub(crate) fn missing(reading: &ClusterReadingV1) -> ClusterCauseV1 {
+    let key = format!("missing/{}/{}", reading.part, folded(&reading.server));
+    ClusterCauseV1::new(key, format!("no {}", name_reading(reading)))
+}
+
+pub(crate) fn older_than_others(reading: &ClusterReadingV1, age: SignedDuration) -> ClusterCauseV1 {
+    let days = (age.as_hours() + 12) / 24;
+    ClusterCauseV1::new(
+        STALE.to_owned(),
+        format!("stale {}, {days} days older than the newest", name_reading(reading)),
+    )
+}
+
+pub(crate) fn not_renewed(reading: &ClusterReadingV1) -> ClusterCauseV1 {
+    ClusterCauseV1::new(
+        STALE.to_owned(),
+        format!("stale {}, no newer than in the earlier report", name_reading(reading)),
+    )
+}
+
+pub(crate) fn unreadable(file: &str, why: &str) -> ClusterCauseV1 {
+    let name = file.rsplit('/').next().unwrap_or(file);
+    ClusterCauseV1::new(format!("unreadable/{}", folded(name)), format!("cannot read {name} ({why})"))
+}
+
+pub(crate) fn undecided(doubt: Option<&LineV1>) -> ClusterCauseV1 {
+    let text = match doubt {
+        Some(LineV1 { label: LabelV1::Unknown, text, .. }) => format!("it is not known {text}"),
+        Some(line) => line.text.clone(),
+        None => "some facts are missing".to_owned(),
+    };
+    ClusterCauseV1::new(UNDECIDED.to_owned(), text)
+}

@@ -1,0 +1,93 @@
+//! `hop --answer`: adds the output of questions and checks to the estate, in memory.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use callboard_validator::files::{FileNameOrigin, Files, OpenFile, resolve};
+use callboard_validator::import::{self, ChainQuestion, ESTATE_FILE_NAME, ImportError, Options};
+
+use crate::analysis::chains::questions::Reply;
+use crate::disk::{DiskFiles, portable_file_name};
+use crate::error::Error;
+use crate::inputs;
+use crate::io::Io;
+
+#[derive(Default)]
+pub(super) struct Answers {
+    pub(super) files: Vec<String>,
+    pub(super) replies: Vec<Reply>,
+    /// What the import has to say about the newest answer. The user has seen the remarks on the others.
+    pub(super) remarks: Vec<String>,
+    pub(super) lacks_login_mapping: bool,
+}
+
+/// Reads the answers in order. From then on, `io` reads the estate with their facts.
+pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<Answers, Error> {
+    let mut answers = Answers::default();
+    if paths.is_empty() {
+        return Ok(answers);
+    }
+    io.cache_standard_input();
+    let mut folder = BTreeMap::from([(ESTATE_FILE_NAME.to_owned(), inputs::read_file_bytes(estate, io)?)]);
+    for name in paths.iter().map(|path| portable_file_name(path)) {
+        let text = inputs::read_text(&name, FileNameOrigin::Typed, io)?;
+        if text.trim().is_empty() {
+            answers.replies.push(Reply::Empty);
+            answers.remarks.clear();
+        } else if text.contains("klist: No credentials cache found") {
+            answers.replies.push(Reply::To(ChainQuestion::Protocol));
+            answers.remarks =
+                vec![format!("{name}: the user has no ticket; run kinit, and try the logon again")];
+        } else {
+            answers.remarks = merge(&name, estate, &mut folder, io.files.as_ref())?;
+            answers.replies.extend(ChainQuestion::answered_by(&text).map(Reply::To));
+            answers.lacks_login_mapping |= import::shows_missing_login_mapping(&text);
+        }
+        answers.files.push(name);
+    }
+    let others = std::mem::replace(&mut io.files, Box::new(DiskFiles));
+    let bytes = folder.remove(ESTATE_FILE_NAME).unwrap_or_default();
+    io.files = Box::new(WithAnswers { estate: estate.to_owned(), bytes, others });
+    Ok(answers)
+}
+
+/// Imports one answer into `folder`, and returns the remarks on it.
+fn merge(
+    name: &str,
+    estate: &str,
+    folder: &mut BTreeMap<String, Vec<u8>>,
+    files: &dyn Files,
+) -> Result<Vec<String>, Error> {
+    let refused = |why: String| Error::Unreadable { name: name.to_owned(), why };
+    let read = |wanted: &str| {
+        Ok(folder.get(wanted).cloned().or_else(|| files.read_named(&resolve(estate, wanted)).ok()))
+    };
+    let imported =
+        import::import(files, &[(name.to_owned(), FileNameOrigin::Typed)], &Options::default(), &read)
+            .map_err(|(ImportError::Unreadable(_, why) | ImportError::Refused(why))| refused(why))?;
+    if imported.chain.is_none() && !imported.has_only_accounts {
+        return Err(refused("it is not the output of a question or a check; copy all of it, for a Get-AD or setspn check with its command line".to_owned()));
+    }
+    folder.extend(imported.files.0);
+    Ok(imported.notes.findings.into_iter().map(|note| format!("{}: {}", note.place, note.text)).collect())
+}
+
+struct WithAnswers<'a> {
+    estate: String,
+    bytes: Vec<u8>,
+    others: Box<dyn Files + 'a>,
+}
+
+impl Files for WithAnswers<'_> {
+    fn read(&self, name: &str) -> Result<Vec<u8>, String> {
+        if name == self.estate { Ok(self.bytes.clone()) } else { self.others.read(name) }
+    }
+
+    fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
+        if name == self.estate { self.read(name) } else { self.others.read_named(name) }
+    }
+
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
+        if name == self.estate { self.read(name).map(OpenFile::from) } else { self.others.open(name, origin) }
+    }
+}

@@ -1,0 +1,145 @@
+//! The SSIS service in a cluster from `new cluster`: before and after Microsoft's procedure, with its files.
+
+use callboard_sim::model::version::SqlVersion;
+use clap::ValueEnum;
+
+use super::draft::Draft;
+
+pub(super) const DEFAULT_VERSION: &str = "2022";
+pub(super) const DEFAULT_DRIVE: &str = "S";
+const RESOURCE: &str = "SSIS";
+const ADMINISTRATORS: &str = r"BUILTIN\Administrators";
+const OWN_NAME: &str = "SSIS network name";
+const OWN_DISK: &str = "SSIS disk";
+
+#[derive(Debug, Clone, Copy, PartialEq, ValueEnum)]
+pub(super) enum Layout {
+    /// No
+    None,
+    /// Yes, in the SQL Server role
+    SameRole,
+    /// Yes, in its own role, with its own disk and network name
+    OwnRole,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Ssis<'a> {
+    pub(super) version: SqlVersion,
+    pub(super) drive: char,
+/// The disk resource of that drive.
+pub(super) disk: Option<&'a str>,
+pub(super) sql_role: Option<&'a str>,
+    /// The network name and the IP address of its own role; `None` in the role of SQL Server.
+    pub(super) own_role: Option<(&'a str, &'a str)>,
+    /// False for the cluster as it is before the procedure.
+    pub(super) is_clustered: bool,
+}
+
+impl Ssis<'_> {
+    fn shared_configuration(self) -> String {
+        format!(r"{}:\SSIS\MsDtsSrvr.ini.xml", self.drive)
+    }
+
+    /// Continues the table of a node.
+    pub(super) fn add_to_node(self, draft: &mut Draft) {
+        let names = self.version.ssis_names();
+        let local = self.version.default_configuration_file();
+        let (variant, path, start_type) = if self.is_clustered {
+            (self.drive.to_string(), self.shared_configuration(), "Manual")
+        } else {
+            ("default".to_owned(), local.clone(), "Automatic")
+        };
+        let export = format!(
+            "Windows Registry Editor Version 5.00\r\n\r\n[HKEY_LOCAL_MACHINE\\{}]\r\n@=\"{}\"\r\n",
+            names.configuration_key,
+            path.replace('\\', r"\\")
+        );
+        draft.attach("registry", format!("ssis-{}-{variant}.reg", names.number), export);
+        draft
+            .named("node.service", names.service_name)
+            .set("start-type", start_type)
+            .set("account", self.account());
+        draft.table("[[node.file]]").set("path", local);
+        draft.attach("from", "ssis-default.ini.xml".to_owned(), configuration(".", r"..\Packages"));
+    }
+
+    fn account(self) -> String {
+        format!(r"NT SERVICE\{}", self.version.ssis_names().service_name)
+    }
+
+    /// Continues the table of the disk that gets the configuration and the packages.
+    pub(super) fn add_to_disk(self, draft: &mut Draft, server: &str) {
+        draft.set("volumes", vec![format!("{}:", self.drive)]);
+        if !self.is_clustered {
+            draft.set("file", Vec::<String>::new());
+            return;
+        }
+        let folder = format!(r"{}:\Packages", self.drive);
+        draft.table("[[resource.file]]").set("path", self.shared_configuration());
+        draft.attach("from", format!("ssis-{server}-{}.ini.xml", self.drive), configuration(server, &folder));
+        draft.table("[[resource.folder]]").set("path", folder);
+        for account in [self.account().as_str(), ADMINISTRATORS] {
+            draft.table("[[resource.folder.grant]]").set("to", account).set("rights", vec!["Modify"]);
+        }
+        draft.assume("local administrators manage the packages, with Management Studio on a workstation");
+    }
+
+    /// Adds the service and its user. `server` is the network name of SQL Server.
+    pub(super) fn add_service(self, draft: &mut Draft, server: &str, owner: &str, disk: &str) {
+        draft.named("client", "WORKSTATION").set("user", "dba").set("groups", vec![ADMINISTRATORS]);
+        if !self.is_clustered {
+            return;
+        }
+        let (role, providers) = match self.own_role {
+            None => (self.sql_role.unwrap_or(server), vec!["SQL Server", disk]),
+            Some((name, address)) => {
+                draft.named("group", name).set("owner-node", owner);
+                let disk = self.disk.unwrap_or(OWN_DISK);
+draft.resource(name, disk, "Physical Disk");
+                self.add_to_disk(draft, server);
+                draft.resource(name, "SSIS IP address", "IP Address").set("address", address);
+                draft
+                    .resource(name, OWN_NAME, "Network Name")
+                    .set("dns-name", name)
+                    .set("depends-on", vec!["SSIS IP address"]);
+                (name, vec![disk, OWN_NAME])
+            }
+        };
+        let names = self.version.ssis_names();
+        draft
+            .resource(role, RESOURCE, "Generic Service")
+            .set("service-name", names.service_name)
+            .set("depends-on", providers);
+        if self.own_role.is_none() {
+            // A failure of SSIS must not fail SQL Server over.
+            draft.set("restart-action", 1);
+        }
+        draft.table("[[checkpoint]]").set("resource", RESOURCE).set("key", names.configuration_key);
+        draft.summary += if self.own_role.is_some() {
+            ", and SSIS in its own role"
+        } else {
+            ", and SSIS in the same role"
+        };
+        draft.assume(format!("SSIS {} is installed on every server, its files go on drive {}:, and SQL Server is a default instance", names.name, self.drive));
+    }
+}
+
+fn configuration(server: &str, folder: &str) -> String {
+    format!(
+        r#"<?xml version="1.0" encoding="utf-8"?>
+<DtsServiceConfiguration xmlns:xsd="http://www.w3.org/2001/XMLSchema" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">
+  <StopExecutingPackagesOnShutdown>true</StopExecutingPackagesOnShutdown>
+  <TopLevelFolders>
+    <Folder xsi:type="SqlServerFolder">
+      <Name>MSDB</Name>
+      <ServerName>{server}</ServerName>
+    </Folder>
+    <Folder xsi:type="FileSystemFolder">
+      <Name>File System</Name>
+      <StorePath>{folder}</StorePath>
+    </Folder>
+  </TopLevelFolders>
+</DtsServiceConfiguration>
+"#
+    )
+}

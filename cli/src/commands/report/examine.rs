@@ -1,0 +1,221 @@
+//! Makes the report of each cluster, on all cores, and keeps the worst in full.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use callboard_validator::change::ClusterDescription;
+use callboard_validator::files::Files;
+use callboard_validator::import::{ESTATE_FILE_NAME, PartCondition};
+use jiff::Timestamp;
+
+use super::targets::Target;
+use crate::answer::fleet::reasons::{EXPORT, RESULT};
+use crate::cluster_exports::grouping::{ClusterExports, is_named_after};
+use crate::commands::{read_estate_cluster_optional, sweep};
+use crate::disk::{path_from_portable_name, portable_file_name};
+use crate::error::Error;
+use crate::io::Io;
+use crate::progress::ProgressLine;
+use crate::report::FullReport;
+use crate::report::calls::ServiceCallsReportV1;
+use crate::report::estate::EstateReportV1;
+use crate::report::fleet::row::Row;
+use crate::text::printable;
+use crate::workers::{self, BorrowedFiles};
+use crate::{cluster_exports, inputs};
+
+/// The most full reports on one page. Each can take up to 1 MB.
+pub(super) const MAX_FULL_REPORTS: usize = 20;
+
+#[derive(Default)]
+pub(super) struct Examined {
+    pub(super) rows: Vec<Row>,
+    /// The full reports, by the position of their target.
+    pub(super) reports: BTreeMap<usize, FullReport>,
+    pub(super) is_dated_by_files: bool,
+}
+
+/// The result for one target.
+#[derive(Default)]
+struct Outcome {
+    row: Row,
+    report: Option<FullReport>,
+    error: Option<Error>,
+    is_dated_by_files: bool,
+    assumptions: Vec<String>,
+    /// What a report of this target alone would print to standard error.
+    messages: Vec<u8>,
+}
+
+/// With `is_tolerant`, a target that cannot be read gets a row, as long as another one can.
+pub(super) fn examine_all(
+    targets: &[Target],
+    threads: usize,
+    is_tolerant: bool,
+    io: &mut Io<'_>,
+) -> Result<Examined, Error> {
+    let outcomes = match targets {
+        [only] => BTreeMap::from([(0, examine(only, threads, io))]),
+        _ => examine_side_by_side(targets, threads, io),
+    };
+    let is_tolerant = is_tolerant && targets.len() > 1 && outcomes.values().any(|one| one.row.was_read());
+    let mut examined = Examined::default();
+    let mut assumptions = BTreeSet::new();
+    for (at, mut outcome) in outcomes {
+        if is_tolerant {
+            assumptions.extend(outcome.assumptions);
+        } else {
+            io.err.write_all(&outcome.messages)?;
+            outcome.error.map_or(Ok(()), Err)?;
+        }
+        outcome.row.input = Some(at);
+        examined.rows.push(outcome.row);
+        examined.reports.extend(outcome.report.map(|report| (at, report)));
+        examined.is_dated_by_files |= outcome.is_dated_by_files;
+    }
+    for assumption in assumptions {
+        writeln!(io.err, "note: assumed: {}", printable(&assumption))?;
+    }
+    Ok(examined)
+}
+
+fn examine_side_by_side(targets: &[Target], threads: usize, io: &Io<'_>) -> BTreeMap<usize, Outcome> {
+    let progress = ProgressLine::start("checking clusters", io);
+    let Io { windows, colour, .. } = *io;
+    let work = |target: &Target, files: &dyn Files| {
+        let mut messages = Vec::new();
+        let mut out = std::io::sink();
+        let mut own = Io::captured(&mut out, &mut messages);
+        own.files = Box::new(BorrowedFiles(files));
+        own.windows = windows;
+        own.colour = colour;
+        let outcome = examine(target, threads.div_ceil(targets.len()), &mut own);
+        drop(own);
+        Outcome { messages, ..outcome }
+    };
+    let mut outcomes: BTreeMap<usize, Outcome> = BTreeMap::new();
+    let mut kept = BTreeSet::new();
+    workers::for_each(targets, threads, io.files.as_ref(), work, |at, outcome| {
+        let row = &outcome.row.json;
+        if outcome.report.is_some() {
+            kept.insert((row.status, row.unknown.is_empty(), row.name.clone(), row.path.clone(), at));
+        }
+        outcomes.insert(at, outcome);
+        if kept.len() > MAX_FULL_REPORTS
+            && let Some((.., best)) = kept.pop_last()
+        {
+            outcomes.entry(best).and_modify(|outcome| outcome.report = None);
+        }
+        progress.set_position(outcomes.len() as u64, targets.len() as u64);
+    });
+    outcomes
+}
+
+fn examine(target: &Target, threads: usize, io: &mut Io<'_>) -> Outcome {
+    let mut outcome = Outcome::default();
+    let mut is_import_unreliable = false;
+    let (path, estate) = match target {
+        Target::Argument(path) => (portable_file_name(path), inputs::resolve_estate(path, io)),
+        Target::Exports(exports) => {
+            let estate = exports.import(io).and_then(|imported| {
+                is_import_unreliable = !imported.notes.doubts.is_empty();
+                outcome.assumptions.clone_from(&imported.notes.assumptions);
+                outcome.row.json.name = imported.cluster.clone().unwrap_or_default();
+                cluster_exports::mount_with_warnings(&exports.name(), imported, io)
+            });
+            (exports.argument(), estate)
+        }
+        Target::Unreadable(place, files) => {
+            outcome.row.json.name = last_name(place);
+            files.iter().for_each(|(file, why)| outcome.row.add_unreadable(file, why));
+            return outcome;
+        }
+    };
+    match estate.and_then(|name| report_on(name, threads, io)) {
+        Ok((row, report)) => {
+            outcome.row = row;
+            outcome.report = Some(report);
+        }
+        Err(error) => outcome.error = Some(error),
+    }
+    let row = &mut outcome.row;
+    row.is_import_unreliable = is_import_unreliable;
+    if let Target::Exports(exports) = target {
+        outcome.is_dated_by_files = add_files(row, exports);
+        // The name of a dated folder would make it another cluster each week.
+        if row.json.name.is_empty() {
+            row.json.name =
+                row.json.nodes.first().map(|node| format!("cluster of {node}")).unwrap_or_default();
+        }
+    }
+    if row.json.name.is_empty() {
+        row.json.name = last_name(&path);
+    }
+    if let Some(error) = outcome.error.as_ref().filter(|_| row.json.unknown.is_empty()) {
+        let file = if let Target::Exports(exports) = target { exports.name() } else { path.clone() };
+        match error {
+            Error::Unreadable { why, .. } | Error::NotImported { why } => row.add_unreadable(&file, why),
+            other => row.add_unreadable(&file, &other.to_string()),
+        }
+    }
+    row.json.path = Some(path);
+    outcome
+}
+
+/// Returns the name of a file or folder. An imported estate has that of its folder.
+fn last_name(path: &str) -> String {
+    let mut parts = Path::new(path).iter().rev().filter(|part| *part != ESTATE_FILE_NAME);
+    parts.next().map_or_else(|| path.to_owned(), |part| part.to_string_lossy().into_owned())
+}
+
+fn report_on(name: String, threads: usize, io: &mut Io<'_>) -> Result<(Row, FullReport), Error> {
+    let (estate, report) = read_estate_cluster_optional(&name, io)?;
+    if estate.cluster.nodes.is_empty() {
+        let report = ServiceCallsReportV1::new(name, &estate, &report);
+        return Ok((report.to_row(), FullReport::Calls(Box::new(report))));
+    }
+    let examined = sweep::sweep_with_defaults(name, &estate, report, None, Some(threads), io)?;
+    let _progress = ProgressLine::start("simulating the replays", io);
+    let describe = || ClusterDescription::read(io.files.as_ref(), &examined.fault_sweep_result.path);
+    let mut report = EstateReportV1::from_analysis(&examined, describe, &io.stop);
+    Ok((std::mem::take(&mut report.row), FullReport::Cluster(Box::new(report))))
+}
+
+/// Notes the age of each file, and those that are damaged. Returns whether the date of a file was needed.
+fn add_files(row: &mut Row, exports: &ClusterExports) -> bool {
+    let mut is_dated_by_files = false;
+    for part in &exports.parts {
+        let is_of_node = || row.json.nodes.iter().any(|node| is_named_after(&part.file, node));
+        match &part.condition {
+            PartCondition::Unreadable(why) if part.is_export || row.json.lacks_comparison || is_of_node() => {
+                row.add_unreadable(&part.file, why)
+            }
+            PartCondition::Damaged => row.add_unreadable(&part.file, "rows are damaged or cut off"),
+            // Notes about a server may lie beside its result.
+            PartCondition::Foreign if row.json.lacks_comparison && is_of_node() => {
+                row.add_unreadable(&part.file, "it is no known export");
+            }
+            PartCondition::Foreign | PartCondition::Unreadable(_) => {}
+            PartCondition::Read => {
+                let mut time = |stated: Option<i64>| {
+                    let seconds =
+                        stated.or_else(|| modified(&part.file).inspect(|_| is_dated_by_files = true))?;
+                    Timestamp::from_second(seconds).ok()
+                };
+                for (server, stated) in &part.results {
+                    row.add_reading(server, RESULT, time(*stated));
+                }
+                if part.is_export && part.results.is_empty() && part.names.replicas.is_empty() {
+                    row.add_reading("", EXPORT, time(part.time));
+                }
+            }
+        }
+    }
+    is_dated_by_files
+}
+
+/// Returns the date of a file in Unix seconds. In a browser, files have none.
+fn modified(file: &str) -> Option<i64> {
+    let time = std::fs::metadata(path_from_portable_name(file)).ok()?.modified().ok()?;
+    Some(Timestamp::try_from(time).ok()?.as_second()).filter(|seconds| *seconds > 0)
+}

@@ -1,0 +1,124 @@
+//! The list of clusters in `report/1`, which `report --since` reads again.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::checkup::StatusV1;
+use super::parts::LineV1;
+
+/// The result for one cluster, or for files that could not be read and belong to no known cluster.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct ClusterRowV1 {
+    pub(crate) name: String,
+    /// The names of its nodes, by which namesakes differ.
+    pub(crate) nodes: Vec<String>,
+    /// The argument with which any command reads this cluster; null if it is missing.
+    pub(crate) path: Option<String>,
+    pub(crate) status: StatusV1,
+    /// The status in capitals: BROKEN NOW, FIX NEEDED, UNKNOWN or NOTHING TO FIX.
+    pub(crate) word: String,
+    /// The UTC time of its oldest result; null if nothing says it.
+    pub(crate) read_at: Option<String>,
+    /// The causes of its problems, and those of the earlier report.
+    pub(crate) causes: Vec<ClusterCauseV1>,
+    /// The reasons why the result is incomplete. Their keys begin with `missing`, `stale`, `unreadable` or
+    /// `undecided`.
+    pub(crate) unknown: Vec<ClusterCauseV1>,
+    /// Everything that was read for this or an earlier report, and that the next one must read again.
+    pub(crate) readings: Vec<ClusterReadingV1>,
+    /// Its file share witness; null if it has none.
+    pub(crate) witness: Option<ShareWitnessV1>,
+    /// The number of warnings that belong to no problem. They are not compared.
+    pub(crate) warnings: usize,
+    /// Whether logins, jobs or other server objects were not compared on all replicas.
+    pub(crate) lacks_comparison: bool,
+    /// The lines of its own report, with the fixes.
+    #[serde(skip_deserializing)]
+    pub(crate) lines: Vec<LineV1>,
+}
+
+/// One cause of a problem, or one reason for an incomplete result.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct ClusterCauseV1 {
+    /// The rule or kind, and the object. It stays the same from one report to the next.
+    pub(crate) key: String,
+    /// The cause as a clause, whose wording may change.
+    pub(crate) text: String,
+    /// The harm that it does, as a clause; null if `text` says it.
+    pub(crate) problem: Option<String>,
+    /// Whether it does that harm without any further failure.
+    pub(crate) broken_now: bool,
+    pub(crate) state: CauseStateV1,
+    /// The UTC time of the results that first showed it; null if they had none.
+    pub(crate) first_seen: Option<String>,
+}
+
+/// The change since the earlier report. Without one, everything is new.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum CauseStateV1 {
+    /// The earlier report did not have it, or not as broken now.
+    New,
+    /// Both reports have it.
+    Same,
+    /// The earlier report had it, and the new facts do not show that it is gone.
+    NotChecked,
+    /// Its facts were read again, and it is gone.
+    Fixed,
+}
+
+/// One kind of facts from one server.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct ClusterReadingV1 {
+    /// The server; empty for the cluster as a whole.
+    pub(crate) server: String,
+    /// `result` for the replica query, `export` for any other file, or a part of them such as `login` or `job`.
+    pub(crate) part: String,
+    /// The UTC time of a result or an export.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) read_at: Option<String>,
+}
+
+/// The file share witness of a cluster.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct ShareWitnessV1 {
+    /// The server of the share; null if its path was not collected.
+    pub(crate) host: Option<String>,
+    /// Whether a simulation has shown that the cluster survives its loss.
+    pub(crate) is_loss_survived: bool,
+}
+
+impl ClusterCauseV1 {
+    pub(crate) fn new(key: String, text: String) -> ClusterCauseV1 {
+        ClusterCauseV1 {
+            key,
+            text,
+            problem: None,
+            broken_now: false,
+            state: CauseStateV1::New,
+            first_seen: None,
+        }
+    }
+}
+
+impl ClusterRowV1 {
+    pub(crate) fn causes_in(&self, state: CauseStateV1) -> impl Iterator<Item = &ClusterCauseV1> {
+        self.causes.iter().filter(move |cause| cause.state == state)
+    }
+
+    pub(crate) fn has(&self, state: CauseStateV1) -> bool {
+        self.causes_in(state).next().is_some()
+    }
+
+    pub(crate) fn has_problem(&self) -> bool {
+        self.has(CauseStateV1::New) || self.has(CauseStateV1::Same)
+    }
+
+    pub(crate) fn is_newly_unknown(&self) -> bool {
+        self.unknown.iter().any(|reason| reason.state == CauseStateV1::New)
+    }
+
+    pub(crate) fn is_worse(&self) -> bool {
+        self.has(CauseStateV1::New) || self.is_newly_unknown()
+    }
+}

@@ -1,0 +1,187 @@
+//! Sums the report of one cluster up as a row, with what was read for it and when.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::cluster::WitnessKind;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::object::Object;
+use callboard_sim::model::unknown::UnknownFact;
+use callboard_sim::model::verb::Action;
+use callboard_validator::words::names::{folded, same_name, short_computer_name};
+use jiff::Timestamp;
+
+use crate::analysis::checkup::causes::Evidence;
+use crate::analysis::checkup::{Checkup, Exam};
+use crate::answer::checkup;
+use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
+use crate::json::checkup::{ProblemsV1, StatusV1};
+use crate::json::fleet::{ClusterCauseV1, ClusterReadingV1, ClusterRowV1, ShareWitnessV1};
+use crate::json::parts::{LineV1, PartsV1, ToneV1};
+
+/// A row, with what its comparison with an earlier one needs.
+pub(crate) struct Row {
+    pub(crate) json: ClusterRowV1,
+    pub(super) evidence: Evidence,
+    /// The folded names of the nodes and replicas; `None` if the cluster could not be read.
+    pub(super) servers: Option<BTreeSet<String>>,
+    /// The files that could not be read.
+    pub(super) unreadable: Vec<String>,
+    /// The first reason why its own report is in doubt.
+    pub(super) doubt: Option<LineV1>,
+    /// Whether the import found rows missing, or files that disagree.
+    pub(crate) is_import_unreliable: bool,
+    /// The position of the input that it was made from; `None` for a missing cluster.
+    pub(crate) input: Option<usize>,
+}
+
+impl Default for Row {
+    fn default() -> Row {
+        Row::unread(String::new())
+    }
+}
+
+impl Row {
+    pub(crate) fn unread(name: String) -> Row {
+        let json = ClusterRowV1 {
+            name,
+            nodes: Vec::new(),
+            path: None,
+            status: StatusV1::Unknown,
+            word: String::new(),
+            read_at: None,
+            causes: Vec::new(),
+            unknown: Vec::new(),
+            readings: Vec::new(),
+            witness: None,
+            warnings: 0,
+            lacks_comparison: false,
+            lines: Vec::new(),
+        };
+        Row {
+            json,
+            evidence: Evidence::default(),
+            servers: None,
+            unreadable: Vec::new(),
+            doubt: None,
+            is_import_unreliable: false,
+            input: None,
+        }
+    }
+
+    pub(in crate::report) fn of_cluster(
+        estate: &Estate,
+        checkup: &Checkup,
+        problems: &ProblemsV1,
+        parts: &PartsV1,
+    ) -> Row {
+        let stated = [&estate.name, &estate.cluster.name]
+            .into_iter()
+            .find(|name| !name.is_empty() && *name != crate::report::DEFAULT_ESTATE_NAME);
+        let mut row = Row::unread(stated.cloned().unwrap_or_default());
+        row.evidence = Evidence::of(&checkup.exam);
+        row.json.nodes = estate.cluster.nodes.iter().map(|node| node.name.clone()).collect();
+        row.json.nodes.sort();
+        let replicas = estate.replicas.iter().map(|replica| &replica.server_name);
+        row.servers = Some(row.json.nodes.iter().chain(replicas).map(|name| folded(name)).collect());
+        row.json.status = problems.status();
+        row.json.causes = checkup::describe_causes(checkup);
+        row.doubt = checkup::describe_first_doubt(checkup);
+        row.json.witness = share_witness(&checkup.exam);
+        row.json.warnings = problems.other_warnings;
+        row.json.lacks_comparison = problems.not_compared.is_some();
+        row.json.lines = parts.lines().cloned().collect();
+        row.add_readings_of(estate);
+        row
+    }
+
+    /// Sums up an estate that has services and calls, but no cluster.
+    pub(in crate::report) fn of_calls(name: &str, parts: &PartsV1) -> Row {
+        let mut row = Row::unread(name.to_owned());
+        row.servers = Some(BTreeSet::new());
+        row.json.lines = parts.lines().cloned().collect();
+        match parts.tone {
+            ToneV1::Bad => {
+                let cause = ClusterCauseV1::new("authentication/services".to_owned(), parts.clause.clone());
+                row.json.causes.push(ClusterCauseV1 { broken_now: true, ..cause });
+                row.json.status = StatusV1::BrokenNow;
+            }
+            ToneV1::Unknown => {}
+            ToneV1::Good | ToneV1::Neutral | ToneV1::Caution => {
+                row.json.status = StatusV1::NothingToFix;
+                row.evidence = Evidence::complete();
+            }
+        }
+        row
+    }
+
+    fn add_readings_of(&mut self, estate: &Estate) {
+        let is_known = |of, key| !estate.unknown.contains(&UnknownFact { of, key });
+        for replica in estate.replicas.iter() {
+            if let Some(time) = parse_time(replica.read_at.as_deref()) {
+                self.add_reading(&replica.server_name, RESULT, Some(time));
+            }
+            for kind in &replica.compared {
+                self.add_reading(&replica.server_name, kind.info().name, None);
+            }
+            if replica.log_backups.is_some() {
+                self.add_reading(&replica.server_name, "log-backup", None);
+            }
+        }
+        for (id, node) in estate.cluster.nodes.pairs() {
+            if let Some(time) = parse_time(node.read_at.as_deref()) {
+                self.add_reading(&node.name, EXPORT, Some(time));
+            }
+            if is_known(Object::Node(id), "service") {
+                self.add_reading(&node.name, "service", None);
+            }
+        }
+        for (key, part) in [("resource", "resource"), ("checkpoint", "checkpoint"), ("directory", "account")]
+        {
+            if is_known(Object::Cluster, key) {
+                self.add_reading("", part, None);
+            }
+        }
+    }
+
+    /// Notes that something was read. Of several readings, the import uses the newest.
+    pub(crate) fn add_reading(&mut self, server: &str, part: &str, time: Option<Timestamp>) {
+        let readings = &mut self.json.readings;
+        let known = readings.iter().position(|one| one.part == part && same_name(&one.server, server));
+        let earlier = known.and_then(|at| parse_time(readings.swap_remove(at).read_at.as_deref()));
+        let read_at = time.max(earlier).map(|time| format!("{time:.0}"));
+        readings.push(ClusterReadingV1 { server: server.to_owned(), part: part.to_owned(), read_at });
+    }
+
+    pub(crate) fn add_unreadable(&mut self, file: &str, why: &str) {
+        if !self.unreadable.iter().any(|known| known == file) {
+            self.unreadable.push(file.to_owned());
+            self.json.unknown.push(reasons::unreadable(file, why));
+        }
+    }
+
+    pub(crate) fn was_read(&self) -> bool {
+        self.servers.is_some()
+    }
+
+    pub(super) fn times(&self) -> impl Iterator<Item = Timestamp> {
+        self.json.readings.iter().filter_map(|reading| parse_time(reading.read_at.as_deref()))
+    }
+}
+
+pub(super) fn parse_time(text: Option<&str>) -> Option<Timestamp> {
+    text?.parse().ok()
+}
+
+fn share_witness(Exam { estate, diagnosis, .. }: &Exam) -> Option<ShareWitnessV1> {
+    estate.cluster.witness.filter(|witness| witness.kind == WitnessKind::FileShare)?;
+    let share = estate.cluster.witness_share.as_ref();
+    let host = share.and_then(|share| share.path.strip_prefix(r"\\")?.split('\\').next());
+    let is_address = |host: &str| host.parse::<std::net::IpAddr>().is_ok();
+    let loss = diagnosis.losses_now().iter().find(|loss| loss.fault == Action::WitnessLoss);
+    Some(ShareWitnessV1 {
+        host: host.map(|host| if is_address(host) { host } else { short_computer_name(host) }.to_uppercase()),
+        // A server of the cluster itself takes more than the witness with it.
+        is_loss_survived: loss.is_some_and(|loss| loss.is_survived())
+            && share.is_none_or(|share| share.host.is_none()),
+    })
+}

@@ -1,0 +1,241 @@
+//! Decides what is new, what remains and what is fixed. What was not read again is never fixed.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_validator::words::names::{folded, same_name};
+use jiff::{SignedDuration, Timestamp};
+
+use super::row::{Row, parse_time};
+use crate::analysis::checkup::causes::have_same_object;
+use crate::answer::checkup;
+use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
+use crate::cluster_exports::grouping::is_named_after;
+use crate::json::checkup::StatusV1;
+use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterReadingV1, ClusterRowV1};
+
+/// The age at which a result is stale, counted from the newest result of the same run.
+const STALE_AGE: SignedDuration = SignedDuration::from_hours(48);
+
+/// Compares the rows with the earlier ones, adds those that are missing, and puts the worst first.
+/// `is_one_collection` says that all results should be of the same day.
+pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collection: bool) -> Vec<Row> {
+    let newest = rows.iter().flat_map(Row::times).max();
+    let mut all = Vec::new();
+    for (mut row, before) in pair(rows, earlier) {
+        row.json.readings.sort();
+        let oldest = row.times().min();
+        row.json.read_at = oldest.map(|time| time.to_string());
+        let stale = find_stale(&row, before, newest.filter(|_| is_one_collection));
+        let is_stale = stale.is_some();
+        row.json.unknown.extend(stale);
+        for cause in &mut row.json.causes {
+            cause.first_seen.clone_from(&row.json.read_at);
+        }
+        if let Some(before) = before {
+            carry_readings(&mut row, before);
+            compare_causes(&mut row, before);
+        }
+        conclude(&mut row, is_stale);
+        for reason in &mut row.json.unknown {
+            reason.first_seen = newest.map(|time| time.to_string());
+            if let Some(known) =
+                before.and_then(|before| before.unknown.iter().find(|one| one.key == reason.key))
+            {
+                reason.state = CauseStateV1::Same;
+                reason.first_seen.clone_from(&known.first_seen);
+            }
+        }
+        all.push(row);
+    }
+    all.sort_by_cached_key(|Row { json, .. }| {
+        let interest = (json.is_worse(), !json.causes.is_empty(), json.lacks_comparison, json.warnings > 0);
+        (json.status, Reverse(interest), folded(&json.name), json.nodes.clone(), json.path.clone())
+    });
+    all
+}
+
+/// Sets the verdict. A file that is missing hides no problem that the others show.
+fn conclude(Row { json: row, doubt, is_import_unreliable, .. }: &mut Row, is_stale: bool) {
+    let is_in_doubt = row.status == StatusV1::Unknown || *is_import_unreliable && doubt.is_some();
+    if is_in_doubt && row.unknown.is_empty() {
+        row.unknown.push(reasons::undecided(doubt.as_ref()));
+    }
+    if is_stale || row.status == StatusV1::NothingToFix && !row.unknown.is_empty() {
+        row.status = StatusV1::Unknown;
+    }
+    row.word = checkup::headline(row.status).word;
+}
+
+/// Finds the earlier row of each cluster, and adds a row for each earlier cluster that was not read.
+fn pair(rows: Vec<Row>, earlier: &[ClusterRowV1]) -> Vec<(Row, Option<&ClusterRowV1>)> {
+    let (read, mut unread): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(Row::was_read);
+    let mut by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (at, row) in earlier.iter().enumerate() {
+        by_name.entry(folded(&row.name)).or_default().push(at);
+    }
+    let mut candidates = Vec::new();
+    for (at, Row { json: row, .. }) in read.iter().enumerate() {
+        for &old in by_name.get(&folded(&row.name)).into_iter().flatten() {
+            let before = &earlier[old];
+            let shared =
+                row.nodes.iter().filter(|node| before.nodes.iter().any(|one| same_name(one, node))).count();
+            if shared > 0 || before.nodes.is_empty() {
+                candidates.push((Reverse((shared, count_same_path_ends(row, before))), at, old));
+            }
+        }
+    }
+    candidates.sort();
+    let mut pairs: Vec<(Row, Option<&ClusterRowV1>)> = read.into_iter().map(|row| (row, None)).collect();
+    let mut left: Vec<Option<&ClusterRowV1>> = earlier.iter().map(Some).collect();
+    for (_, at, old) in candidates {
+        if pairs[at].1.is_none() {
+            pairs[at].1 = left[old].take();
+        }
+    }
+    for before in left.into_iter().flatten() {
+        let files: Vec<Row> = unread.extract_if(.., |files| are_files_of(files, before)).collect();
+        let was_cluster = !before.nodes.is_empty() || !before.causes.is_empty() || before.unknown.is_empty();
+        if was_cluster || !files.is_empty() {
+            pairs.push((not_read_again(before, files), Some(before)));
+        }
+    }
+    pairs.extend(unread.into_iter().map(|row| (row, None)));
+    pairs
+}
+
+/// Counts the parts at the end of two paths that are equal. That tells two estates of one cluster apart.
+fn count_same_path_ends(one: &ClusterRowV1, other: &ClusterRowV1) -> usize {
+    let Some((one, other)) = one.path.as_ref().zip(other.path.as_ref()) else { return 0 };
+    one.rsplit('/').zip(other.rsplit('/')).take_while(|(one, other)| one == other).count()
+}
+
+fn are_files_of(files: &Row, cluster: &ClusterRowV1) -> bool {
+    let servers = cluster.nodes.iter().chain(cluster.readings.iter().map(|reading| &reading.server));
+    let mut names = servers.chain([&cluster.name]);
+    let file_name = cluster.path.as_ref().and_then(|path| path.rsplit('/').next());
+    file_name == Some(files.json.name.as_str())
+        || names.any(|name| files.unreadable.iter().any(|file| is_named_after(file, name)))
+}
+
+fn not_read_again(before: &ClusterRowV1, files: Vec<Row>) -> Row {
+    let mut row = Row::unread(before.name.clone());
+    row.json.nodes.clone_from(&before.nodes);
+    row.json.path = files.first().and_then(|first| first.json.path.clone());
+    row.json.unknown = files.into_iter().flat_map(|files| files.json.unknown).collect();
+    if row.json.unknown.is_empty() {
+        row.json.unknown.push(reasons::missing_cluster());
+    }
+    row
+}
+
+fn find_reading<'a>(row: &'a ClusterRowV1, wanted: &ClusterReadingV1) -> Option<&'a ClusterReadingV1> {
+    row.readings.iter().find(|one| one.part == wanted.part && same_name(&one.server, &wanted.server))
+}
+
+fn find_stale(row: &Row, before: Option<&ClusterRowV1>, newest: Option<Timestamp>) -> Option<ClusterCauseV1> {
+    row.json.readings.iter().find_map(|reading| {
+        let time = parse_time(reading.read_at.as_deref())?;
+        if let Some(age) = newest.map(|newest| newest.duration_since(time)).filter(|age| *age >= STALE_AGE) {
+            return Some(reasons::older_than_others(reading, age));
+        }
+        let earlier = parse_time(find_reading(before?, reading)?.read_at.as_deref())?;
+        (time <= earlier).then(|| reasons::not_renewed(reading))
+    })
+}
+
+/// Reports what the earlier report had read and this one has not, and keeps it for the next.
+fn carry_readings(row: &mut Row, before: &ClusterRowV1) {
+    let Some(servers) = &row.servers else {
+        row.json.readings.clone_from(&before.readings);
+        row.json.read_at.clone_from(&before.read_at);
+        return;
+    };
+    let has_left = |server: &str| {
+        let host = server.split('\\').next().unwrap_or(server);
+        // A damaged file may have lost the rows that name the server.
+        row.unreadable.is_empty()
+            && !server.is_empty()
+            && !servers.contains(&folded(server))
+            && !servers.contains(&folded(host))
+    };
+    let is_missing =
+        |old: &&ClusterReadingV1| find_reading(&row.json, old).is_none() && !has_left(&old.server);
+    let missing: Vec<&ClusterReadingV1> = before.readings.iter().filter(is_missing).collect();
+    let is_file = |reading: &ClusterReadingV1| [RESULT, EXPORT].contains(&reading.part.as_str());
+    // Without the file of one server, the lists of the others are not compared either.
+    let lacks_file = missing.iter().any(|reading| is_file(reading)) || !row.json.unknown.is_empty();
+    for reading in missing {
+        let is_explained = row.unreadable.iter().any(|file| is_named_after(file, &reading.server));
+        if !is_explained && (is_file(reading) || !lacks_file) {
+            row.json.unknown.push(reasons::missing(reading));
+        }
+        row.json.readings.push(reading.clone());
+    }
+    row.json.readings.sort();
+}
+
+fn compare_causes(row: &mut Row, before: &ClusterRowV1) {
+    let open = || before.causes.iter().filter(|cause| cause.state != CauseStateV1::Fixed);
+    let by_key: BTreeMap<&str, &ClusterCauseV1> = open().map(|cause| (cause.key.as_str(), cause)).collect();
+    let causes = &mut row.json.causes;
+    for cause in causes.iter_mut() {
+        if let Some(old) = by_key.get(cause.key.as_str()).filter(|old| old.broken_now || !cause.broken_now) {
+            cause.state = CauseStateV1::Same;
+            cause.first_seen.clone_from(&old.first_seen);
+        }
+    }
+    let present: BTreeSet<&str> = causes.iter().map(|cause| cause.key.as_str()).collect();
+    let mut gone = Vec::new();
+    for old in open().filter(|old| !present.contains(old.key.as_str())) {
+        // A replica that has stopped synchronizing reports no lag, but its lag is not fixed.
+        let is_hidden =
+            old.broken_now && causes.iter().any(|one| one.broken_now && have_same_object(&one.key, &old.key));
+        let is_fixed =
+            row.json.unknown.is_empty() && !is_hidden && row.evidence.rules_out(&old.key, old.broken_now);
+        let state = if is_fixed { CauseStateV1::Fixed } else { CauseStateV1::NotChecked };
+        gone.push(ClusterCauseV1 { state, ..old.clone() });
+    }
+    causes.extend(gone);
+    causes.sort_by_key(|cause| cause.state);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::CauseStateV1::*;
+    use super::*;
+    use crate::analysis::checkup::causes::Evidence;
+
+    fn cluster(key: &str, broken_now: bool) -> Row {
+        let mut row = Row::unread("PROD".to_owned());
+        row.servers = Some(BTreeSet::new());
+        row.evidence = Evidence::complete();
+        row.json.status = StatusV1::Mistakes;
+        row.json
+            .causes
+            .push(ClusterCauseV1 { broken_now, ..ClusterCauseV1::new(key.to_owned(), String::new()) });
+        row
+    }
+
+    fn states(before: Row, now: Row) -> Vec<CauseStateV1> {
+        compare(vec![now], &[before.json], true)[0].json.causes.iter().map(|cause| cause.state).collect()
+    }
+
+    #[test]
+    fn a_mistake_that_breaks_is_new_but_not_the_reverse() {
+        assert_eq!(states(cluster("quorum/cluster", false), cluster("quorum/cluster", true)), [New]);
+        assert_eq!(states(cluster("quorum/cluster", true), cluster("quorum/cluster", false)), [Same]);
+    }
+
+    #[test]
+    fn another_defect_of_the_same_object_fixes_nothing() {
+        assert_eq!(
+            states(cluster("lag/ag/n2", true), cluster("not-synchronizing/ag/n2", true)),
+            [New, NotChecked]
+        );
+        assert_eq!(
+            states(cluster("lag/ag/n2", true), cluster("not-synchronizing/ag/n3", true)),
+            [New, Fixed]
+        );
+    }
+}

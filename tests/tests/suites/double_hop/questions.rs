@@ -1,0 +1,163 @@
+//! The questions of `hop --error`, and `--answer`. `.ci/collector` asks a domain controller the first one.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::chains::{ESTATE, chains, estate, text};
+use callboard_tests::{Overlay, Said, laid_out, powershell};
+use serde_json::{Value, json};
+
+const ANONYMOUS: &str = "ANONYMOUS LOGON";
+const SPN: &str = "MSSQLSvc/C2.contoso.example:1433";
+
+pub(super) fn output(question: &str, lines: &str) -> String {
+    format!("callboard-answer: {question}\n{lines}\ncallboard-answer: end\n")
+}
+
+fn answer(file: &Value, message: &str, answers: &[String], format: &str) -> Said {
+    let names: Vec<String> = (1..=answers.len()).map(|number| format!("answer{number}.txt")).collect();
+    let mut arguments = vec!["hop", ESTATE, "--error", message, "--format", format];
+    arguments.extend(names.iter().flat_map(|name| ["--answer", name]));
+    let files = names.iter().cloned().zip(answers.iter().cloned()).chain([(ESTATE.to_owned(), text(file))]);
+    laid_out(Overlay(files.map(|(name, text)| (name, text.into_bytes())).collect()), &arguments, Some(120))
+}
+
+pub(super) fn after_answers(file: &Value, message: &str, answers: &[String]) -> Value {
+    let said = answer(file, message, answers, "json");
+    assert_eq!(said.code, 0, "{}\n{answers:?}", said.err);
+    serde_json::from_str::<Value>(&said.out).unwrap()["chains"][0].take()
+}
+
+fn through(kind: &str) -> Value {
+    estate(
+        &json!({ "chain": [{ "kind": kind, "account": r"CONTOSO\svc1" }, { "kind": "sql-server", "account": r"CONTOSO\svc2" }] }),
+    )
+}
+
+fn ids(chain: &Value) -> Vec<&str> {
+    chain["error"]["causes"].as_array().unwrap().iter().map(|cause| cause["id"].as_str().unwrap()).collect()
+}
+
+#[test]
+fn empty_answers_skip_to_the_checks_and_each_step_fits_a_console() {
+    for kind in ["sql-server", "iis"] {
+        for (count, expected) in
+            ["answer: directory", "answer: protocol", "answer: names", "; check for"].iter().enumerate()
+        {
+            let shown = answer(&through(kind), ANONYMOUS, &vec![String::new(); count], "text").out;
+            let rows: usize = shown.lines().map(|line| line.chars().count().div_ceil(120).max(1)).sum();
+            assert!(shown.contains(expected) && rows <= 30, "{shown}");
+            assert!(shown.contains("--error 'ANONYMOUS LOGON' --answer answer1.txt"), "{shown}");
+        }
+    }
+}
+
+#[test]
+fn half_an_output_and_a_failed_check_prove_nothing() {
+    for text in [
+        "callboard-answer: directory\ndomain: contoso.example\nsearched: MSSQLSvc/C2\n",
+        "PS C:\\> (Get-ADUser -Identity 'svc1' -Properties memberOf).'memberOf'\nGet-ADUser : Cannot find an object\n",
+    ] {
+        assert_eq!(answer(&through("sql-server"), ANONYMOUS, &[text.to_owned()], "text").code, 2, "{text}");
+    }
+}
+
+#[test]
+fn the_output_of_a_check_confirms_its_cause_or_rules_it_out() {
+    let file = through("sql-server");
+    let before = after_answers(&file, ANONYMOUS, &[]);
+    let check = format!("PS C:\\> {}\r\n", before["error"]["causes"][0]["command"].as_str().unwrap());
+    let listed = format!("{check}{SPN}\r\n\r\nPS C:\\> ");
+    assert!(!ids(&after_answers(&file, ANONYMOUS, std::slice::from_ref(&listed))).contains(&ids(&before)[0]));
+    // An account with unconstrained delegation has an empty list too.
+    let empty = after_answers(&file, ANONYMOUS, &[check]);
+    assert_eq!(empty["error"]["causes"][0]["stated"], true);
+    assert!(ids(&empty).contains(&"credential-guard"));
+    assert_eq!(empty["next_question"]["id"], "directory");
+    let missing =
+        format!("C:\\>setspn -F -Q {SPN}\nChecking forest DC=contoso,DC=example\n\nNo such SPN found.\n");
+    assert_eq!(ids(&after_answers(&file, ANONYMOUS, &[listed, missing])), ["searched-spns"]);
+}
+
+#[test]
+fn an_observed_ntlm_is_shown_and_no_fix_ignores_it() {
+    let mut file = through("sql-server");
+    file["call"][0]["observed-authentication"] = json!("ntlm");
+    let with_message = after_answers(&file, ANONYMOUS, &[]);
+    assert_eq!(ids(&with_message)[0], "service-principal-name");
+    for chain in [with_message, chains(&file).remove(0)] {
+        assert_eq!(chain["hops"][0]["protocol"], "ntlm");
+        assert_eq!(chain["fixes"], json!([]));
+    }
+}
+
+#[test]
+fn a_message_keeps_each_cause_that_can_produce_it() {
+    let of = |kinds: &[&str]| {
+        estate(&json!({ "chain": Vec::from_iter(kinds.iter().map(|kind| json!({ "kind": kind }))) }))
+    };
+    for (kinds, message, cause) in [
+        (&["iis", "file-share"][..], "HTTP Error 401 - Unauthorized", "ms-ds-allowed-to-delegate-to"),
+        (&["winrm"], "the specified credentials were rejected by the server", "searched-spns"),
+        (
+            &["sql-server"],
+            "Login failed for user ''. The user is not associated with a trusted SQL Server connection.",
+            "caller-password",
+        ),
+        (
+            &["sql-server", "sql-server"],
+            "Access to the remote server is denied because no login-mapping exists.",
+            "login-mapping",
+        ),
+        (&["iis", "sql-server"], ANONYMOUS, "forwards-ticket"),
+    ] {
+        assert!(ids(&after_answers(&of(kinds), message, &[])).contains(&cause), "{message}");
+    }
+}
+
+#[test]
+#[ignore = "it starts PowerShell; .ci/run runs it"]
+fn slow_the_blocks_for_the_client_and_the_server_print_what_is_read() {
+    // An alias has precedence over the function that a block defines, so no connection is opened.
+    const MOCKS: &str = r"
+        $env:COMPUTERNAME = 'WS1'; $env:USERDOMAIN = 'CONTOSO'; $env:USERNAME = 'anna'
+        function Read-Host { 'localhost' }
+        function Get-CimInstance { @{ SecurityServicesRunning = 1, 2 } }
+        function Get-Row { [pscustomobject]@{ port = 1433; scheme = 'NTLM'; name = 'localhost'
+            data_source = 'localhost'; who = [DBNull]::Value; uses_self_credential = $false; remote_name = [DBNull]::Value } }
+        Set-Alias Query Get-Row";
+    let file = through("sql-server");
+    for (skipped, pointer, expected) in
+        [(1, "/hops/0/protocol", "ntlm"), (2, "/error/causes/0/id", "login-mapping")]
+    {
+        let Some(mut shell) = powershell::or_skip("the questions of hop") else { return };
+        let asked = after_answers(&file, ANONYMOUS, &vec![String::new(); skipped]);
+        let block = asked["next_question"]["command"].as_str().unwrap();
+        let printed = shell.args(["-Command", &format!("{MOCKS}\n{block}")]).output().unwrap();
+        // People copy the block along with its output.
+        let console = format!("PS C:\\> {block}\n{}", String::from_utf8_lossy(&printed.stdout));
+        assert_eq!(
+            after_answers(&file, ANONYMOUS, &[console]).pointer(pointer).unwrap(),
+            expected,
+            "{printed:?}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "it starts PowerShell; .ci/run runs it"]
+fn slow_the_block_for_iis_finds_a_site_without_kerberos() {
+    const MOCKS: &str = r"
+        function Read-Host { 'localhost' }
+        function Import-Module {}
+        function Get-WebConfiguration { @{ enabled = $true; useKernelMode = $true; useAppPoolCredentials = $false
+            providers = @{ Collection = @(@{ value = 'NTLM' }) } } }
+        function Get-Row { @{ port = 1433 } }
+        Set-Alias Query Get-Row";
+    let Some(mut shell) = powershell::or_skip("the questions of hop") else { return };
+    let asked = after_answers(&through("iis"), ANONYMOUS, &[String::new(), String::new()]);
+    let block = asked["next_question"]["command"].as_str().unwrap();
+    let printed = shell.args(["-Command", &format!("{MOCKS}\n{block}")]).output().unwrap();
+    let chain =
+        after_answers(&through("iis"), ANONYMOUS, &[String::from_utf8_lossy(&printed.stdout).into_owned()]);
+    assert!(chain["hops"][0]["ntlm_reason"].as_str().unwrap().contains("accepts only NTLM"), "{printed:?}");
+}

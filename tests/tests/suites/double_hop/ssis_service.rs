@@ -1,0 +1,63 @@
+//! The SSIS service, from the first answers of a user to its error messages.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::callboard;
+
+#[test]
+fn both_layouts_of_new_cluster_have_a_plan_and_only_one_a_double_hop() {
+    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    for (layout, has_double_hop) in [("same-role", false), ("own-role", true)] {
+        let path =
+            |end: &str| scratch.path().join(format!("{layout}{end}.toml")).to_str().unwrap().to_owned();
+        let (before, after) = (path("-before"), path(""));
+        let said = callboard(&[
+            "new",
+            "cluster",
+            "--servers",
+            "DB1,DB2",
+            "--name",
+            "SALES",
+            "--witness",
+            "disk",
+            "--ssis",
+            layout,
+            "-o",
+            &after,
+        ]);
+        assert_eq!(said.code, 0, "{said:?}");
+        assert_eq!(callboard(&["validate", &after]).code, 0);
+        let plan = callboard(&["plan", &before, &after]);
+        assert!(plan.code == 0 && plan.out.contains("Point SSIS on DB2"), "{plan:?}");
+        assert_eq!(callboard(&["hop", &after, "--fail-on", "broken"]).code == 1, has_double_hop);
+    }
+}
+
+#[test]
+fn a_message_overrules_a_layout_that_works() {
+    for (layout, message, expected) in [
+        ("shipped:ssis-own-role", "ANONYMOUS LOGON", "msdb of SQLV1 (double hop)"),
+        ("shipped:ssis-same-role", "ANONYMOUS LOGON", "does not show this double hop"),
+        ("shipped:ssis-same-role", "Access is denied", "DCOM"),
+    ] {
+        let shown = callboard(&["hop", layout, "--error", message]).out;
+        assert!(shown.starts_with("FAILS") && shown.contains(expected), "{shown}");
+    }
+}
+
+#[test]
+fn a_double_hop_that_fails_is_a_warning() {
+    for layout in ["shipped:ssis-own-role", "shipped:ssis-not-clustered"] {
+        assert!(callboard(&["hop", layout]).out.lines().next().unwrap().contains("double hop"));
+        assert!(callboard(&["report", layout, "--format", "json"]).out.contains("DEL001"));
+    }
+}
+
+#[test]
+fn no_letter_passes_the_lesson() {
+    let lesson = callboard(&["lesson", "double-hop", "--answers"]).out;
+    let answers = &lesson[lesson.rfind("\n2. ").unwrap()..];
+    for letter in 'a'..='d' {
+        assert!((1..=3).contains(&answers.matches(&format!("\n   {letter}) ")).count()), "{letter}");
+    }
+}

@@ -1,0 +1,52 @@
+//! Writes the results of commands that read one thing in the directory.
+
+use super::accounts::{AccountTables, SPNS};
+use super::domains::{Domains, find_or_add};
+use super::editor::{DIRECTORY, Editor, Kind};
+use crate::import::chain::facts::{Facts, Lookup};
+use crate::words::names::{folded, same_name};
+
+/// Returns the names of the accounts that were written.
+pub(super) fn write_lookups(editor: &mut Editor<'_>, domains: &Domains, facts: &Facts) -> Vec<String> {
+    let mut written = Vec::new();
+    let mut tables = AccountTables::new(editor, domains);
+    let mut table_of = |editor: &mut Editor<'_>, account: &str| {
+        let key = domains.key(account);
+        written.push(folded(&key));
+        tables.find(&key).unwrap_or_else(|| tables.find_or_add(editor, &key))
+    };
+    for lookup in &facts.lookups {
+        match lookup {
+Lookup::List { account, key, items } => {
+let entry = table_of(editor, account);
+let name = |item: &String| if item.contains('\\') { domains.key(item) } else { item.clone() };
+editor.set_list(entry, key, &items.iter().map(name).collect::<Vec<_>>());
+editor.update_list(entry, "unknown", &[], &[(*key).to_owned()]);
+}
+Lookup::EncryptionTypes { account, bits } => {
+let entry = table_of(editor, account);
+editor.set(entry, "ms-ds-supported-encryption-types", i64::from(*bits));
+}
+Lookup::PasswordDate { account } => editor.report(format!(
+"{account} has AES keys if this date is after the domain's upgrade to Windows Server 2008; `hop --collector` compares the two")),
+Lookup::Trust { trusted, trusting, key, value } => {
+let entry = find_or_add(editor, trusted, trusting);
+editor.set(entry, key, *value);
+}
+Lookup::UnregisteredSpn(spn) => unregister(editor, spn),
+}
+    }
+    written
+}
+
+fn unregister(editor: &mut Editor<'_>, spn: &str) {
+    for account in editor.all(Kind::Account) {
+        let (gone, kept): (Vec<_>, Vec<_>) =
+            editor.list(account, SPNS).into_iter().partition(|one| same_name(one, spn));
+        if !gone.is_empty() {
+            editor.set_list(account, SPNS, &kept);
+        }
+    }
+    editor.update_list(DIRECTORY, "searched-spns", &[spn.to_owned()], &[]);
+    editor.decided.insert((DIRECTORY, "searched-spns"));
+}
