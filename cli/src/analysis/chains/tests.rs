@@ -72,6 +72,7 @@ fn the_likeliest_cause_comes_first_and_a_stated_one_stands_alone() {
             Evidence::Simulated { fact, is_stated: true, .. } => ("stated", Key::of_fact(*fact).name()),
             Evidence::Simulated { fact, .. } => ("assumed", Key::of_fact(*fact).name()),
             Evidence::OtherValue { variant, .. } => ("other value", Key::of_fact(variant.fact).name()),
+            Evidence::OtherAddress { fact, .. } => ("other address", Key::of_fact(*fact).name()),
             Evidence::Row { row, .. } => ("row", row.id),
         };
         assert_eq!(first, expected);

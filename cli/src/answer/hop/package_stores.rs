@@ -161,7 +161,10 @@ fn access_table(
     let from = |hop: &PackageStoreRequestV1| {
         if is_node(hop) {
             format!("node {}", display_host(&hop.client))
-        } else if hop.client.eq_ignore_ascii_case(&hop.computer) { format!("client {}", display_host(&hop.client)) } else { format!("client {} on {}", display_host(&hop.client), display_host(&hop.computer))
+        } else if hop.client.eq_ignore_ascii_case(&hop.computer) {
+            format!("client {}", display_host(&hop.client))
+        } else {
+            format!("client {} on {}", display_host(&hop.client), display_host(&hop.computer))
         }
     };
     let row = |row: &&[PackageStoreAccessResults<'_>]| {

@@ -57,12 +57,12 @@ pub(crate) struct ClusterAnswers {
     /// Which shared drive gets the SSIS configuration and packages?
     #[arg(long, value_name = "S")]
     ssis_drive: Option<String>,
-/// What is that drive's disk resource called in Failover Cluster Manager?
-#[arg(long, value_name = "Cluster Disk 2")]
-ssis_disk: Option<String>,
-/// What is the SQL Server role called there, if not like its network name?
-#[arg(long, value_name = "SQL Server (MSSQLSERVER)")]
-sql_role: Option<String>,
+    /// What is that drive's disk resource called in Failover Cluster Manager?
+    #[arg(long, value_name = "Cluster Disk 2")]
+    ssis_disk: Option<String>,
+    /// What is the SQL Server role called there, if not like its network name?
+    #[arg(long, value_name = "SQL Server (MSSQLSERVER)")]
+    sql_role: Option<String>,
     /// If SSIS gets its own role, what is its network name?
     #[arg(long, value_name = "SSIS1")]
     ssis_name: Option<String>,
@@ -135,7 +135,7 @@ impl Answers for ClusterAnswers {
             "--servers" => None,
             "--role" => Some("availability group"),
             "--sql-role" => Some("its network name"),
-"--name" | "--ssis-disk" | "--ssis-name" | "--ssis-address" => Some("a placeholder"),
+            "--name" | "--ssis-disk" | "--ssis-name" | "--ssis-address" => Some("a placeholder"),
             "--ssis" => Some("no"),
             "--ssis-version" => Some(ssis::DEFAULT_VERSION),
             "--ssis-drive" => Some(ssis::DEFAULT_DRIVE),
@@ -210,8 +210,8 @@ impl ClusterAnswers {
         }
         let own_role = (self.ssis == Some(Layout::OwnRole)).then_some((name, address));
         let disk = self.ssis_disk.as_deref().map(str::trim);
-let sql_role = self.sql_role.as_deref().map(str::trim);
-Ok(Some(Ssis { version, drive, disk, sql_role, own_role, is_clustered: true }))
+        let sql_role = self.sql_role.as_deref().map(str::trim);
+        Ok(Some(Ssis { version, drive, disk, sql_role, own_role, is_clustered: true }))
     }
 
     fn describe(&self, release: Option<WindowsVersion>, ssis: Option<Ssis<'_>>) -> Result<Draft, Error> {
@@ -374,14 +374,12 @@ impl<'a> Cluster<'a> {
 
     fn add_role_on_disk(&mut self, kind: &str) {
         let name = self.name;
-let role = self.ssis.and_then(|ssis| ssis.sql_role).unwrap_or(role);
-let disk = self.shared_disk();
+        let role = self.ssis.and_then(|ssis| ssis.sql_role).unwrap_or(name);
+        let disk = self.shared_disk();
         let owners = self.owners_of_disks();
         let network = self.sites().first().map(|(site, _)| format!("{site} network"));
         self.add_group(role);
-        self.draft
-            .resource(role, disk, "Physical Disk")
-            .set_if_given("possible-owners", owners.clone());
+        self.draft.resource(role, disk, "Physical Disk").set_if_given("possible-owners", owners.clone());
         if let Some(ssis) = self.ssis.filter(|ssis| ssis.own_role.is_none()) {
             ssis.add_to_disk(&mut self.draft, name);
         }
@@ -396,15 +394,15 @@ let disk = self.shared_disk();
             .set_if_given("possible-owners", owners);
     }
 
-fn shared_disk(&self) -> &'a str {
-self.ssis.filter(|ssis| ssis.own_role.is_none()).and_then(|ssis| ssis.disk).unwrap_or(SHARED_DISK)
-}
+    fn shared_disk(&self) -> &'a str {
+        self.ssis.filter(|ssis| ssis.own_role.is_none()).and_then(|ssis| ssis.disk).unwrap_or(SHARED_DISK)
+    }
 
     fn add_instance(&mut self) {
         self.add_role_on_disk("SQL Server");
         if let Some(ssis) = self.ssis {
             let disk = self.shared_disk();
-ssis.add_service(&mut self.draft, self.name, self.near[0], disk);
+            ssis.add_service(&mut self.draft, self.name, self.near[0], disk);
         }
         if !self.far.is_empty() {
             // The cluster moves the instance, so its replica cannot fail over by itself.

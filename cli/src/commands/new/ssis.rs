@@ -26,9 +26,9 @@ pub(super) enum Layout {
 pub(super) struct Ssis<'a> {
     pub(super) version: SqlVersion,
     pub(super) drive: char,
-/// The disk resource of that drive.
-pub(super) disk: Option<&'a str>,
-pub(super) sql_role: Option<&'a str>,
+    /// The disk resource of that drive.
+    pub(super) disk: Option<&'a str>,
+    pub(super) sql_role: Option<&'a str>,
     /// The network name and the IP address of its own role; `None` in the role of SQL Server.
     pub(super) own_role: Option<(&'a str, &'a str)>,
     /// False for the cluster as it is before the procedure.
@@ -95,7 +95,7 @@ impl Ssis<'_> {
             Some((name, address)) => {
                 draft.named("group", name).set("owner-node", owner);
                 let disk = self.disk.unwrap_or(OWN_DISK);
-draft.resource(name, disk, "Physical Disk");
+                draft.resource(name, disk, "Physical Disk");
                 self.add_to_disk(draft, server);
                 draft.resource(name, "SSIS IP address", "IP Address").set("address", address);
                 draft

@@ -193,7 +193,10 @@ fn the_steps_for_ssis_use_the_names_that_were_given() {
     for (layout, role) in [("same-role", "'Payroll'"), ("own-role", "'ETL'")] {
         let folder = Change::between("", "");
         let names = "--servers A,B --name PAYSQL --sql-role Payroll --ssis-disk Disk7 --ssis-name ETL";
-        assert_eq!(folder.run(&format!("new cluster {names} --witness disk --ssis {layout} -o @c.toml")).code, 0);
+        assert_eq!(
+            folder.run(&format!("new cluster {names} --witness disk --ssis {layout} -o @c.toml")).code,
+            0
+        );
         let list = folder.run("plan @c-before.toml @c.toml --format checklist").out;
         assert!(list.contains(role) && list.contains("[Disk7]"), "{list}");
     }
