@@ -2,14 +2,13 @@
 //!
 //! `planner` finds and rehearses the steps. `commands` has the PowerShell for each change, and `document`
 //! combines both into `plan/1`. `script` and `checklist` are rendered from `plan/1` alone. `stored` reads it
-//! back from a file.
+//! back from a file, and `harms` says why an old one is refused.
 
 pub(crate) mod checklist;
 mod commands;
 pub(crate) mod document;
+pub(crate) mod harms;
 pub(crate) mod outcome;
 pub(crate) mod planner;
 pub(crate) mod script;
 pub(crate) mod stored;
-
-pub(crate) use self::commands::has_availability_group;

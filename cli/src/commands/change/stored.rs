@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use callboard_validator::change::{ClusterDescription, Key, LiveCluster, ReplicaOperation, Setting, Value};
+use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Value};
 use callboard_validator::files::FileNameOrigin;
 
 use crate::answer::apply::{Applied, ApplyAnswer};
@@ -15,7 +15,7 @@ use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::PlanV1;
-use crate::plan::has_availability_group;
+use crate::plan::harms;
 use crate::plan::planner::position::{self, SettingMismatch};
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
@@ -212,56 +212,8 @@ impl LoadedPlan {
         self.regenerated_json.gate.reasons.iter().map(|reason| reason.to_statement(LabelV1::Problem))
     }
 
-    /// Says what is now known to be wrong with the commands of a plan that this version would not run.
     fn known_harms(&self) -> Vec<String> {
-        let mut harms = Vec::from_iter(self.unsafe_cmdlets_reason());
-        let Some(mismatch) = self.stored_plan.first_mismatch(&self.regenerated_json) else { return harms };
-        let Some(command) = mismatch.replanned_command else { return harms };
-        let step = &self.rehearsed_plan.steps[command.step_number - 1].step;
-        match &step.last_change().setting {
-            Setting::CloudTaskDone(task) => harms.push(format!(
-                "the plan leaves out what clients and nodes need at the load balancer or in the cloud network ({task})"
-            )),
-            Setting::ReplicaTaskDone(task) if step.cluster_before().is_basic_group(&task.availability_group)
-                && matches!(task.operation, ReplicaOperation::Remove(_)) => harms.push(format!(
-                "the plan gives the basic AG {} a third replica, which SQL Server refuses",
-                task.availability_group
-            )),
-            Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, .. }) => {
-                harms.push(format!(
-                    "the plan restarts another instance before {}; a new account must be tried on a secondary first",
-                    task.replica
-                ));
-            }
-            _ => {}
-        }
-        harms
-    }
-
-    /// Explains the refusal of a plan that makes or drops an availability group or a listener in the cluster.
-    fn unsafe_cmdlets_reason(&self) -> Option<String> {
-        let clusters = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
-        let still_by_cmdlet = |name: &str| {
-            let changes = self.regenerated_json.steps.iter().flat_map(|step| &step.changes);
-            changes
-                .flat_map(|one| one.make.iter().chain(&one.undo))
-                .any(|call| call.added_resource() == Some(name))
-        };
-        let is_part_of_group = |name: &str| {
-            clusters.iter().any(|one| has_availability_group(one, one.description().role_of(name)))
-        };
-        let names = self
-            .stored_plan
-            .resources_made_by_cmdlets()
-            .filter(|name| is_part_of_group(name) && !still_by_cmdlet(name));
-        let names: Vec<String> = names.map(str::to_owned).collect();
-        (!names.is_empty()).then(|| {
-            format!(
-                "the plan makes or drops an availability group or listener with cluster cmdlets ({}); Microsoft \
-                 warns against that: SQL Server does not know such a group, and such a listener has no port",
-                join_list(names, "and")
-            )
-        })
+        harms::known_harms(&self.stored_plan, &self.rehearsed_plan, &self.regenerated_json)
     }
 
     fn replan_advice(&self) -> Statement {

@@ -76,7 +76,7 @@ fn operator_confirmation_call(command: &'static str, setting: &Setting) -> Power
     PowerShellCall::new(command).with_text("Id", &sha256(setting.identity().as_bytes())[..8])
 }
 
-pub(crate) fn has_availability_group(cluster: &LiveCluster, role: &str) -> bool {
+pub(super) fn has_availability_group(cluster: &LiveCluster, role: &str) -> bool {
     let estate = cluster.estate();
     cluster.role(role).is_ok_and(|role| {
         estate.groups[role]
