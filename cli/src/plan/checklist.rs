@@ -134,12 +134,45 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
         "Verification",
         bullet_list("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),
     );
+    section("Test record", test_record(plan));
     section("Not included", bullet_list("[ ] ", plan.not_included.clone()));
     section(
         "Rollback steps",
-        plan.steps.iter().rev().flat_map(undo_section).collect::<Vec<_>>().join("\n\n"),
+        plan.steps
+            .iter()
+            .rev()
+            .filter(|step| !step.is_on_way_back)
+            .flat_map(undo_section)
+            .collect::<Vec<_>>()
+            .join("\n\n"),
     );
     blocks.join("\n\n") + "\n"
+}
+
+/// Returns the tables in which a DR test is recorded; empty for any other plan.
+fn test_record(plan: &PlanV1) -> String {
+    if plan.origin.dr_test.is_none() {
+        return String::new();
+    }
+    let mut lines = vec![
+        "Date: ____________ Tested by: ____________ Approved by: ____________\n".to_owned(),
+        "| Step | Expected downtime | Started | Finished | Measured downtime | Notes |".to_owned(),
+        "|---|---|---|---|---|---|".to_owned(),
+    ];
+    for step in &plan.steps {
+        let expected = if step.interrupts.is_empty() { "none" } else { &step.interruption };
+        lines.push(format!(
+            "| {}. {} | {} | | | | |",
+            step.id,
+            escape_markdown(&step.title),
+            escape_markdown(expected)
+        ));
+    }
+    lines.push("\n| Role | Application | First connection at | Reads and writes work | Notes |".to_owned());
+    lines.push("|---|---|---|---|---|".to_owned());
+    lines.extend(plan.interruptions.iter().map(|one| format!("| {} | | | | |", escape_markdown(&one.of))));
+    lines.push("\nResult (passed or failed), and follow-up work: ____________".to_owned());
+    lines.join("\n")
 }
 
 fn risk_lines(plan: &PlanV1) -> Vec<String> {

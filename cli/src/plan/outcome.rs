@@ -40,7 +40,10 @@ pub(crate) fn split_by_blocking(plan: &Plan, estate: &Estate, problems: Vec<Prob
 
 /// A refused step gives its reason only as text, so this finds the mechanism as `what-if patch` does.
 fn simulate_refused_patch(plan: &Plan) -> Option<RunHarms> {
-    plan.safety_gate.hard_blockers.iter().find(|one| matches!(one, HardPlanBlocker::StepRefused { .. }))?;
+    let mut blockers = plan.safety_gate.hard_blockers.iter();
+    if !plan.is_patch_night() || !blockers.any(|one| matches!(one, HardPlanBlocker::StepRefused { .. })) {
+        return None;
+    }
     let start = &plan.initial_cluster;
     let patch = RequestedAction { words: vec!["patch".to_owned()], at: None };
     let mut chain =

@@ -89,6 +89,7 @@ const CLI: &[&str] = &[
     "plan/planner/order",
     "plan/planner/tasks",
     "plan/planner/differences",
+    "plan/planner/dr_test",
     "plan/planner/workloads",
     "plan/planner/databases",
     "plan/planner/step",

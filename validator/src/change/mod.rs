@@ -8,6 +8,7 @@
 mod adapters;
 mod cloud;
 mod cluster;
+mod completion;
 mod description;
 mod drive_letter;
 mod edit;

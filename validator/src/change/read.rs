@@ -164,6 +164,7 @@ impl LiveCluster {
             | Setting::DiskFilesMoved { .. }
             | Setting::SqlFilePathsUpdated(_)
             | Setting::CloudTaskDone(_)
+            | Setting::ApplicationTest
             | Setting::GroupTaskDone(_)
             | Setting::ReplicaTaskDone(_) => self.manual_work.task_status(setting),
             Setting::Adapter(adapter) => self.read_adapter(adapter)?,
@@ -313,6 +314,7 @@ impl LiveCluster {
             Setting::Rights { volume, path, .. } => description.are_folder_rights_known(volume, path),
             Setting::Update(_)
             | Setting::CloudTaskDone(_)
+            | Setting::ApplicationTest
             | Setting::GroupTaskDone(_)
             | Setting::ReplicaTaskDone(_)
             | Setting::InstanceSetupOnNode { .. }

@@ -87,6 +87,9 @@ pub enum Setting {
     Adapter(Box<Adapter>),
     /// Whether a person has completed a task at a load balancer or in a cloud network.
     CloudTaskDone(Box<CloudTask>),
+    /// Whether a person has tested the applications during a DR test.
+    #[doc(hidden)]
+    ApplicationTest,
 }
 
 impl Setting {
@@ -172,6 +175,7 @@ impl fmt::Display for Setting {
             Setting::Release(software) => write!(f, "{software}"),
             Setting::GroupTaskDone(work) => write!(f, "{work}"),
             Setting::CloudTaskDone(work) => write!(f, "{work}"),
+            Setting::ApplicationTest => f.write_str("Test of the applications"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.display_name()),
             Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),

@@ -45,7 +45,10 @@ impl LiveCluster {
             Setting::InstanceSetupOnNode { node, .. } => {
                 self.require_powered_on(node).map(|_| self.manual_work.set_task_status(setting, to))
             }
-            Setting::DiskFilesMoved { .. } | Setting::SqlFilePathsUpdated(_) | Setting::CloudTaskDone(_) => {
+            Setting::DiskFilesMoved { .. }
+            | Setting::SqlFilePathsUpdated(_)
+            | Setting::CloudTaskDone(_)
+            | Setting::ApplicationTest => {
                 self.manual_work.set_task_status(setting, to);
                 Ok(())
             }

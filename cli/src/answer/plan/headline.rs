@@ -48,6 +48,12 @@ fn summarize(plan: &PlanV1) -> String {
     } else {
         "outage unknown"
     };
+    if plan.origin.dr_test.is_some() {
+        return format!(
+            "DR test in {}, {outage}, ends where it began",
+            count_with_noun(plan.steps.len(), "step")
+        );
+    }
     let can_be_undone = plan.steps.iter().all(|step| step.undo_obstacle().is_none());
     let mut facts = vec![count_with_noun(plan.steps.len(), "step"), outage.to_owned()];
     facts.extend(fixed_time(plan).map(|time| format!("{} in total", rough_duration(time))));

@@ -113,7 +113,7 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
     // The table shows the title of a single step, and line 1 announces a rolling patch and a fixed time.
     let shown_if = |is_news| if is_news { Weight::Normal } else { Weight::Verbose };
     let change = Statement::verbatim(LabelV1::Change, &document.title);
-    answer.add(change.weighing(shown_if(document.steps.len() > 1 && !plan.is_patch_night)));
+    answer.add(change.weighing(shown_if(document.steps.len() > 1 && !plan.is_patch_night())));
     let time = Statement::new(LabelV1::Time, document.describe_total_time());
     answer.add(time.weighing(shown_if(headline::fixed_time(document).is_none())));
     answer.state_first(MAX_LISTED, LabelV1::Time, steps::describe_waits(plan));
@@ -178,8 +178,8 @@ fn state_warning(warning: &PlanWarningV1) -> Statement {
 fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: Option<&Remaining>) {
     match (&document.origin.problems, remaining) {
         (Some(problems), _) => checkup::add_to_plan(answer, problems),
-        (None, Some(left)) if !plan.is_patch_night => checkup::add_remaining(answer, &left.problems),
-        // Patching changes no setting, so these are the problems of today, and can be fixed first.
+        (None, Some(left)) if plan.changes_settings() => checkup::add_remaining(answer, &left.problems),
+        // A patch or a DR test changes no setting, so these are the problems of today, and can be fixed first.
         (None, Some(left)) if document.gate.open => {
             checkup::add_problems(answer, &left.path, &left.problems, checkup::Form::Full);
         }

@@ -24,7 +24,7 @@ use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::parts::PartsV1;
 use crate::json::plan::PlanV1;
-use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
+use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1};
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::outcome::split_by_blocking;
@@ -45,6 +45,7 @@ use crate::{answer, inputs, render};
   callboard plan shipped:k2-before shipped:k2 -o plan.json
   callboard plan shipped:k2d --change patch
   callboard plan shipped:contoso --change fix
+  callboard plan shipped:contoso --change dr-test
   callboard plan plan.json -o new-plan.json")]
 pub(crate) struct Args {
     /// The current cluster, as an estate or its exports; or, as the only argument, a stored plan to make
@@ -63,6 +64,13 @@ pub(crate) struct Args {
     /// 2026-03-14T20:00Z [default: the present]
     #[arg(long, value_name = "TIME", value_parser = parse_time,  conflicts_with_all = ["desired", "update"])]
     since: Option<Timestamp>,
+    /// With --change dr-test: the node, replica or site to fail over to [default: the DR site, or else another
+    /// node]
+    #[arg(long, value_name = "TARGET")]
+    to: Option<String>,
+    /// With --change dr-test: a role to test; repeat it for several [default: every role that can run there]
+    #[arg(long = "role", value_name = "ROLE")]
+    roles: Vec<String>,
     /// Treat a resource, role or network as renamed, not replaced. Needed for a disk; most other renames are
     /// detected
     #[arg(long = "rename", value_name = "OLD=NEW", value_parser = parse_rename, requires = "desired")]
@@ -87,6 +95,8 @@ enum PredefinedChange {
     Patch,
     /// Fix the problems that `report` finds, with changes that were simulated
     Fix,
+    /// DR test: fail over to the DR site without data loss, pause for the applications, and fail back
+    DrTest,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -133,6 +143,22 @@ impl Args {
         }
     }
 
+    /// Refuses the options that belong to another kind of change.
+    fn check_options(&self) -> Result<(), Error> {
+        let help = if (self.update.is_some() || self.since.is_some())
+            && self.change != Some(PredefinedChange::Patch)
+        {
+            "--update and --since go with --change patch"
+        } else if (self.to.is_some() || !self.roles.is_empty())
+            && self.change != Some(PredefinedChange::DrTest)
+        {
+            "--to and --role go with --change dr-test"
+        } else {
+            return Ok(());
+        };
+        Err(Error::Usage { what: "plan", help: help.to_owned() })
+    }
+
     /// Returns the arguments that make the plan again, without those that choose its output.
     fn to_arguments(&self) -> String {
         let mut words = vec!["plan".to_owned(), portable_file_name(&self.current)];
@@ -142,8 +168,10 @@ impl Args {
             ("--change", change.map(|change| change.get_name().to_owned())),
             ("--update", self.update.clone()),
             ("--since", self.since.map(|time| format!("{time:.0}"))),
+            ("--to", self.to.clone()),
             ("--override", self.overridden.clone()),
         ];
+        options.extend(self.roles.iter().map(|role| ("--role", Some(role.clone()))));
         options.extend(self.renames.iter().map(|[old, new]| ("--rename", Some(format!("{old}={new}")))));
         for (option, value) in options {
             words.extend(value.into_iter().flat_map(|value| [option.to_owned(), value]));
@@ -162,6 +190,7 @@ impl Args {
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let args = &args.with_named_change();
+    args.check_options()?;
     io.cache_standard_input();
     let file = args.plan_output_file().map(|path| prepare_output_file(path, io)).transpose()?;
     if let Some(PendingWrite { path, expected_old_content: Some(bytes), .. }) = &file
@@ -235,17 +264,17 @@ pub(in crate::commands) fn list_remaining_problems(
 ) -> Option<Remaining> {
     let gate = &plan.safety_gate;
     // The reasons of a closed gate say what is wrong with a desired estate.
-    if document.origin.problems.is_some() || !plan.is_patch_night && !document.gate.open {
+    if document.origin.problems.is_some() || plan.changes_settings() && !document.gate.open {
         return None;
     }
-    let cluster = if plan.is_patch_night { &plan.initial_cluster } else { &plan.final_cluster };
+    let cluster = if plan.changes_settings() { &plan.final_cluster } else { &plan.initial_cluster };
     let verdict = plan.verdict(document.gate.overridden.is_some(), false);
     let has_findings = !gate.preexisting_errors.is_empty() || !gate.non_blocking_findings.is_empty();
-    if !plan.is_patch_night && !has_findings && !Checkup::is_warranted(cluster.estate(), &[], verdict) {
+    if plan.changes_settings() && !has_findings && !Checkup::is_warranted(cluster.estate(), &[], verdict) {
         return None;
     }
     let report = cluster.description().report();
-    let describe = || plan.is_patch_night.then(|| cluster.description().clone());
+    let describe = || (!plan.changes_settings()).then(|| cluster.description().clone());
     let mut checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
     let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
     let problems = answer::checkup::describe_problems(&checkup);
@@ -272,11 +301,12 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         )?;
         return Ok(None);
     }
+    let is_patch = args.change == Some(PredefinedChange::Patch);
     Ok(Some(PlanInputsV1 {
         current: EmbeddedEstateV1::from_cluster_description(
             &current.without_unneeded_secrets(desired.as_ref().unwrap_or(&current)),
         ),
-        since: (desired.is_none() && args.update.is_none())
+        since: (is_patch && args.update.is_none())
             .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
         desired: desired.map(|desired| {
             EmbeddedEstateV1::from_cluster_description(&desired.without_unneeded_secrets(&current))
@@ -285,18 +315,14 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         update: args.update.clone(),
         overridden: args.overridden.clone(),
         problems: None,
-        sets_modes_by_node: args.desired.is_none(),
+        sets_modes_by_node: is_patch,
+        dr_test: (args.change == Some(PredefinedChange::DrTest))
+            .then(|| DrTestV1 { to: args.to.clone(), roles: args.roles.clone() }),
     }))
 }
 
 /// Reads the current estate, and takes it with the cures of its mistakes as the desired one.
 fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
-    if args.update.is_some() || args.since.is_some() {
-        return Err(Error::Usage {
-            what: "plan",
-            help: "--update and --since go with --change patch".to_owned(),
-        });
-    }
     let name = inputs::resolve_estate(&args.current, io)?;
     let (estate, report) = read_estate(&name, io)?;
     let current = ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })?;
@@ -316,6 +342,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
         overridden: args.overridden.clone(),
         problems: Some(answer::checkup::describe_problems(&checkup)),
         sets_modes_by_node: false,
+        dr_test: None,
     })
 }
 
@@ -324,12 +351,10 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
 fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let usage = || Error::Usage {
         what: "plan",
-        help: "add the desired estate, or --change patch or fix; a single argument must be a plan file"
-            .to_owned(),
+        help:
+            "add the desired estate, or --change patch, fix or dr-test; a single argument must be a plan file"
+                .to_owned(),
     };
-    if args.update.is_some() || args.since.is_some() {
-        return Err(usage());
-    }
     match stored::read_plan_file(&args.current, io) {
         Ok((_, Ok(file))) => Ok(PlanInputsV1 { overridden: args.overridden.clone(), ..file.origin }),
         Err(error) if inputs::has_extension(&portable_file_name(&args.current), &["json"]) => Err(error),

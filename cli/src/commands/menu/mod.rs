@@ -243,6 +243,7 @@ fn estate_questions(
             check,
             plan("Plan the fix", &[name, "--change", "fix"]),
             plan("Plan a patch night", &[name, "--change", "patch"]),
+            plan("Plan a DR test", &[name, "--change", "dr-test"]),
         ]
     } else {
         vec![action("Report", &[report]), check]

@@ -222,7 +222,7 @@ pub(crate) struct ProcedurePhaseV1 {
 #[schemars(rename = "OriginV1")]
 pub(crate) struct PlanInputsV1 {
     pub(crate) current: EmbeddedEstateV1,
-    /// The desired estate. A plan that only patches the nodes has none.
+    /// The desired estate. A rolling patch and a DR test have none.
     pub(crate) desired: Option<EmbeddedEstateV1>,
     /// The pairs of old and new name from `--rename`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -241,6 +241,18 @@ pub(crate) struct PlanInputsV1 {
     /// without it keep the order of their estate's replicas.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) sets_modes_by_node: bool,
+    /// The options of `--change dr-test`. Missing in every other plan.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) dr_test: Option<DrTestV1>,
+}
+
+/// The options of a DR test.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct DrTestV1 {
+    /// The node, replica or site to fail over to; null for the DR site.
+    pub(crate) to: Option<String>,
+    /// The roles to test; empty for every role that can run there.
+    pub(crate) roles: Vec<String>,
 }
 
 /// The text of `estate.toml` and of the files that it refers to, by name. The text of a UTF-16 file begins

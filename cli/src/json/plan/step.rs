@@ -46,10 +46,13 @@ pub(crate) struct SimulatedPlanStepV1 {
     /// Whether the step is the point of no return: once it is made, the script takes nothing back.
     #[schemars(default)]
     pub(crate) point_of_no_return: bool,
-    /// Whether the script leaves the step as it is although it has an undo, because that would only lead to an
-    /// update that cannot be removed.
+    /// Whether the script leaves the step as it is although it has an undo: that would only lead to an update
+    /// that cannot be removed, or the step is itself part of the failback of a DR test.
     #[schemars(default)]
     pub(crate) stays_done: bool,
+    /// Whether the step is part of the failback of a DR test.
+    #[serde(skip)]
+    pub(crate) is_on_way_back: bool,
     /// A description of the cluster's state after the step.
     pub(crate) now: String,
     /// The usual cause if the step fails.
@@ -171,7 +174,11 @@ impl SimulatedPlanStepV1 {
 
     /// Returns why the script does not take the step back, as a clause.
     pub(crate) fn undo_obstacle(&self) -> Option<&str> {
-        let useless = "the rollback would stop at an update that cannot be uninstalled (checklist.md lists the commands)";
+        let useless = if self.is_on_way_back {
+            "it is part of the failback, so finishing the plan restores the cluster"
+        } else {
+            "the rollback would stop at an update that cannot be uninstalled (checklist.md lists the commands)"
+        };
         self.no_way_back.as_deref().or(self.stays_done.then_some(useless))
     }
 }

@@ -151,6 +151,10 @@ impl Subject<'_> {
                 "the portal of the cloud",
                 "an address is in use, or a rule lacks floating IP. Only a client shows that.",
             ),
+            Setting::ApplicationTest => Guide::new(
+                "the applications",
+                "a client still has the old address, or a firewall, login or job is missing on the new node.",
+            ),
             Setting::InstanceSetupOnNode { .. } => {
                 Guide::new(COLLECTOR, "the node waits for a restart, or the cluster has no current validation report.")
             }

@@ -184,9 +184,10 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
                 .with_text("Node", node)
                 .with_text("Since", origin.since.as_deref().unwrap_or_default()),
         },
-        Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) | Setting::CloudTaskDone(_) => {
-            operator_confirmation_call("Read-Confirmation", setting)
-        }
+        Setting::ReplicaTaskDone(_)
+        | Setting::GroupTaskDone(_)
+        | Setting::CloudTaskDone(_)
+        | Setting::ApplicationTest => operator_confirmation_call("Read-Confirmation", setting),
         Setting::ObjectName { kind, old, new } => {
             let kind = match kind {
                 Kind::Role => "Role",
@@ -216,6 +217,7 @@ pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
             | Setting::ReplicaTaskDone(_)
             | Setting::GroupTaskDone(_)
             | Setting::CloudTaskDone(_)
+            | Setting::ApplicationTest
     ) && manual::verification_call(setting, plan).is_none()
 }
 
@@ -279,6 +281,11 @@ pub(super) fn write_setting_call(
         }
         Setting::CloudTaskDone(task) => operator_confirmation_call("Request-Confirmation", setting)
             .with_text("Task", &cloud::instruction(task, is_undo)),
+        Setting::ApplicationTest => operator_confirmation_call("Request-Confirmation", setting).with_text(
+            "Task",
+            "Test the applications: connect as their users do, read and write, and record the result in \
+             checklist.md. The next step begins the failback, whether the test passed or not.",
+        ),
         Setting::Owner(role) => {
             object_lookup_call(Kind::Role, role).pipe_to("Move-ClusterGroup").with_text("Node", &text)
         }

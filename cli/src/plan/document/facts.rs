@@ -85,7 +85,7 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
             plan,
             origin,
         );
-        ScriptConditionV1 { only_at_start: origin.desired.is_some(), ..fact }
+        ScriptConditionV1 { only_at_start: !plan.is_patch_night(), ..fact }
     });
     let roles = initial_placement_conditions(plan)
         .map(|one| ScriptConditionV1 { only_at_start: true, ..condition_to_json(&one, plan, origin) });

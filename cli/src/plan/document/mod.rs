@@ -1,5 +1,6 @@
 //! Converts a simulated change plan to the JSON format `plan/1`.
 
+mod dr_test;
 mod facts;
 mod groups;
 mod losses;
@@ -31,10 +32,10 @@ use crate::json::plan::{
     ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanV1,
     PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
 };
-use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
+use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
 use crate::text::phrases::{capitalize, display_duration, to_sentence};
 
@@ -54,17 +55,22 @@ impl PlanV1 {
             |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
         let mut steps = steps::steps_to_json(plan, &origin, &objectives);
         let gate = &plan.safety_gate;
+        let mut warnings = match &plan.kind {
+            PlanKind::DrTest(test) => dr_test::exclusions(plan, test),
+            PlanKind::Change | PlanKind::Patch => Vec::new(),
+        };
+        warnings.extend(reasons::warnings_to_json(gate, &objectives));
         PlanV1 {
             schema: "plan/1",
             version: env!("CARGO_PKG_VERSION"),
             hash: String::new(),
             answer_hash: String::new(),
-            title: plan_title(plan, &origin),
+            title: plan_title(plan),
             lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
             engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
             gate: reasons::safety_gate_to_json(gate, origin.overridden.clone(), &objectives),
             interruptions: interruptions_to_json(plan, &steps),
-            warnings: reasons::warnings_to_json(gate, &objectives),
+            warnings,
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
             preparations: [
                 plan.manual_preparations.clone(),
@@ -77,7 +83,7 @@ impl PlanV1 {
                 .iter()
                 .flat_map(|lost| procedure::describe_checkpoint_order_effects(plan, lost))
                 .collect(),
-            not_included: manual_follow_ups(plan, &origin),
+            not_included: manual_follow_ups(plan),
             phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
             now: "No step is done.".to_owned(),
             not_on: setting_changes(plan)
@@ -213,9 +219,11 @@ fn join_with_and(items: impl IntoIterator<Item = impl ToString>) -> String {
     }
 }
 
-fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
-    if origin.desired.is_none() {
-        return "Rolling patch, one node at a time".to_owned();
+fn plan_title(plan: &Plan) -> String {
+    match &plan.kind {
+        PlanKind::Patch => return "Rolling patch, one node at a time".to_owned(),
+        PlanKind::DrTest(test) => return dr_test::title(plan, test),
+        PlanKind::Change => {}
     }
     if let Some(title) = releases::upgrade_title(plan) {
         return title;
@@ -307,7 +315,7 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
 }
 
 /// Returns a sentence for each task that the plan leaves to the operator.
-fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
+fn manual_follow_ups(plan: &Plan) -> Vec<String> {
     let (mut all, described) = (plan.manual_follow_ups.clone(), plan.final_cluster.description());
     for change in setting_changes(plan).filter(|change| change.lifecycle == Lifecycle::Kept) {
         match &change.setting {
@@ -335,7 +343,7 @@ fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
         }
     }
     all.extend(groups::follow_ups(plan));
-    if origin.desired.is_none() {
+    if plan.is_patch_night() {
         let down = described
             .names(Kind::Node)
             .into_iter()

@@ -62,17 +62,19 @@ impl PlanInputsV1 {
             overridden: None,
             problems: None,
             sets_modes_by_node: true,
+            dr_test: None,
         }
     }
 
     /// Builds and simulates the change plan again from the estates that are embedded in the plan file.
     pub(crate) fn rebuild_plan(&self) -> Result<Plan, Refusal> {
-        let goal = match &self.desired {
-            Some(desired) => PlanGoal::ReachDesiredEstate {
+        let goal = match (&self.desired, &self.dr_test) {
+            (None, Some(test)) => PlanGoal::TestDr { to: test.to.clone(), roles: test.roles.clone() },
+            (Some(desired), _) => PlanGoal::ReachDesiredEstate {
                 desired: desired.to_cluster_description()?,
                 renames: self.renames.clone(),
             },
-            None => PlanGoal::PatchNodes {
+            (None, None) => PlanGoal::PatchNodes {
                 can_be_removed: self.update.is_some(),
                 sets_modes_by_node: self.sets_modes_by_node,
             },

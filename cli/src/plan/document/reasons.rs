@@ -1,5 +1,6 @@
 //! Turns the results of a plan's safety checks (the gate) into sentences.
 
+use callboard_sim::decisions::availability::listener::OFFLINE_ADDRESS_TIMEOUT;
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::{CloudNeed, Setting};
 use callboard_validator::finding::{Finding, Severity};
@@ -12,11 +13,11 @@ use crate::plan::commands::guide::{Guide, REPLICA_QUERY};
 use crate::plan::planner::cloud::PortUse;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::gate::reasons::{
-    GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, WhyNotReady,
+    DnsWait, GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, WhyNotReady,
 };
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use crate::plan::planner::rehearsal::failures::FailureEvent;
-use crate::text::phrases::{quote_argument, singular_or_plural, to_sentence};
+use crate::text::phrases::{display_duration, quote_argument, singular_or_plural, to_sentence};
 use crate::text::transactions::describe_lost_coordinator;
 
 pub(super) fn safety_gate_to_json(
@@ -94,7 +95,8 @@ fn lasts(warning: &PlanWarning) -> bool {
         | ReducedRedundancy { .. }
         | PossibleNodeOverload { .. }
         | ResourceStartFails { .. }
-        | AddressInNewSubnet(_)
+        | AddressInNewSubnet { .. }
+        | RemoteCommitsMeanwhile { .. }
         | AddressUnreachable { .. }
         | TemporaryDuplicate { .. }
         | ClientAccessLost { .. } => false,
@@ -116,6 +118,7 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | FailoverDetour { .. }
         | PossiblyRenamedDisk { .. }
         | SsisdbInAvailabilityGroup(_)
+        | AddressInNewSubnet { wait: DnsWait::Cached(_), .. }
         | NodeOverload { is_permanent: true, .. } => WarningWeight::Harm,
         NewSinglePointOfFailure { .. }
         | NewWeakSite { .. }
@@ -129,7 +132,8 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | NodeOverload { .. }
         | PossibleNodeOverload { .. }
         | ResourceStartFails { .. }
-        | AddressInNewSubnet(_)
+        | AddressInNewSubnet { .. }
+        | RemoteCommitsMeanwhile { .. }
         | TemporaryDuplicate { .. }
         | PendingFailback(_)
         | NoCheckpointCmdlets(_) => WarningWeight::Caution,
@@ -222,6 +226,13 @@ fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
         ),
         HardPlanBlocker::ReleaseCannotFollow(obstacle) => releases::describe_obstacle(*obstacle),
         HardPlanBlocker::NoStatement(text) => plan_wide_safety_problem("no-statement", &[], text.clone()),
+        HardPlanBlocker::NoFailback { role, node } => plan_wide_safety_problem(
+            "no-failback",
+            &[role, node],
+            format!(
+                "{node} has a newer version of SQL Server, which would upgrade the databases of {role}. There would be no failback."
+            ),
+        ),
         HardPlanBlocker::WitnessPathMissing => plan_wide_safety_problem(
             "witness-path",
             &[],
@@ -446,6 +457,24 @@ fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
     }
 }
 
+fn describe_dns_wait(wait: DnsWait) -> String {
+    match wait {
+        DnsWait::AllRegistered => format!(
+            "DNS already has it, but clients without MultiSubnetFailover=True can wait {} or time out.",
+            display_duration(OFFLINE_ADDRESS_TIMEOUT)
+        ),
+        DnsWait::Cached(time) => format!(
+            "Clients can keep the old one from DNS for {} or more (HostRecordTTL), even with MultiSubnetFailover=True.",
+            display_duration(time)
+        ),
+        DnsWait::Unknown => {
+            "The DNS settings were not collected: unless RegisterAllProvidersIP is 1, clients can keep \
+                             the old one for the HostRecordTTL (20 min by default)."
+                .to_owned()
+        }
+    }
+}
+
 fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> SafetyCheckProblemV1 {
     match caution {
         PlanWarning::Flaw(target) => super::takeover::describe_flaw(target),
@@ -542,12 +571,19 @@ fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> Safe
             &[&finding.object],
             format!("For a while after step {step}, {} ({}).", finding.message, finding.code),
         ),
-        PlanWarning::AddressInNewSubnet(name) => plan_wide_safety_problem(
-            "new-address",
-            &[name],
+        PlanWarning::AddressInNewSubnet { names, wait } => {
+            let verb = singular_or_plural(names.len(), "gets", "each get");
+            let text =
+                format!("{} {verb} another IP address. {}", join_with_and(names), describe_dns_wait(*wait));
+            plan_wide_safety_problem("new-address", &Vec::from_iter(names), text)
+        }
+        PlanWarning::RemoteCommitsMeanwhile { step, until, groups } => safety_problem_at_step(
+            *step,
+            "remote-commits",
+            &Vec::from_iter(groups),
             format!(
-                "{name} gets another address. Clients find it at once only with RegisterAllProvidersIP 1 \
-                 and MultiSubnetFailover=True."
+                "From step {step} to step {until}, each commit in {} waits for the other site.",
+                join_with_and(groups)
             ),
         ),
         PlanWarning::SeveralAddressesInDns(name) => plan_wide_safety_problem(

@@ -101,7 +101,7 @@ fn step_to_json(
     let undone = failures
         .undo_outage_times
         .iter()
-        .filter(|_| no_way_back.is_none())
+        .filter(|_| no_way_back.is_none() && !plan.is_on_way_back(id))
         .map(|interrupted| format!("The rollback works, and interrupts {}.", describe(interrupted)));
     let facts =
         |all: &[StepCondition]| all.iter().map(|one| facts::condition_to_json(one, plan, origin)).collect();
@@ -123,6 +123,8 @@ fn step_to_json(
         interrupts: interrupted.into_keys().collect(),
         undo: if no_way_back.is_some() {
             "no rollback".to_owned()
+        } else if plan.is_on_way_back(id) {
+            "finish the plan".to_owned()
         } else {
             format!(
                 "{}{}",
@@ -145,7 +147,8 @@ fn step_to_json(
         },
         no_way_back,
         not_restored: step.changes.iter().flat_map(|change| losses::not_restored(change, plan)).collect(),
-        stays_done: failures.is_undo_useless,
+        stays_done: failures.is_undo_useless || plan.is_on_way_back(id),
+        is_on_way_back: plan.is_on_way_back(id),
         point_of_no_return: step.point_of_no_return.is_some(),
         open_ended: step.is_open_ended(),
         requires: facts(&conditions.preconditions),
@@ -307,6 +310,7 @@ fn undo_summary(change: &SettingChange, count: usize) -> String {
         },
         (Setting::SqlFilePathsUpdated(_), ..) => "the old paths",
         (Setting::CloudTaskDone(_), ..) => "change it back",
+        (Setting::ApplicationTest, ..) => "none needed",
         (Setting::Folder(..), Value::None, _) => "delete it if it is empty",
         (_, Value::None, _) => "remove it",
         (.., Value::None) => "add it again",
@@ -365,9 +369,11 @@ fn change_to_json(
         (sql::sql_actions(&to_setting_transition(change)), sql::sql_actions(&undo_transition));
     let (make, by_hand) =
         (change.lifecycle != Lifecycle::Removed).then(|| commands(to_setting_transition(change))).unzip();
-    let (undo, undo_by_hand) = (change.lifecycle != Lifecycle::Created && *from != Value::Unknown)
-        .then(|| commands(undo_transition))
-        .unzip();
+    let changes_nothing = matches!(setting, Setting::ApplicationTest);
+    let (undo, undo_by_hand) =
+        (change.lifecycle != Lifecycle::Created && *from != Value::Unknown && !changes_nothing)
+            .then(|| commands(undo_transition))
+            .unzip();
     PlanChangeV1 {
         what: setting.to_string(),
         from: (change.lifecycle != Lifecycle::Created).then(|| from.to_string()),

@@ -55,6 +55,16 @@ impl PlanV1 {
 
     /// Says which steps cannot be undone and why, and how the others are.
     pub(crate) fn way_back_lines(&self) -> Vec<String> {
+        if let Some(first) = self.steps.iter().find(|step| step.is_on_way_back) {
+            let rest = describe_steps(&Vec::from_iter(first.id..=self.steps.len()));
+            return vec![
+                format!(
+                    r"To abort the test before step {}, run .\apply.ps1 -Undo: it fails back, and restores the modes.",
+                    first.id
+                ),
+                format!("From then on, finish the plan. It ends where it began, after {rest}."),
+            ];
+        }
         let mut by_cause: BTreeMap<&String, Vec<usize>> = BTreeMap::new();
         for step in self.steps.iter().filter(|step| self.is_before_point_of_no_return(step)) {
             step.no_way_back.iter().for_each(|why| by_cause.entry(why).or_default().push(step.id));

@@ -10,12 +10,13 @@
 //! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
 //! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding`,
-//! `cloud` and `protection`. `verdict` and `position` read the finished [`Plan`].
+//! `cloud`, `protection` and `dr_test`. `verdict` and `position` read the finished [`Plan`].
 
 pub(crate) mod addresses;
 pub(crate) mod cloud;
 pub(crate) mod databases;
 pub(crate) mod differences;
+pub(crate) mod dr_test;
 pub(crate) mod gate;
 pub(crate) mod health;
 pub(crate) mod order;
@@ -33,6 +34,7 @@ use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Refusal,
 use callboard_validator::words::names::same_name;
 
 use self::differences::Differences;
+use self::dr_test::DrTest;
 use self::gate::SafetyGate;
 use self::order::Order;
 use self::order::checkpoints::OverwrittenRegistryEdit;
@@ -44,12 +46,21 @@ use self::rehearsal::moves::RoleMoveAssessment;
 use self::step::PlanStep;
 use self::workloads::{WorkloadIndex, WorkloadOutage};
 
-/// The purpose of a change plan: to reach a desired estate, or to patch every node.
+/// The purpose of a change plan: to reach a desired estate, to patch every node, or to test a failover.
 pub(crate) enum PlanGoal {
     /// Make the cluster match `desired`. `renames` has the pairs of old and new name from `--rename`.
     ReachDesiredEstate { desired: ClusterDescription, renames: Vec<[String; 2]> },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
     PatchNodes { can_be_removed: bool, sets_modes_by_node: bool },
+    /// Fail some roles over and back. The options are those of [`DrTest::choose`].
+    TestDr { to: Option<String>, roles: Vec<String> },
+}
+
+/// What a finished plan is for.
+pub(crate) enum PlanKind {
+    Change,
+    Patch,
+    DrTest(DrTest),
 }
 
 /// A step of a change plan, together with the results of simulating it.
@@ -76,7 +87,25 @@ pub(crate) struct Plan {
     /// A sentence for each difference between the estates that the plan leaves to the operator.
     pub(crate) manual_follow_ups: Vec<String>,
     pub(crate) safety_gate: SafetyGate,
-    pub(crate) is_patch_night: bool,
+    pub(crate) kind: PlanKind,
+}
+
+impl Plan {
+    pub(crate) fn is_patch_night(&self) -> bool {
+        matches!(self.kind, PlanKind::Patch)
+    }
+
+    /// Returns true if the cluster ends with other settings than it began with.
+    pub(crate) fn changes_settings(&self) -> bool {
+        matches!(self.kind, PlanKind::Change)
+    }
+
+    /// Returns true if the step with this number follows the pause of a DR test.
+    pub(crate) fn is_on_way_back(&self, step: usize) -> bool {
+        let is_pause =
+            |one: &SimulatedStep| matches!(one.step.last_change().setting, Setting::ApplicationTest);
+        matches!(self.kind, PlanKind::DrTest(_)) && self.steps[..step - 1].iter().any(is_pause)
+    }
 }
 
 /// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
@@ -85,27 +114,35 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
         PlanGoal::ReachDesiredEstate { desired, renames } => {
             (desired.clone().with_releases_stated_for(&current), &renames[..])
         }
-        PlanGoal::PatchNodes { .. } => (current.clone(), &[][..]),
+        PlanGoal::PatchNodes { .. } | PlanGoal::TestDr { .. } => (current.clone(), &[][..]),
     };
     let start = LiveCluster::new(current, desired.clone())?;
     let desired = LiveCluster::new(desired, ClusterDescription::default())?;
 
     let differences = Differences::between(&start, &desired, renames)?;
-    let (tasks, can_undo_updates) = match goal {
+    let (kind, tasks) = match goal {
         PlanGoal::ReachDesiredEstate { .. } => {
-            (tasks::tasks_in_phases(&differences, order::complete_steps)?, true)
+            (PlanKind::Change, tasks::tasks_in_phases(&differences, order::complete_steps)?)
         }
-        PlanGoal::PatchNodes { can_be_removed, sets_modes_by_node } => {
-            (tasks::rolling_patch_tasks(&start, *sets_modes_by_node), *can_be_removed)
+        PlanGoal::PatchNodes { sets_modes_by_node, .. } => {
+            (PlanKind::Patch, tasks::rolling_patch_tasks(&start, *sets_modes_by_node))
+        }
+        PlanGoal::TestDr { to, roles } => {
+            let test = DrTest::choose(&start, to.as_deref(), roles)?;
+            let tasks = tasks::dr_test_tasks(&start, &test);
+            (PlanKind::DrTest(test), tasks)
         }
     };
     let order = Order::of(tasks, &differences);
+    let can_undo_updates = !matches!(goal, PlanGoal::PatchNodes { can_be_removed: false, .. });
     let mut rehearsal = Rehearsal::of(&order, &differences, can_undo_updates)?;
-    let is_patch_night = matches!(goal, PlanGoal::PatchNodes { .. });
-    if is_patch_night && order.blocked.is_none() {
+    if matches!(kind, PlanKind::Patch) && order.blocked.is_none() {
         rehearsal.add_patch_night(&start);
     }
-    let safety_gate = SafetyGate::evaluate(&differences, &order, &rehearsal);
+    let mut safety_gate = SafetyGate::evaluate(&differences, &order, &rehearsal);
+    if let PlanKind::DrTest(test) = &kind {
+        safety_gate.check_dr_test(test, &start, &order.steps, &rehearsal);
+    }
 
     let outages = order.workloads.outages(&order.steps);
     let steps =
@@ -129,7 +166,7 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
         manual_preparations: differences.manual_preparations,
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,
-        is_patch_night,
+        kind,
     })
 }
 

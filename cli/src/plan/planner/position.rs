@@ -41,6 +41,7 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
                     | Setting::ReplicaTaskDone(_)
                     | Setting::GroupTaskDone(_)
                     | Setting::CloudTaskDone(_)
+                    | Setting::ApplicationTest
             )
         })
         .collect();

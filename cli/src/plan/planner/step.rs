@@ -81,7 +81,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         Setting::Adapter(adapter) => (Kind::Node, &adapter.node),
         Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
         Setting::Witness => (Kind::Quorum, ""),
-        Setting::CloudTaskDone(_) => (Kind::Estate, ""),
+        Setting::CloudTaskDone(_) | Setting::ApplicationTest => (Kind::Estate, ""),
         Setting::Other { kind, name, .. } | Setting::ObjectName { kind, new: name, .. } => (*kind, name),
     }
 }
@@ -288,7 +288,12 @@ impl PlanStep {
     pub(crate) fn is_open_ended(&self) -> bool {
         let is_long = |setting: &Setting| {
             setting.serviced_node().is_some()
-                || matches!(setting, Setting::InstanceSetupOnNode { .. } | Setting::DiskFilesMoved { .. })
+                || matches!(
+                    setting,
+                    Setting::InstanceSetupOnNode { .. }
+                        | Setting::DiskFilesMoved { .. }
+                        | Setting::ApplicationTest
+                )
         };
         self.changes.iter().any(|change| is_long(&change.setting) || change.copies_databases())
             || !self.database_upgrades().is_empty()

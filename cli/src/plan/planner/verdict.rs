@@ -31,8 +31,8 @@ impl Plan {
             || self.outages.iter().any(|outage| outage.is_permanent)
             || !gate.overridable_blockers.is_empty();
         // A patch night is a question of `what-if` too, for which a person who installs updates is no condition.
-        let has_cautions =
-            !self.is_patch_night && (has_manual_steps || gate.warnings.iter().any(PlanWarning::is_condition));
+        let has_cautions = !self.is_patch_night()
+            && (has_manual_steps || gate.warnings.iter().any(PlanWarning::is_condition));
         let verdict = if is_unknown {
             Verdict::Unknown
         } else if has_conditions || has_cautions {
@@ -40,7 +40,7 @@ impl Plan {
         } else {
             Verdict::Yes
         };
-        if self.is_patch_night && gate.overridable_blockers.is_empty() {
+        if self.is_patch_night() && gate.overridable_blockers.is_empty() {
             verdict.max(of_moves)
         } else {
             verdict
@@ -57,7 +57,7 @@ impl Plan {
     /// quorum votes if the plan changes them.
     pub(crate) fn relevant_missing_facts(&self) -> Vec<UnknownSetting> {
         // The assessments of its moves have tried the other values of each fact.
-        if self.is_patch_night {
+        if self.is_patch_night() {
             return Vec::new();
         }
         let (start, estate) = (&self.initial_cluster, self.initial_cluster.estate());

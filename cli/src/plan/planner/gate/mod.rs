@@ -2,6 +2,7 @@
 
 mod clients;
 mod cloud;
+mod dr_test;
 mod moves;
 mod names;
 mod ports;

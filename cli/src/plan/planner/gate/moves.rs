@@ -7,10 +7,12 @@ use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::scenario::Action;
+use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::MissingEvidence;
+use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 
 use super::SafetyGate;
-use super::reasons::{PlanUncertainty, PlanWarning};
+use super::reasons::{DnsWait, PlanUncertainty, PlanWarning};
 use crate::plan::planner::rehearsal::moves::RoleMoveAssessment;
 
 impl SafetyGate {
@@ -27,11 +29,45 @@ impl SafetyGate {
                 self.warnings.push(caution);
             }
         }
+        self.add_dns_waits(moves);
         for uncertainty in moves.iter().flat_map(RoleMoveAssessment::uncertainties) {
             if !self.uncertainties.contains(&uncertainty) {
                 self.uncertainties.push(uncertainty);
             }
         }
+    }
+
+    /// Adds one warning for all names whose clients wait equally long.
+    fn add_dns_waits(&mut self, moves: &[RoleMoveAssessment]) {
+        let mut waits: Vec<(DnsWait, BTreeSet<String>)> = Vec::new();
+        for one in moves {
+            for name in one.assessment.effects.names_with_new_address.iter().map(|id| one.resource_name(*id))
+            {
+                let wait = dns_wait(&one.cluster, &name);
+                match waits.iter_mut().find(|(known, _)| *known == wait) {
+                    Some((_, names)) => names.extend([name]),
+                    None => waits.push((wait, BTreeSet::from([name]))),
+                }
+            }
+        }
+        for (wait, names) in waits {
+            self.warnings.push(PlanWarning::AddressInNewSubnet { names: names.into_iter().collect(), wait });
+        }
+    }
+}
+
+fn dns_wait(cluster: &LiveCluster, name: &str) -> DnsWait {
+    let read = |key| {
+        let setting = Setting::from_key(name, key);
+        match cluster.read(&setting) {
+            Value::Number(number) if cluster.is_known(&setting) => u64::try_from(number).ok(),
+            _ => None,
+        }
+    };
+    match (read(Key::RegisterAllProvidersIp), read(Key::HostRecordTtl)) {
+        (Some(1..), _) => DnsWait::AllRegistered,
+        (Some(0), Some(seconds)) => DnsWait::Cached(Millis::seconds(seconds)),
+        _ => DnsWait::Unknown,
     }
 }
 
@@ -64,12 +100,6 @@ impl RoleMoveAssessment {
             resource: self.resource_name(failure.resource),
             node: self.node_name(failure.node),
         }));
-        all.extend(
-            effects
-                .names_with_new_address
-                .iter()
-                .map(|name| PlanWarning::AddressInNewSubnet(self.resource_name(*name))),
-        );
         all.extend(
             effects.pending_failbacks.iter().map(|role| PlanWarning::PendingFailback(self.role_name(*role))),
         );

@@ -44,6 +44,11 @@ pub(crate) enum HardPlanBlocker {
     ReleaseCannotFollow(ReleaseObstacle),
     /// No statement of SQL Server can make a change, as this sentence says.
     NoStatement(String),
+    /// A DR test would upgrade the databases of a role on this node.
+    NoFailback {
+        role: String,
+        node: String,
+    },
 }
 
 /// A harmful effect that blocks a change plan, unless `--override` accepts it.
@@ -207,8 +212,17 @@ pub(crate) enum PlanWarning {
         resource: String,
         node: String,
     },
-    /// A network name gets an address in another subnet.
-    AddressInNewSubnet(String),
+    /// These network names get an address in another subnet.
+    AddressInNewSubnet {
+        names: Vec<String>,
+        wait: DnsWait,
+    },
+    /// From `step` to `until`, the commits of these groups wait for a replica at another site.
+    RemoteCommitsMeanwhile {
+        step: usize,
+        until: usize,
+        groups: Vec<String>,
+    },
     /// From this step until a later one removes one of them, two resources share what should be their own.
     TemporaryDuplicate {
         step: usize,
@@ -255,6 +269,16 @@ impl PlanWarning {
                 | PlanWarning::Group { warning: GroupWarning::BasicBackupPriority(_), .. }
         )
     }
+}
+
+/// How long clients need to find a name that has moved to another subnet.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum DnsWait {
+    /// DNS has all addresses, and a client may try the offline one first (`ag:AG-84`).
+    AllRegistered,
+    /// DNS had only the old address, which clients keep for this time (`ag:AG-85`).
+    Cached(Millis),
+    Unknown,
 }
 
 /// What a plan costs an availability group or its clients.

@@ -4,6 +4,7 @@
 mod cloud;
 mod cluster;
 pub(super) mod disks;
+mod dr_test;
 mod groups;
 mod instances;
 mod listeners;
@@ -25,6 +26,7 @@ use callboard_validator::words::names::folded;
 use callboard_validator::words::names::same_name;
 
 use self::disks::DiskChanges;
+pub(super) use self::dr_test::dr_test_tasks;
 pub(super) use self::patch::rolling_patch_tasks;
 pub(super) use self::phases::tasks_in_phases;
 use super::differences::Differences;

@@ -25,10 +25,12 @@ use crate::plan::planner::protection::Protection;
 use crate::text::phrases::to_sentence;
 use crate::text::side_effects::Cure;
 
-const TO_SYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(AvailabilityMode::SynchronousCommit);
-const TO_ASYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(AvailabilityMode::AsynchronousCommit);
+pub(super) const TO_SYNCHRONOUS_COMMIT: ModeChange =
+    ModeChange::Availability(AvailabilityMode::SynchronousCommit);
+pub(super) const TO_ASYNCHRONOUS_COMMIT: ModeChange =
+    ModeChange::Availability(AvailabilityMode::AsynchronousCommit);
 const TO_AUTOMATIC_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Automatic);
-const TO_MANUAL_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Manual);
+pub(super) const TO_MANUAL_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Manual);
 
 pub(super) fn replica_task(
     group: AvailabilityGroupView<'_>,
@@ -68,14 +70,17 @@ pub(super) fn replica_task(
     )
 }
 
-pub(super) fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeChange) -> Task {
-    let from = match to {
+pub(super) fn opposite_mode(mode: ModeChange) -> ModeChange {
+    match mode {
         TO_SYNCHRONOUS_COMMIT => TO_ASYNCHRONOUS_COMMIT,
         TO_ASYNCHRONOUS_COMMIT => TO_SYNCHRONOUS_COMMIT,
         TO_AUTOMATIC_FAILOVER => TO_MANUAL_FAILOVER,
         TO_MANUAL_FAILOVER => TO_AUTOMATIC_FAILOVER,
-    };
-    replica_task(group, replica, ReplicaOperation::SetMode { from, to })
+    }
+}
+
+pub(super) fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeChange) -> Task {
+    replica_task(group, replica, ReplicaOperation::SetMode { from: opposite_mode(to), to })
 }
 
 pub(super) fn failover_task(group: AvailabilityGroupView<'_>, node: &str) -> Task {

@@ -1,0 +1,51 @@
+//! Completes a fresh export with what an earlier estate knows and the export does not show.
+
+use std::sync::Arc;
+
+use super::description::{ClusterDescription, Kind};
+use crate::document::keys::{ChangedBy, Key};
+
+impl ClusterDescription {
+    /// Returns a copy that takes from `earlier` the settings that were not collected: the keys under `unknown`,
+    /// the replicas if it lists none, and the registries that it lacks.
+    #[doc(hidden)]
+    pub fn with_unread_settings_from(&self, earlier: &ClusterDescription) -> ClusterDescription {
+        let mut completed = self.with_keys_from(earlier, |name, key| {
+            self.is_marked_unknown(name, key) || key == Key::Replicas && !self.has_explicit_value(name, key)
+        });
+        for (node, registry) in earlier.registries.iter().filter(|(node, _)| self.has(Kind::Node, node)) {
+            completed.registries.entry(node.clone()).or_insert_with(|| Arc::clone(registry));
+        }
+        completed
+    }
+
+    /// Returns a copy that takes from `earlier` the keys that are no settings of Windows, such as times,
+    /// clients and promises, unless it has its own.
+    #[doc(hidden)]
+    pub fn with_annotations_from(&self, earlier: &ClusterDescription) -> ClusterDescription {
+        self.with_keys_from(earlier, |name, key| {
+            let is_about_source = matches!(key, Key::FromAnswers | Key::OnlyAvailabilityGroups | Key::ReadAt);
+            key.row().changed_by == ChangedBy::Nobody
+                && !is_about_source
+                && !self.has_explicit_value(name, key)
+        })
+    }
+
+    fn with_keys_from(
+        &self,
+        earlier: &ClusterDescription,
+        is_missing: impl Fn(&str, Key) -> bool,
+    ) -> ClusterDescription {
+        let mut completed = self.clone();
+        for (kind, name) in self.objects.keys().filter(|id| earlier.objects.contains_key(id)) {
+            let is_listed = |key: Key| Kind::NAMED.iter().any(|named| named.table_key() == Some(key));
+            for key in kind.keys().filter(|key| !is_listed(*key) && is_missing(name, *key)) {
+                if !earlier.is_marked_unknown(name, key) {
+                    completed.set_and_mark_known(name, key, earlier.value(name, key).clone());
+                }
+            }
+        }
+        completed.file_contents.extend(earlier.file_contents.clone());
+        completed
+    }
+}
