@@ -12,7 +12,8 @@ Invoke-Callboard import --collector -o "$folder/collect.ps1"
 Invoke-Callboard hop shipped:iis-to-sql-server --collector -o "$folder/collect-chain.ps1"
 Invoke-Callboard plan shipped:k2-before shipped:k2 -o "$folder/ssis.json"
 Invoke-Callboard plan shipped:two-data-centers --change patch -o "$folder/patch.json"
-foreach ($plan in 'ssis', 'patch') { Invoke-Callboard apply "$folder/$plan.json" --backend script -o "$folder/$plan" }
+Invoke-Callboard plan shipped:two-data-centers --change dr-test -o "$folder/dr-test.json"
+foreach ($plan in 'ssis', 'patch', 'dr-test') { Invoke-Callboard apply "$folder/$plan.json" --backend script -o "$folder/$plan" }
 
 $mistakes = foreach ($script in Get-ChildItem $folder -Recurse -Filter *.ps1) {
     $errors = $null

@@ -27,3 +27,16 @@ jobs:
         shell: powershell
         run: .\.ci\run-collectors.ps1 -Program .\target\debug\callboard.exe
       - run: cargo test --locked --workspace
+  sql-server:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { tag: 2017-latest, collation: SQL_Latin1_General_CP1_CI_AS }
+          - { tag: 2025-latest, collation: Latin1_General_100_CS_AS }
+    steps:
+      - uses: actions/checkout@v4
+      - run: cargo build --locked
+      - name: Run the read-only T-SQL against an availability group of two containers
+        run: tests/sql-server/containers.sh target/debug/callboard ${{ matrix.tag }} ${{ matrix.collation }}

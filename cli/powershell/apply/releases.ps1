@@ -1,4 +1,4 @@
-# ---- Releases ----------------------------------------------------------------
+# ---- Versions ----------------------------------------------------------------
 
 function Read-WindowsRelease([string]$Node) {
     $build = [string](Find-Node $Node).BuildNumber
@@ -25,6 +25,15 @@ function Read-SqlRelease([string]$Node, [string[]]$Services) {
         else { return }
     }
     $found | Sort-Object | Select-Object -First 1
+}
+
+function Read-TargetRelease([string]$Resource, [string]$Node, [string]$Service, [string]$Expected) {
+    # For the move of a failover cluster instance.
+    $owner = (Find-Resource $Resource).OwnerNode.Name
+    $target, $current = $Node, $owner | ForEach-Object { try { [string](Read-SqlRelease $_ $Service) } catch { '' } }
+    if ($target -and $current) { return Compare-Version $target $current $owner $Expected }
+    $Run.Notes += "Not checked: whether $Node has the right SQL Server version for $Resource. The path of the service $Service could not be read on both nodes."
+    $Expected
 }
 
 # ---- Subnets -----------------------------------------------------------------

@@ -1,17 +1,19 @@
 [CmdletBinding(SupportsShouldProcess = $true)]
 param(
-    # Run only the next step, then stop. With -Undo: take back only the last one.
+    # Run only the next step, then stop. With -Undo: roll back only the last one.
     [switch]$Step,
-    # Take back what was changed, as far as there is a way back.
+    # Roll back what was changed, as far as that is possible.
     [switch]$Undo,
-    # You have done what the last run asked for and cannot check.
+    # Confirm the manual step or check that the last run asked for.
     [switch]$Done,
     # Print the result as JSON (apply/1) instead of text.
     [switch]$Json,
-    # Run the T-SQL statements of the plan too. Without this, they are your steps.
+    # Run the T-SQL statements of the plan too. Without this, they are manual steps.
     [switch]$RunSql,
     # The longest wait for a replica that is catching up.
-    [ValidateRange(0, 10000)][int]$WaitMinutes = 120
+    [ValidateRange(0, 10000)][int]$WaitMinutes = 120,
+    # Repeat a DR test that has finished. The script prints the number to give.
+    [int]$TestRun
 )
 
 function Text([string]$Escaped) {
@@ -22,7 +24,7 @@ function Text([string]$Escaped) {
 #==============================================================================
 # THE PLAN. No later part of this file depends on it, though unused ones are left out.
 # Each change has a command that reads the setting, one that makes the change (Do),
-# and one that takes it back (Undo). Work and UndoWork are T-SQL, or your tasks.
+# and one that rolls it back (Undo). Work and UndoWork are T-SQL, or manual tasks.
 # Without From, the step has just made the object. Without To, the step removes it.
 # Also and Effects: what else changes with it, in Windows and in SQL Server.
 # Requires must be true right before a step, and Results after it.
@@ -31,10 +33,10 @@ function Text([string]$Escaped) {
 
 #OPTIONAL#
 #==============================================================================
-# THE RUNNER (version 4). It knows nothing of any plan. Start with Invoke-Plan.
-# It reads a setting, changes it, and reads it again. It relies on no log: each time
-# it starts, it asks the cluster how far the plan has come. So after a kill, even
-# within a step, the same command goes on with the first change that is not made.
+# THE RUNNER (version 5). It knows nothing of any plan. Start with Invoke-Plan.
+# It reads a setting, changes it, and reads it again. Each time it starts, it asks
+# the cluster how far the plan has got. So after a kill, even within a step, the same
+# command continues with the first change that is not made.
 #==============================================================================
 $ErrorActionPreference = 'Stop'
 Set-StrictMode -Off      # whatever your own session uses
@@ -51,6 +53,10 @@ $Run = @{
     Began       = $false        # true as soon as a command may have changed something
     Current     = $Steps[-1]    # the step that runs now, or ran last
     Standing    = 0             # so many steps are done, counted from the first
+    Earliest    = 0             # so many changes are known to have been made
+    Position    = 0             # so many changes are made
+    IsWithin    = $false        # true while a change may be partly made
+    Sent        = @()           # the steps for which this run has sent a command or statement
     SilentNodes = @()           # nodes that do not answer
     Details     = @()           # lines that follow the reason in the last message
     Notes       = @()           # lines at its end
@@ -73,12 +79,15 @@ function Invoke-Plan {
     Assert-Place
     $settings = @((New-SettingTable $Changes).Values)
     if ($Plan.HasWork) { Read-Mark $Changes }
-    $made = Find-Position $settings
+    if ($Plan.IsDrTest) { Open-Test }
+    $made = $Run.Position = Find-Position $settings
+    if ($Plan.IsDrTest) { Register-Test $made }
+    $Run.IsWithin = Test-Partly $Changes[$made]
     $Run.Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
     $Run.Current = $Steps[[Math]::Min($Run.Standing, $Steps.Count - 1)]
-    if ($Undo) { Assert-WayBack $made } else { Assert-Ready $settings $made }
+    if ($Undo) { Assert-Rollback $made } else { Assert-Ready $settings $made }
     Say $Plan.Title
-    $checked = if ($Plan.Cluster) { 'as the plan expects it' } else { 'whose objects fit the plan. The plan names no cluster' }
+    $checked = if ($Plan.Cluster) { 'as the plan expects it' } else { 'and its objects match the plan, which names no cluster' }
     Say "Checked: this is the cluster $((Get-Cluster).Name), $checked. $made of $($Changes.Count) changes are made."
 
     $order = $Steps
@@ -103,23 +112,22 @@ function Assert-Ready($Settings, [int]$Made) {
     $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql -and $_.Course[-1].Number -gt $Made })
     if ($unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
     if ($Plan.HasWork -and $Made -lt $Changes.Count) { Assert-SqlAccess -IsStart:($Made -eq 0) }
-    if ($Plan.HasWork) { Assert-Confirmed $Changes $Made }
-    $isWithinChange = Test-Partly $Changes[$Made]
-    $needs = @($Plan.Needs | Where-Object { -not $_.OnlyAtStart -or ($Made -eq 0 -and -not $isWithinChange) })
+    if ($Plan.HasWork) { Assert-Signoff $Made; Assert-Confirmed $Changes $Made }
+    $needs = @($Plan.Needs | Where-Object { -not $_.OnlyAtStart -or ($Made -eq 0 -and -not $Run.IsWithin) })
     if ($Made -lt $Changes.Count) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' 'start' -IsStart }
     if ($Made -gt 0) { Resume-Change $Changes[$Made - 1] }
     # The last run may have been killed between the last change of a step and the check of its results.
     $last = $Steps | Where-Object { $_.Changes[-1].Number -eq $Made }
-    if (-not $last -or $isWithinChange) { return }
+    if (-not $last -or $Run.IsWithin) { return }
     $Run.Current = $last
-    Assert-Fact $last.Results 3 "Step $($last.Id) does not have the result that was rehearsed." "after step $($last.Id)" -IsResult
+    Assert-Fact $last.Results 3 "Step $($last.Id) did not have the expected result." "after step $($last.Id)" -IsResult
 }
 
-function Assert-WayBack([int]$Made) {
+function Assert-Rollback([int]$Made) {
     $passed = $Steps | Where-Object { $_.NoReturn -and $_.Changes[0].Number -le $Made } | Select-Object -Last 1
     if ($passed) {
         $Run.Current = $passed
-        Stop-Run 1 "This step was the point of no return, so nothing is taken back: $($passed.NoWayBack)."
+        Stop-Run 1 "This step was the point of no return, so nothing is rolled back: $($passed.NoWayBack)."
     }
     if ($Plan.HasWork -and $Made -gt 0) { Assert-SqlAccess }
 }
@@ -132,22 +140,29 @@ function Invoke-Step($s, $Due) {
     $about = if ($Undo -or $s.ByPerson) { '' } else { " (about $($s.Seconds) s)" }
     Say "$(Get-Date -Format 'HH:mm:ss')  $(Get-Title)$about"
 
-    if ($Undo -and $s.NoWayBack) { Stop-Run 1 "There is no way back from this step: $($s.NoWayBack)." }
+    if ($Undo -and $s.NoWayBack) { Stop-Run 1 "This step cannot be rolled back: $($s.NoWayBack)." }
     if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
     # A step that has begun no longer meets its conditions. A preview makes none of the changes that later ones rely on.
     $isBegun = $Due.Count -lt $s.Changes.Count -or (Test-Doubtful $Due[0])
     if (-not $isBegun -and -not ($Preview -and $Result.changed)) {
         $facts = if ($Undo) { $s.UndoRequires } else { $s.Requires }
-        Assert-Fact $facts 3 "The cluster is not as it was rehearsed for step $($s.Id)." "for step $($s.Id)"
+        Assert-Fact $facts 3 "The cluster does not meet the conditions for step $($s.Id)." "for step $($s.Id)"
     }
     if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
+    $isTimed = $s.IsMove -and -not $Undo -and -not $Preview
+    if ($isTimed) { Start-Timer $s }
     foreach ($change in $Due) {
         if ($Undo) { $way = @{ Command = $change.Undo; Work = $change.UndoWork; From = $change.To; To = $change.From } }
         else { $way = @{ Command = $change.Do; Work = $change.Work; From = $change.From; To = $change.To } }
         # A change with neither goes away together with the object that it belongs to.
         if ($way.Command -or $way.Work) { Invoke-Change $change $way $report }
+        if (-not $Preview) { $Run.Position = $change.Number - [int][bool]$Undo; $Run.IsWithin = $false }
     }
-    if (-not $Preview -and -not $Undo) { Assert-Fact $s.Results 1 'The commands worked, but the result is not as planned.' "after step $($s.Id)" -IsResult }
+    if ($isTimed) { Stop-Timer $s }
+    if (-not $Preview -and -not $Undo) {
+        if ($s.Signoff) { Assert-Signoff $Run.Position }
+        Assert-Fact $s.Results 1 'The commands succeeded, but the result is not as planned.' "after step $($s.Id)" -IsResult
+    }
     if (-not $Preview) { $report.outcome = if ($Undo) { 'undone' } else { 'done' } }
     $report.seconds = [int]((Get-Date) - $start).TotalSeconds
     $Run.Standing = if ($Undo) { $s.Id - 1 } else { $s.Id }
@@ -168,6 +183,12 @@ function Invoke-Change($Change, $Way, $Report) {
     $Report.after += "$($Change.What): $($Way.To)"
 }
 
+function Register-Command {
+    # Called right before anything is sent that may change the cluster, so that the last lines can list it.
+    $Run.Began = $Run.IsWithin = $true
+    if ($Run.Sent -notcontains $Run.Current) { $Run.Sent += $Run.Current }
+}
+
 function Confirm-Change([string]$What, [string]$How, [string]$Question) {
     $ConfirmPreference = $Confirmation
     $PSCmdlet.ShouldProcess($What, "$What`n$How", $Question)
@@ -178,21 +199,23 @@ function Resume-Change($Change) {
     if ($Preview -or -not $Change.Resumable) { return }
     $s = $Steps | Where-Object { $_.Changes[-1].Number -ge $Change.Number } | Select-Object -First 1
     if (-not (Compare-Fact $s.Results) -or -not (Confirm-Change $Change.What $Change.Do 'Finish this change?')) { return }
-    if (& $Change.Do) { $Run.Began = $true; $Run.Current = $s; $Result.changed = $true }
+    if (& $Change.Do) { $Run.Began = $true; $Run.Current = $s; $Run.Sent += $s; $Result.changed = $true }
 }
 
 function Set-Setting($Change, $Way) {
     $now = Read-Setting $Change
     if (Test-Same $now $Way.To) { return }
     if ($Way.From -and -not (Test-Same $now $Way.From) -and -not (Test-DrainFailed $now)) {
-        throw "$($Change.What) was $($Way.From). Somebody has just made it $now."
+        throw "$($Change.What) was $($Way.From), but has just changed to $now."
     }
-    $Run.Began = $true
+    $sent = $Run.Sent
+    Register-Command
     $answer = 'The command reported no error.'
     try { & $Way.Command | Out-Null }
     catch {
-        if ($Result.exit) { throw } # The command itself ended the run.
-        $answer = "The command answered: $($_.Exception.Message)"
+        if ($Result.exit -eq 3010) { $Run.Sent = $sent; $Run.IsWithin = $false }      # It only asked for a manual step.
+        if ($Result.exit) { throw }
+        $answer = "The command reported: $($_.Exception.Message)"
     }
     # The cluster decides whether it worked: an answer can get lost after the change was made.
     $now = Read-Setting $Change
@@ -203,25 +226,25 @@ function Set-Setting($Change, $Way) {
     }
 }
 
-# ---- Is this the right place, and how far has the plan come? ------------------
+# ---- Is this the right place, and how far has the plan got? ------------------
 
 function Assert-Place {
     if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage') {
         Stop-Run 2 'This server restricts scripts (Constrained Language Mode). Sign this file with a certificate that the server trusts.'
     }
     if (-not (Get-Service -Name 'ClusSvc' -ErrorAction SilentlyContinue | Where-Object { [string]$_.Status -eq 'Running' })) {
-        Stop-Run 2 "The Cluster service does not run on ${env:COMPUTERNAME}. Run this file on a node of the cluster $($Plan.Cluster)."
+        Stop-Run 2 "The Cluster service is not running on ${env:COMPUTERNAME}. Run this file on a node of the cluster $($Plan.Cluster)."
     }
     # These identifiers mean High and System integrity, in every language of Windows.
     if (-not (whoami.exe /groups | Where-Object { $_ -match 'S-1-16-(12288|16384)' })) {
-        Stop-Run 2 'Administrator rights are missing. Start Windows PowerShell with "Run as administrator".'
+        Stop-Run 2 'Administrator rights are required. Start Windows PowerShell with "Run as administrator".'
     }
     if ($RunSql -and $Plan.NoRunSql) {
-        Stop-Run 2 'This plan was approved when the script could not yet run T-SQL. Run it without -RunSql, or make the plan again.'
+        Stop-Run 2 'This plan was approved without its T-SQL statements. Run it without -RunSql, or make a new plan.'
     }
     $cluster = Get-Cluster
     if ($cluster.PSObject.TypeNames[0] -like 'Deserialized.*') {
-        Stop-Run 2 'This is PowerShell 7. It changes only copies of the cluster objects. Use Windows PowerShell (powershell.exe).'
+        Stop-Run 2 'This is PowerShell 7, which changes only copies of the cluster objects. Use Windows PowerShell (powershell.exe).'
     }
     if (($Plan.Cluster -and -not (Test-Same $cluster.Name $Plan.Cluster)) -or ($Plan.ClusterId -and -not (Test-Same $cluster.Id $Plan.ClusterId))) {
         Stop-Run 3 "This is the cluster $($cluster.Name), $($cluster.Id). The plan is for $($Plan.Cluster), $($Plan.ClusterId)."
@@ -244,7 +267,7 @@ function Find-Position($Settings) {
     Read-All $Settings
     $fitting = @()
     $nearest = $null
-    foreach ($point in 0..$Changes.Count) {
+    foreach ($point in $Run.Earliest..$Changes.Count) {
         $wrong = @(Compare-Point $Changes $Settings $point -AllowHalfDone -AllowFailedDrain)
         if ($wrong.Count -eq 0) { $fitting += $point }
         elseif ($null -eq $nearest -or $wrong.Count -lt $nearest.Count) { $nearest = $wrong }
@@ -252,12 +275,13 @@ function Find-Position($Settings) {
     if ($fitting.Count -eq 0) {
         $Result.differences = $nearest
         $Run.Details = 'An earlier run may have made some of the changes. If a node is restarting, wait until it is back.'
-        Stop-Run 3 'The cluster is not as this plan expects it.'
+        Stop-Run 3 'The cluster does not match any stage of this plan.'
     }
+    if ($Plan.IsDrTest) { $fitting = @(Select-TestPoint $fitting) }
     $best = @(Select-Position $Changes $fitting)
     $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql })
     if ($best.Count -gt 1 -and $unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
-    # If several still fit, as after a failed drain, the changes in doubt are made again, or taken back.
+    # If several still fit, as after a failed drain, the changes in doubt are made again, or rolled back.
     $made = if ($Undo) { $best[-1] } else { $best[0] }
     if ($Plan.HasWork) { Update-Position $Changes $made $fitting } else { $made }
 }
@@ -292,22 +316,23 @@ function Complete-Plan($Settings) {
     $standing = $Run.Standing
     $made = @($Steps | Where-Object { $_.Id -le $standing } | ForEach-Object { $_.Changes }).Count
     $Result.differences = @(Compare-Point $Changes $Settings $made -AllowFailedDrain:(-not $Run.Began))
-    if ($Result.differences.Count -gt 0) { Stop-Run 1 'All commands worked, but the cluster is not as planned.' }
+    if ($Result.differences.Count -gt 0) { Stop-Run 1 'All commands succeeded, but the cluster is not as planned.' }
 
     if ($Plan.HasWork) { Add-Unverified $Changes }
     $unchecked = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql } | ForEach-Object { "Not checked. $($_.Problem)" })
     if ($standing -eq 0) {
-        Assert-Fact $Plan.UndoProofs 1 'All steps are taken back, but the cluster is not as it was.' 'at the end'
-        $lost = @($Steps | ForEach-Object { $_.NotRestored } | Where-Object { $_ } | ForEach-Object { "Not restored, if its step was made: $_." })
-        return Write-End (@('UNDONE. Every setting of the plan is as it was before step 1.') + $lost + $unchecked)
+        Assert-Fact $Plan.UndoProofs 1 'All steps are rolled back, but the cluster is not in its original state.' 'at the end'
+        $lost = @($Steps | ForEach-Object { $_.NotRestored } | Where-Object { $_ } | ForEach-Object { "Not restored, if its step ran: $_." })
+        return Write-End (@('UNDONE. Every setting of the plan has its original value.') + (Get-Summary) + $lost + $unchecked)
     }
     if ($standing -lt $Steps.Count) {
         $next = if ($Undo) { $Steps[$standing - 1] } else { $Steps[$standing] }
-        return Write-End "Done up to step $standing of $($Steps.Count). $(Get-Standing)", "The same command goes on with step $($next.Id): $($next.Title)"
+        return Write-End "Done up to step $standing of $($Steps.Count). $(Get-Standing)", (Get-Summary), "The same command continues with step $($next.Id): $($next.Title)"
     }
     Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.' 'at the end'
-    $lines = @("DONE. $(Get-Standing)")
-    if (-not $Steps[-1].NoWayBack) { $lines += Get-WayBack }
+    if ($Plan.IsDrTest) { return Write-End (@(Complete-Test) + $unchecked) }
+    $lines = @("DONE. $(Get-Standing)") + (Get-Summary)
+    if (-not $Steps[-1].NoWayBack) { $lines += Get-Rollback }
     Write-End ($lines + $unchecked)
 }
 
@@ -319,6 +344,7 @@ function Stop-Run([int]$Exit, [string]$Why) {
 
 function Request-Person([string]$Task) {
     # For what this script cannot do, such as restarting the node that it runs on.
+    if ($Run.Current.Signoff -and -not $Undo) { $Task += Request-Signoff }
     $Result.restart_required = $true
     $Result.steps[$Run.Current.Id - 1].outcome = 'waiting'
     Stop-Run 3010 $Task
@@ -327,53 +353,60 @@ function Request-Person([string]$Task) {
 function Write-Stop([string]$Why) {
     $lines = @($Why) + @($Run.Details | Where-Object { $_ })
     foreach ($d in $Result.differences) { $lines += "  $($d.setting): should be '$($d.expected)', is '$($d.found)'" }
+    $state = @(Get-Summary) + "Now:              $(Get-Standing)"
     if ($Result.exit -in 2, 3) {
-        if ($Result.differences.Count -gt 0) { $lines += 'Put this back and run the same command again, or make a new plan.' }
-        $head = if ($Run.Began -or $Run.Standing) { "STOPPED. $(Get-Title)", "Now:              $(Get-Standing)" } else { 'NOT STARTED. Nothing was changed in this run.' }
-        return Write-End (@($head) + $lines + 'checklist.md has the same steps by hand.')
+        if ($Result.differences.Count -gt 0) { $lines += 'Correct this and run the same command again, or make a new plan.' }
+        $lines = if ($Run.Began -or $Run.Position) { @("STOPPED. $(Get-Title)") + $lines + $state } else { @('NOT STARTED. Nothing was changed in this run.') + $lines }
+        return Write-End ($lines + 'checklist.md has the same steps as a manual procedure.')
     }
-    if ($Undo -and $Run.Current.NoWayBack) {
-        return Write-End (@("STOPPED. $(Get-Title)") + $lines + "Now:              $(Get-Standing)" + "To go forward:    $File")
-    }
+    $forward = "To go forward:    $File"
+    if ($Undo -and $Run.Current.NoWayBack) { return Write-End (@("STOPPED. $(Get-Title)") + $lines + $state + $forward) }
     if ($Run.Current.NoReturn -and $Run.Standing -lt $Run.Current.Id) { $lines += "This step is the point of no return: $($Run.Current.NoWayBack)." }
-    if ($Result.exit -eq 3010) { $head = 'YOUR TURN'; $first = 'do this' }
-    else {
-        $head = 'STOPPED'; $first = 'remove the cause'
-        $lines += "Often the cause:  $($Run.Current.Risk)"
-    }
-    $other = if ($Undo) { "To go forward:    $File" } else { Get-WayBack }
-    Write-End (@("$head. $(Get-Title)") + $lines + @(
-            "Now:              $(Get-Standing)"
-            "To go on:         $first, then run the same command again. It continues where it stopped."
-            $other
-        ))
+    $head, $first = if ($Result.exit -eq 3010) { 'YOUR TURN', 'do this' } else { 'STOPPED', 'fix the cause' }
+    # The usual cause is that of a command that fails, not of a check.
+    if ($head -eq 'STOPPED' -and $Run.IsWithin) { $lines += "Usual cause:      $($Run.Current.Risk)" }
+    $next = "To continue:      $first, then run the same command again. It resumes where it stopped."
+    Write-End (@("$head. $(Get-Title)") + $lines + $state + $next + $(if ($Undo) { $forward } else { Get-Rollback }))
 }
 
-function Get-WayBack {
-    $passed = $Steps | Where-Object { $_.NoReturn -and $_.Id -le $Run.Standing } | Select-Object -Last 1
-    if ($passed) { return "No way back:      step $($passed.Id) was the point of no return." }
-    $last = $Steps | Where-Object { $_.NoWayBack -and $_.Id -le $Run.Standing } | Select-Object -Last 1
-    "To go back:       $File -Undo$(if ($last) { ". It stops at step $($last.Id), which has no way back." })"
+function Get-Summary {
+    if (-not $Run.Sent) { return 'This run:         changed nothing.' }
+    $did, $began = if ($Undo) { 'rolled back', 'began to roll back' } else { 'ran', 'began' }
+    if (-not $Result.exit) { return "This run:         $did step $($Run.Sent.Id -join ', ')." }
+    foreach ($s in $Run.Sent) {
+        $isWhole = if ($Undo) { $Run.Position -lt $s.Changes[0].Number } else { $Run.Position -ge $s.Changes[-1].Number }
+        "This run:         $(if ($isWhole) { $did } else { $began }) step $($s.Id): $($s.Title)"
+    }
+}
+
+function Get-Rollback {
+    $begun = @($Steps | Where-Object { $_.Changes[0].Number -le $Run.Position })
+    $passed = $begun | Where-Object { $_.NoReturn } | Select-Object -Last 1
+    if ($passed) { return "No rollback:      step $($passed.Id) was the point of no return." }
+    $last = $begun | Where-Object { $_.NoWayBack } | Select-Object -Last 1
+    "To roll back:     $File -Undo$(if ($last) { ". It stops at step $($last.Id), which cannot be rolled back." })"
 }
 
 function Write-End([string[]]$Lines) {
     $Lines += @($Run.Notes | Select-Object -Unique)
     if ($Plan.HasWork) { $Lines += @(Get-SqlNote) }
-    if ($Plan.Override) { $Lines += "The gate is overridden: $($Plan.Override)" }
+    if ($Plan.Override) { $Lines += "The plan was blocked, and that was overridden: $($Plan.Override)" }
     Say ''
     foreach ($line in $Lines) { Say $line }
     $Result.message = $Lines -join "`n"
 }
 
 function Get-Title {
-    $word = if ($Undo) { 'Take back step' } else { 'Step' }
+    $word = if ($Undo) { 'Roll back step' } else { 'Step' }
     "$word $($Run.Current.Id) of $($Steps.Count): $($Run.Current.Title)"
 }
 
 function Get-Standing {
-    # Whatever stopped the step may have done more, so this must not pass for a reading.
-    $rehearsed = if ($Run.Standing) { $Steps[$Run.Standing - 1].Now } else { $Plan.Now }
-    "$rehearsed (As rehearsed. Get-ClusterResource shows the real state.)"
+    $text = "$($Run.Position) of $($Changes.Count) changes are made."
+    if ($Run.IsWithin) { $text += if ($Undo) { ' One may be partly rolled back.' } else { ' One more may be partly made.' } }
+    # Whatever stopped the step may have done more, so the rehearsed state must not pass for a reading.
+    $last = $Steps | Where-Object { $_.Changes[-1].Number -le $Run.Position } | Select-Object -Last 1
+    if ($last) { "$text Expected after step $($last.Id): $($last.Now) Get-ClusterResource shows the real state." } else { $text }
 }
 
 # ---- Names -------------------------------------------------------------------

@@ -116,7 +116,7 @@ filter Set-Address([string]$Value, [string]$Network, [string]$Mask) {
     if (-not $all.SubnetMask) { $all.Remove('SubnetMask') }
     if (($_ | Read-Parameter 'EnableDhcp') -eq 1) {
         $all.EnableDhcp = 0
-        $Run.Notes += "$($_.Name) no longer uses DHCP. -Undo does not switch it on again."
+        $Run.Notes += "$($_.Name) no longer uses DHCP. -Undo does not enable it again."
     }
     $_ | Set-ClusterParameter -Multiple $all
 }
@@ -237,62 +237,23 @@ function Set-ServiceState([string]$Node, [string]$Service, [string]$To) {
     } $Service, $To
 }
 
-function Read-Registry([string]$Node, [string]$Key, [string]$Name, [string[]]$Planned) {
-    Select-Planned $Planned (Invoke-OnNode $Node {
-        param($Path, $Name)
-        if (-not (Test-Path -LiteralPath $Path)) { return }
-        foreach ($option in 'DoNotExpandEnvironmentNames', 'None') {
-            $value = (Get-Item -LiteralPath $Path).GetValue($Name, $null, $option)
-            if ($value -is [long]) { $value = [BitConverter]::GetBytes($value) }
-            if ($value -is [int]) { $value -band 4294967295 }
-            elseif ($value -is [byte[]]) { [BitConverter]::ToString($value) -replace '-' }
-            else { $value -join "`n" }
-        }
-    } "HKLM:\$Key", $Name)
-}
-
-function Set-Registry([string]$Node, [string]$Key, [string]$Name, [string]$Type, [string]$To) {
-    # Changes the value only. A key that is deleted and made again is no longer saved by the cluster.
-    Invoke-OnNode $Node {
-        param($Key, $Name, $Type, $To)
-        $path = 'HKLM:'
-        foreach ($part in $Key -split '\\') { $path += "\$part"; if (-not (Test-Path -LiteralPath $path)) { New-Item -Path $path } }
-        if ($Type -in 'Binary', 'QWord') { $To = [byte[]]($To -split '(..)' -ne '' -replace '^', '0x') }
-        if ($Type -eq 'QWord') { $To = [BitConverter]::ToInt64($To, 0) }
-        if ($Type -eq 'DWord') { $To = [int]('0x{0:X8}' -f [long]$To) }
-        if ($Type -eq 'MultiString') { $To = $To -split "`n" }
-        New-ItemProperty -LiteralPath $path -Name $(if ($Name) { $Name } else { '(default)' }) -PropertyType $Type -Value $To -Force
-    } $Key, $Name, $Type, $To
-}
-
-function Remove-Registry([string]$Node, [string]$Key, [string]$Name) {
-    # Remove-ItemProperty takes wildcards, and cannot remove the default value.
-    Invoke-OnNode $Node { param($Path, $Name) (Get-Item -LiteralPath $Path).OpenSubKey('', $true).DeleteValue($Name) } "HKLM:\$Key", $Name
-}
-
 function Read-Folder([string]$Node, [string]$Path) { Invoke-OnNode $Node { param($Path) if (Test-Path -LiteralPath $Path) { 'present' } } $Path }
 
 function Read-PendingRestart([string]$Node) {
     $keys = 'Component Based Servicing\RebootPending', 'WindowsUpdate\Auto Update\RebootRequired'
     try { $found = $keys | Where-Object { Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" } }
-    catch { $Run.Notes += "Not checked: whether $Node waits for a restart. It does not answer PowerShell remoting." }
-    if ($found) { $Run.Notes += "$Node waits for a restart."; 'pending' }
+    catch { $Run.Notes += "Not checked: whether $Node has a pending restart. It does not answer PowerShell remoting." }
+    if ($found) { $Run.Notes += "$Node has a pending restart."; 'pending' }
 }
 
-function Read-Update([string]$Node, [string]$Id) {
-    # Windows lists an update before its restart. Those of SQL Server are among the programs, not the hotfixes.
-    $listed = (Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Uninstall\$Id") -or
-        (Invoke-OnNode $Node { param($Id) [bool](Get-HotFix | Where-Object { $_.HotFixID -eq $Id }) } $Id)
-    if ($Undo) { $listed = $listed -or ((Read-Node $Node) -eq 'Paused' -and (Read-PendingRestart $Node)) }
-    if ($listed -and ($Undo -or -not (Read-PendingRestart $Node))) { 'done' }
-}
+# ---- Checks ------------------------------------------------------------------
 
-function Read-Restart([string]$Node, [string]$Since) {
-    $restarted = Invoke-OnNode $Node { param($Since) (Get-CimInstance -ClassName Win32_OperatingSystem).LastBootUpTime -gt [datetime]$Since } $Since
-    if ($restarted -and ($Undo -or -not (Read-PendingRestart $Node))) { 'done' }
+function Compare-Version([string]$Target, [string]$Current, [string]$Source, [string]$Expected) {
+    # The target of a failover must run the version that has the databases now, or the one that the plan upgrades them to.
+    if ($Target -in $Current, $Expected) { return $Expected }
+    $Run.Details = 'A failover to a newer version upgrades the databases, which cannot be rolled back. An older version cannot open them.'
+    "$Target, while $Source runs $Current"
 }
-
-# ---- Proofs ------------------------------------------------------------------
 
 function Read-SsisWarning([string]$Name) {
     # SSIS starts even if it cannot use its configuration file. It only logs event 272, 273 or 274

@@ -1,5 +1,5 @@
 # ---- SQL Server --------------------------------------------------------------
-# With the client that Windows has on board, as the account that runs this script.
+# With the SQL client that comes with Windows, as the account that runs this script.
 # Queries are sent in every run, also with -WhatIf. They change nothing.
 
 $Sql = @{
@@ -9,6 +9,7 @@ $Sql = @{
     Hints      = @()       # queries for you, where the script could not run them
 }
 $QuerySeconds = 600        # the views of replicas are slow where there are many databases
+$ConfirmationMinutes = 15  # how long a check of a replica stays valid
 $StuckMinutes = [Math]::Min(5, $WaitMinutes)      # the longest wait for something that makes no progress
 
 function Invoke-Sql([string]$Server, [string]$Text, [switch]$IsStatement) {
@@ -22,7 +23,7 @@ function Invoke-Sql([string]$Server, [string]$Text, [switch]$IsStatement) {
     $connection = New-Object System.Data.SqlClient.SqlConnection $builder.ToString()
     try {
         if ($env:CALLBOARD_CLUSTER -and $connection.GetType().Assembly.FullName -like 'System.Data*') {
-            throw 'The cluster is simulated (CALLBOARD_CLUSTER), but the SQL client is real, so it is not used. Write the module again.'
+            throw 'The cluster is a mock (CALLBOARD_CLUSTER), but the SQL client is real, so it is not used. Write the module again.'
         }
         $connection.Open()
         $command = $connection.CreateCommand()
@@ -87,21 +88,26 @@ function Read-Sql([string[]]$Servers, [string]$Query) {
 }
 
 function Assert-SqlAccess([switch]$IsStart) {
-    # Before the first change of a run, -RunSql checks the rights for all steps and for their undo.
+    # Before the first change of a run, -RunSql checks the rights for all steps and for their rollback.
     # Without -RunSql, the last message only names the instances that do not answer.
     if (-not $RunSql -and -not $IsStart) { return }
     $answering = @($Plan.Instances | Where-Object { $_ -and (Test-Instance $_.Name) })
     if (-not $RunSql) { return }
-    $advice = 'Correct that, or run this file without -RunSql: then it asks you for what it cannot do.'
+    $advice = 'Correct that, or run this file without -RunSql: it then prints the statements for you to run.'
     # An instance may be down later in the plan, or until the plan starts it. One that refuses the account stays so.
     $missing = @($Plan.Instances | Where-Object { $_ -and $answering -notcontains $_ -and ($_.RunsAtStart -or $Sql.Problems[$_.Name].IsRefusal) })
     if ($IsStart -and $missing) { Stop-Run 2 "-RunSql needs a connection to $($missing.Name -join ', '). $advice" }
     $lacks = foreach ($instance in $answering | Where-Object { -not $Sql.IsSysadmin[$_.Name] }) {
         $needed = $instance.Rights | Where-Object { $_ -and ($_.ForUndo -or -not $Undo) }
-        $names = @($needed | Where-Object { (Read-Sql $instance.Name $_.Query) -ne '1' } | ForEach-Object { $_.Name })
+        $names = foreach ($right in $needed) {
+            # A right in a database has no answer while the database is missing, restoring or not readable.
+            $answer = Read-Sql $instance.Name $right.Query
+            if (-not $answer) { $Run.Notes += "Not checked in advance: whether this account has $($right.Name) on $($instance.Name)." }
+            elseif ($answer -ne '1') { $right.Name }
+        }
         if ($names) { "$($names -join ' and ') on $($instance.Name)" }
     }
-    if ($lacks) { Stop-Run 2 "For -RunSql and its undo, this account needs $($lacks -join '; '). $advice" }
+    if ($lacks) { Stop-Run 2 "For -RunSql and its rollback, this account needs $($lacks -join '; '). $advice" }
 }
 
 # ---- Statements --------------------------------------------------------------
@@ -124,6 +130,7 @@ function Invoke-Statement($Change, $Way, $Action) {
     Wait-Prerequisite $Action
     $statement = Get-Statement $Action
     Say "          On $($Action.Server): $statement"
+    Register-Command
     # The node is not in the cluster yet, the primary is not connected, another action runs, or the replica is not ready.
     $passingErrors = 35220, 35250, 41138, 41165, 41142
     for ($waited = 0; ; $waited += Wait-Moment $waited "$($Action.Server) is not ready") {
@@ -134,9 +141,9 @@ function Invoke-Statement($Change, $Way, $Action) {
     if ($failure) {
         # SQL Server decides whether it worked: an answer can get lost after the change was made.
         $hasWorked = if ($Action.What) { Test-Effect $Change $Action } else { Test-Shown $Change $Way }
-        if ($hasWorked) { return $true }
-        Stop-Run 1 "$($Action.Server) refuses the statement with $($failure.Text) The statement: $statement;"
+        if (-not $hasWorked) { Stop-Run 1 "The statement failed on $($Action.Server) with $($failure.Text) The statement: $statement;" }
     }
+    $Result.changed = $true
     if ($Action.What -and -not (Wait-Effect $Change $Action (60 * $WaitMinutes))) {
         Stop-Run 1 "The statement ran, but $($Action.What) is not $($Action.Is) after $WaitMinutes min."
     }
@@ -159,7 +166,7 @@ function Wait-Effect($Change, $Action, [int]$Seconds) {
     # False if the time is up. Seeding is tried again by itself at first, so only a failure that lasts ends the run.
     for ($waited = 0; -not (Test-Effect $Change $Action); $waited += Wait-Moment $waited $Action.What) {
         $failure = if ($Action.StartsSeeding -and $waited -ge 60 * $StuckMinutes) { Read-SeedingFailure $Action.StartsSeeding $Action.Server }
-        if ($failure) { Stop-Run 1 "$($Action.Server) does not get its copies: $failure." }
+        if ($failure) { Stop-Run 1 "The databases do not reach $($Action.Server): $failure." }
         if ($waited -ge $Seconds) { return $false }
     }
     $true
@@ -175,7 +182,7 @@ function Wait-Moment([int]$Waited, [string]$Subject) {
 }
 
 # ---- The health of replicas --------------------------------------------------
-# These readers answer with a State in words, and with IsMoving if time alone will change it.
+# These readers answer with a State in words, with IsMoving if time alone will change it, and with IsFinal if it never will.
 
 function Get-ReplicaRow([string]$Name) {
     # Only the primary knows the state of the others. No rows: every instance answers, and none is the primary.
@@ -194,7 +201,7 @@ function Get-ReplicaRow([string]$Name) {
 function Read-Replica([string]$Group, [string]$Replica, [string]$Expected, [string]$Node, [string]$Service, [string]$Resource) {
     # Windows is asked first: it needs no login, and the primary notices a stopped instance only after a timeout.
     $isStopped = if ($Resource) { (Read-State $Resource) -ne 'Online' } else { try { (Find-Service $Node $Service).State -eq 'Stopped' } catch { $false } }
-    if ($isStopped) { return @{ State = "stopped: SQL Server does not run ($Resource$Service)" } }
+    if ($isStopped) { return @{ State = "stopped: SQL Server is not running ($Resource$Service)" } }
     $all = @(Get-ReplicaRow $Group)
     if (-not $all) { return @{ State = 'without a primary' } }
     $rows = @($all | Where-Object { Test-Same $_.replica_server_name $Replica })
@@ -210,7 +217,7 @@ function Read-Replica([string]$Group, [string]$Replica, [string]$Expected, [stri
 }
 
 function Get-PrimaryState($Copies) {
-    # A failover ends before the databases have recovered. A newer release also upgrades them only then.
+    # A failover ends before the databases have recovered. A newer version also upgrades them only then.
     foreach ($copy in $Copies) {
         $state = "$($copy.database_state_desc)" -replace '^$', 'RECOVERING'
         if ($state -ne 'ONLINE') { return @{ State = "PRIMARY, but $($copy.database_name) is $state"; IsMoving = $state -eq 'RECOVERING' } }
@@ -249,6 +256,15 @@ function Read-RedoQueue([string]$Group, [string]$Replica, [long]$MaxSeconds) {
     @{ State = 'short' }
 }
 
+function Read-TargetVersion([string]$Replica, [string]$Primary, [string]$Expected) {
+    $years = @{ '11' = '2012'; '12' = '2014'; '13' = '2016'; '14' = '2017'; '15' = '2019'; '16' = '2022'; '17' = '2025' }
+    $target, $current = foreach ($server in $Replica, $Primary) {
+        $major = "$(Read-Sql $server "SELECT CONVERT(nvarchar(128), SERVERPROPERTY('ProductVersion'))")".Split('.')[0]
+        if ($years[$major]) { $years[$major] } else { "version $major" }
+    }
+    @{ State = Compare-Version $target $current $Primary $Expected; IsFinal = $true }
+}
+
 function Read-Health($Fact) { try { & $Fact.Read } catch { if ($Result.exit) { throw } } }
 
 function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResult) {
@@ -259,7 +275,8 @@ function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResu
         $wrong = @($readings | Where-Object { $_.Now -and -not (Test-Same $_.Now.State $_.Fact.Is) })
         # A replica that is catching up gets time. An instance that does not start needs a person.
         $minutes = if ($wrong | Where-Object { -not $_.Now.IsMoving }) { $StuckMinutes } else { $WaitMinutes }
-        if (-not $wrong -or $Preview -or $waited -ge 60 * $minutes) { break }
+        $isFinal = [bool]($wrong | Where-Object { $_.Now.IsFinal })
+        if (-not $wrong -or $isFinal -or $Preview -or $waited -ge 60 * $minutes) { break }
         # The queries are costly, so one condition is watched. All are read again when it changes, or after 5 minutes.
         $watched = $wrong[-1]
         $until = [Math]::Min(60 * $minutes, $waited + 300)
@@ -267,22 +284,30 @@ function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResu
         while ($waited -lt $until -and (Read-Health $watched.Fact).State -eq $watched.Now.State)
     }
     $Result.differences = @($wrong | ForEach-Object { [ordered]@{ setting = $_.Fact.What; expected = $_.Fact.Is; found = $_.Now.State } })
-    if ($wrong -and ($Preview -or $IsStart)) { Stop-Run 3 'SQL Server is not as it was rehearsed.' }
-    if ($wrong) { Stop-Run 1 "SQL Server is not as it was rehearsed $When, and $minutes min of waiting did not change that." }
+    if ($wrong -and ($isFinal -or $Preview -or $IsStart)) { Stop-Run 3 'SQL Server is not in the state that the plan expects.' }
+    if ($wrong) { Stop-Run 1 "SQL Server is not in the state that the plan expects $When, even after waiting $minutes min." }
     $unread = @($readings | Where-Object { -not $_.Now } | ForEach-Object { $_.Fact })
-    if ($unread -and -not $IsStart) { Confirm-Fact $unread $When -AskAgain:($Undo -or $IsResult) }
+    if ($unread -and -not $IsStart) { Confirm-Fact $unread $When -IsResult:$IsResult }
 }
 
-function Confirm-Fact($Facts, [string]$When, [switch]$AskAgain) {
+function Test-Recent([string]$Stamp) { $age = Get-Age $Stamp; $age -ge 0 -and $age -le 60 * $ConfirmationMinutes }
+
+function Confirm-Fact($Facts, [string]$When, [switch]$IsResult) {
     $Result.unverified += $Facts | ForEach-Object { $_.What }
-    # Your word holds until a step disturbs the replicas again.
-    $asks = @($Facts | ForEach-Object { $_.Ask } | Where-Object { $AskAgain -or $Progress.Confirmed -notcontains $_ })
-    if ($asks -and -not $Preview -and -not $Progress.Marks["check $When"]) {
-        $Run.Details = $Sql.Hints | Select-Object -Unique
-        Request-Confirmation "check $When" ($asks -join ' ')
-        $Progress.Confirmed += $asks
+    $id = "check $When"
+    $stamp = $Progress.Marks[$id]
+    # An old result is not asked for again while you answer a later question, or a slow check could never be completed.
+    $isAnsweringLater = $IsResult -and $stamp -and $Done -and $Progress.Asked -and $Progress.Asked -ne $id
+    if ($Preview -or $isAnsweringLater -or (Test-Recent $stamp)) { return }
+    # What you confirmed in this run holds until it expires, or until a step disturbs the replicas again.
+    $asks = @($Facts | ForEach-Object { $_.Ask } | Where-Object { $Undo -or $IsResult -or -not (Test-Recent $Progress.Confirmed[$_]) })
+    if ($asks) {
+        $Run.Details = @($Sql.Hints | Select-Object -Unique)
+        if ($stamp) { $Run.Details += "Your earlier confirmation has expired: it is valid for $ConfirmationMinutes min." }
+        Request-Confirmation $id ($asks -join ' ')
+        foreach ($ask in $asks) { $Progress.Confirmed[$ask] = Get-Stamp }
     }
-    $Progress.Marks["check $When"] = 'done'
+    $Progress.Marks[$id] = $Facts | ForEach-Object { $Progress.Confirmed[$_.Ask] } | Sort-Object | Select-Object -First 1
     Save-Mark
 }
 

@@ -9,12 +9,19 @@ $Progress = @{
     Marks     = @{}        # the lines of the file, except those of changes, which have their own Mark
     HadFile   = $false     # false if the script has not yet run in this folder
     Asked     = $null      # the question of the last run, which is the only one that -Done answers
-    Confirmed = @()        # conditions that you have confirmed in this run
+    Confirmed = @{}        # conditions that you have confirmed in this run, each with the time
 }
 
 # ---- Marks and questions -----------------------------------------------------
 
 function Get-MarkFile { Join-Path $Folder "progress-$($Plan.Id.Substring(0, 12)).txt" }
+
+function Get-Stamp { (Get-Date).ToUniversalTime().ToString('u') }
+
+function Get-Age([string]$Stamp) {
+    # In seconds. Negative if it is no time, or if the clock was set back.
+    try { ((Get-Date).ToUniversalTime() - ([datetime]$Stamp).ToUniversalTime()).TotalSeconds } catch { -1 }
+}
 
 function Read-Mark($Changes) {
     $marks = $Progress.Marks
@@ -28,10 +35,10 @@ function Read-Mark($Changes) {
     }
     $Progress.Asked = $marks.asked
     $marks.Remove('asked')
-    # A condition that you confirmed on the way there says nothing about the way back.
+    # A condition that you confirmed for a step says nothing about its rollback.
     $direction = if ($Undo) { 'back' } else { 'on' }
     if ($marks.way -ne $direction) {
-        $marks.Clear()
+        @($marks.Keys) -like 'check *' | ForEach-Object { $marks.Remove($_) }
         $Progress.Asked = $null
     }
     $marks.way = $direction
@@ -42,7 +49,7 @@ function Save-Mark([switch]$Needed) {
     $lines = @($Changes | Where-Object { $_.Mark } | ForEach-Object { "change $($_.Number)=$($_.Mark)" })
     $lines += @($Progress.Marks.Keys | Sort-Object | ForEach-Object { "$_=$($Progress.Marks[$_])" })
     try { Set-Content -LiteralPath (Get-MarkFile) -Value $lines -Confirm:$false }
-    catch { if ($Needed) { throw "You must confirm this step. Run the script as a file, in a folder that you may write to. $($_.Exception.Message)" } }
+    catch { if ($Needed) { throw "The script must record its progress. Run it as a file, in a folder that you can write to. $($_.Exception.Message)" } }
 }
 
 function Request-Confirmation([string]$Id, [string]$Task) {
@@ -56,11 +63,35 @@ function Request-Confirmation([string]$Id, [string]$Task) {
     Request-Person "$Task The script cannot check this. Afterwards run the same command with -Done."
 }
 
-# ---- How far has the work come? ----------------------------------------------
+function Request-Signoff {
+    # Adds the question to the request for a manual step, so that one more run is enough.
+    if ($Progress.Marks.asked) { return }
+    $Progress.Marks.Remove("signoff $($Run.Current.Id)")
+    $Progress.Marks.asked = "signoff $($Run.Current.Id)"
+    Save-Mark
+    ' Then confirm that by running the same command with -Done.'
+}
+
+function Assert-Signoff([int]$Made) {
+    # For steps of which the cluster shows only a part, such as the restart after an update.
+    foreach ($s in $Steps | Where-Object { $_.Signoff -and $_.Changes[-1].Number -le $Made }) {
+        $id = "signoff $($s.Id)"
+        $Result.unverified += "step $($s.Id)"
+        if ($Preview -or $Progress.Marks[$id]) { continue }
+        $current = $Run.Current; $Run.Current = $s
+        $advice = if ($s.Changes[-1].Number -lt $Made) { ' If they are not, make a new plan, because this one is already past that step.' }
+        Request-Confirmation $id "$($s.Signoff)$advice"
+        $Run.Current = $current
+        $Progress.Marks[$id] = 'done'
+        Save-Mark
+    }
+}
+
+# ---- How far has the work got? -----------------------------------------------
 
 function Update-Position($Changes, [int]$Made, [int[]]$Fitting) {
     # Marks what was read, for a run that cannot read it. Returns the number of changes to count as made:
-    # $Made, or more for an undo, which also takes back what may have been begun.
+    # $Made, or more for an undo, which also rolls back what may have been begun.
     $furthest = $Made
     foreach ($change in $Changes | Where-Object { $_.IsWork }) {
         $isComing = $change.Number -eq $Made + 1
@@ -68,7 +99,7 @@ function Update-Position($Changes, [int]$Made, [int[]]$Fitting) {
             if ($change.Number -le $Made) { $change.Mark = 'done' }
             elseif (-not $isComing -or $change.Mark -ne 'open') { $change.Mark = $null }
         }
-        # Without the file, somebody may have done it from the check list.
+        # Without the file, somebody may have done it from the checklist.
         elseif ($Undo -and -not $Progress.HadFile -and $Fitting -contains $change.Number) { $change.Mark = 'open' }
         $mayBeBegun = $isComing -or ($change.Mark -eq 'open' -and $Fitting -contains ($change.Number - 1))
         if ($Undo -and $change.Number -gt $Made -and $mayBeBegun -and (Test-Partly $change)) { $furthest = $change.Number }
@@ -80,10 +111,10 @@ function Update-Position($Changes, [int]$Made, [int[]]$Fitting) {
 function Get-StepList($List) { @($Steps | Where-Object { $_.Changes | Where-Object { $List -contains $_ } } | ForEach-Object { $_.Id }) -join ', ' }
 
 function Assert-Confirmed($Changes, [int]$Made) {
-    # The cluster may show a later step than you have confirmed, if somebody has followed the check list.
+    # The cluster may show a later step than you have confirmed, if somebody has followed the checklist.
     $unseen = @($Changes | Where-Object { $_.IsWork -and ($_.Do -or $_.Work) -and $_.Number -le $Made -and $_.Mark -ne 'done' })
     if (-not $unseen -or $Preview) { return }
-    Request-Confirmation "earlier $Made" "The cluster shows that the plan has come further than step $(Get-StepList $unseen). See that this was done as checklist.md has it."
+    Request-Confirmation "earlier $Made" "The cluster is already past step $(Get-StepList $unseen), which you have not confirmed. Check that this was done as checklist.md describes."
     foreach ($change in $unseen) { $change.Mark = 'done' }
     Save-Mark
 }
@@ -104,10 +135,11 @@ function Invoke-Work($Change, $Way) {
     $all = @($Way.Work.Sql | Where-Object { $_ })
     $open = @(Find-OpenAction $Change $Way)
     $wasAsked = $Change.Mark -eq 'open'
-    $remark = if ($Undo -and (Test-Doubtful $Change)) { ' Leave that out if the step was never done.' }
+    $remark = if ($Undo -and (Test-Doubtful $Change)) { ' Skip this if the step was never done.' }
     $Change.Mark = 'open'
     Save-Mark
     if ($Way.Command -and $open) {
+        Register-Command
         & $Way.Command | Out-Null
         if ((Test-Effect $Change $all[-1]) -eq $false) { throw "The command reported no error, but $($all[-1].What) is not $($all[-1].Is)." }
         $open = @()
@@ -122,9 +154,10 @@ function Invoke-Work($Change, $Way) {
         # You have run the other statements, and most likely these too. Their effect takes its time.
         $null = Wait-Effect $Change $open[0] 300
         $open = @(Find-OpenAction $Change $Way)
-        $remark += ' If you have, the seeding is still under way.'
+        $remark += ' If you already have, the seeding is still in progress.'
     }
     $isShown = if ($Change.Read) { Test-Shown $Change $Way } else { [bool]$all }
+    if ($Change.Read -and $all) { $remark += " If that takes you more than $ConfirmationMinutes min, first run this script again, so that it repeats its checks." }
     if ($open -or -not $isShown) { Request-Work $Change $Way.Work $open $remark }
     $Change.Mark = if (-not $Undo) { 'done' }
     Save-Mark
@@ -182,6 +215,6 @@ function Request-Work($Change, $Work, $Open, [string]$Remark) {
             "  On $($one.server):  $($one.statement);"
         }
     }
-    elseif ($Open.Count -lt $all.Count -and $Open) { $task += " The first thing that is missing: $($Open[0].What)." }
+    elseif ($Open.Count -lt $all.Count -and $Open) { $task += " The first item still missing: $($Open[0].What)." }
     if ($canCheck) { Request-Person "$task$Remark" } else { Request-Confirmation "change $($Change.Number)" "$task$Remark" }
 }

@@ -17,9 +17,14 @@ const SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps
 /// The functions for work that no cmdlet does or shows.
 const WORK_FUNCTIONS: [&str; 2] =
     [include_str!("../../powershell/apply/work.ps1"), include_str!("../../powershell/apply/sql.ps1")];
+const DR_TEST_FUNCTIONS: &str = include_str!("../../powershell/apply/dr-test.ps1");
 /// Groups of functions that only a plan calls.
-const OPTIONAL_FUNCTIONS: [&str; 2] =
-    [include_str!("../../powershell/apply/files.ps1"), include_str!("../../powershell/apply/releases.ps1")];
+const OPTIONAL_FUNCTIONS: [&str; 4] = [
+    include_str!("../../powershell/apply/files.ps1"),
+    include_str!("../../powershell/apply/registry.ps1"),
+    include_str!("../../powershell/apply/releases.ps1"),
+    include_str!("../../powershell/apply/updates.ps1"),
+];
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
@@ -32,6 +37,7 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
                 if has_work(plan) {
                     lines.extend(WORK_FUNCTIONS.map(str::to_owned));
                 }
+                lines.extend(plan.origin.dr_test.is_some().then(|| DR_TEST_FUNCTIONS.to_owned()));
                 let called = OPTIONAL_FUNCTIONS.into_iter().filter(|part| is_called(part, &data));
                 lines.extend(called.map(str::to_owned));
             }
@@ -44,6 +50,21 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
     lines.join("\n").lines().flat_map(|line| [line, "\r\n"]).collect()
 }
 
+/// Returns the hash of the plan that a script was written for.
+pub(crate) fn plan_hash_in(script: &str) -> Option<&str> {
+    script.lines().find_map(|line| line.strip_prefix("    Id        = '")?.strip_suffix('\''))
+}
+
+/// Returns the name of the file in which the script of a plan keeps its confirmations.
+pub(crate) fn progress_file_name(hash: &str) -> String {
+    format!("progress-{hash:.12}.txt")
+}
+
+/// Returns the time at which a DR test finished, if its progress file has one.
+pub(crate) fn test_end_in(progress: &str) -> Option<&str> {
+    progress.lines().find_map(|line| line.strip_prefix("finished="))
+}
+
 /// Returns true if a plan names one of the functions that a part of the script defines.
 fn is_called(part: &str, plan: &str) -> bool {
     let mut names = part.lines().filter_map(|line| line.strip_prefix("function ")?.split(['(', ' ']).next());
@@ -51,7 +72,13 @@ fn is_called(part: &str, plan: &str) -> bool {
 }
 
 fn has_work(plan: &PlanV1) -> bool {
-    plan.sql.is_some() || plan.steps.iter().flat_map(|step| &step.changes).any(is_work)
+    plan.sql.is_some()
+        || plan.steps.iter().any(|step| signoff(step).is_some() || step.changes.iter().any(is_work))
+}
+
+/// Returns what the operator must confirm, once, before a step counts as done.
+fn signoff(step: &SimulatedPlanStepV1) -> Option<&str> {
+    step.results.iter().find(|fact| fact.read.is_confirmation())?.ask.as_deref()
 }
 
 /// Returns true for a change that is made in SQL Server, or that only a person can confirm.
@@ -96,27 +123,40 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
             } else {
                 r"  .\apply.ps1 -Undo      rolls everything back, from any point."
             },
-            r"  .\apply.ps1 -Done      confirms your work, if the script has asked for that. Such answers are",
+            r"  .\apply.ps1 -Done      confirms a manual step or check that the script has asked for. Confirmations are",
             "                         kept in progress-*.txt, beside this file.",
             r"If Windows blocks this file because it was downloaded: Unblock-File .\apply.ps1",
-            "If a step fails, the script stops and says where the cluster stands. Run it again to go on.",
+            "If a step fails, the script stops and lists what it has changed. Run it again to continue.",
         ]
         .map(str::to_owned)
         .into(),
+    );
+    section(
+        "DR TEST",
+        (plan.origin.dr_test.iter())
+            .flat_map(|_| {
+                [
+                    "Keep progress-*.txt: it records whether the test is before or after the application check, or has finished.",
+                    "After that check, -Undo runs the remaining steps, because they restore the original state.",
+                    "A finished test does not run again unless you give -TestRun with the number that the script prints.",
+                ]
+            })
+            .map(str::to_owned)
+            .collect(),
     );
     section(
         "SQL SERVER",
         plan.sql.iter().flat_map(|sql| [
             "The script reads SQL Server as the account that runs it. Where it cannot connect, it asks you.",
             if sql.is_unapproved {
-                "The T-SQL statements are your steps. For -RunSql, make the plan again."
+                "The T-SQL statements are manual steps. For -RunSql, make a new plan."
             } else {
-                "T-SQL statements are your steps. With -RunSql the script runs them."
+                "The T-SQL statements are manual steps. With -RunSql the script runs them."
             },
         ]).map(str::to_owned).collect(),
     );
     section(
-        "NO WAY BACK",
+        "NO ROLLBACK",
         plan.steps
             .iter()
             .filter_map(|step| Some(format!("Step {}: {}.", step.id, step.no_way_back.as_ref()?)))
@@ -137,7 +177,6 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
         ("Title", &plan.title),
         ("Cluster", &plan.lineage.cluster),
         ("ClusterId", &plan.lineage.id),
-        ("Now", &plan.now),
     ];
     lines.extend(
         texts
@@ -147,6 +186,8 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
     );
     lines.push(format!("    NotOn     = {}", list_literal(&plan.not_on)));
     lines.extend(has_work(plan).then(|| "    HasWork   = $true".to_owned()));
+    let is_dr_test = plan.origin.dr_test.is_some();
+    lines.extend(is_dr_test.then(|| "    IsDrTest  = $true".to_owned()));
     lines.extend(plan.sql.iter().flat_map(sql_to_powershell));
     let undo_proofs = (!plan.undo_proofs.is_empty()).then_some(("UndoProofs", &plan.undo_proofs));
     for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)].into_iter().chain(undo_proofs) {
@@ -155,7 +196,7 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
         lines.push("    )".to_owned());
     }
     lines.push("}\n\n$Steps = @(".to_owned());
-    lines.extend(plan.steps.iter().flat_map(step_to_powershell));
+    lines.extend(plan.steps.iter().flat_map(|step| step_to_powershell(step, is_dr_test)));
     lines.push(")".to_owned());
     lines
 }
@@ -214,15 +255,25 @@ fn condition_to_powershell(fact: &ScriptConditionV1) -> String {
     )
 }
 
-fn step_to_powershell(step: &SimulatedPlanStepV1) -> Vec<String> {
+fn step_to_powershell(step: &SimulatedPlanStepV1, is_dr_test: bool) -> Vec<String> {
     let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
-    let flags = [("ByPerson", step.is_manual() || step.open_ended), ("NoReturn", step.point_of_no_return)];
+    let flags = [
+        ("ByPerson", step.is_manual() || step.open_ended),
+        ("NoReturn", step.point_of_no_return),
+        ("IsMove", is_dr_test && step.changes.iter().any(|one| one.read.reads_owner_node())),
+        (
+            "IsPause",
+            is_dr_test && step.changes.iter().all(|one| one.read.is_confirmation() && one.sql.is_empty()),
+        ),
+    ];
     lines[0].extend(flags.iter().filter(|(_, is_set)| *is_set).map(|(key, _)| format!("; {key} = $true")));
     let texts = [("Title", step.title.as_str()), ("Now", &step.now), ("Risk", step.risk)];
     lines.extend(
         texts
             .into_iter()
-            .chain(step.undo_obstacle().map(|why| ("NoWayBack", why)))
+            // In the failback of a DR test, -Undo finishes the plan.
+            .chain(step.undo_obstacle().filter(|_| !step.is_on_way_back).map(|why| ("NoWayBack", why)))
+            .chain(signoff(step).map(|ask| ("Signoff", ask)))
             .map(|(key, text)| format!("        {key} = {}", string_literal_for_script(text))),
     );
     if !step.not_restored.is_empty() {
@@ -231,6 +282,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1) -> Vec<String> {
     for (key, facts) in
         [("Requires", &step.requires), ("UndoRequires", &step.undo_requires), ("Results", &step.results)]
     {
+        let facts = Vec::from_iter(facts.iter().filter(|fact| !fact.read.is_confirmation()));
         if !facts.is_empty() {
             lines.push(format!("        {key} = @("));
             lines.extend(facts.iter().map(|fact| format!("    {}", condition_to_powershell(fact))));

@@ -1,4 +1,4 @@
-//! The simulated cluster behind the PowerShell module. `docs/serve.md` has the protocol.
+//! The simulated cluster behind the PowerShell module. `docs/contributing/serve-protocol.md` has the protocol.
 //!
 //! The module caches every object, and each response contains the objects that changed. All decisions are
 //! made here.

@@ -103,14 +103,18 @@ pub(crate) fn replica_health_query(group: &str) -> String {
     )
 }
 
-/// Returns a query for the copies whose last automatic seeding has failed, to be run on the primary. The view
-/// keeps earlier attempts too.
+/// Returns a query for the copies that have not joined and whose last automatic seeding has failed. The view
+/// keeps every attempt, also after a join by hand and on a former primary, so only the primary gives rows.
 pub(crate) fn failed_seeding_query(group: &str) -> String {
     format!(
         "SELECT r.replica_server_name, a.database_name, s.failure_state_desc FROM sys.availability_groups g \
          JOIN sys.dm_hadr_automatic_seeding s ON s.ag_id = g.group_id JOIN sys.availability_replicas r ON \
          r.replica_id = s.ag_remote_replica_id JOIN sys.availability_databases_cluster a ON \
-         a.group_database_id = s.ag_db_id WHERE g.name = {} AND s.current_state = N'FAILED' AND NOT EXISTS \
+         a.group_database_id = s.ag_db_id JOIN sys.dm_hadr_availability_replica_states p ON p.group_id = \
+         g.group_id AND p.is_local = 1 AND p.role_desc = N'PRIMARY' WHERE g.name = {} AND s.current_state = \
+         N'FAILED' AND NOT EXISTS (SELECT 1 FROM sys.dm_hadr_database_replica_cluster_states c WHERE \
+         c.replica_id = r.replica_id AND c.group_database_id = a.group_database_id AND \
+         c.is_database_joined = 1) AND NOT EXISTS \
          (SELECT 1 FROM sys.dm_hadr_automatic_seeding later WHERE later.ag_db_id = s.ag_db_id AND \
          later.ag_remote_replica_id = s.ag_remote_replica_id AND later.start_time > s.start_time)",
         quote_literal(group)

@@ -71,7 +71,7 @@ function Test-Disk([string] $Letter) {
 
 function Test-Patch {
     New-Change patch -Options '--change', patch, '--update', KB5031989
-    $restart = { param($Node) Invoke-Apply 3010 "$Node waits for a restart" -Undo:$Undo; Restart-Computer $Node -Wait }
+    $restart = { param($Node) Invoke-Apply 3010 "$Node has a pending restart" -Undo:$Undo; Restart-Computer $Node -Wait }
     $person = @{
         # K2 gets it as an update of SQL Server does, which Get-HotFix does not list.
         '^Install .* on (K1)' = { param($Node) Invoke-Command $Node { wusa kb5031989.msu }; & $restart $Node }

@@ -8,7 +8,7 @@ function Get-Mode([string] $Replica) {
 # An instance that stays stopped after its update: the next node is not touched, however often the script is run.
 foreach ($node in 'N3', 'N2', 'N1') {
     Open-Faulty "$node=stays-stopped"
-    foreach ($run in 1, 2) { Assert-End (Invoke-Trip -RunSql) 1 "(?s)^STOPPED.*Update and restart $node.*SQL Server does not run" }
+    foreach ($run in 1, 2) { Assert-End (Invoke-Trip -RunSql) 1 "(?s)^STOPPED.*Update and restart $node.*SQL Server is not running" }
     Assert-Same (Get-ClusterNode | Where-Object State -ne Up).Name $node
     Invoke-Command $node { Start-Service MSSQLSERVER }
     Assert-End (Invoke-Trip -RunSql) 0 '^DONE'
@@ -42,7 +42,7 @@ Assert-End (Invoke-Once -Done) 3010 "N'N2' WITH \(FAILOVER_MODE = MANUAL"
 # Steps that were done from the check list are confirmed, or taken back, from a folder without marks.
 Open-Faulty 'N1=no-login,N2=no-login,N3=no-login'
 $null = Suspend-ClusterNode N3 -Drain -Wait
-Assert-End (Invoke-Once) 3010 'come further than step 1, 2'
+Assert-End (Invoke-Once) 3010 'already past step 1, 2'
 Remove-Item progress-*.txt
 Assert-End (Invoke-Once -Undo) 3010 "N'N2' WITH \(FAILOVER_MODE = AUTOMATIC"
 $env:CALLBOARD_SQL_FAULTS = ''

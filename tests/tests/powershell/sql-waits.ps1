@@ -31,3 +31,28 @@ function Test-Recovery {
     $env:CALLBOARD_SQL_DELAY = ''
     Assert-End (Invoke-Trip -RunSql) 0 '^DONE'
 }
+
+# Sales once failed to seed to N2, and was then restored and joined by hand. Now Stock is seeded, for 20 minutes.
+function Test-OldSeedingFailure {
+    Open-Faulty 'N2=seeding-fails'
+    Invoke-Sqlcmd -ServerInstance N1 'ALTER AVAILABILITY GROUP [Sales AG] REMOVE DATABASE Sales'
+    Invoke-Sqlcmd -ServerInstance N2 'ALTER AVAILABILITY GROUP [Sales AG] GRANT CREATE ANY DATABASE'
+    Invoke-Sqlcmd -ServerInstance N1 'ALTER AVAILABILITY GROUP [Sales AG] ADD DATABASE Sales'
+    Invoke-Sqlcmd -ServerInstance N2 'ALTER DATABASE Sales SET HADR AVAILABILITY GROUP = [Sales AG]'
+    Start-Sleep 900
+    $env:CALLBOARD_SQL_FAULTS = ''; $env:CALLBOARD_CATCH_UP = 1200
+    Assert-End (Invoke-Trip -RunSql) 0 '^DONE'
+    Assert-Same (Invoke-Sqlcmd -ServerInstance N1 'SELECT current_state FROM sys.dm_hadr_automatic_seeding ORDER BY start_time').current_state 'FAILED COMPLETED'
+    $env:CALLBOARD_CATCH_UP = ''
+}
+
+# The rollback of a removal joins a copy, in which no right can be checked beforehand.
+function Test-JoinRights {
+    Open-Faulty '*=no-sysadmin'
+    Assert-End (Invoke-Trip -RunSql) 0 '(?s)^DONE.*Not checked in advance: whether this account has the role db_owner in Sales on N3'
+    $env:CALLBOARD_SQL_FAULTS = '*=no-db-owner'
+    Assert-End (Invoke-Trip -RunSql -Undo) 1 '(?s)^STOPPED.*error 15151.*began to roll back step'
+    $env:CALLBOARD_SQL_FAULTS = '*=no-sysadmin'
+    Assert-End (Invoke-Trip -RunSql -Undo) 0 '^UNDONE'
+    $env:CALLBOARD_SQL_FAULTS = ''
+}

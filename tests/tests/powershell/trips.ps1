@@ -10,7 +10,7 @@ $People = @{
     '^On (\w+), run the Setup of SQL Server (\d+)' = { param($Node, $To) Install-SqlServer $Node $To }
     '^Put SQL Server (\d+) back on (\w+)' = { param($To, $Node) Install-SqlServer $Node $To }
     '^At the console of (\w+), give its adapter in (.*)' = { param($Node, $Task) Move-Adapter $Node $Task }
-    '^(Wait until \S+ is CONNECTED|Wait until redo_queue_size|Check that \S+ is the primary)' = { Start-Sleep 3600 }
+    '^(Wait until \S+ is CONNECTED|Wait until redo_queue_size|Check that \S+ (is the primary|runs))' = { Start-Sleep 3600 }
     '^Pause the log backup jobs.*?(Connect to .*)' = {
         param($Work)
         foreach ($one in [regex]::Matches($Work, 'Connect to (\S+), and run in master: ((BACKUP|RESTORE) [^;]+; [^;]+;)')) {
@@ -18,7 +18,8 @@ $People = @{
         }
     }
     'load balancer|security groups|secondary private address' = { }
-    '^The cluster shows that the plan has come further' = { }
+    '^The cluster is already past step' = { }
+    '^Test the applications' = { }
     '^The routing address of \S+ stays' = { }
 }
 

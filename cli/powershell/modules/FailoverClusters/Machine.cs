@@ -58,9 +58,9 @@ public class Machine : ClusterObject
     internal string Platform => Values.Text("Platform");
 
     public static void Restart(string computer, bool wait) =>
-        Session.Ask("restart", new { name = Reached(computer), text = DateTime.UtcNow.ToString("o"), wait = wait ? SimulatedCmdlet.ToTheEnd : 0 });
+        Session.Ask("restart", new { name = Reached(computer), text = Session.Now.ToUniversalTime().ToString("o"), wait = wait ? SimulatedCmdlet.ToTheEnd : 0 });
 
-    public static void Stop(string computer, bool atOnce) => Session.Ask(atOnce ? "power-off" : "shut-down", new { name = Reached(computer), text = DateTime.UtcNow.ToString("o") });
+    public static void Stop(string computer, bool atOnce) => Session.Ask(atOnce ? "power-off" : "shut-down", new { name = Reached(computer), text = Session.Now.ToUniversalTime().ToString("o") });
 
     public static void Update(string id, bool install)
     {
@@ -71,7 +71,7 @@ public class Machine : ClusterObject
     public static void RunSetup(string how, string instance) => Session.Ask("sql-setup", new { how, name = instance });
 
     public static void Upgrade(string how, string release, string instance) =>
-        Session.Ask("upgrade", new { how, release, name = instance, text = DateTime.UtcNow.ToString("o"), wait = how == "windows" ? SimulatedCmdlet.ToTheEnd : 0 });
+        Session.Ask("upgrade", new { how, release, name = instance, text = Session.Now.ToUniversalTime().ToString("o"), wait = how == "windows" ? SimulatedCmdlet.ToTheEnd : 0 });
 
     public static void Readdress(string adapter, string address, string mask) =>
         Session.Ask("readdress", new { name = adapter, address, mask, wait = SimulatedCmdlet.ToTheEnd });

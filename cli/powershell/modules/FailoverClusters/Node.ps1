@@ -69,6 +69,20 @@ function Start-Sleep {
     $Session::Sleep($time)
 }
 
+function Get-Date {
+    # The clock of the cluster, so that a deadline passes while a script sleeps.
+    [CmdletBinding()]
+    param(
+        [Parameter(Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)] [Alias('LastWriteTime')] [datetime] $Date,
+        [Alias('UnixTime')] [long] $UnixTimeSeconds, [int] $Year, [int] $Month, [int] $Day, [int] $Hour, [int] $Minute, [int] $Second,
+        [int] $Millisecond, [string] $DisplayHint, [string] $UFormat, [string] $Format, [switch] $AsUTC
+    )
+    process {
+        $now = if ($PSBoundParameters.ContainsKey('Date') -or $PSBoundParameters.ContainsKey('UnixTimeSeconds')) { @{} } else { @{ Date = $Session::Now } }
+        Microsoft.PowerShell.Utility\Get-Date @now @PSBoundParameters
+    }
+}
+
 function Get-Process {
     [CmdletBinding()] param([Parameter(Position = 0)] [Alias('ProcessName')] [string[]] $Name = '*', [int[]] $Id)
     # A script may look at itself.

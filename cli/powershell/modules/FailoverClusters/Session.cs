@@ -17,6 +17,7 @@ public static class Session
     private static Process server;
     private static System.Threading.Tasks.Task<string> complaints;
     private static DateTime began;
+    private static long lastClock;
 
     /// The node on which commands run.
     public static string Node
@@ -57,6 +58,8 @@ public static class Session
     /// The clock of the cluster is the wall clock, plus all that scripts slept or waited for.
     internal static DateTime DateOf(long clock) => began.AddMilliseconds(clock);
 
+    public static DateTime Now => IsOpen ? DateOf(lastClock + sinceAnswer.ElapsedMilliseconds) : DateTime.Now;
+
     public static void Sleep(double seconds) => Ask("sleep", slept: (long)(seconds * 1000));
 
     internal static void Refresh()
@@ -76,6 +79,7 @@ public static class Session
             using var document = JsonDocument.Parse(Exchange(request.ToJsonString()));
             var answer = (Fields)Read(document.RootElement);
             sinceAnswer.Restart();
+            if (answer.ContainsKey("clock")) lastClock = answer.Number("clock");
             Mirror.Take((Fields)answer["changed"]);
             return answer.Text("error") is string error ? throw new Refusal(error) : answer;
         }

@@ -16,9 +16,10 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::apply::ApplyResultV1;
 use crate::json::parts::LabelV1;
+use crate::json::plan::PlanV1;
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
-use crate::plan::script::{render_ansible_task, render_script};
+use crate::plan::script::{self, render_ansible_task, render_script};
 use crate::render;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
@@ -138,7 +139,8 @@ fn run_backend(
             ("checklist.md", render_checklist(plan)),
             ("ansible.yml", render_ansible_task(plan)),
         ];
-        let mut kept = Vec::new();
+        let names = files.each_ref().map(|(name, _)| *name);
+        let mut kept = Vec::from_iter(archive_finished_test(args, plan, folder, &names, io)?);
         if stored.is_from_other_version() {
             for (name, text) in &files {
                 kept.extend(back_up_outdated_file(folder, name, text, &plan.hash, io)?);
@@ -160,6 +162,49 @@ fn run_backend(
         args.current.is_some().then(|| Statement::new(LabelV1::Note, stored.describe_progress(done)));
     let answer = answer.with(progress).with(stored.describe_new_risks());
     Ok((ApplyResultV1::without_changes(plan, done, 0, &answer.sentences()), Some(answer)))
+}
+
+/// Renames the files of a DR test that has finished in the folder, so that a new plan starts a new test.
+fn archive_finished_test(
+    args: &Args,
+    plan: &PlanV1,
+    folder: &Path,
+    names: &[&str],
+    io: &mut Io<'_>,
+) -> Result<Option<Statement>, Error> {
+    if plan.origin.dr_test.is_none() {
+        return Ok(None);
+    }
+    let read = |path: &Path| {
+        let bytes = write::read_file_to_replace(path, false).ok().flatten().unwrap_or_default();
+        String::from_utf8_lossy(&bytes).into_owned()
+    };
+    let old_script = read(&inputs::confined_output_path(folder, CHANGE_SCRIPT_FILE, io)?);
+    let Some(old_hash) = script::plan_hash_in(&old_script) else { return Ok(None) };
+    let progress_name = script::progress_file_name(old_hash);
+    let progress_path = inputs::confined_output_path(folder, &progress_name, io)?;
+    let progress = read(&progress_path);
+    let Some(end) = script::test_end_in(&progress) else { return Ok(None) };
+    // An unchanged cluster gives the same plan again, so only the age of the file shows that it is new. A copy
+    // is as young, which is why that is not enough to start a failover with `--backend powershell`.
+    let written = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
+    let is_planned_again =
+        args.backend == ApplyBackend::Script && written(&args.plan) > written(&progress_path);
+    if old_hash == plan.hash && !is_planned_again {
+        return Ok(None);
+    }
+    let suffix: String = end.chars().filter(char::is_ascii_digit).collect();
+    for name in names.iter().copied().chain([progress_name.as_str()]) {
+        let path = inputs::confined_output_path(folder, name, io)?;
+        let copy = inputs::confined_output_path(folder, &format!("{name}.{suffix}.old"), io)?;
+        if path.exists() {
+            std::fs::rename(&path, &copy)
+                .map_err(|why| Error::Unwritable { name: portable_file_name(&copy), why: why.to_string() })?;
+        }
+    }
+    let note =
+        format!("this script starts a new DR test; the files of the last one are kept as *.{suffix}.old");
+    Ok(Some(Statement::new(LabelV1::Note, note)))
 }
 
 /// Renames a script or checklist that another callboard version wrote for the same plan to `NAME.old`, and

@@ -32,7 +32,7 @@ pub(crate) struct SqlInstanceV1 {
 #[derive(Serialize, JsonSchema)]
 pub(crate) struct SqlRightV1 {
     pub(crate) name: String,
-    /// Gives 1 if the login has it.
+    /// Gives 1 if the login has it, and NULL if it is a right in a database that cannot be opened yet.
     pub(crate) query: String,
     /// Whether an undo needs it too.
     pub(crate) for_undo: bool,
@@ -46,7 +46,7 @@ pub(crate) struct SqlGroupV1 {
     pub(crate) servers: Vec<String>,
     /// Gives a row for each replica and database, if it is run on the primary.
     pub(crate) query: String,
-    /// Gives a row for each copy whose last automatic seeding has failed. Missing if the plan seeds none.
+    /// Gives a row for each copy that has not joined and whose last automatic seeding has failed. Missing if the plan seeds none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) seeding_query: Option<String>,
 }

@@ -54,6 +54,10 @@ impl PowerShellCall {
         self.command == "Read-Confirmation"
     }
 
+    pub(in crate::plan) fn reads_owner_node(&self) -> bool {
+        self.command == "Read-Owner"
+    }
+
     /// Returns the instruction text if this call asks the operator to do something by hand.
     pub(in crate::plan) fn manual_instruction(&self) -> Option<&str> {
         self.text("Task")

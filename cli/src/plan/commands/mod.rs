@@ -72,7 +72,7 @@ pub(super) fn manual_task_call(task: &str) -> PowerShellCall {
     PowerShellCall::new("Request-Person").with_text("Task", task)
 }
 
-fn operator_confirmation_call(command: &'static str, setting: &Setting) -> PowerShellCall {
+pub(super) fn operator_confirmation_call(command: &'static str, setting: &Setting) -> PowerShellCall {
     PowerShellCall::new(command).with_text("Id", &sha256(setting.identity().as_bytes())[..8])
 }
 

@@ -34,7 +34,8 @@ impl SqlRight {
             Some(Statement::SetHadr { database, action: HadrAction::Join(_) }) => {
                 vec![ALTER_GROUPS, ALTER_DATABASES, SqlRight::OwnerOf(database)]
             }
-            Some(Statement::SetHadr { .. }) => vec![ALTER_DATABASES],
+            Some(Statement::SetHadr { action: HadrAction::Off, .. }) => vec![ALTER_DATABASES],
+            Some(Statement::SetHadr { .. }) => vec![ALTER_GROUPS, ALTER_DATABASES],
             _ => vec![SqlRight::Sysadmin],
         }
     }
@@ -47,14 +48,15 @@ impl SqlRight {
         }
     }
 
-    /// Returns the query, in master, that gives 1 if the login has the right.
+    /// Returns the query, in master, that gives 1 if the login has the right, and NULL if that cannot be known yet.
     pub(in crate::plan) fn query(&self) -> String {
         match self {
             SqlRight::Sysadmin => "SELECT IS_SRVROLEMEMBER('sysadmin')".to_owned(),
             SqlRight::Server(permission) => format!("SELECT HAS_PERMS_BY_NAME(NULL, NULL, '{permission}')"),
-            // A copy that is RESTORING cannot be opened to ask for its roles. db_owner means CONTROL.
+            // db_owner means CONTROL. The function gives 0 for a copy that is missing or cannot be opened.
             SqlRight::OwnerOf(database) => format!(
-                "SELECT HAS_PERMS_BY_NAME({}, 'DATABASE', 'CONTROL')",
+                "SELECT CASE WHEN HAS_DBACCESS({}) = 1 THEN HAS_PERMS_BY_NAME({}, 'DATABASE', 'CONTROL') END",
+                quote_literal(database),
                 quote_literal(&quote_identifier(database))
             ),
         }

@@ -10,6 +10,8 @@ use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall, Script
 use crate::plan::commands;
 use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::{StepCondition, roles_owned_by};
+use crate::plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};
+use crate::plan::planner::step::PlanStep;
 
 /// Converts a condition to its JSON form: a label, the expected value, and the call that reads the actual
 /// value.
@@ -45,6 +47,10 @@ pub(super) fn condition_to_json(
         StepCondition::RedoQueueShort { group, replica, limit } => {
             return sql::redo_condition(group, replica, *limit);
         }
+        StepCondition::TargetHasVersion(version) => return version_condition(version),
+        StepCondition::UnlistedTargetReady { group, node } => {
+            return sql::unlisted_target_condition(group, node);
+        }
         StepCondition::UnlistedReplicasHealthy { group, node } => {
             return sql::unlisted_health_condition(group, node);
         }
@@ -56,6 +62,75 @@ pub(super) fn condition_to_json(
         ),
     };
     ScriptConditionV1 { what, is, read, only_at_start: false, ask: None }
+}
+
+fn version_condition(TargetVersion { target, planned }: &TargetVersion) -> ScriptConditionV1 {
+    let expected =
+        |source: &str| planned.map_or_else(|| format!("the same as on {source}"), |one| one.to_string());
+    let (what, is, read, ask) = match target {
+        FailoverTarget::Replica { name, primary } => (
+            format!("SQL Server version of {name}"),
+            expected(primary),
+            PowerShellCall::new("Read-TargetVersion")
+                .with_text("Replica", name)
+                .with_text("Primary", primary),
+            Some(match planned {
+                Some(version) => format!("Check that {name} runs SQL Server {version}."),
+                None => format!("Check that {name} runs the same major version of SQL Server as {primary}."),
+            }),
+        ),
+        FailoverTarget::Node { name, resource, service } => (
+            format!("Version of {resource} on {name}"),
+            expected("its owner node"),
+            (PowerShellCall::new("Read-TargetRelease").with_text("Resource", resource))
+                .with_text("Node", name)
+                .with_text("Service", service),
+            None,
+        ),
+    };
+    ScriptConditionV1 { read: read.with_text("Expected", &is), what, is, only_at_start: false, ask }
+}
+
+/// Returns the version checks of all failovers, so that the script can refuse to start instead of stopping
+/// halfway. There are none if the plan installs or renames something first.
+fn initial_version_conditions(plan: &Plan) -> Vec<ScriptConditionV1> {
+    let changes_targets = setting_changes(plan).any(|change| {
+        matches!(
+            change.setting,
+            Setting::Release(_)
+                | Setting::InstanceSetupOnNode { .. }
+                | Setting::ObjectName { .. }
+                | Setting::Resource(_)
+        )
+    });
+    let mut versions = Vec::new();
+    for condition in
+        plan.steps.iter().filter(|_| !changes_targets).flat_map(|step| &step.conditions.preconditions)
+    {
+        if let StepCondition::TargetHasVersion(version) = condition
+            && !versions.contains(&version)
+        {
+            versions.push(version);
+        }
+    }
+    versions
+        .into_iter()
+        .map(|one| ScriptConditionV1 { only_at_start: true, ..version_condition(one) })
+        .collect()
+}
+
+/// Returns the confirmation that ends the update of a node if the plan names no update to look for.
+pub(super) fn update_confirmation(step: &PlanStep, origin: &PlanInputsV1) -> Option<ScriptConditionV1> {
+    let Setting::Update(node) = &step.last_change().setting else { return None };
+    origin.update.is_none().then(|| ScriptConditionV1 {
+        what: format!("Updates on {node}"),
+        is: Value::DONE.to_string(),
+        read: commands::operator_confirmation_call("Read-Confirmation", &step.last_change().setting),
+        only_at_start: false,
+        ask: Some(format!(
+            "Check that the updates are installed on {node}: a restart alone does not show that."
+        )),
+    })
 }
 
 /// Returns the preconditions of the whole plan: the states of the nodes, the witness and the affected roles
@@ -92,6 +167,7 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
     let replicas = sql::health_conditions(plan, &plan.initial_cluster).into_iter();
     unchanged
         .chain(roles)
+        .chain(initial_version_conditions(plan))
         .chain(replicas.map(|one| ScriptConditionV1 { only_at_start: true, ..one }))
         .collect()
 }

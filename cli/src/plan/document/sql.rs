@@ -36,7 +36,8 @@ pub(super) fn sql_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Option<
     let names =
         distinct(groups.iter().flat_map(|group| &group.servers).chain(actions().map(|one| &one.server)));
     let asks = steps.iter().flat_map(|step| [&step.requires, &step.undo_requires, &step.results]).flatten();
-    let is_needed = !names.is_empty() || asks.into_iter().any(|fact| fact.ask.is_some());
+    let is_needed =
+        !names.is_empty() || asks.into_iter().any(|fact| fact.ask.is_some() && !fact.read.is_confirmation());
     let instances = names
         .into_iter()
         .map(|name| {
@@ -169,6 +170,14 @@ pub(super) fn unlisted_health_condition(group: &str, node: &str) -> ScriptCondit
          SYNCHRONIZED there, or SYNCHRONIZING if the replica is asynchronous."
     );
     unreadable_condition(format!("State of the replicas of {group}"), "healthy", ask)
+}
+
+pub(super) fn unlisted_target_condition(group: &str, node: &str) -> ScriptConditionV1 {
+    let ask = format!(
+        "Check that the replica of {group} on {node} is SYNCHRONIZED, has a short redo queue, and runs the same \
+         major version of SQL Server as the primary."
+    );
+    unreadable_condition(format!("State of the replica of {group} on {node}"), "ready for a failover", ask)
 }
 
 pub(super) fn no_replica_condition(group: &str, node: &str) -> ScriptConditionV1 {

@@ -103,8 +103,9 @@ fn step_to_json(
         .iter()
         .filter(|_| no_way_back.is_none() && !plan.is_on_way_back(id))
         .map(|interrupted| format!("The rollback works, and interrupts {}.", describe(interrupted)));
-    let facts =
-        |all: &[StepCondition]| all.iter().map(|one| facts::condition_to_json(one, plan, origin)).collect();
+    let facts = |all: &[StepCondition]| {
+        Vec::from_iter(all.iter().map(|one| facts::condition_to_json(one, plan, origin)))
+    };
     SimulatedPlanStepV1 {
         id,
         title: step.title.clone(),
@@ -153,7 +154,10 @@ fn step_to_json(
         open_ended: step.is_open_ended(),
         requires: facts(&conditions.preconditions),
         undo_requires: facts(&conditions.undo_preconditions),
-        results: facts(&conditions.postconditions),
+        results: facts::update_confirmation(step, origin)
+            .into_iter()
+            .chain(facts(&conditions.postconditions))
+            .collect(),
         changes,
     }
 }

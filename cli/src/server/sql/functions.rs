@@ -66,10 +66,19 @@ impl Viewer<'_> {
             ("IS_SRVROLEMEMBER", [_]) => {
                 number(self.settings.grants(&self.instance.name, Privilege::Sysadmin))
             }
-            ("HAS_PERMS_BY_NAME", [_, class, permission]) => {
+            ("HAS_PERMS_BY_NAME", [securable, class, permission]) => {
+                // A right in a database counts only while the database can be opened.
+                let database = securable.as_text().filter(|_| same_name(&class.to_string(), "DATABASE"));
+                let is_usable = database.is_none_or(|name| {
+                    let is_named =
+                        |one: &&String| same_name(one, name) || same_name(&quote_identifier(one), name);
+                    let names = Vec::from_iter(databases().map(|(one, _)| one.name));
+                    names.iter().find(is_named).and_then(|one| self.can_open(one)) == Some(true)
+                });
                 let right = Privilege::of_permission(&class.to_string(), &permission.to_string());
                 number(
-                    self.has_permission(&permission.to_string())
+                    is_usable
+                        && self.has_permission(&permission.to_string())
                         && right.is_none_or(|right| self.settings.grants(&self.instance.name, right)),
                 )
             }

@@ -46,6 +46,9 @@ impl Privilege {
             Statement::SetHadr { action: HadrAction::Join(_), .. } => {
                 &[AlterGroups, AlterDatabases, OwnDatabase]
             }
+            Statement::SetHadr { action: HadrAction::Suspend | HadrAction::Resume, .. } => {
+                &[AlterGroups, AlterDatabases]
+            }
             Statement::SetHadr { .. } | Statement::SetRecovery { .. } | Statement::DropDatabase { .. } => {
                 &[AlterDatabases]
             }

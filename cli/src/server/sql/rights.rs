@@ -49,6 +49,6 @@ impl Viewer<'_> {
             local.view.has_active_primary()
                 && (local.is_primary() || takes_all && local.view.is_readable_secondary(local.id))
         });
-        Some(is_open && self.has(Right::OpenDatabases))
+        Some(is_open && !listed.is_restoring && self.has(Right::OpenDatabases))
     }
 }

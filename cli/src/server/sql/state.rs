@@ -54,10 +54,18 @@ pub(super) struct ReplicaState {
     pub(super) may_create_databases: bool,
     /// The copies that are not simply joined.
     copies: BTreeMap<String, CopyState>,
-    /// The databases that automatic seeding has begun to copy.
-    pub(super) seeded: BTreeSet<String>,
+    /// Every attempt of automatic seeding, the oldest first. SQL Server keeps the failed ones too.
+    pub(super) seeding_attempts: Vec<SeedingAttempt>,
     /// Whether the engine had the replica suspended at the last reconciliation.
     was_suspended: bool,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct SeedingAttempt {
+    /// The folded name.
+    pub(super) database: String,
+    pub(super) began_at: SimTime,
+    pub(super) has_failed: bool,
 }
 
 /// The state of a database of the group on one replica.
@@ -415,19 +423,33 @@ impl SqlState {
         };
         let copies = member.databases().into_iter().map(|name| (folded(name), next(name)));
         let copies: BTreeMap<_, _> = copies.filter(|(_, copy)| *copy != CopyState::Joined).collect();
-        let is_new = |name: &String| member.state.copies.get(name) != Some(&CopyState::Seeding);
-        let begun: Vec<String> = copies
-            .iter()
-            .filter(|(name, copy)| **copy == CopyState::Seeding && is_new(name))
-            .map(|it| it.0.clone())
-            .collect();
+        let newly = |state: CopyState| -> Vec<String> {
+            let is_new = |name: &String| member.state.copies.get(name) != Some(&state);
+            copies
+                .iter()
+                .filter(|(name, copy)| **copy == state && is_new(name))
+                .map(|it| it.0.clone())
+                .collect()
+        };
+        let (begun, failed, now) =
+            (newly(CopyState::Seeding), newly(CopyState::SeedingFailed), member.view.world.now);
         if !begun.is_empty() {
             self.instance_mut(&instance).databases.retain(|name, _| !begun.contains(name));
             cluster.simulate(|simulation| simulation.resynchronize_replica(id));
         }
         let state = self.replica_mut(group, server);
         state.copies = copies;
-        state.seeded.extend(begun);
+        for (databases, has_failed) in [(begun, false), (failed, true)] {
+            for database in databases {
+                // Queries find the last attempt by its time, so no two have the same.
+                let earliest = state.seeding_attempts.last().map_or(now, |last| SimTime(last.began_at.0 + 1));
+                state.seeding_attempts.push(SeedingAttempt {
+                    database,
+                    began_at: now.max(earliest),
+                    has_failed,
+                });
+            }
+        }
     }
 
     /// Keeps the key `missing-databases` true, for an export.

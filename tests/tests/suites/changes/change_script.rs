@@ -66,6 +66,20 @@ fn everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
 }
 
 #[test]
+#[ignore = "long: in .ci/full"]
+fn the_script_gives_no_order_that_a_stricter_cluster_would_refuse() {
+    let paused = Change::of("k2", "", "node = [{ name = 'N2', state = 'Paused' }]");
+    let all = everyday().into_iter().map(|(_, change)| change).take(4).chain([paused]);
+    let changes: Vec<Change> = all.map(|change| change.handed_over("--override accepted")).collect();
+    let each = changes.iter().map(|one| format!("Open-Folder '{}'; Test-Strictly\n", one.0.path().display()));
+    let all_were_used = "Assert-Same $Seen.Count $Refusals.Count";
+    holds(
+        &changes[0],
+        &format!(". $env:TESTS/strict-cluster.ps1\n{}{all_were_used}", each.collect::<String>()),
+    );
+}
+
+#[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_killed_before_the_new_witness_has_its_name_the_script_finishes() {
     holds(
@@ -132,23 +146,32 @@ fn slow_nodes_are_patched_in_turns_with_a_person() {
         &Change::of("k2", "", "").handed_over("--change patch --since 2020-01-01T00:00Z"),
         "
         Open-Cluster
-        Invoke-Apply 3010 'Install the updates on N2'; Invoke-Apply 3010 'on N2'; Restart-Computer N2 -Wait
-        # A drain that fails is tried again, or taken back.
+        Invoke-Apply 3010 'Install the updates on N2'; Invoke-Apply 3010 'Install the updates on N2' -Done
+        # A restart alone patches nothing.
+        Restart-Computer N2 -Wait; Invoke-Apply 3010 'Check that the updates are installed on N2'
+        Assert-Same (Get-ClusterNode N2).State Paused
+        # A drain that fails is tried again, or rolled back.
         Set-ClusterOwnerNode -Resource SSIS -Owners N1
-        Invoke-Apply 1 'drain Failed'; Invoke-Apply 1 'no way back' -Undo
+        Invoke-Apply 1 'drain Failed' -Done; Invoke-Apply 1 'cannot be rolled back' -Undo
         Assert-Same (Get-ClusterNode).State 'Up Up'
         Invoke-Apply 1 'drain Failed'; Set-ClusterOwnerNode -Resource SSIS -Owners N1, N2
         Invoke-Apply 3010 'on N1'; Restart-Computer N1 -Wait
-        Invoke-Apply 0 '^DONE'",
+        Invoke-Apply 0 '(?s)^DONE.*Not verified by the script: step 2; step 5' -Done
+        Invoke-Apply 0 '(?s)^DONE.*changed nothing'
+
+        # Both nodes have restarted for another reason since the plan was made.
+        Remove-Item progress-*.txt; Open-Cluster; Restart-Computer N2 -Wait; Restart-Computer N1 -Wait; Start-Sleep 600
+        Invoke-Apply 3010 'installed on N2.*make a new plan' -Done
+        Invoke-Apply 3010 'installed on N1.*make a new plan' -Done",
     );
     holds(
         &Change::of("k2", "", "").handed_over("--change patch --update kb5031989"),
         "
         Open-Cluster
         Invoke-Apply 3010 'Install KB5031989 on N2'; Invoke-Command N2 { wusa kb5031989.msu }
-        Invoke-Apply 3010 'N2 waits for a restart'; Restart-Computer N2 -Wait; Invoke-Apply 3010 'on N1'
+        Invoke-Apply 3010 'N2 has a pending restart'; Restart-Computer N2 -Wait; Invoke-Apply 3010 'on N1'
         Invoke-Apply 3010 'Remove KB5031989 on N2' -Undo; Invoke-Command N2 { wusa /uninstall /kb:5031989 }
-        Invoke-Apply 3010 'N2 waits for a restart' -Undo; Restart-Computer N2 -Wait
+        Invoke-Apply 3010 'N2 has a pending restart' -Undo; Restart-Computer N2 -Wait
         Invoke-Apply 0 '^UNDONE' -Undo",
     );
 }
@@ -289,12 +312,16 @@ fn further_changes_go_from_the_collector_to_the_gate_and_back() {
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_has_nothing_that_powershell_4_lacks() {
     let change = Change::of("replica-pair", "", "").handed_over("--change patch");
+    let dr_test = Change::of("k2", "", "").handed_over("--change dr-test");
+    change.write("dr-test.ps1", &dr_test.read("apply.ps1"));
     // The lists have no aliases. Server 2012 has only this name of the parameter, and later releases keep it.
     holds(
         &change,
         r#"
         . "$env:TESTS/checker/compat.ps1"
-        Assert-Same (Find-Incompatible (Get-Content -Raw apply.ps1)).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
+        foreach ($file in 'apply.ps1', 'dr-test.ps1') {
+            Assert-Same (Find-Incompatible (Get-Content -Raw $file)).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'
+        }"#,
     );
 }
 

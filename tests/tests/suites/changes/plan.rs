@@ -293,6 +293,16 @@ fn a_plan_of_an_earlier_version_keeps_its_hash() {
 }
 
 #[test]
+fn a_stored_patch_plan_keeps_its_hash_and_its_time_and_now_asks_for_a_confirmation() {
+    let (change, hash) = stored("patch-since");
+    assert_says(&change, &format!("gate @plan.json --approved {hash} --current shipped:m2w"), 0, "GO  ");
+    assert_says(&change, "apply @plan.json --backend script", 0, "Wrote");
+    let script = change.read("apply.ps1");
+    assert!(script.contains(&hash) && script.contains("-Since '2026-03-14T20:00:00Z'"));
+    assert!(script.contains("Signoff = 'Check that the updates are installed on N2"));
+}
+
+#[test]
 fn a_plan_from_before_run_sql_keeps_its_hash_and_runs_no_statement() {
     let (change, hash) = stored("patch-replicas");
     assert_says(

@@ -208,6 +208,85 @@ fn the_script_checks_rights_notices_failed_seeding_and_waits_for_slow_queries_an
     travel(|name| name == "upgrade of SQL Server", ". $env:TESTS/sql-waits.ps1; Test-Recovery");
 }
 
+/// Runs a script with the functions of `dr-test.ps1`, for an availability group, for a failover cluster instance
+/// with a DR replica, and for one without. The variable `TRIP` narrows the choice.
+fn test_dr(is_chosen: impl Fn(&str) -> bool, script: &str) {
+    let with_dr_replica = "replica = [
+        { availability-group = 'Sales AG', replica-server-name = 'SQLV1', availability-mode = 'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL' },
+        { availability-group = 'Sales AG', replica-server-name = 'N3', availability-mode = 'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL' }]";
+    let all = [
+        ("group", estate("two-data-centers", &[]), "--change dr-test"),
+        (
+            "instance with a DR replica",
+            estate("clustered-replica", &[with_dr_replica]),
+            "--change dr-test --to N3",
+        ),
+        ("instance alone", estate(FCI, &[]), "--change dr-test"),
+    ];
+    let wanted = std::env::var("TRIP").unwrap_or_default();
+    for (_, current, options) in all.iter().filter(|(name, ..)| is_chosen(name) && name.contains(&wanted)) {
+        let change = Change::between(current, current).handed_over(options);
+        holds(&change, &format!(". $env:TESTS/trips.ps1; . $env:TESTS/dr-test.ps1; {script}"));
+    }
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_dr_test_ends_where_it_began_and_runs_again_only_when_told_to() {
+    test_dr(|name| name == "group", "Test-Repeat");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_dr_test_works_by_hand_and_can_be_abandoned() {
+    test_dr(|_| true, "Test-ByHand; Test-Abandon");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_dr_test_survives_a_kill_in_each_step() {
+    test_dr(|_| true, "Test-DrKills");
+}
+
+/// Runs one function of `failover-checks.ps1`.
+fn check(change: Change, options: &str, function: &str) {
+    let script = format!(". $env:TESTS/trips.ps1; . $env:TESTS/failover-checks.ps1; {function}");
+    holds(&change.handed_over(options), &script);
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_target_of_a_failover_is_checked_on_the_day_also_in_a_rollback() {
+    let pair = |patch| sales(&[AUTOMATIC; 2], &["sql-server = '2019'", patch]);
+    check(
+        Change::between(&pair(""), &pair(ON_N2)),
+        "",
+        "Test-GroupVersion; Test-Readiness; Test-Expiry; Test-LastLines",
+    );
+    let moved = estate(FCI, &["group = [{ name = 'SQL', owner-node = 'A2' }]"]);
+    check(Change::between(&estate(FCI, &[]), &moved), "", "Test-InstanceVersion");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_drain_and_a_group_without_listed_replicas_are_checked_too() {
+    check(Change::between(&estate(FCI, &[]), ""), PATCH, "Test-DrainVersion");
+    let unlisted = |patch| estate("replica-pair", &["replica = false", patch]);
+    check(Change::between(&unlisted(""), &unlisted(ON_N2)), "", "Test-UnlistedTarget");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn an_old_seeding_failure_stops_nothing_and_a_copy_is_joined_with_the_documented_rights() {
+    let with = |databases: &str| {
+        let modes = format!("{AUTOMATIC}, seeding-mode = 'AUTOMATIC'");
+        sales(&[&modes, &modes], &[&groups::resource("Sales AG", &format!("databases = [{databases}]"))])
+    };
+    let change = Change::between(&with("'Sales'"), &with("'Sales', 'Stock'")).handed_over("");
+    holds(&change, ". $env:TESTS/trips.ps1; . $env:TESTS/sql-waits.ps1; Test-OldSeedingFailure");
+    travel(|name| name == "removed replica", ". $env:TESTS/sql-waits.ps1; Test-JoinRights");
+}
+
 #[test]
 #[ignore = "long: in .ci/full"]
 fn a_person_changes_the_load_balancer_before_and_after_the_cluster() {

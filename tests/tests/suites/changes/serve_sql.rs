@@ -342,6 +342,18 @@ fn each_statement_needs_its_rights() {
         N3> ALTER DATABASE Orders SET HADR OFF
         N3> ALTER DATABASE Orders SET HADR AVAILABILITY GROUP = [Orders AG] => error 15151";
     talk(&Change::of(THREE, "", ""), &faults, dialog);
+    let dialog = "N2> ALTER DATABASE Orders SET HADR SUSPEND => error 15151
+        N2> ALTER DATABASE Orders SET HADR RESUME => error 15151
+        N2> ALTER DATABASE Orders SET HADR OFF";
+    talk(&Change::of(THREE, "", ""), &json!({ "faults": "N2=no-alter-any-availability-group" }), dialog);
+}
+
+#[test]
+fn nobody_has_a_right_in_a_database_that_is_missing_or_restoring() {
+    let dialog = "N1> SELECT HAS_PERMS_BY_NAME('[Orders]', 'DATABASE', 'CONTROL'), HAS_PERMS_BY_NAME('Stock', 'DATABASE', 'CONTROL') => 1,0
+        N3> ALTER DATABASE Orders SET HADR OFF
+        N3> SELECT HAS_PERMS_BY_NAME('[Orders]', 'DATABASE', 'CONTROL'), HAS_DBACCESS('Orders') => 0,0";
+    talk(&Change::of(THREE, "", ""), &json!({ "faults": "*=no-sysadmin" }), dialog);
 }
 
 #[test]
@@ -427,4 +439,10 @@ fn views_failovers_and_the_state_file_agree_after_any_statements() {
 #[ignore = "slow: in .ci/run"]
 fn slow_scripts_reach_sql_server_through_sql_client_and_invoke_sqlcmd() {
     holds(&Change::of(THREE, "", ""), include_str!("../../powershell/sql.ps1"));
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_check_for_a_real_sql_server_runs_every_query_and_fails_where_one_does() {
+    holds(&Change::of(THREE, "", ""), include_str!("../../powershell/sql-server-check.ps1"));
 }

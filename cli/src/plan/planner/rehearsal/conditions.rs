@@ -6,6 +6,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Software, Value};
 use callboard_validator::words::names::same_name;
 
+use super::versions::{self, TargetVersion};
 use crate::plan::planner::addresses;
 use crate::plan::planner::health::{self, HealthyReplica};
 use crate::plan::planner::services::availability_group_name;
@@ -34,6 +35,12 @@ pub(crate) enum StepCondition {
         group: String,
         replica: String,
         limit: Millis,
+    },
+    TargetHasVersion(TargetVersion),
+    /// The node can take over an availability group whose replicas the estate does not list.
+    UnlistedTargetReady {
+        group: String,
+        node: String,
     },
     /// An availability group whose replicas the estate does not list is healthy after work on the node.
     UnlistedReplicasHealthy {
@@ -228,6 +235,10 @@ fn add_replica_conditions(step: &PlanStep, conditions: &mut StepConditions) {
     for change in changes() {
         conditions.preconditions.extend(redo_condition(before, &change.setting, &change.to));
         conditions.undo_preconditions.extend(redo_condition(after, &change.setting, &change.from));
+        conditions.preconditions.extend(versions::before_change(change).map(StepCondition::TargetHasVersion));
+        conditions
+            .undo_preconditions
+            .extend(versions::before_undo(change).map(StepCondition::TargetHasVersion));
     }
     if let Some(group) = changes().find_map(|change| group_changed_in_sql_server(&change.setting)) {
         conditions.preconditions.extend(primary_condition(before, group));
@@ -257,6 +268,15 @@ fn add_unlisted_replica_conditions(change: &SettingChange, conditions: &mut Step
     for group in unlisted.map(|(_, one)| one.name.clone()) {
         if let (Setting::Node(node), Value::None) = (&change.setting, &change.to) {
             conditions.preconditions.push(StepCondition::NoReplicaOnNode { group, node: node.clone() });
+        } else if let Setting::Owner(role) = &change.setting {
+            if same_name(change.cluster_before.description().role_of(&group), role) {
+                let ready = |node: &Value| StepCondition::UnlistedTargetReady {
+                    group: group.clone(),
+                    node: node.to_string(),
+                };
+                conditions.preconditions.push(ready(&change.to));
+                conditions.undo_preconditions.push(ready(&change.from));
+            }
         } else if let Some(node) = change.setting.serviced_node() {
             conditions
                 .postconditions

@@ -6,6 +6,7 @@ pub(crate) mod end_state;
 pub(crate) mod failures;
 pub(super) mod moves;
 pub(crate) mod side_effects;
+pub(crate) mod versions;
 
 use std::thread;
 

@@ -12,7 +12,7 @@ use callboard_validator::words::names::folded;
 
 use super::{Viewer, code};
 use crate::server::sql::databases::SYSTEM_DATABASES;
-use crate::server::sql::state::{CopyState, Member};
+use crate::server::sql::state::{CopyState, Member, SeedingAttempt};
 
 pub(super) const HEALTH: [&str; 3] = ["NOT_HEALTHY", "PARTIALLY_HEALTHY", "HEALTHY"];
 const STATES: [&str; 3] = ["ONLINE", "RESTORING", "RECOVERING"];
@@ -23,7 +23,7 @@ pub(in crate::server::sql) struct Listed<'a> {
     pub(in crate::server::sql) name: String,
     /// The local replica of the group that it has joined.
     pub(in crate::server::sql) replica: Option<Member<'a>>,
-    is_restoring: bool,
+    pub(in crate::server::sql) is_restoring: bool,
     has_full_recovery: bool,
 }
 
@@ -174,11 +174,10 @@ pub(super) fn states(viewer: Viewer<'_>) -> Table {
 
 pub(super) fn seeding(viewer: Viewer<'_>) -> Table {
     let rows = viewer.replicas_in_sight().flat_map(|(it, is_local)| {
-        let was_tried = move |name: &&str| {
-            it.state.seeded.contains(&folded(name)) || it.copy(name) == CopyState::SeedingFailed
-        };
-        let seeded = it.databases().into_iter().filter(was_tried);
-        seeded.map(move |name| (it, is_local, name))
+        it.state.seeding_attempts.iter().filter_map(move |attempt| {
+            let name = it.databases().into_iter().find(|name| folded(name) == attempt.database)?;
+            Some((it, is_local, name, attempt))
+        })
     });
     let source = |it: Member<'_>| {
         viewer
@@ -187,17 +186,21 @@ pub(super) fn seeding(viewer: Viewer<'_>) -> Table {
             .find(|one| one.is_primary())
             .map(Member::replica_id)
     };
-    table!(rows, |(it, is_local, name)| {
+    let age = |attempt: &SeedingAttempt| {
+        viewer.cluster.simulation().world().now.0.cast_signed() - attempt.began_at.0.cast_signed()
+    };
+    table!(rows, |(it, is_local, name, attempt)| {
+        start_time: Value::Time(viewer.now() - age(attempt)),
         ag_id: it.group_id(),
         ag_db_id: it.database_id(name),
         ag_remote_replica_id: if is_local { source(it) } else { Some(it.replica_id()) },
         is_source: !is_local,
         current_state: match it.copy(name) {
+            _ if attempt.has_failed => "FAILED",
             CopyState::Seeding => "SEEDING",
-            CopyState::SeedingFailed => "FAILED",
             _ => "COMPLETED",
         },
-        failure_state_desc: (it.copy(name) == CopyState::SeedingFailed).then_some("SQL Error"),
+        failure_state_desc: attempt.has_failed.then_some("SQL Error"),
         performed_seeding: true,
         number_of_attempts: 1_i64,
     })

@@ -139,7 +139,7 @@ const EMPTY_COLUMNS: [(&str, &str); 6] = [
          filestream_send_rate end_of_log_lsn last_commit_lsn low_water_mark_for_ghosts",
     ),
     ("sys.dm_hadr_database_replica_cluster_states", "recovery_lsn truncation_lsn"),
-    ("sys.dm_hadr_automatic_seeding", "start_time completion_time operation_id failure_state error_code"),
+    ("sys.dm_hadr_automatic_seeding", "completion_time operation_id failure_state error_code"),
     ("sys.databases", "source_database_id create_date log_reuse_wait log_reuse_wait_desc"),
 ];
 
