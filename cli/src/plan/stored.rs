@@ -6,6 +6,7 @@
 
 use std::fmt;
 
+use callboard_validator::change::Setting;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value as Json;
@@ -118,6 +119,23 @@ impl StoredPlan {
     pub(crate) fn has_statements(&self) -> bool {
         let mut changes = self.steps.iter().flat_map(|step| &step.changes);
         changes.any(|change| !change.sql.is_empty() || !change.undo_sql.is_empty())
+    }
+
+    fn changes_of(&self, setting: &Setting) -> impl Iterator<Item = &StoredChange> {
+        let what = setting.to_string();
+        self.steps.iter().flat_map(|step| &step.changes).filter(move |change| change.what == what)
+    }
+
+    /// Returns true if a stored step changes this setting.
+    pub(crate) fn changes(&self, setting: &Setting) -> bool {
+        self.changes_of(setting).next().is_some()
+    }
+
+    /// Returns the T-SQL statements that change a setting, or those of their rollback.
+    pub(crate) fn statements_of(&self, setting: &Setting, is_undo: bool) -> impl Iterator<Item = &str> {
+        let actions =
+            self.changes_of(setting).flat_map(move |one| if is_undo { &one.undo_sql } else { &one.sql });
+        actions.filter_map(|action| action.statement.as_deref())
     }
 
     /// Returns the names of the resources that the stored commands create or remove with cluster cmdlets.

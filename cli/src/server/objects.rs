@@ -212,8 +212,7 @@ fn resource_object(cluster: &LiveCluster, id: ResourceId) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let resource = &estate.resources[id];
     let is_witness = estate.cluster.witness.is_some_and(|witness| witness.resource == id);
-    let is_cluster_name =
-        estate.groups[resource.group].core && matches!(resource.kind, ResourceKind::NetworkName { .. });
+    let is_cluster_name = cluster.cluster_name_resource() == Some(id);
     let checkpoints: Vec<_> =
         resource.checkpoints.iter().map(|checkpoint_id| &estate.checkpoints[*checkpoint_id].key).collect();
     json!({

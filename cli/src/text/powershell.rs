@@ -43,3 +43,15 @@ pub(crate) fn string_literal_for_console(text: &str) -> String {
 pub(crate) fn escape_comment(text: &str) -> String {
     escape_to_ascii(text, "<>#")
 }
+
+/// The modules that a server lacks by default, each with how the nouns of its cmdlets begin.
+const OPTIONAL_MODULES: [(&str, &str); 2] = [("ActiveDirectory", "AD"), ("DnsServer", "DnsServer")];
+
+/// Returns the end of a clause, such as `, using the DnsServer module`. Empty if a command needs no further module.
+pub(crate) fn module_remark(command: &str) -> String {
+    let words = command.split(|one: char| !one.is_ascii_alphanumeric() && one != '-');
+    let mut nouns = words.filter_map(|word| word.split_once('-')).filter(|(verb, _)| !verb.is_empty());
+    let module =
+        nouns.find_map(|(_, noun)| OPTIONAL_MODULES.iter().find(|(_, start)| noun.starts_with(start)));
+    module.map(|(name, _)| format!(", using the {name} module")).unwrap_or_default()
+}

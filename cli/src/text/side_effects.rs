@@ -1,7 +1,7 @@
 //! Words what a change of state costs an availability group, for answers and plans alike.
 
 use callboard_sim::impact::{Gap, SideEffect};
-use callboard_sim::model::server_object::{Difference, ServerObjectKind};
+use callboard_sim::model::server_object::{CdcJob, Difference, ServerObjectKind};
 
 use super::count_with_noun;
 use super::phrases::{display_duration, display_host, join_list, quoted_name, singular_or_plural};
@@ -142,7 +142,7 @@ pub(crate) struct Cure {
     pub(crate) step: String,
     /// The trap of the step, as a sentence.
     pub(crate) caution: Option<&'static str>,
-    /// The command, in T-SQL or with dbatools.
+    /// The command, in T-SQL or with dbatools. The latter names its module in a comment.
     pub(crate) command: Option<String>,
 }
 
@@ -153,7 +153,15 @@ impl Cure {
         let replica = display_host(&gap.replica);
         if gap.difference == Difference::Disabled {
             let step = format!("enable {object} on {replica}");
-            return Cure { step, caution: None, command: Some(enable_statement(gap.kind, &gap.name)) };
+            return Cure { step, caution: None, command: Some(switch_statement(gap.kind, &gap.name, true)) };
+        }
+        if let Some(CdcJob { database, job_type }) = gap.cdc_job() {
+            let call = |procedure: &str| format!("EXEC sys.{procedure} @job_type = N'{job_type}'");
+            let mut statements = vec![format!("USE {}", quote_identifier(database))];
+            statements.extend((gap.difference == Difference::Differs).then(|| call("sp_cdc_drop_job")));
+            statements.push(call("sp_cdc_add_job"));
+            let step = format!("create {object} with sp_cdc_add_job while {replica} is the primary");
+            return Cure { step, caution: None, command: Some(statements.join("; ")) };
         }
         let Some(copy) = info.copy else {
             let step = format!("add {object} to the group, or keep a copy on {replica}");
@@ -163,27 +171,32 @@ impl Cure {
             let step = format!("create {object} on {replica} as the databases expect it");
             return Cure { step, caution: None, command: None };
         };
-        let mut words = vec![copy.name.to_owned()];
-        for (parameter, value) in
-            [("Source", source), ("Destination", &gap.replica), (copy.parameter, &gap.name)]
-        {
-            words.push(format!("-{parameter} {}", string_literal_for_console(value)));
-        }
+        // dbatools rejects the self-signed certificate that an instance has by default, and its copy commands
+        // have no switch for that.
+        let connect = |server: &str| {
+            format!("(Connect-DbaInstance {} -TrustServerCertificate)", string_literal_for_console(server))
+        };
+        let mut words = vec![
+            copy.name.to_owned(),
+            format!("-Source {}", connect(source)),
+            format!("-Destination {}", connect(&gap.replica)),
+            format!("-{} {}", copy.parameter, string_literal_for_console(&gap.name)),
+        ];
         words.extend(copy.switches.iter().map(|switch| format!("-{switch}")));
+        // dbatools skips an object that exists.
+        words.extend((gap.difference == Difference::Differs).then(|| "-Force".to_owned()));
+        let command = Some(format!("{} # requires the dbatools module", words.join(" ")));
         let source = display_host(source);
         if gap.difference == Difference::Missing {
             let step = format!("copy {object} from {source} to {replica}");
-            return Cure { step, caution: Some(info.caution), command: Some(words.join(" ")) };
+            return Cure { step, caution: Some(info.caution), command };
         }
-        // dbatools skips an object that exists.
-        words.push("-Force".to_owned());
         let step = format!("drop {object} on {replica}, and copy it from {source}");
-        Cure { step, caution: Some(info.caution_to_replace), command: Some(words.join(" ")) }
+        Cure { step, caution: Some(info.caution_to_replace), command }
     }
 }
 
-/// Returns the side effect of supplying an object, as a clause. [`Cure::caution`] is part of the commands of a
-/// plan, so it cannot be reworded without voiding approved plans.
+/// Returns the side effect of supplying an object, as a clause.
 pub(crate) fn describe_copy_side_effect(gap: &Gap) -> Option<&'static str> {
     Cure::of(gap).caution?;
     match (gap.kind, gap.difference) {
@@ -199,11 +212,12 @@ pub(crate) fn describe_copy_side_effect(gap: &Gap) -> Option<&'static str> {
     }
 }
 
-/// Returns the statement that enables a login or a job.
-pub(crate) fn enable_statement(kind: ServerObjectKind, name: &str) -> String {
+/// Returns the statement that enables or disables a login or a job.
+pub(crate) fn switch_statement(kind: ServerObjectKind, name: &str, is_enabled: bool) -> String {
     if kind == ServerObjectKind::Job {
-        format!("EXEC msdb.dbo.sp_update_job @job_name = {}, @enabled = 1", quote_literal(name))
+        let flag = u8::from(is_enabled);
+        format!("EXEC msdb.dbo.sp_update_job @job_name = {}, @enabled = {flag}", quote_literal(name))
     } else {
-        format!("ALTER LOGIN {} ENABLE", quote_identifier(name))
+        format!("ALTER LOGIN {} {}", quote_identifier(name), if is_enabled { "ENABLE" } else { "DISABLE" })
     }
 }

@@ -8,7 +8,7 @@ use crate::decisions::availability::duties::ReadRoute;
 use crate::model::estate::Estate;
 use crate::model::flaw::FlawKind;
 use crate::model::ids::{ReplicaId, ResourceId};
-use crate::model::server_object::{Cost, Difference, ServerObjectKind};
+use crate::model::server_object::{CdcJob, Cost, Difference, ServerObjectKind};
 use crate::model::time::Millis;
 use crate::world::World;
 
@@ -28,6 +28,14 @@ pub struct Gap {
 }
 
 impl Gap {
+    /// Returns the job of change data capture that the replica lacks. Such a job cannot be copied: SQL Server
+    /// must create it, and does so only on the primary.
+    #[doc(hidden)]
+    pub fn cdc_job(&self) -> Option<CdcJob<'_>> {
+        let must_be_created = self.kind == ServerObjectKind::Job && self.difference != Difference::Disabled;
+        CdcJob::named(&self.name).filter(|_| must_be_created)
+    }
+
     /// Lists the gaps of a replica that have this cost.
     pub fn find(estate: &Estate, replica: ReplicaId, cost: Cost) -> Vec<Gap> {
         let Some(group) = estate.availability_group(estate.replicas[replica].availability_group) else {

@@ -228,6 +228,30 @@ impl ServerObject {
     }
 }
 
+/// An Agent job of change data capture.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct CdcJob<'a> {
+    /// The database whose changes are captured.
+    pub database: &'a str,
+    /// The `@job_type` of `sp_cdc_add_job`.
+    pub job_type: &'static str,
+}
+
+impl<'a> CdcJob<'a> {
+    /// Reads `cdc.DATABASE_capture` or `cdc.DATABASE_cleanup`. If that name was taken, SQL Server has appended
+    /// a period and a GUID.
+    pub(crate) fn named(name: &'a str) -> Option<CdcJob<'a>> {
+        let is_guid =
+            |text: &str| text.len() == 36 && text.chars().all(|one| one == '-' || one.is_ascii_hexdigit());
+        let name = name.rsplit_once('.').filter(|(_, last)| is_guid(last)).map_or(name, |(first, _)| first);
+        let (_, rest) = name.split_once('.').filter(|(prefix, _)| prefix.eq_ignore_ascii_case("cdc"))?;
+        let (database, suffix) = rest.rsplit_once('_').filter(|(database, _)| !database.is_empty())?;
+        let job_type = ["capture", "cleanup"].into_iter().find(|one| one.eq_ignore_ascii_case(suffix))?;
+        Some(CdcJob { database, job_type })
+    }
+}
+
 /// A computer that uses the databases of a group through the name of one replica, not through the listener.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DirectClient {

@@ -344,6 +344,11 @@ impl LiveCluster {
         if !all.iter().any(|one| same_name(one, name)) {
             return Err(Refusal(format!("{group} has no database {name}")));
         }
+        if self.is_system_database_of(group, name) {
+            return Err(Refusal(format!(
+                "{name} holds the logins or jobs of the contained AG {group}, and must stay among its databases"
+            )));
+        }
         self.leave_copies(group, |_, one| same_name(one, name));
         all.retain(|one| !same_name(one, name));
         self.set_key(group, Key::Databases, json!(all))

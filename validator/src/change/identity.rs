@@ -203,7 +203,10 @@ mod tests {
             (Setting::Rights { volume: Volume::Disk(a()), path: b(), account: c() }, "rights of c in b on a"),
             (Setting::ObjectName { kind: Kind::Network, old: a(), new: b() }, "name of the network a"),
             (Setting::InstanceSetupOnNode { node: a(), resource: b() }, "installation of b on a"),
-            (Setting::DiskFilesMoved { from: a(), to: vec![b()] }, "move of the files of a"),
+            (
+                Setting::DiskFilesMoved { from: a(), to: vec![b()], packages: Vec::new() },
+                "move of the files of a",
+            ),
             (Setting::SqlFilePathsUpdated(a()), "new file paths in a"),
             (Setting::Adapter(Box::new(adapter)), "subnet of a in c"),
             (Setting::Update(a()), "update of a"),

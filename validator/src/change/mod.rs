@@ -9,6 +9,7 @@ mod adapters;
 mod cloud;
 mod cluster;
 mod completion;
+mod contained;
 mod description;
 mod drive_letter;
 mod edit;
@@ -39,6 +40,8 @@ pub use crate::document::keys::{Key, SettingEffect};
 pub use adapters::{Adapter, AdapterSubnet};
 pub use cloud::{CloudNeed, CloudTask};
 pub use cluster::{LiveCluster, Refusal};
+#[doc(hidden)]
+pub use contained::contained_database_names;
 pub use description::{AVAILABLE_STORAGE, CORE_ROLE, ClusterDescription, Kind};
 pub use estate_files::ESTATE_FILE;
 pub use groups::{GROUP_KINDS, GroupOperation, GroupSpec, GroupTask};

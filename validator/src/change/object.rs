@@ -41,6 +41,8 @@ pub(super) struct ObjectMetadata {
     /// Whether a resource was removed from the cluster earlier, so that a disk that is added again still has
     /// its files.
     pub(super) was_removed: bool,
+    /// Whether a command has added the resource, so that it is not the one that Windows made for the cluster.
+    pub(super) was_added: bool,
     /// The folders of a node or disk that the estate did not list, by canonical path.
     pub(super) new_folders: BTreeMap<String, FolderOrigin>,
     pub(super) unsimulated_state: UnsimulatedState,

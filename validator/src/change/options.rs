@@ -109,7 +109,7 @@ impl SqlOption {
         one == other
     }
 
-    /// Refuses a value other than the default, if the release lacks the option.
+    /// Refuses a value that the release lacks. Of an option that it lacks, only the default passes.
     pub(super) fn check(self, stated: &Json, release: Option<SqlVersion>) -> Result<(), Refusal> {
         match release {
             Some(release) if release < self.name.since() && !self.is_same(stated, &Json::Null) => {
@@ -118,6 +118,9 @@ impl SqlOption {
                     self.name.keyword(),
                     self.name.since()
                 )))
+            }
+            _ if self.key == Key::RoutingList => {
+                RoutingList::read(stated).check_syntax(release).map_err(|error| Refusal(error.message))
             }
             _ => Ok(()),
         }

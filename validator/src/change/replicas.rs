@@ -61,7 +61,7 @@ pub enum ReplicaOperation {
 
 impl ReplicaOperation {
     /// Returns the replica operation that undoes this one. `None` for a wait, and for an object that was
-    /// supplied: it does no harm, and what it replaced is gone.
+    /// supplied: no operation opens a gap again.
     pub fn inverse(&self) -> Option<ReplicaOperation> {
         Some(match self.clone() {
             Self::SetMode { from, to } => Self::SetMode { from: to, to: from },

@@ -17,6 +17,9 @@ pub const NO_ROUTING: &str = "NONE";
 /// The first release that can take a routing address away.
 const CLEARS_ADDRESS_SINCE: SqlVersion = SqlVersion::Sql2025;
 
+/// The first release in which several replicas can share the load of readers.
+const BALANCES_LOAD_SINCE: SqlVersion = SqlVersion::Sql2016;
+
 const SYNTAX_ERROR: i32 = 102;
 const DUPLICATE_IN_LIST: i32 = 19402;
 const STRANGER_IN_LIST: i32 = 19403;
@@ -52,6 +55,21 @@ impl RoutingList {
         self.0.iter_mut().for_each(|item| item.retain(|name| keep(name)));
         self.0.retain(|item| !item.is_empty());
         self
+    }
+
+    /// Refuses nested parentheses in a release that lacks them. An unknown release counts as the latest.
+    #[doc(hidden)]
+    pub fn check_syntax(&self, release: Option<SqlVersion>) -> Result<(), ServerError> {
+        match release {
+            Some(release) if release < BALANCES_LOAD_SINCE && self.0.iter().any(|item| item.len() > 1) => {
+                let why = format!(
+                    "SQL Server {release} has no load-balanced routing lists, which came with \
+                     {BALANCES_LOAD_SINCE}; list the replicas one by one"
+                );
+                Err(ServerError::new(SYNTAX_ERROR, why))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Writes the items as T-SQL does, without the outer parentheses.

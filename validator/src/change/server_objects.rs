@@ -106,7 +106,8 @@ impl ClusterDescription {
                     continue;
                 }
                 clear_differences(object, &gap.replica);
-                if gap.kind == ServerObjectKind::Job && gap.difference != Difference::Disabled {
+                let is_copied = gap.difference != Difference::Disabled && gap.cdc_job().is_none();
+                if gap.kind == ServerObjectKind::Job && is_copied {
                     list_items_mut(&mut object[Key::DisabledOn]).push(gap.replica.as_str().into());
                 }
             }

@@ -73,8 +73,9 @@ pub enum Setting {
     ObjectName { kind: Kind, old: String, new: String },
     /// Whether SQL Server Setup has added a node to a failover cluster instance.
     InstanceSetupOnNode { node: String, resource: String },
-    /// Whether a person has moved the files of a disk to other disks.
-    DiskFilesMoved { from: String, to: Vec<String> },
+    /// Whether a person has moved the files of a disk to other disks. `packages` has the old and the new place
+    /// of each folder with SSIS packages.
+    DiskFilesMoved { from: String, to: Vec<String>, packages: Vec<[String; 2]> },
     /// Whether a person has given an instance of SQL Server the new paths of its files.
     SqlFilePathsUpdated(String),
     /// Whether a person has completed a manual task on a replica of an availability group.

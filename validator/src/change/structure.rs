@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::resource::MaintenanceMode;
 use callboard_sim::model::scenario::{Action, ResumeFailback, StartKind, StopKind};
 use callboard_sim::model::version::WindowsVersion;
 use serde_json::{Value as Json, json};
@@ -16,6 +17,9 @@ use super::write::value_to_json;
 use crate::document::keys::{ChangedBy, Key, StringKind, ValueType};
 use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
+
+/// The name that an English Windows gives the resource with the cluster's name.
+const CLUSTER_NAME_RESOURCE: &str = "Cluster Name";
 
 impl LiveCluster {
     pub(super) fn run_action_until_stable(&mut self, action: &Action) -> Result<(), Refusal> {
@@ -173,6 +177,9 @@ impl LiveCluster {
                 self.move_resource(resource, role)
             }
             (Ok(_), Value::Resource { .. }) => Err(Refusal(format!("the resource {name} already exists"))),
+            (Ok(resource), _) if self.cluster_name_resource() == Some(resource) => Err(Refusal(format!(
+                "{name} is the cluster's own name, a core resource that Windows does not remove (error 5026)"
+            ))),
             (resource, _) => self.change_atomically(|cluster| {
                 cluster.run_action_until_stable(&Action::OfflineResource(resource?))?;
                 let mut next = cluster.snapshot();
@@ -183,6 +190,24 @@ impl LiveCluster {
         }
     }
 
+    /// Returns the core resource that holds the cluster's name. The core role can have other names besides it.
+    #[doc(hidden)]
+    pub fn cluster_name_resource(&self) -> Option<ResourceId> {
+        let (estate, described) = (self.estate(), self.description());
+        let names = estate.resources.pairs().filter(|(_, one)| {
+            let kind = ResourceType::named(described.type_of(&one.name));
+            estate.groups[one.group].core
+                && matches!(kind, ResourceType::NetworkName | ResourceType::DistributedNetworkName)
+                && !described.metadata(Kind::Resource, &one.name).was_added
+        });
+        let has_other_dns_name = |name: &str| {
+            let dns_name = described.text_value(name, Key::DnsName).unwrap_or(name);
+            !described.text_value("", Key::ClusterName).is_some_and(|cluster| same_name(cluster, dns_name))
+        };
+        let rank = |name: &str| (!same_name(name, CLUSTER_NAME_RESOURCE), has_other_dns_name(name));
+        names.min_by_key(|(_, one)| rank(&one.name)).map(|(id, _)| id)
+    }
+
     fn add_resource(&mut self, name: &str, kind: &str, role: &str) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         let mut resource = ClusterObject::new(json_table([
@@ -191,6 +216,7 @@ impl LiveCluster {
             (Key::OwnerGroup, json!(self.resolve_or_add_role(&mut next, role)?)),
             (Key::ResourceState, json!("Offline")),
         ]));
+        resource.metadata.was_added = true;
         if let Some(spare) =
             self.spare.object(Kind::Resource, name).filter(|_| same_name(self.spare.type_of(name), kind))
         {
@@ -298,6 +324,10 @@ impl LiveCluster {
             && self.read(&Setting::State(name.to_owned())) != Value::ONLINE
         {
             return Err(Refusal(format!("the disk {name} is not online")));
+        }
+        let is_in_maintenance = |id| self.estate().resources[id].maintenance_mode != MaintenanceMode::Off;
+        if self.resource(name).is_ok_and(is_in_maintenance) {
+            return Err(Refusal(format!("the disk {name} is in maintenance mode (error 5023)")));
         }
         if !next.has(Kind::Resource, name) {
             next.add_empty_object(Kind::Resource, name);

@@ -17,7 +17,7 @@ use crate::analysis::chains::{is_computer_account, without_repeats};
 use crate::json::chains::{ChainFixV1, FixClauses, FixStepV1, edits};
 use crate::json::parts::{CommandV1, StepV1};
 use crate::text::phrases::{capitalize, display_host, join_list, quoted_name, to_sentence};
-use crate::text::powershell::escape_comment;
+use crate::text::powershell::{escape_comment, module_remark};
 
 /// Words a fix as clauses, and draws its entry in JSON from them.
 pub(super) fn describe_fix(answer: &ChainAnswer, fix: &CallChainFix) -> (ChainFixV1, FixClauses) {
@@ -89,7 +89,8 @@ impl<'a> Step<'a> {
     }
 
     fn to_numbered_steps(&self) -> Vec<StepV1> {
-        let mut steps = vec![StepV1::new(&self.clause, self.commands.iter().map(CommandV1::on_server))];
+        let clause = format!("{}{}", self.clause, module_remark(&self.commands.join("\n")));
+        let mut steps = vec![StepV1::new(clause, self.commands.iter().map(CommandV1::on_server))];
         for LocalCommand { lead, computer, command } in &self.local_commands {
             steps.push(StepV1::new(
                 format!("{lead} {}, run", display_host(computer)),

@@ -8,6 +8,7 @@ use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 use crate::reference::messages::heading::choose_heading;
 use crate::reference::messages::inner::InnerError;
 use crate::reference::messages::{Code, Entry};
+use crate::text::powershell::module_remark;
 
 pub(crate) const GET_CLUSTER_LOGS: &str = "Get-ClusterLog -UseLocalTime -Destination .";
 
@@ -40,7 +41,10 @@ pub(crate) fn cause_and_fix(found: &MessageSearchResult) -> Vec<Statement> {
     }
     if let Some(advice) = destructive {
         let steps = [
-            StepV1::new("Confirm the cause", [CommandV1::whole(entry.check)]),
+            StepV1::new(
+                format!("Confirm the cause{}", module_remark(entry.check)),
+                [CommandV1::whole(entry.check)],
+            ),
             StepV1::new(advice.action, advice.command.lines().map(CommandV1::on_server)),
         ];
         statements.push(Statement::verbatim(LabelV1::Fix, "If that is not enough").with_steps(steps));
@@ -103,6 +107,7 @@ pub(crate) fn next_step(found: &MessageSearchResult) -> Option<Statement> {
         None if entry.check.is_empty() => {
             next("if the error persists, give the logs of that time to `callboard explain`")
         }
-        None => next("confirm the cause").with_commands([CommandV1::whole(entry.check)]),
+        None => next(&format!("confirm the cause{}", module_remark(entry.check)))
+            .with_commands([CommandV1::whole(entry.check)]),
     })
 }

@@ -54,7 +54,8 @@ fn summarize(plan: &PlanV1) -> String {
             count_with_noun(plan.steps.len(), "step")
         );
     }
-    let can_be_undone = plan.steps.iter().all(|step| step.undo_obstacle().is_none());
+    let can_be_undone =
+        plan.steps.iter().all(|step| step.undo_obstacle().is_none() && step.not_restored.is_empty());
     let mut facts = vec![count_with_noun(plan.steps.len(), "step"), outage.to_owned()];
     facts.extend(fixed_time(plan).map(|time| format!("{} in total", rough_duration(time))));
     facts.push(if can_be_undone { "can be rolled back" } else { "no full rollback" }.to_owned());

@@ -223,6 +223,8 @@ fn add_rollback(answer: &mut Answer, document: &PlanV1) {
     let irreversible = document
         .steps_where(|step| step.no_way_back.is_some() && document.is_before_point_of_no_return(step));
     answer.state(LabelV1::Undo, irreversible.map(|steps| format!("{steps} cannot be rolled back")));
+    let partial = document.steps_where(|step| step.no_way_back.is_none() && !step.not_restored.is_empty());
+    answer.state(LabelV1::Undo, partial.map(|steps| format!("{steps} can be rolled back only in part")));
 }
 
 fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<InterruptedRoleV1> {

@@ -115,7 +115,10 @@ fn describe_together<'a>(
 fn advice_on(effect: &SideEffect) -> Vec<Statement> {
     match effect {
         SideEffect::NotWorking(gaps) => {
-            gaps.iter().take(MAX_CURES).map(|gap| cure("before the failover", gap)).collect()
+            let when = |gap: &Gap| {
+                if gap.cdc_job().is_some() { "after the failover" } else { "before the failover" }
+            };
+            gaps.iter().take(MAX_CURES).map(|gap| cure(when(gap), gap)).collect()
         }
         SideEffect::JobsDisabled(jobs) => {
             jobs.iter().take(MAX_CURES).map(|job| cure("after the failover", job)).collect()

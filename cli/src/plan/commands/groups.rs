@@ -1,14 +1,15 @@
 //! The work in SQL Server for a change of a whole availability group: its existence, databases, options and
 //! listener.
 
-use callboard_validator::change::{GroupOperation, GroupSpec, GroupTask, Setting, SqlOption};
+use callboard_validator::change::{GroupOperation, GroupSpec, GroupTask, Key, Setting, SqlOption};
+use serde_json::Value as Json;
 
-use super::SettingTransition;
 use super::statements::{self, alter_group, modify_listener, modify_replica};
 use super::work::{GroupWork, SqlWork};
+use super::{SettingTransition, reads};
 use crate::json::plan::SqlActionV1;
 use crate::plan::planner::differences::groups::can_remove_address;
-use crate::plan::planner::seeding::stated_seeding_mode;
+use crate::plan::planner::seeding::{is_seeded_automatically, stated_seeding_mode};
 use crate::text::tsql::{quote_identifier, quote_literal};
 
 pub(super) fn group_work(task: &GroupTask, transition: &SettingTransition<'_>) -> SqlWork {
@@ -74,14 +75,48 @@ pub(super) fn address_for_cmdlet(transition: &SettingTransition<'_>) -> Option<S
 }
 
 impl GroupWork<'_> {
-    fn create(mut self, spec: GroupSpec) -> SqlWork {
+    fn create(mut self, mut spec: GroupSpec) -> SqlWork {
         let secondaries = self.secondaries();
         [self.primary.clone()].iter().chain(&secondaries).for_each(|replica| self.prepare_instance(replica));
+        // SQL Server creates or finds the system databases of a contained group, and refuses a list with them.
+        if let Some(listed) = &mut spec.databases {
+            listed.retain(|name| !self.after.is_system_database_of(self.group, name));
+        }
+        self.reuses_system_databases = self.is_undo && !self.after.system_databases(self.group).is_empty();
+        if self.reuses_system_databases {
+            secondaries.iter().for_each(|replica| self.drop_system_copies(replica));
+        }
         let replicas = spec.replicas.iter().map(|table| self.completed(table)).collect();
-        let statement = statements::create_group(self.group, &GroupSpec { replicas, ..spec });
+        let definition = GroupSpec { replicas, ..spec.clone() };
+        let statement = statements::create_group(self.group, &definition, self.reuses_system_databases);
         self.on_primary(statement, self.reads.group_exists(true));
         secondaries.iter().for_each(|replica| self.join(replica));
+        if self.reuses_system_databases {
+            spec.replicas.iter().for_each(|table| self.restore_seeding_mode(table));
+        }
         self.work
+    }
+
+    /// Asks to drop a secondary's copies of the system databases, because seeding cannot replace them.
+    fn drop_system_copies(&mut self, replica: &str) {
+        for database in self.after.system_databases(self.group) {
+            let statement = format!("DROP DATABASE IF EXISTS {}", quote_identifier(&database));
+            self.work.statements.push(SqlActionV1::run(replica, statement));
+            let sentence = format!(
+                "Keep the system databases of {} on {}: they hold its logins and jobs. Drop only their copies \
+                 on the secondaries, which are seeded again.",
+                self.group, self.primary
+            );
+            self.work.ask(replica, sentence, reads::has_no_loose_copy(replica, &database));
+        }
+    }
+
+    /// Gives a replica its manual seeding back, once the system databases are seeded.
+    fn restore_seeding_mode(&mut self, table: &Json) {
+        let replica = table[Key::ReplicaServerName].as_str().unwrap_or_default();
+        if !is_seeded_automatically(self.after, self.group, replica) {
+            self.set_key(replica, Key::SeedingMode, &table[Key::SeedingMode]);
+        }
     }
 
     fn add_database(mut self, name: &str) -> SqlWork {

@@ -1,7 +1,7 @@
 //! Instructions for the changes that only a person can make, and the commands with which the script verifies
 //! them.
 
-use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value, Volume};
 
 use super::{SettingTransition, windows_service_call, with_planned_values};
 use crate::json::plan::PowerShellCall;
@@ -36,7 +36,7 @@ pub(super) fn verification_call(setting: &Setting, plan: &Plan) -> Option<PowerS
 
 /// Returns the instruction for a change that only a person can make; `None` if no specific text exists for
 /// it.
-pub(super) fn manual_instruction(transition: &SettingTransition<'_>) -> Option<String> {
+pub(super) fn manual_instruction(transition: &SettingTransition<'_>, plan: &Plan) -> Option<String> {
     let SettingTransition { setting, to, cluster_after: after, is_undo, .. } = *transition;
     Some(match setting {
         Setting::InstanceSetupOnNode { node, resource } if *to == Value::PRESENT => format!(
@@ -59,18 +59,37 @@ pub(super) fn manual_instruction(transition: &SettingTransition<'_>) -> Option<S
              next start. For master and the error log, change the startup parameters in SQL Server \
              Configuration Manager."
         ),
-        Setting::DiskFilesMoved { from, to: targets } => {
+        Setting::DiskFilesMoved { from, to: targets, packages } => {
             let old = describe_disk(after, from);
             let new: Vec<String> = targets.iter().map(|disk| describe_disk(after, disk)).collect();
             let new = if new.is_empty() { "another place".to_owned() } else { new.join(" and ") };
             let (source, target) = if is_undo { (new, old) } else { (old, new) };
             let what = if is_undo { "the files that came from there" } else { "all files" };
-            format!(
+            let mut sentences = vec![format!(
                 "Move {what} from {source} to {target}, with their rights: copy them (robocopy /E \
-                 /COPYALL), compare, and rename the originals. A disk without a drive letter gets a free \
-                 one meanwhile. Change the shares, mount points and settings that name a path which goes \
-                 away."
-            )
+                 /COPYALL), compare, and rename the originals."
+            )];
+            sentences.extend(packages.iter().filter(|[old, new]| old != new).map(|[old, new]| {
+                let [source, target] = if is_undo { [new, old] } else { [old, new] };
+                format!("The packages in {source} belong in {target}.")
+            }));
+            let written = files_written_to(targets, plan);
+            if !is_undo && !written.is_empty() {
+                sentences.push(format!("Do not overwrite {}, which the plan writes.", written.join(" or ")));
+            }
+            let [old_node, new_node] =
+                [Some(from), targets.first()].map(|disk| after.owner(after.description().role_of(disk?)));
+            if let Some((old_node, new_node)) = old_node.zip(new_node).filter(|(one, other)| one != other) {
+                sentences.push(format!(
+                    "{from} is online on {old_node}, and the other disk on {new_node}, so copy over the network."
+                ));
+            }
+            sentences.push(
+                "A disk without a drive letter gets a free one meanwhile. Change the shares, mount points and \
+                 settings that name a path which goes away."
+                    .to_owned(),
+            );
+            sentences.join(" ")
         }
         Setting::Other { kind: Kind::Resource, name, .. } => match setting.key()? {
             Key::Volumes if to.is_equivalent_to(&Value::None) => {
@@ -102,6 +121,15 @@ pub(super) fn manual_instruction(transition: &SettingTransition<'_>) -> Option<S
         },
         _ => return None,
     })
+}
+
+/// Returns the paths of the files that a plan writes to these disks.
+fn files_written_to<'a>(disks: &[String], plan: &'a Plan) -> Vec<&'a str> {
+    let files = plan.changed_settings.iter().filter_map(|setting| match setting {
+        Setting::File(Volume::Disk(disk), path) if disks.contains(disk) => Some(path.as_str()),
+        _ => None,
+    });
+    files.collect()
 }
 
 /// Formats a disk's name, followed by its drive letters and mount points in parentheses.

@@ -371,7 +371,7 @@ pub(super) fn write_setting_call(
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
         | Setting::SqlFilePathsUpdated(_) => {
-            let task = manual::manual_instruction(transition).unwrap_or_else(|| {
+            let task = manual::manual_instruction(transition, plan).unwrap_or_else(|| {
                 let what = describe_section_changes(setting, origin, is_undo)
                     .unwrap_or_else(|| format!("{from} to {to}"));
                 format!("{setting}: change {what}.")

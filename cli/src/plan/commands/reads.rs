@@ -52,6 +52,20 @@ pub(super) fn has_copy(server: &str, database: &str) -> SqlFactV1 {
     SqlFactV1::new(format!("Copy of {database} on {server}"), vec![server.to_owned()], query, database)
 }
 
+/// Returns that an instance has no copy of a database outside a group.
+pub(super) fn has_no_loose_copy(server: &str, database: &str) -> SqlFactV1 {
+    let query = format!(
+        "SELECT name FROM sys.databases WHERE name = {} AND replica_id IS NULL",
+        quote_literal(database)
+    );
+    SqlFactV1::new(
+        format!("Old copy of {database} on {server}"),
+        vec![server.to_owned()],
+        query,
+        SqlFactV1::NONE,
+    )
+}
+
 /// Returns the name of the cluster's login, which is in the language of Windows.
 pub(super) fn system_login(server: &str) -> SqlFactV1 {
     let query = format!("SELECT name FROM sys.server_principals WHERE sid = {LOCAL_SYSTEM_SID}");

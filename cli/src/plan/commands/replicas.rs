@@ -31,11 +31,11 @@ pub(super) fn replica_work(task: &ReplicaTask, transition: &SettingTransition<'_
     let ReplicaTask { availability_group: group, replica, operation } = task;
     let mut change = GroupWork::new(group, transition);
     match if transition.is_undo { operation.inverse() } else { Some(operation.clone()) } {
-        None if matches!(operation, ReplicaOperation::Supply(_)) => {
-            change.work.note(format!("It stays on {replica}, where it does no harm."));
-        }
         Some(ReplicaOperation::Supply(gap)) => super::server_objects::supply(&mut change.work, &gap),
-        None => change.work.note("A wait leaves nothing to take back.".to_owned()),
+        None => match operation {
+            ReplicaOperation::Supply(gap) => super::server_objects::take_back(&mut change.work, gap),
+            _ => change.work.note("A wait leaves nothing to take back.".to_owned()),
+        },
         Some(ReplicaOperation::Synchronize(_)) => {
             change.work.note(format!("Wait until every database of {group} is SYNCHRONIZED on {replica}."));
         }
@@ -63,7 +63,7 @@ pub(super) fn replica_work(task: &ReplicaTask, transition: &SettingTransition<'_
 }
 
 impl GroupWork<'_> {
-    fn set_key(&mut self, replica: &str, key: Key, to: &Json) {
+    pub(super) fn set_key(&mut self, replica: &str, key: Key, to: &Json) {
         match (key, SqlOption::of(key)) {
             (Key::RoutingUrl, _)
                 if to.as_str().is_none_or(str::is_empty) && !self.after.can_clear_routing_url(self.group) =>

@@ -6,7 +6,7 @@ use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 use super::work::SqlWork;
 use crate::json::plan::SqlFactV1;
 use crate::text::phrases::to_sentence;
-use crate::text::side_effects::Cure;
+use crate::text::side_effects::{Cure, switch_statement};
 use crate::text::tsql::quote_literal;
 
 pub(super) fn supply(work: &mut SqlWork, gap: &Gap) {
@@ -14,7 +14,8 @@ pub(super) fn supply(work: &mut SqlWork, gap: &Gap) {
     let mut sentences = vec![to_sentence(&cure.step)];
     sentences.extend(cure.caution.map(str::to_owned));
     if let Some(command) = cure.command {
-        let tool = if gap.difference == Difference::Disabled { "In T-SQL" } else { "With dbatools" };
+        let is_sql = gap.difference == Difference::Disabled || gap.cdc_job().is_some();
+        let tool = if is_sql { "In T-SQL" } else { "In PowerShell" };
         sentences.push(format!("{tool}: {command}"));
     }
     match effect(gap) {
@@ -23,8 +24,24 @@ pub(super) fn supply(work: &mut SqlWork, gap: &Gap) {
     }
 }
 
+/// Words the rollback of [`supply`].
+pub(super) fn take_back(work: &mut SqlWork, gap: &Gap) {
+    let Gap { kind, name, replica, .. } = gap;
+    work.note(match gap.difference {
+        Difference::Missing => format!("It stays on {replica}, where it does no harm."),
+        Difference::Differs => format!(
+            "The old {} is gone. To get it back, drop the copy on {replica}, and run the script that you saved \
+             before the change.",
+            kind.info().noun
+        ),
+        Difference::Disabled => {
+            format!("Disable it again on {replica}. In T-SQL: {}", switch_statement(*kind, name, false))
+        }
+    });
+}
+
 /// Returns what shows that a gap is closed. `None` for an object that differs, because an estate holds neither
-/// a SID nor a target to compare it with.
+/// a SID nor a target to compare it with, and for a job that SQL Server names itself.
 fn effect(gap: &Gap) -> Option<SqlFactV1> {
     let view = match gap.kind {
         ServerObjectKind::Login => "sys.server_principals",
@@ -35,6 +52,7 @@ fn effect(gap: &Gap) -> Option<SqlFactV1> {
     };
     let (what, column, value) = match (gap.difference, gap.kind) {
         (Difference::Differs, _) => return None,
+        _ if gap.cdc_job().is_some() => return None,
         (Difference::Missing, _) => ("The", "name", gap.name.as_str()),
         (Difference::Disabled, ServerObjectKind::Job) => ("enabled of the", "enabled", "1"),
         (Difference::Disabled, _) => ("is_disabled of the", "is_disabled", "0"),

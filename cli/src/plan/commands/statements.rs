@@ -3,6 +3,7 @@
 use callboard_validator::change::{
     AddressSpec, GROUP_KINDS, GroupSpec, Key, ListenerSpec, NO_ROUTING, RoutingList, SqlOption,
 };
+use callboard_validator::tsql::OptionName;
 use serde_json::Value as Json;
 
 use crate::text::tsql::{quote_identifier, quote_literal};
@@ -79,7 +80,7 @@ pub(super) fn add_replica(group: &str, table: &Json) -> String {
 
 /// Returns the statement that creates a group. Options that have their default are left out, because an older
 /// release does not know them.
-pub(super) fn create_group(group: &str, spec: &GroupSpec) -> String {
+pub(super) fn create_group(group: &str, spec: &GroupSpec, reuses_system_databases: bool) -> String {
     let option = |(key, value): &(Key, Json)| match SqlOption::of(*key) {
         Some(option) => assignment(option, value).filter(|_| !option.is_same(value, &Json::Null)),
         None => GROUP_KINDS
@@ -87,7 +88,8 @@ pub(super) fn create_group(group: &str, spec: &GroupSpec) -> String {
             .find(|(kind, _)| kind == key && key.to_windows_number(value) == Some(1))
             .map(|(_, name)| name.keyword().to_owned()),
     };
-    let options: Vec<String> = spec.options.iter().filter_map(option).collect();
+    let reuse = reuses_system_databases.then(|| OptionName::ReuseSystemDatabases.keyword().to_owned());
+    let options: Vec<String> = spec.options.iter().filter_map(option).chain(reuse).collect();
     let databases: Vec<String> = spec.databases.iter().flatten().map(|name| quote_identifier(name)).collect();
     format!(
         "CREATE AVAILABILITY GROUP {}{} FOR {}REPLICA ON {}",

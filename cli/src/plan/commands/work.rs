@@ -2,6 +2,7 @@
 //! copies of the databases.
 
 use callboard_validator::change::{Key, LiveCluster, SqlOption};
+use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
 use super::SettingTransition;
@@ -65,6 +66,8 @@ pub(super) struct GroupWork<'a> {
     pub(super) after: &'a LiveCluster,
     /// Whether the work takes a removal back, so that the instances are as that left them.
     pub(super) is_undo: bool,
+    /// Whether the work creates a contained group again from its old master and msdb, which must be seeded.
+    pub(super) reuses_system_databases: bool,
 }
 
 impl<'a> GroupWork<'a> {
@@ -72,7 +75,16 @@ impl<'a> GroupWork<'a> {
         let SettingTransition { cluster_before: before, cluster_after: after, is_undo, .. } = *transition;
         let primary = [before, after].into_iter().flat_map(|one| replica_servers(one, group)).next();
         let (primary, reads) = (primary.unwrap_or_default(), Reads::new(group, transition));
-        GroupWork { group, primary, reads, work: SqlWork::default(), before, after, is_undo }
+        GroupWork {
+            group,
+            primary,
+            reads,
+            work: SqlWork::default(),
+            before,
+            after,
+            is_undo,
+            reuses_system_databases: false,
+        }
     }
 
     pub(super) fn on_primary(&mut self, statement: String, effect: SqlFactV1) {
@@ -84,12 +96,15 @@ impl<'a> GroupWork<'a> {
     }
 
     pub(super) fn is_seeded(&self, replica: &str) -> bool {
-        !self.is_undo && is_seeded_automatically(self.after, self.group, replica)
+        self.reuses_system_databases
+            || !self.is_undo && is_seeded_automatically(self.after, self.group, replica)
     }
 
     /// Returns true if a secondary must join a restored copy of a database. Seeding fails on an old one.
     pub(super) fn joins_by_hand(&self, replica: &str, database: &str) -> bool {
-        !self.is_seeded(replica) || self.before.has_old_copy(replica, database)
+        let is_dropped =
+            self.reuses_system_databases && self.after.is_system_database_of(self.group, database);
+        !self.is_seeded(replica) || self.before.has_old_copy(replica, database) && !is_dropped
     }
 
     /// Returns the table of a new replica with the options that its statement needs, and that its release has.
@@ -132,8 +147,19 @@ impl<'a> GroupWork<'a> {
                     self.restore(database, &[replica.to_owned()]);
                     self.join_database(replica, database);
                 }
+                let mut unlisted = self.after.system_databases(self.group);
+                unlisted.retain(|name| !databases.iter().any(|listed| same_name(listed, name)));
                 if self.is_seeded(replica) {
-                    self.allow_seeding(replica, (!seeded.is_empty()).then_some(all_joined));
+                    let seeds_any = !seeded.is_empty() || !unlisted.is_empty();
+                    self.allow_seeding(replica, seeds_any.then_some(all_joined));
+                } else if !unlisted.is_empty() {
+                    let sentence = format!(
+                        "Afterwards give {replica} a copy of {}, restored WITH NORECOVERY, and join it there with \
+                         SET HADR AVAILABILITY GROUP. The logins and jobs of {} depend on that.",
+                        unlisted.join(" and "),
+                        self.group
+                    );
+                    self.work.ask(replica, sentence, all_joined);
                 }
             }
             None if self.is_seeded(replica) => self.allow_seeding(replica, Some(all_joined)),

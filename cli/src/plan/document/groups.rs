@@ -192,7 +192,10 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
         match &change.setting {
             Setting::GroupTaskDone(task) => match &task.operation {
                 GroupOperation::AddDatabase(name) => databases.push(name),
-                GroupOperation::Create(spec) => databases.extend(spec.databases.iter().flatten()),
+                GroupOperation::Create(spec) => {
+                    let is_own = |name: &&String| !change.cluster_after.is_system_database_of(&task.availability_group, name);
+                    databases.extend(spec.databases.iter().flatten().filter(is_own));
+                }
                 // An estate does not state service packs.
                 GroupOperation::SetOption { key: Key::DtcSupport, .. }
                     if change.cluster_before.group_release(&task.availability_group) == Some(SqlVersion::Sql2016) =>
@@ -294,7 +297,18 @@ fn gap_in_undo(plan: &Plan, change: &SettingChange) -> Option<String> {
             assumed_endpoints(&task.availability_group, vec![task.replica.clone()])
         }
         Setting::GroupTaskDone(task) if matches!(task.operation, GroupOperation::Drop(_)) => {
-            assumed_endpoints(&task.availability_group, replica_servers(before, &task.availability_group))
+            let (group, servers) =
+                (&task.availability_group, replica_servers(before, &task.availability_group));
+            let system = before.system_databases(group);
+            let keep = servers.first().filter(|_| !system.is_empty()).map(|primary| {
+                let names = join_with_and(&system);
+                format!(
+                    "Keep {names} on {primary}: the rollback needs them for the logins and jobs of {group}."
+                )
+            });
+            keep.into_iter()
+                .chain(assumed_endpoints(group, servers))
+                .reduce(|one, other| format!("{one} {other}"))
         }
         Setting::Node(node) if change.to == Value::None && had_replica(plan, node) => Some(format!(
             "If the rollback adds {node} again, disable and enable Always On there before it gets its replica."

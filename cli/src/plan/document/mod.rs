@@ -3,12 +3,12 @@
 mod dr_test;
 mod facts;
 mod groups;
-mod losses;
 mod objectives;
 mod origin;
 mod procedure;
 mod reasons;
 mod releases;
+mod rollback;
 mod side_effects;
 mod sources;
 mod sql;
@@ -74,7 +74,7 @@ impl PlanV1 {
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
             preparations: [
                 plan.manual_preparations.clone(),
-                Vec::from_iter(losses::preparation(&steps)),
+                rollback::preparations(plan),
                 groups::preparations(plan),
             ]
             .concat(),

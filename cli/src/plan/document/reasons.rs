@@ -243,6 +243,23 @@ fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
             &[path],
             format!(r"The witness needs a path like \\SERVER\share, not {path}."),
         ),
+        HardPlanBlocker::WitnessDependency { witness, other } => plan_wide_safety_problem(
+            "witness-dependency",
+            &[witness, other],
+            format!(
+                "Windows allows no dependency on or of the witness (error 5069). Remove the dependency between \
+                 {other} and {witness} from the desired estate."
+            ),
+        ),
+        HardPlanBlocker::ClusterNameRemoved(name) => plan_wide_safety_problem(
+            "core-resource",
+            &[name],
+            format!(
+                "{name} is a core resource, which Windows does not remove (error 5026). Keep it in the desired \
+                 estate. To rename it, add --rename {}.",
+                quote_argument(&format!("{name}=NEW"))
+            ),
+        ),
         HardPlanBlocker::ResourcePropertyMissing { resource, property } => plan_wide_safety_problem(
             "property-missing",
             &[resource],

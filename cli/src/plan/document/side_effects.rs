@@ -35,10 +35,17 @@ pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
         Some(until) if until == step => format!("During step {step}, {clause}."),
         Some(until) => format!("From step {step} to step {until}, {clause}."),
     };
-    if let SideEffect::NotWorking(gaps) = effect
-        && let Some(first) = gaps.first()
-    {
-        text += &format!(" First {}.", Cure::of(first).step);
+    if let SideEffect::NotWorking(gaps) = effect {
+        match gaps.iter().find(|gap| gap.cdc_job().is_none()) {
+            Some(first) => text += &format!(" First {}.", Cure::of(first).step),
+            None => {
+                let commands: Vec<String> = gaps.iter().filter_map(|gap| Cure::of(gap).command).collect();
+                text += &format!(
+                    " That can be fixed only after the failover, on {primary}: {}",
+                    commands.join("; ")
+                );
+            }
+        }
     }
     safety_problem_at_step(*step, side_effects::keyword(effect), &[group], text)
 }

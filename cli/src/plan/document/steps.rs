@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{GroupOperation, Key, Kind, ReplicaOperation, Setting, SqlOption, Value};
+use callboard_validator::change::{Kind, Setting, Value};
 use callboard_validator::finding::Severity;
 
-use super::{Objectives, facts, join_with_and, losses, reasons, seconds_rounded_up, sources};
+use super::rollback::{self, Rollback};
+use super::{Objectives, facts, join_with_and, reasons, seconds_rounded_up, sources};
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
 };
@@ -129,7 +130,7 @@ fn step_to_json(
         } else {
             format!(
                 "{}{}",
-                undo_summary(main, step.changes.len()),
+                undo_summary(main, step, plan),
                 if needs_person(|change| &change.undo) { ", by hand" } else { "" }
             )
         },
@@ -147,7 +148,12 @@ fn step_to_json(
             false => vec!["The step, its failures and its rollback are not simulated.".to_owned()],
         },
         no_way_back,
-        not_restored: step.changes.iter().flat_map(|change| losses::not_restored(change, plan)).collect(),
+        not_restored: step
+            .changes
+            .iter()
+            .filter_map(|change| rollback::loss(change, plan))
+            .flat_map(|loss| loss.things)
+            .collect(),
         stays_done: failures.is_undo_useless || plan.is_on_way_back(id),
         is_on_way_back: plan.is_on_way_back(id),
         point_of_no_return: step.point_of_no_return.is_some(),
@@ -271,62 +277,11 @@ fn describe_failure(failure: &FailureResult) -> String {
     )
 }
 
-fn back_to_option(key: Key, old: &serde_json::Value) -> String {
-    let value = SqlOption::of(key).and_then(|option| option.value(old));
-    value.map_or_else(|| "the old value".to_owned(), |value| format!("back to {value}"))
-}
-
-fn undo_summary(change: &SettingChange, count: usize) -> String {
-    match (&change.setting, &change.from, &change.to) {
-        (Setting::Property(..), ..) if count > 1 => "the old values",
-        (Setting::Property(_, property), ..) if property.may_hold_password() => "the old value",
-        (Setting::Node(_), Value::None, _) => "evict it",
-        (Setting::InstanceSetupOnNode { .. }, ..) => "Setup again",
-        (Setting::DiskFilesMoved { .. }, ..) => "move them back",
-        (Setting::ReplicaTaskDone(work), ..) => match &work.operation {
-            ReplicaOperation::SetMode { from, .. } => return format!("back to {}", from.key_and_value().1),
-            ReplicaOperation::Synchronize(_) => "only a confirmation",
-            ReplicaOperation::SetEstateKey { key: Key::SynchronizationState, .. } => {
-                let state = change.cluster_after.find_replica(&work.availability_group, &work.replica);
-                if state.is_ok_and(|(view, id)| view.world.replica(id).is_suspended) {
-                    "resume it"
-                } else {
-                    "suspend it"
-                }
-            }
-            ReplicaOperation::SetEstateKey { key, from, .. } => return back_to_option(*key, from),
-            ReplicaOperation::Add(_) => "remove it",
-            ReplicaOperation::Remove(_) => "add it again",
-            ReplicaOperation::Supply(_) => "it stays",
-        },
-        (Setting::GroupTaskDone(work), ..) => match &work.operation {
-            GroupOperation::Create(_) => "drop it",
-            GroupOperation::Drop(_) => "create it again",
-            GroupOperation::SetOption { key, from, .. } => return back_to_option(*key, from),
-            GroupOperation::SetPort { from: Some(port), .. } => return format!("back to {port}"),
-            GroupOperation::SetPort { .. } => "only a confirmation",
-            GroupOperation::AddDatabase(_)
-            | GroupOperation::AddListener(_)
-            | GroupOperation::AddAddress { .. } => "remove it",
-            GroupOperation::RemoveDatabase(_)
-            | GroupOperation::RemoveListener(_)
-            | GroupOperation::RemoveAddress { .. } => "add it again",
-        },
-        (Setting::SqlFilePathsUpdated(_), ..) => "the old paths",
-        (Setting::CloudTaskDone(_), ..) => "change it back",
-        (Setting::ApplicationTest, ..) => "none needed",
-        (Setting::Folder(..), Value::None, _) => "delete it if it is empty",
-        (_, Value::None, _) => "remove it",
-        (.., Value::None) => "add it again",
-        (Setting::State(_) | Setting::Service { .. }, _, to) => {
-            if [Value::ONLINE, Value::RUNNING].contains(to) { "stop it" } else { "start it" }
-        }
-        (Setting::Resource(_), ..) => "move it back",
-        (Setting::File(..), ..) => "the old content",
-        (Setting::RegistryValue { .. } | Setting::Other { .. }, ..) => "the old value",
-        (_, from, _) => return format!("back to {from}"),
+fn undo_summary(main: &SettingChange, step: &PlanStep, plan: &Plan) -> String {
+    match main.setting {
+        Setting::Property(..) if step.changes.len() > 1 => "the old values".to_owned(),
+        _ => Rollback::of(main, plan).summary,
     }
-    .to_owned()
 }
 
 fn change_to_json(

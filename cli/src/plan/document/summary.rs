@@ -78,8 +78,11 @@ impl PlanV1 {
         let is_undone = |step: &SimulatedPlanStepV1| {
             step.undo_obstacle().is_none() && self.is_before_point_of_no_return(step)
         };
+        let loses_something = self.steps.iter().any(|step| is_undone(step) && !step.not_restored.is_empty());
         lines.extend(self.steps.iter().any(is_undone).then(|| {
             match (by_cause.is_empty(), lines.is_empty()) {
+                (true, true) if loses_something => r"The plan can be rolled back in part: .\apply.ps1 -Undo.",
+                (true, false) if loses_something => r"Until then, the plan can be rolled back in part: .\apply.ps1 -Undo.",
                 (true, true) => r"Every step can be rolled back: .\apply.ps1 -Undo.",
                 (true, false) => r"Until then, every step can be rolled back: .\apply.ps1 -Undo.",
                 _ => r"The other steps can be rolled back, but .\apply.ps1 -Undo stops at the last step without a rollback.",

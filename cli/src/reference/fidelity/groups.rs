@@ -98,7 +98,7 @@ rows! {
     "W-MOVE-04" Documented Simulated []
         "If a resource fails to come online after a move, its restart policy applies on the new node.";
     "W-DRAIN-01" Documented Simulated []
-        "A drain pauses the node and moves its roles, highest priority first (2012 and later).";
+        "A drain pauses the node and moves its roles, highest priority first (2012 and later). It is refused unless another node is Up.";
     "W-DRAIN-02" Documented Simulated []
         "A drain fails if a role cannot move (1137, 1677), unless it is forced.";
     "W-DRAIN-03" Documented Simulated []

@@ -8,6 +8,10 @@ use callboard_sim::model::service_type::ServiceType;
 
 use super::Situation;
 
+/// Reads the state of a computer's secure channel. `/sc_verify` would rebuild a broken one, and the user may be
+/// in another domain than the computer.
+const READ_SECURE_CHANNEL: &str = r#"nltest "/sc_query:$((Get-CimInstance Win32_ComputerSystem).Domain)""#;
+
 pub(crate) const READ_IIS_AUTHENTICATION: &str = r"Select-String -Path $env:windir\system32\inetsrv\config\applicationHost.config -Pattern '<windowsAuthentication' -Context 0, 4";
 /// Shows each SPN that a program on Linux asks for.
 pub(crate) const TRACE_KERBEROS: &str = "env KRB5_TRACE=/dev/stderr PROGRAM";
@@ -192,7 +196,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         applies: |call| call.is_remote() && !call.has_service_password() && !call.may_be_outside_domain(),
         only: "",
         text: "the password of {key} differs between {server} and a domain controller, as after a restore",
-        check: (Place::Server, "nltest /sc_verify:$env:USERDNSDOMAIN"),
+        check: (Place::Server, READ_SECURE_CHANNEL),
         sign: "a status other than 0",
         cure: "repair the replication of the domain, or the computer's secure channel",
     },
@@ -214,7 +218,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         applies: |call| !call.has_sql_login(),
         only: "",
         text: "{server} reaches no domain controller, or its LSASS hangs",
-        check: (Place::Server, "nltest /sc_query:$env:USERDNSDOMAIN"),
+        check: (Place::Server, READ_SECURE_CHANNEL),
         sign: "a status other than 0",
         cure: "repair DNS or the network between {server} and the domain controllers",
     },

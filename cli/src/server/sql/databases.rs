@@ -4,8 +4,8 @@
 //! exist, unless a statement has shown otherwise.
 
 use callboard_sim::model::availability_group::ReplicaRole;
-use callboard_validator::change::{GroupOperation, Key};
-use callboard_validator::tsql::{HadrAction, ServerError, errors};
+use callboard_validator::change::{GroupOperation, Key, contained_database_names};
+use callboard_validator::tsql::{GroupDefinition, HadrAction, OptionName, ServerError, errors};
 use callboard_validator::words::names::{folded, same_name};
 
 use super::state::{CopyState, Database, Member};
@@ -113,6 +113,30 @@ impl Session<'_> {
         }?;
         self.forget(database);
         Ok(())
+    }
+
+    /// Returns the master and msdb that a new contained group takes over from a dropped one of its name.
+    pub(super) fn reused_system_databases(&self, group: &GroupDefinition) -> Answer<Vec<String>> {
+        let has = |option: OptionName| option.value_in(&group.options).is_some();
+        if !has(OptionName::Contained) {
+            return match has(OptionName::ReuseSystemDatabases) {
+                true => refuse(errors::CREATE_FAILED, "only a contained group takes REUSE_SYSTEM_DATABASES"),
+                false => Ok(Vec::new()),
+            };
+        }
+        let mut own = Vec::from(contained_database_names(&group.name));
+        if let Some(listed) = group.databases.iter().find(|one| own.iter().any(|name| same_name(name, one))) {
+            let why = format!("{listed} is a system database of the contained group, and must not be listed");
+            return refuse(errors::SYSTEM_DATABASE, why);
+        }
+        own.retain(|name| self.loose(name).is_some());
+        match own.first() {
+            Some(left) if !has(OptionName::ReuseSystemDatabases) => refuse(
+                errors::CREATE_FAILED,
+                format!("{left} exists: drop it, or add REUSE_SYSTEM_DATABASES"),
+            ),
+            _ => Ok(own),
+        }
     }
 
     pub(super) fn add_database(&mut self, group: &str, database: &str) -> Answer {

@@ -124,6 +124,7 @@ impl Session<'_> {
                 format!("none of the replicas is this instance, {}", self.instance.name),
             );
         };
+        let databases = &[databases.clone(), self.reused_system_databases(definition)?].concat();
         databases.iter().try_for_each(|database| self.take_for_group(database))?;
         let spec = GroupSpec {
             primary: primary.server.clone(),
@@ -136,6 +137,7 @@ impl Session<'_> {
         };
         self.change_group(name, &GroupOperation::Create(spec), errors::CREATE_FAILED)?;
         self.require_edition(self.cluster.is_basic_group(name))?;
+        self.cluster.check_initial_seeding(name, "MANUAL").map_err(numbered(errors::CREATE_FAILED))?;
         let state = self.state.group_mut(name);
         (state.options, state.is_empty) = (options.others, databases.is_empty());
         replicas.iter().try_for_each(|replica| self.note_new_replica(name, replica))?;

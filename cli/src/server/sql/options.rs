@@ -40,6 +40,9 @@ impl Session<'_> {
         let (release, mut sorted) = (self.instance.release(self.cluster), Sorted::default());
         for Setting { name, value } in settings {
             let (keyword, since) = (name.keyword(), name.since());
+            if let OptionValue::Routes(routes) = value {
+                RoutingList(routes.clone()).check_syntax(Some(release))?;
+            }
             match (name, value, key_of(*name)) {
                 _ if release < since => {
                     return refuse(

@@ -8,7 +8,7 @@ use crate::history::record::{Object, RecordKind};
 use crate::model::assumptions::{Assumption, assumed};
 use crate::model::ids::*;
 use crate::model::scenario::ResumeFailback;
-use crate::model::states::NodeStatus;
+use crate::model::states::{NodeState, NodeStatus};
 use crate::model::verb::Verb;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Drain, GroupWorld, Machine, MoveCause, ResourceState, UndrainableGroup};
@@ -52,16 +52,26 @@ fn set_node_paused(cx: &mut StepContext<'_>, node: NodeId, paused: bool, reason:
     }
 }
 
+/// Returns the reason why a drain does not begin, if any (MS-CMRP 3.1.4.2.125 and 3.1.4.2.126).
+fn drain_refusal_reason(cx: &StepContext<'_>, node: NodeId, to: Option<NodeId>) -> Option<Reason> {
+    let can_take_roles = |other: NodeId| other != node && cx.world.node_state(other) == NodeState::Up;
+    if !cx.estate.cluster.windows.has_priorities() {
+        Some(Reason::NotInThisRelease)
+    } else if let Some(reason) = node_command_refusal_reason(cx, node) {
+        Some(reason)
+    } else if cx.world.drains.has(node) {
+        Some(Reason::DrainInProgress)
+    } else if !cx.estate.cluster.all_nodes().iter().any(can_take_roles) {
+        Some(Reason::NoOtherNodeUp)
+    } else {
+        to.is_some_and(|target| !can_take_roles(target)).then_some(Reason::DrainTargetNotUp)
+    }
+}
+
 /// Pauses a node and moves its groups away, high priorities first.
 pub(crate) fn drain_node(cx: &mut StepContext<'_>, node: NodeId, to: Option<NodeId>, force: bool) {
-    if !cx.estate.cluster.windows.has_priorities() {
-        return record_refused_node_command(cx, Verb::Drain, node, Reason::NotInThisRelease);
-    }
-    if let Some(reason) = node_command_refusal_reason(cx, node) {
+    if let Some(reason) = drain_refusal_reason(cx, node, to) {
         return record_refused_node_command(cx, Verb::Drain, node, reason);
-    }
-    if cx.world.drains.has(node) {
-        return record_refused_node_command(cx, Verb::Drain, node, Reason::AlreadyInThatState);
     }
     set_node_paused(cx, node, true, Reason::OperatorDrains);
     let stuck = if force { UndrainableGroup::Forced } else { UndrainableGroup::Stays };

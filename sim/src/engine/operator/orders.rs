@@ -225,10 +225,12 @@ pub(crate) fn restart_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
 }
 
-/// Fails an online resource immediately.
+/// Fails an online or pending resource immediately (MS-CMRP 3.1.4.2.17).
 pub(crate) fn fail_resource_now(cx: &mut StepContext<'_>, resource: ResourceId) {
     match cx.world.resources[resource].state {
-        ResourceState::Online if is_owner_running(cx, cx.estate.resources[resource].group) => {
+        ResourceState::Online | ResourceState::OnlinePending | ResourceState::OfflinePending
+            if is_owner_running(cx, cx.estate.resources[resource].group) =>
+        {
             failure::fail_resource(cx, resource, Reason::FailedByScript);
         }
         _ => record_refused_command(cx, Verb::Fail, Object::Resource(resource), Reason::NothingRuns),

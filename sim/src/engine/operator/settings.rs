@@ -80,13 +80,32 @@ pub(crate) fn resource_change_refusal_reason(
     depends_on: &DependencyExpression,
     owners: NodeSet,
 ) -> Option<Reason> {
-    if matches!(world.resources[resource].state, ResourceState::Offline | ResourceState::Failed) {
+    if let Some(reason) = expression_refusal_reason(estate, resource, depends_on) {
+        Some(reason)
+    } else if matches!(world.resources[resource].state, ResourceState::Offline | ResourceState::Failed) {
         None
     } else if !may_change_dependencies(world, &estate.resources[resource].depends_on, depends_on) {
         Some(Reason::NotWhileOnline)
     } else {
         (!owners.contains(world.owner_of(estate, resource))).then_some(Reason::OwnerExcluded)
     }
+}
+
+/// Returns the reason why the cluster refuses a new dependency expression in any state (MS-CMRP 3.1.4.2.109).
+fn expression_refusal_reason(
+    estate: &Estate,
+    resource: ResourceId,
+    new: &DependencyExpression,
+) -> Option<Reason> {
+    if estate.resources[resource].depends_on == *new {
+        return None;
+    }
+    let is_witness = |id: ResourceId| estate.cluster.witness.is_some_and(|witness| witness.resource == id);
+    if new.providers().any(|provider| is_witness(provider) || is_witness(resource)) {
+        return Some(Reason::WitnessDependency);
+    }
+    let is_repeated = |(at, provider)| new.providers().take(at).any(|earlier| earlier == provider);
+    new.providers().enumerate().any(is_repeated).then_some(Reason::RepeatedDependency)
 }
 
 /// Returns whether a running resource may get a new dependency expression: the expression must be true now,

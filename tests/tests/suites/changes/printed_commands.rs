@@ -217,6 +217,27 @@ fn the_checker_finds_nothing() {
 }
 
 #[test]
+fn every_block_names_the_module_that_it_needs() {
+    let modules =
+        [("Invoke-Sqlcmd", "SqlServer module"), ("-AD", "ActiveDirectory module"), ("-Dba", "dbatools")];
+    for Snippet { id, caption, text } in blocks() {
+        for (_, module) in modules.iter().filter(|(cmdlet, _)| text.contains(cmdlet)) {
+            assert!(caption.contains(module), "{id}: {caption}");
+        }
+    }
+    let with_directory = entries().filter(|entry| entry.check.contains("Get-AD"));
+    for entry in with_directory {
+        let printed = callboard(&["explain", entry.id]).out;
+        assert!(!printed.contains(entry.check) || printed.contains("ActiveDirectory module"), "{printed}");
+    }
+}
+
+#[test]
+fn no_check_rebuilds_a_secure_channel() {
+    assert!(entries().all(|entry| !entry.check.contains("sc_verify") && !entry.check.contains("sc_reset")));
+}
+
+#[test]
 fn every_block_says_where_it_runs_and_is_printed_whole() {
     for Snippet { id, caption, text } in blocks() {
         assert!(caption.contains("in Windows PowerShell as administrator on "), "{id}: {caption}");

@@ -446,3 +446,37 @@ fn slow_scripts_reach_sql_server_through_sql_client_and_invoke_sqlcmd() {
 fn slow_the_check_for_a_real_sql_server_runs_every_query_and_fails_where_one_does() {
     holds(&Change::of(THREE, "", ""), include_str!("../../powershell/sql-server-check.ps1"));
 }
+
+#[test]
+fn a_contained_group_is_created_again_only_from_its_old_system_databases() {
+    let create = |options: &str, database: &str, seeding: &str| {
+        format!(
+            "N1> CREATE AVAILABILITY GROUP [Orders AG] WITH ({options}) FOR DATABASE [{database}] \
+             REPLICA ON 'N1' WITH (MODES, SEEDING_MODE = {seeding})"
+        )
+    };
+    let reuse = "CONTAINED, REUSE_SYSTEM_DATABASES";
+    let lines = [
+        "N1> ALTER AG REMOVE DATABASE [Orders AG_msdb] => error 35281".to_owned(),
+        "N1> DROP AVAILABILITY GROUP [Orders AG]".to_owned(),
+        format!("{} => error 41152", create("CONTAINED", "Orders", "AUTOMATIC")),
+        format!("{} => error 35234", create(reuse, "Orders AG_master", "AUTOMATIC")),
+        format!("{} => error 41152", create(reuse, "Orders", "MANUAL")),
+        create(reuse, "Orders", "AUTOMATIC"),
+        "N1> SELECT COUNT(*) FROM sys.availability_databases_cluster => 3".to_owned(),
+    ];
+    let patch = "sql-server = '2022'
+        resource = [{ name = 'Orders AG', contained = true, databases = ['Orders', 'Orders AG_master', 'Orders AG_msdb'] }]";
+    dialog(THREE, patch, &lines.join("\n"));
+}
+
+#[test]
+fn a_routing_list_shares_the_load_only_since_2016() {
+    let statements =
+        "N1> ALTER AG MODIFY REPLICA ON 'N2' WITH (SECONDARY_ROLE (READ_ONLY_ROUTING_URL = 'TCP://n2:1433'))
+        N1> ALTER AG MODIFY REPLICA ON 'N3' WITH (SECONDARY_ROLE (READ_ONLY_ROUTING_URL = 'TCP://n3:1433'))
+        N1> ALTER AG MODIFY REPLICA ON 'N1' WITH (PRIMARY_ROLE (READ_ONLY_ROUTING_LIST = ('N2', 'N3')))
+        N1> ALTER AG MODIFY REPLICA ON 'N1' WITH (PRIMARY_ROLE (READ_ONLY_ROUTING_LIST = (('N2', 'N3'))))";
+    dialog(THREE, "sql-server = '2016'", statements);
+    dialog(THREE, "sql-server = '2014'", &format!("{statements} => error 102"));
+}

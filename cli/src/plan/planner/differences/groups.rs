@@ -239,6 +239,11 @@ impl GroupDifferences {
         self.check_masks(&listener);
         self.check_probe_ports(current, &listener);
         self.check_new_parts(current, desired, group, &listener);
+        if is_new && let Err(why) = desired.check_initial_seeding(group, "AUTOMATIC") {
+            self.obstacles.push(format!(
+                "{group} cannot be created: {why}. Set `seeding-mode = \"AUTOMATIC\"`, and change it in a second plan."
+            ));
+        }
         let mut operations = Vec::new();
         if !is_new && !is_dropped {
             self.compare_kinds(current, desired, group);
@@ -361,7 +366,10 @@ impl GroupDifferences {
                     (0..own.len()).filter(|at| is_first(*at)).map(|at| own[at].clone()).collect()
                 };
                 let removed = only_in(&old, &new).into_iter().map(GroupOperation::RemoveDatabase);
-                removed.chain(only_in(&new, &old).into_iter().map(GroupOperation::AddDatabase)).collect()
+                // A contained group has its master and msdb, even if the current estate does not list them.
+                let added =
+                    only_in(&new, &old).into_iter().filter(|one| !current.is_system_database_of(group, one));
+                removed.chain(added.map(GroupOperation::AddDatabase)).collect()
             }
         }
     }

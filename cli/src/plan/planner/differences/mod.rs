@@ -2,9 +2,11 @@
 //! not specify keeps its current value.
 
 pub(crate) mod groups;
+pub(super) mod packages;
 pub(crate) mod releases;
 mod renames;
 pub(super) mod replicas;
+pub(super) mod server_objects;
 pub(crate) mod subnets;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,6 +18,7 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use self::groups::GroupDifferences;
+use self::packages::PackageCopy;
 use self::releases::ReleaseObstacle;
 use self::subnets::SubnetMove;
 use super::addresses::subnet_mask;
@@ -55,6 +58,7 @@ pub(super) struct Differences {
     /// The releases that cannot follow the current ones. If there is one, `changes` has no release.
     pub(super) release_obstacles: BTreeSet<ReleaseObstacle>,
     pub(super) subnet_moves: Vec<SubnetMove>,
+    pub(super) package_copies: Vec<PackageCopy>,
 }
 
 /// Returns the union of two clusters' settings, without duplicates.
@@ -141,7 +145,9 @@ impl Differences {
             subnet_moves,
             manual_follow_ups: not_included,
             release_obstacles: BTreeSet::new(),
+            package_copies: Vec::new(),
         };
+        differences.package_copies = differences.find_package_copies();
         // A rolling patch compares a cluster with itself, and a large one has thousands of settings.
         let is_unchanged = current.estate().unknown.is_empty()
             && current.description().has_same_files(differences.desired.description());
@@ -168,6 +174,8 @@ impl Differences {
         differences
             .manual_follow_ups
             .extend(replicas::unplanned_replica_changes(&current, &differences.desired));
+        let postponed = server_objects::postponed_cdc_jobs(&current, &differences.desired);
+        differences.manual_follow_ups.extend(postponed);
         Ok(differences)
     }
 
@@ -383,6 +391,11 @@ impl Differences {
         let note = match setting {
             Setting::Folder(volume, path) | Setting::File(volume, path) if is_left_behind(volume) => {
                 format!("Delete {path} on {} when nobody needs it.", volume.name())
+            }
+            Setting::Folder(volume, path)
+                if self.package_copies.iter().any(|copy| copy.volume == *volume && copy.to == *path) =>
+            {
+                return;
             }
             Setting::Folder(volume, path)
                 if new.packages(volume, path).iter().any(|one| !old.packages(volume, path).contains(one)) =>

@@ -7,7 +7,9 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::model::resource::ResourceKind;
-use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Refusal, Setting, Value};
+use callboard_validator::change::{
+    AVAILABLE_STORAGE, Key, Kind, LiveCluster, Refusal, Setting, Value, Witness,
+};
 use callboard_validator::survey::DEFAULT_NETWORK_NAME;
 use callboard_validator::words::names::{folded, same_name};
 
@@ -57,7 +59,23 @@ pub(super) fn rename_steps(
             steps.push(rename_step(steps.last().map_or(start, PlanStep::cluster_after), kind, &old, &new)?);
         }
     }
+    let current = steps.last().map_or(start, PlanStep::cluster_after);
+    if let Some(name) = contested_witness_name(current, desired) {
+        steps.push(rename_step(current, Kind::Resource, &name, &format!("{name} (old)"))?);
+    }
     Ok(steps)
+}
+
+/// Returns the name that the old and the new witness share, if both must exist for a while. A disk is added
+/// before it becomes the witness, and removed afterwards.
+fn contested_witness_name(current: &LiveCluster, desired: &LiveCluster) -> Option<String> {
+    let is_disk = |kind: &Witness| matches!(kind, Witness::Disk | Witness::DiskOnly);
+    match [current, desired].map(|one| one.read(&Setting::Witness)) {
+        [Value::Witness(old_kind, old), Value::Witness(new_kind, new)] => {
+            (same_name(&old, &new) && is_disk(&old_kind) != is_disk(&new_kind)).then_some(old)
+        }
+        _ => None,
+    }
 }
 
 pub(super) fn rename_step(

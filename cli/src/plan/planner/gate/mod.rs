@@ -2,6 +2,7 @@
 
 mod clients;
 mod cloud;
+mod core_resources;
 mod dr_test;
 mod moves;
 mod names;
@@ -66,7 +67,9 @@ impl SafetyGate {
         gate.check_values_are_known(differences, steps);
         gate.check_takeovers(steps, &rehearsal.moves);
         gate.check_desired_estate(differences);
-        if let Some(blocked) = &order.blocked {
+        if let Some(blocker) = core_resources::refused_change(differences) {
+            gate.hard_blockers.push(blocker);
+        } else if let Some(blocked) = &order.blocked {
             gate.hard_blockers.push(HardPlanBlocker::StepRefused {
                 title: blocked.title.clone(),
                 why: blocked.why.clone(),

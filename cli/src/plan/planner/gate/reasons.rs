@@ -27,6 +27,13 @@ pub(crate) enum HardPlanBlocker {
     },
     WitnessPathMissing,
     WitnessPathNotUnc(String),
+    /// The witness would depend on another resource, or that on the witness.
+    WitnessDependency {
+        witness: String,
+        other: String,
+    },
+    /// The desired estate lacks this resource, which holds the cluster's name.
+    ClusterNameRemoved(String),
     ResourcePropertyMissing {
         resource: String,
         property: &'static Property,

@@ -82,15 +82,15 @@ fn is_sql_server_resource(cluster: &LiveCluster, name: &str) -> bool {
 fn plan_file_migration(differences: &Differences, disk: &str) -> Option<FileMigration> {
     let (old, new) = (differences.current.description(), differences.desired.description());
     let role = old.role_of(disk);
-    let group =
-        differences.current.role(role).ok().filter(|id| !differences.current.estate().groups[*id].core)?;
-    if same_name(role, AVAILABLE_STORAGE) {
+    let group = differences.current.role(role).ok()?;
+    let copies = Vec::from_iter(differences.package_copies.iter().filter(|copy| same_name(&copy.disk, disk)));
+    if copies.is_empty()
+        && (differences.current.estate().groups[group].core || same_name(role, AVAILABLE_STORAGE))
+    {
         return None;
     }
-    let stays_in_role =
-        |name: &str| differences.exists_in_both(Kind::Resource, name) && same_name(new.role_of(name), role);
-    let is_retired =
-        !differences.exists_in_both(Kind::Resource, disk) || same_name(new.role_of(disk), AVAILABLE_STORAGE);
+    let stays_in_role = |name: &str| same_name(new.role_of(name), role);
+    let is_retired = differences.is_disk_retired(disk);
     let mut added: Vec<String> =
         disk_names(&differences.desired).filter(|one| same_name(new.role_of(one), role)).cloned().collect();
     added.retain(|one| !same_name(old.role_of(one), role));
@@ -103,9 +103,12 @@ fn plan_file_migration(differences: &Differences, disk: &str) -> Option<FileMigr
         users.extend(used.filter(|one| !one.is_disk()).map(|one| one.name.clone()));
     }
     users.retain(|user| {
-        stays_in_role(user) && !contains_name(&required_disks(&differences.desired, user), disk)
+        differences.exists_in_both(Kind::Resource, user)
+            && (is_retired || stays_in_role(user))
+            && !contains_name(&required_disks(&differences.desired, user), disk)
     });
     if !is_undeclared
+        && copies.is_empty()
         && !users.iter().any(|user| is_retired || is_sql_server_resource(&differences.current, user))
     {
         return None;
@@ -113,6 +116,10 @@ fn plan_file_migration(differences: &Differences, disk: &str) -> Option<FileMigr
 
     let mut targets: Vec<String> =
         added.iter().filter(|one| takes_over_drive_letter(differences, one, disk)).cloned().collect();
+    if targets.is_empty() && !users.iter().any(|user| stays_in_role(user)) {
+        let disks = copies.iter().filter(|copy| copy.volume.kind() == Kind::Resource);
+        targets = Vec::from_iter(BTreeSet::from_iter(disks.map(|copy| copy.volume.name().to_owned())));
+    }
     if targets.is_empty() {
         targets = added;
         targets.retain(|one| {
@@ -195,15 +202,25 @@ impl DiskChanges {
                     .requires_each(ResourceInFinalRole, targets)
                     .provides_each(ResourceReadyToStop, &Vec::from_iter(prepared)),
             );
+            let copies = differences.package_copies.iter().filter(|copy| same_name(&copy.disk, disk));
+            let packages: Vec<[String; 2]> = copies
+                .clone()
+                .map(|copy| match &copy.volume {
+                    Volume::Disk(_) => [copy.from.clone(), copy.to.clone()],
+                    Volume::Local(node) => [copy.from.clone(), format!("{} on {node}", copy.to)],
+                })
+                .collect();
+            // A folder on a disk that takes over the old drive letter exists only after the move.
+            let folders = copies.filter(|copy| !self.changes_drive_letter(copy.volume.name()));
+            let what = if packages.is_empty() { "files" } else { "files and packages" };
+            let moved = Setting::DiskFilesMoved { from: disk.clone(), to: targets.clone(), packages };
             tasks.push(
-                Task::new(format!("Move the files from {disk} to {place}"))
-                    .with_write(
-                        Setting::DiskFilesMoved { from: disk.clone(), to: targets.clone() },
-                        Value::DONE,
-                    )
+                Task::new(format!("Move the {what} from {disk} to {place}"))
+                    .with_write(moved, Value::DONE)
                     .requires_each(ResourceStopped, users)
                     .requires_each(ResourceStarted, targets)
                     .requires_each(ResourceInFinalRole, targets)
+                    .requires_each(FolderCreated, &Vec::from_iter(folders.map(|copy| copy.to.clone())))
                     .provides(FilesMoved, disk)
                     .provides_each(ResourceConfigured, users),
             );

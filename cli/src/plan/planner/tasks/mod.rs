@@ -180,7 +180,7 @@ fn build_tasks(differences: &Differences) -> Vec<Task> {
         instances::sql_setup_tasks(differences),
         resources::resource_creation_tasks(differences, &disks),
         cluster::cluster_setting_tasks(differences),
-        resources::resource_setting_tasks(differences),
+        resources::resource_setting_tasks(differences, &stopped),
         resources::checkpoint_tasks(differences, &stopped),
         machines::file_and_folder_tasks(differences),
         machines::service_tasks(differences),

@@ -155,7 +155,11 @@ pub(super) fn resources_to_stop(differences: &Differences, disks: &DiskChanges) 
         }
     }
     let mut stopped = Vec::new();
-    while let Some(name) = queue.pop() {
+    loop {
+        if queue.is_empty() {
+            queue = dependents_without_provider(differences, &stopped);
+        }
+        let Some(name) = queue.pop() else { return stopped };
         if !is_online(&differences.current, &name) || contains_name(&stopped, &name) {
             continue;
         }
@@ -170,7 +174,21 @@ pub(super) fn resources_to_stop(differences: &Differences, disks: &DiskChanges) 
                 && differences.current.description().dependencies(one).iter().any(has_no_other)
         }));
     }
-    stopped
+}
+
+/// Returns the providers that a resource needs in the desired estate, and that stop during the plan.
+fn stopped_providers(differences: &Differences, name: &str, stopped: &[String]) -> Vec<String> {
+    let mut parts = differences.desired.description().dependencies(name);
+    parts.retain(|any| any.iter().all(|provider| contains_name(stopped, provider)));
+    parts.concat()
+}
+
+/// Returns the resources that leave one stopped provider for another, and so cannot stay online.
+fn dependents_without_provider(differences: &Differences, stopped: &[String]) -> Vec<String> {
+    let dependents = stopped.iter().flat_map(|name| direct_dependents(&differences.current, name));
+    let running =
+        dependents.filter(|name| is_online(&differences.current, name) && !contains_name(stopped, name));
+    running.filter(|name| !stopped_providers(differences, name, stopped).is_empty()).collect()
 }
 
 pub(super) fn resource_stop_tasks(differences: &Differences, stopped: &[String]) -> Vec<Task> {
@@ -304,7 +322,7 @@ pub(super) fn resource_removal_tasks(differences: &Differences) -> Vec<Task> {
         .collect()
 }
 
-pub(super) fn resource_setting_tasks(differences: &Differences) -> Vec<Task> {
+pub(super) fn resource_setting_tasks(differences: &Differences, stopped: &[String]) -> Vec<Task> {
     let mut tasks: Vec<Task> = resources_unique_to_cluster(differences, &differences.desired)
         .iter()
         .flat_map(|name| possible_owner_tasks(differences, name))
@@ -326,7 +344,7 @@ pub(super) fn resource_setting_tasks(differences: &Differences) -> Vec<Task> {
                 .map(|task| task.requires(ResourceStopped, name).provides(ResourceConfigured, name)),
         );
         tasks.extend(possible_owner_tasks(differences, name));
-        tasks.extend(dependency_tasks(differences, name));
+        tasks.extend(dependency_tasks(differences, name, stopped));
     }
     tasks
 }
@@ -453,7 +471,7 @@ fn possible_owner_tasks(differences: &Differences, name: &str) -> Vec<Task> {
     first.into_iter().chain(last).collect()
 }
 
-fn dependency_tasks(differences: &Differences, name: &str) -> Vec<Task> {
+fn dependency_tasks(differences: &Differences, name: &str, stopped: &[String]) -> Vec<Task> {
     let (old, new, setting) = (
         differences.current.description(),
         differences.desired.description(),
@@ -500,7 +518,11 @@ fn dependency_tasks(differences: &Differences, name: &str) -> Vec<Task> {
         );
     }
     if !removed.is_empty() || differences.desired_value(&setting).is_some() {
+        // A resource that stays online would go down with a new provider that has yet to restart.
+        let mut restarted = stopped_providers(differences, name, stopped);
+        restarted.retain(|_| is_online(&differences.current, name) && !contains_name(stopped, name));
         let last = task(new.dependencies(name))
+            .requires_each(ResourceStarted, &restarted)
             .requires(CrossRoleDependenciesRemoved, old.role_of(name))
             .requires(ResourceInFinalRole, name)
             .requires_each(ResourceCreated, &wanted)

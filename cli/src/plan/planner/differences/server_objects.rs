@@ -1,0 +1,59 @@
+//! Finds the logins, jobs and other objects that a replica lacks today, and has in the desired estate.
+
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::impact::Gap;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::server_object::{Cost, Difference};
+use callboard_validator::change::LiveCluster;
+
+use super::replicas::{availability_group_name, availability_groups, matching_replica};
+use crate::text::side_effects::Cure;
+
+/// A gap that the desired estate closes.
+pub(in crate::plan::planner) struct ClosedGap {
+    pub(in crate::plan::planner) gap: Gap,
+    pub(in crate::plan::planner) cost: Cost,
+    /// Whether the desired estate has the object, but disabled.
+    pub(in crate::plan::planner) stays_disabled: bool,
+}
+
+fn all_gaps(estate: &Estate, replica: ReplicaId) -> Vec<(Cost, Gap)> {
+    let costs = [Cost::NotWorking, Cost::ManualStep, Cost::NoneKnown];
+    costs
+        .into_iter()
+        .flat_map(|cost| Gap::find(estate, replica, cost).into_iter().map(move |gap| (cost, gap)))
+        .collect()
+}
+
+/// Returns the gaps of a replica that the desired estate closes. It says nothing about a kind that it has not
+/// compared, unless it lists the object.
+pub(in crate::plan::planner) fn closed_gaps(
+    group: AvailabilityGroupView<'_>,
+    replica: ReplicaId,
+    desired: &LiveCluster,
+) -> Vec<ClosedGap> {
+    let Some(new) = matching_replica(group, replica, desired) else { return Vec::new() };
+    let remaining = all_gaps(desired.estate(), new);
+    let closed = |(cost, gap): (Cost, Gap)| {
+        let is_stated = desired.estate().replicas[new].compared.contains(&gap.kind)
+            || desired.description().lists_server_object(availability_group_name(group), &gap);
+        let wanted =
+            remaining.iter().map(|(_, one)| one).find(|one| one.kind == gap.kind && one.name == gap.name);
+        let is_closed = is_stated && wanted.is_none_or(|one| one.difference == Difference::Disabled);
+        is_closed.then_some(ClosedGap { gap, cost, stays_disabled: wanted.is_some() })
+    };
+    all_gaps(group.estate, replica).into_iter().filter_map(closed).collect()
+}
+
+/// Says how to create the jobs of change data capture that secondaries lack. No step can do that, because their
+/// databases are read-only.
+pub(super) fn postponed_cdc_jobs(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
+    let closed = availability_groups(current)
+        .flat_map(|group| group.secondaries().flat_map(move |replica| closed_gaps(group, replica, desired)));
+    let describe = |one: ClosedGap| {
+        let Cure { step, command, .. } = Cure::of(&one.gap);
+        format!("After a failover, {step}: {}", command.unwrap_or_default())
+    };
+    closed.filter(|one| one.gap.cdc_job().is_some()).map(describe).collect()
+}
