@@ -10,5 +10,6 @@ pub mod outcome;
 pub(crate) mod recovery;
 pub(crate) mod sampling;
 pub(crate) mod single_failures;
+pub(crate) mod store_access;
 pub(crate) mod sweep;
 pub(crate) mod sweep_rows;

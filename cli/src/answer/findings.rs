@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
 use super::model::fetch::Source;
@@ -223,6 +224,13 @@ fn show_findings(answer: &mut Answer, reports: &[Report]) {
     answer.tables = Some(Vec::new());
 }
 
+/// Returns a shipped file that does not fit the user's copy of an example. It cannot be edited in place.
+fn find_shipped_file_with_error<'a>(estate: &str, report: &'a Report) -> Option<&'a str> {
+    let errors = report.findings.iter().filter(|finding| finding.severity == Severity::Error);
+    let mut files = errors.filter_map(|error| Some(report.sources.get(error.place?.source).name.as_str()));
+    files.find(|file| file.starts_with(BUILT_IN_FILE_PREFIX) && !estate.starts_with(BUILT_IN_FILE_PREFIX))
+}
+
 fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) {
     let findings = sorted_findings(reports);
     let mut grave =
@@ -231,7 +239,14 @@ fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) 
         ([name], [report]) => Some((quote_argument(name), report)),
         _ => None,
     };
-    if let Some((name, _)) = &only
+    if let ([name], [report]) = (names, reports)
+        && let Some(file) = find_shipped_file_with_error(name, report)
+    {
+        let clause = format!(
+            "a shipped file has an error: copy it, correct the copy, and refer to the copy in {name}"
+        );
+        answer.suggest(Priority::Proceed, &clause, format!("example {}", quote_argument(file)));
+    } else if let Some((name, _)) = &only
         && grave.clone().any(|finding| !finding.suggestion.is_empty())
     {
         answer.suggest(Priority::Proceed, "see the automatic fixes", format!("validate {name} --suggest"));

@@ -6,12 +6,14 @@ use callboard_sim::call_chain::{self, ChainQuery};
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::seats::with_client_on_each_node;
-use callboard_sim::second_hop::table::{Selection, table};
+use callboard_sim::second_hop::table::Selection;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::paths::ConnectionPathV1;
+use crate::analysis::store_access::AssumedNames;
 use crate::answer::chains;
+use crate::answer::hop::package_stores::describe_names;
 use crate::answer::hop::package_stores::package_store_access_answer;
 use crate::json::answer::TableV1;
 use crate::json::chains::ChainV1;
@@ -90,9 +92,11 @@ impl ConnectionsV1 {
             return;
         }
         let is_small = original.cluster.nodes.len() <= MAX_NODES_AS_CLIENTS;
-        let estate = if is_small { with_client_on_each_node(original.clone()) } else { original.clone() };
-        let rows =
-            |as_stated| table(&estate, KdcMode::Windows, &Selection { as_stated, ..Selection::default() });
+        let mut estate = if is_small { with_client_on_each_node(original.clone()) } else { original.clone() };
+        let names = AssumedNames::apply_to(&mut estate, original.clients.len());
+        let rows = |as_stated| {
+            names.simulate(&estate, KdcMode::Windows, &Selection { as_stated, ..Selection::default() })
+        };
         let rows = rows(false).filter(|_| is_small || !estate.clients.is_empty()).or_else(|| {
             self.unknown.push(format!(
                 "who can manage packages after a failover, and from a node; {TOO_MANY_COMBINATIONS_HINT}"
@@ -105,6 +109,7 @@ impl ConnectionsV1 {
         self.stores = answer.table;
         self.unknown.extend(answer.unknown);
         self.assumed.extend(answer.assumed);
+        self.assumed.extend(describe_names(&names, &estate, &rows));
         let pairs = result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target));
         let is_stated = |pair: &&[PackageStoreRequestV1]| {
             original.clients.iter().any(|client| client.name == pair[0].client)

@@ -15,6 +15,9 @@ use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
 const MAX_NOTES: usize = 1;
+/// The position of "SSIS is offline when it moves".
+const MOVE_ROW: usize = 4;
+const DOES_NOT_MOVE: &str = "does not move";
 
 /// The labels for each row of the `compare` table: its heading, and a phrase that states the advantage of the
 /// best way of hosting SSIS in that row. The last row is not in the JSON result.
@@ -41,6 +44,11 @@ pub(crate) fn comparison_answer(
         .iter()
         .map(|row| row.cells.named().map(|(_, one)| table_cell_with_score(one)).collect())
         .collect();
+    for (cell, (_, column)) in rows[MOVE_ROW].iter_mut().zip(columns.named()) {
+        if column.measured.moves.is_none() {
+            DOES_NOT_MOVE.clone_into(&mut cell.0);
+        }
+    }
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
     let mut answer = problems;
     answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("the advantages of each SSIS placement"));
@@ -107,5 +115,5 @@ fn sql_outage_cell(measured: &TradeOffMeasurements) -> TableCellWithScore {
     moves
         .map(|assessed_move| assessed_move.sql_down)
         .max()
-        .map_or(("does not move".to_owned(), None), |time| (display_duration(time), Some(time.0)))
+        .map_or((DOES_NOT_MOVE.to_owned(), None), |time| (display_duration(time), Some(time.0)))
 }

@@ -6,15 +6,18 @@ use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service::ServiceKind;
+use callboard_sim::second_hop::table::Row;
 
+use crate::analysis::store_access::AssumedNames;
 use crate::answer::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::phrases::{display_host, join_list, truncate_chars};
+use crate::text::phrases::{display_host, join_list};
 
 const MAX_TABLE_ROWS: usize = 10;
+const MAX_STORE_NAME: usize = 60;
 const MAX_LISTED_ITEMS: usize = 3;
 
 /// The results of one client's access to one package store: first with the roles on their stated nodes, then
@@ -77,6 +80,14 @@ pub(crate) fn package_store_access_answer(
     answer.assumed.clone_from(&result.assumed);
     answer.basis = simulation_disclaimer(path);
     answer
+}
+
+/// Says which server names were assumed, if any.
+pub(crate) fn describe_names(names: &AssumedNames, estate: &Estate, rows: &[Row]) -> Option<String> {
+    let server = names.server.as_ref()?;
+    let folders =
+        if names.has_node_names(estate, rows) { ", and by a node's name for its own folder" } else { "" };
+    Some(format!("users connect to SSIS as {server}{folders}; set `connects-to` if they use another name"))
 }
 
 fn answer_without_ssis(path: &str, estate: &Estate) -> Answer {
@@ -171,10 +182,23 @@ fn access_table(
         [from(&row[0][0])].into_iter().chain(row.iter().map(|pair| format_access_cell(pair))).collect()
     };
     let mut table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MAX_TABLE_ROWS);
-    table.columns.extend(
-        rows.iter().take(1).flat_map(|row| row.iter()).map(|pair| truncate_chars(&pair[0].target, 60)),
-    );
+    table.columns.extend(rows.iter().take(1).flat_map(|row| row.iter()).map(|pair| shorten(&pair[0].target)));
     table
+}
+
+/// Cuts the middle out of a long name, because folders differ at their end.
+fn shorten(store: &str) -> String {
+    const START: usize = 13;
+    const END: usize = 24;
+    let letters: Vec<char> = store.chars().collect();
+    if letters.len() <= MAX_STORE_NAME {
+        return store.to_owned();
+    }
+    format!(
+        "{}...{}",
+        String::from_iter(&letters[..START]),
+        String::from_iter(&letters[letters.len() - END..])
+    )
 }
 
 /// Describes how a change to the domain, such as "with NTLM blocked", affects the access to package stores.

@@ -10,14 +10,15 @@ use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::seats::{assume_server_name, with_client_on_each_node};
-use callboard_sim::second_hop::table::{MAX_ROWS, Row, table};
+use callboard_sim::second_hop::seats::with_client_on_each_node;
+use callboard_sim::second_hop::table::{MAX_ROWS, Row};
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
 use super::KdcOption;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
+use crate::analysis::store_access::AssumedNames;
 use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
 use crate::answer::{self, Answer};
@@ -146,7 +147,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let has_stores = estate.call_graph.calls.is_empty() || has_ssis;
     let stated_clients: Vec<String> = estate.clients.iter().map(|client| client.name.clone()).collect();
     let mut estate = if has_stores { with_client_on_each_node(estate) } else { estate };
-    let assumed_name = if has_ssis { assume_server_name(&mut estate) } else { None };
+    let names = if has_ssis {
+        AssumedNames::apply_to(&mut estate, stated_clients.len())
+    } else {
+        AssumedNames::default()
+    };
     let filter = HopFilter::new(&estate, has_stores, &args.clients, &args.targets)?;
     let mut chains = simulate_chains(&estate, &filter, args, baseline, error.as_ref(), &name)?;
     // A message that no chain can produce is taken for one from the SSIS service.
@@ -155,7 +160,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let rows = if error.is_some() && ssis_message.is_none() {
         Vec::new()
     } else {
-        simulate_store_access(&estate, &filter, args, &name)?
+        simulate_store_access(&estate, &names, &filter, args, &name)?
     };
     if ssis_message.is_some() && !rows.is_empty() {
         chains.clear();
@@ -182,17 +187,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             let mut earlier = estate.clone();
             earlier.domain.controller_policy = policy;
             earlier.domain.clear_directory_cache();
-            let before =
-                HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
+            let before = HopsV1::of(
+                &earlier,
+                args.mode.0,
+                &simulate_store_access(&earlier, &names, &filter, args, &name)?,
+            );
             effect = Some(package_stores::describe_lost_access(&change, &before, &hops));
         }
         let mut answer = package_stores::package_store_access_answer(&name, &estate, &hops, effect);
-        answer.state(
-            LabelV1::Assumed,
-            assumed_name.map(|name| {
-                format!("users connect to SSIS as {name}; set `connects-to` if they use another name")
-            }),
-        );
+        answer.state(LabelV1::Assumed, package_stores::describe_names(&names, &estate, &rows));
         if let Some(message) = ssis_message {
             answer = answer::hop::ssis_error::with_message(
                 &name,
@@ -264,12 +267,13 @@ fn follow_up(args: &Args, message: &str, answers: &[String]) -> FollowUp {
 
 fn simulate_store_access(
     estate: &Estate,
+    names: &AssumedNames,
     chosen: &HopFilter,
     args: &Args,
     name: &str,
 ) -> Result<Vec<Row>, Error> {
     let Some(selection) = chosen.store_selection(args.as_stated) else { return Ok(Vec::new()) };
-    table(estate, args.mode.0, &selection).ok_or_else(|| {
+    names.simulate(estate, args.mode.0, &selection).ok_or_else(|| {
         too_many_results_error(name, format!("more than {MAX_ROWS} {STORE_COMBINATIONS_LABEL}"))
     })
 }

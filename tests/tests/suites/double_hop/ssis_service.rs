@@ -61,3 +61,39 @@ fn no_letter_passes_the_lesson() {
         assert!((1..=3).contains(&answers.matches(&format!("\n   {letter}) ")).count()), "{letter}");
     }
 }
+
+#[test]
+fn a_local_folder_is_unreachable_only_by_a_stated_name() {
+    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let file = scratch.path().join("copy.toml");
+    let shipped = callboard(&["example", "ssis-not-clustered", "-o", "-"]).out;
+    let named = shipped.replace("[[client]]", "[[client]]\nconnects-to = \"SQLV1\"");
+    for (estate, is_unreachable) in [(shipped, false), (named, true)] {
+        std::fs::write(&file, estate).unwrap();
+        let shown = callboard(&["hop", file.to_str().unwrap()]).out;
+        assert_eq!(shown.contains("not reachable"), is_unreachable, "{shown}");
+        let heading = shown.lines().find(|line| line.starts_with("FROM")).unwrap();
+        assert!(heading.contains("on N1") && heading.contains("on N2"), "{shown}");
+    }
+    let report = callboard(&["report", "shipped:ssis-not-clustered", "--format", "json"]).out;
+    assert!(!report.contains("not reachable"));
+}
+
+#[test]
+fn a_service_outside_the_cluster_does_not_move() {
+    let shown = callboard(&["compare", "shipped:ssis-same-role", "shipped:ssis-not-clustered"]).out;
+    let row = shown.lines().find(|line| line.starts_with("SSIS is offline when it moves")).unwrap();
+    assert!(row.ends_with("does not move"), "{shown}");
+}
+
+#[test]
+fn an_error_in_a_shipped_file_says_how_to_copy_it() {
+    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let file = scratch.path().join("copy.toml");
+    let estate = callboard(&["example", "ssis-same-role", "-o", "-"]).out;
+    std::fs::write(&file, estate.replace("SQLV1", "SALES")).unwrap();
+    let shown = callboard(&["validate", file.to_str().unwrap()]).out;
+    let command =
+        shown.lines().find_map(|line| line.trim().strip_prefix("callboard example ")).expect(&shown);
+    assert!(callboard(&["example", command, "-o", "-"]).out.contains("<ServerName>SQLV1<"));
+}
