@@ -64,7 +64,8 @@ pub(crate) fn find_clusters(root: &Path, threads: usize, io: &Io<'_>) -> SortedE
     let is_alone = estates.is_empty() && parts.iter().filter(|part| part.is_export).count() < 2;
     let identities = workers::map(&parts, threads, files, |part, files| {
         // A log is large and can only supplement a cluster, so it is not imported alone.
-        if is_alone || !part.is_export || part.file.to_lowercase().ends_with(".log") {
+        let is_log = part.results.is_empty() && part.file.to_lowercase().ends_with(".log");
+        if is_alone || !part.is_export || is_log {
             None
         } else if part.names.nodes.is_empty() || part.names.replicas.is_empty() {
             identify(&[part], files)

@@ -17,7 +17,7 @@ const MAX_LISTED_CLUSTERS: usize = 100;
 /// A file, or the rows of one server or cluster in a file that has those of several clusters.
 #[derive(Debug)]
 pub struct ExportPart {
-    /// The name of the file.
+    /// The name of the file. That of an archived one begins with the name of its archive.
     pub file: String,
     /// Whether it describes a cluster by itself. Other files, such as registry exports, only add to one.
     pub is_export: bool,
@@ -91,10 +91,14 @@ impl ExportPart {
             origin,
             parsed: None,
         };
-        if archive::is_archive(files, name, origin) || name.to_lowercase().ends_with(".log") {
-            return vec![unparsed(super::is_export(files, name, origin), PartCondition::Read)];
+        let whole = || vec![unparsed(super::is_export(files, name, origin), PartCondition::Read)];
+        if archive::is_archive(files, name, origin) {
+            return Self::read_archived_results(files, name, origin).unwrap_or_else(whole);
         }
         let start = read::read_file_start(files, name, origin).unwrap_or_default();
+        if name.to_lowercase().ends_with(".log") && !read::formats::is_listing(&start) {
+            return whole();
+        }
         if is_saved_answer(&start) {
             return Vec::new();
         }
@@ -122,6 +126,32 @@ impl ExportPart {
             part
         };
         exports.into_iter().map(to_part).collect()
+    }
+
+    /// Reads an archive of query results like a merged file. Returns `None` for any other archive.
+    fn read_archived_results(
+        files: &dyn Files,
+        name: &str,
+        origin: FileNameOrigin,
+    ) -> Option<Vec<ExportPart>> {
+        let mut parts = Vec::new();
+        let mut has_only_results = true;
+        let mut read = |entry: &str, content: Result<&dyn Files, String>| match content {
+            Ok(content) if has_only_results => {
+                let found = Self::read(content, entry, FileNameOrigin::Named);
+                has_only_results = found.iter().all(|part| {
+                    part.condition != PartCondition::Read
+                        || !part.results.is_empty()
+                        || !part.names.replicas.is_empty()
+                });
+                parts.extend(found);
+            }
+            _ => has_only_results = false,
+        };
+        archive::visit_entries(files, name, origin, &mut read).ok()?;
+        let is_split = parts.iter().filter(|part| part.is_export).count() > 1;
+        parts.iter_mut().for_each(|part| part.is_split |= is_split);
+        (has_only_results && parts.iter().any(|part| !part.results.is_empty())).then_some(parts)
     }
 
     /// Imports the parts of one cluster, as [`super::import`] does with their files.

@@ -24,7 +24,7 @@ pub(crate) struct Fleet<'a> {
     pub(crate) sources: String,
     /// Whether a result states no time, and so has the date of its file.
     pub(crate) is_dated_by_files: bool,
-    /// The files that are no export and no estate.
+    /// The files that were not used.
     pub(crate) skipped: &'a [String],
 }
 
@@ -64,7 +64,7 @@ impl Fleet<'_> {
         self.add_shared_notes(&mut answer);
         if let Some(first) = self.skipped.first() {
             let count = count_with_noun(self.skipped.len(), "file");
-            answer.state(LabelV1::Skipped, [format!("{count} of no known cluster, such as {first}")]);
+            answer.state(LabelV1::Skipped, [format!("{count} of no known cluster or type, such as {first}")]);
         }
         answer.table = self.table(&labels, max_rows);
         answer.add(self.next_step());

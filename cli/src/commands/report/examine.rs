@@ -214,8 +214,9 @@ fn add_files(row: &mut Row, exports: &ClusterExports) -> bool {
     is_dated_by_files
 }
 
-/// Returns the date of a file in Unix seconds. In a browser, files have none.
+/// Returns the date of a file, or of the archive that it is in, in Unix seconds. In a browser, files have none.
 fn modified(file: &str) -> Option<i64> {
-    let time = std::fs::metadata(path_from_portable_name(file)).ok()?.modified().ok()?;
+    let path = path_from_portable_name(file);
+    let time = path.ancestors().find(|one| one.is_file())?.metadata().ok()?.modified().ok()?;
     Some(Timestamp::try_from(time).ok()?.as_second()).filter(|seconds| *seconds > 0)
 }

@@ -9,7 +9,7 @@ use callboard_validator::import::{self, ESTATE_FILE_NAME, ExportPart, PartCondit
 use callboard_validator::words::names::folded;
 
 use crate::cluster_exports::grouping::{ClusterExports, SortedExports, find_clusters};
-use crate::disk::{files_below, path_from_portable_name, portable_file_name};
+use crate::disk::{files_below, files_below_where, path_from_portable_name, portable_file_name};
 use crate::inputs::{has_extension, read_text};
 use crate::io::Io;
 
@@ -25,7 +25,7 @@ pub(super) enum Target {
 #[derive(Default)]
 pub(in crate::commands) struct Targets {
     pub(super) all: Vec<Target>,
-    /// The files that are no export and no estate.
+    /// The files that are no export and no estate, or have an extension that is not read.
     pub(super) skipped: Vec<String>,
     /// Whether one of the paths has several clusters.
     pub(super) has_fleet: bool,
@@ -39,6 +39,7 @@ impl Targets {
             let on_disk = path_from_portable_name(&portable_file_name(path));
             if may_hold_several(&on_disk, io) {
                 targets.add_estates(&on_disk, io);
+                targets.skipped.extend(list_exports_of_other_types(&on_disk, io));
                 targets.add_exports(&on_disk, find_clusters(&on_disk, threads, io), io);
             }
             if targets.all[before..].iter().all(|target| matches!(target, Target::Unreadable(..))) {
@@ -162,6 +163,15 @@ fn are_results_of_partners(files: &BTreeSet<PathBuf>, io: &Io<'_>) -> bool {
         }
     }
     has_partners
+}
+
+/// Lists the exports below a folder that no command reads, because of their extension.
+fn list_exports_of_other_types(folder: &Path, io: &Io<'_>) -> Vec<String> {
+    let known = import::FileCommand::Import.extensions();
+    let is_other = |path: &Path| !has_extension(&portable_file_name(path), &known);
+    let files = if folder.is_dir() { files_below_where(folder, &is_other) } else { Vec::new() };
+    let names = files.iter().map(|path| portable_file_name(path));
+    names.filter(|name| import::is_export(io.files.as_ref(), name, FileNameOrigin::Named)).collect()
 }
 
 fn folder_of(file: &str) -> PathBuf {

@@ -110,6 +110,7 @@ fn two_weeks_agree_with_the_truth_and_with_the_manual() {
 }
 
 #[test]
+#[ignore = "slow: in .ci/run"]
 fn slow_each_cluster_has_its_own_verdict_in_any_layout_and_order_and_on_any_threads() {
     let Some(folder) = Folder::new() else { return };
     for layout in ["folders", "flat", "merged"] {
@@ -140,6 +141,7 @@ fn slow_each_cluster_has_its_own_verdict_in_any_layout_and_order_and_on_any_thre
 }
 
 #[test]
+#[ignore = "slow: in .ci/run"]
 fn slow_what_is_not_read_again_is_unknown_and_never_fixed() {
     let Some(folder) = Folder::new() else { return };
     folder.generate("2 first");
@@ -242,6 +244,7 @@ fn estates_are_never_stale_and_a_shared_witness_is_named() {
 
 #[cfg(unix)]
 #[test]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_weekly_job_of_the_manual_fails_only_for_what_is_new() {
     let Some(folder) = Folder::new() else { return };
     let Some(mut shell) = callboard_tests::powershell::or_skip("the weekly job") else { return };
@@ -277,4 +280,29 @@ fn results_named_one_by_one_are_compared_and_a_series_of_logins_is_fixed_whole()
     assert_eq!(items(&folder.read_json("plan.json")["steps"]).len(), 5);
     let page = folder.report("plan.json", "page.json");
     assert!(page["plan"].to_string().contains("nothing-to-fix"));
+}
+
+#[test]
+fn results_count_in_archives_and_as_out_or_log_and_other_types_are_named() {
+    let Some(folder) = Folder::new() else { return };
+    folder.generate("3 first");
+    folder.report("first", "first.json");
+    folder.generate("3 all --week 2 --layout flat");
+    let date = fs::metadata(folder.path("all/SQL02A.txt")).unwrap().modified().unwrap();
+    let packed = ["SQL02A.txt", "SQL02B.txt", "SQL03A.txt", "SQL03B.txt"];
+    let mut zip = Command::new("python3");
+    zip.args(["-m", "zipfile", "-c", "some.zip"]).args(packed).current_dir(folder.path("all"));
+    assert!(zip.status().unwrap().success());
+    fs::File::options().write(true).open(folder.path("all/some.zip")).unwrap().set_modified(date).unwrap();
+    for name in packed {
+        fs::rename(folder.path(&format!("all/{name}")), folder.path(&format!("all/{name}.bak"))).unwrap();
+    }
+    fs::rename(folder.path("all/SQL01A.txt"), folder.path("all/SQL01A.out")).unwrap();
+    fs::rename(folder.path("all/SQL01B.txt"), folder.path("all/SQL01B.log")).unwrap();
+    let report = folder.report("all --since first.json --fail-on new,unknown", "all.json");
+    let found: Vec<_> = items(&report["clusters"]).iter().map(|row| states(&row["causes"])).collect();
+    assert_eq!(found, [vec!["same"], vec!["fixed"], vec![]]);
+    assert!(report["answer"].to_string().contains("4 files of no known cluster or type"));
+    let own = folder.report(string(&row(&report, "CLU02")["path"]), "own.json");
+    assert_eq!(word(&own), "FIX NEEDED");
 }

@@ -60,7 +60,7 @@ pub(super) enum Reader {
 static FORMATS: &[InputFormat] = &[
     InputFormat { name: "JSON file", extensions: &["json"], commands: &[Import],
         detect: |file| file.syntax == Json, is_export: has_cluster_objects, reader: Reader::Text(read_pasted) },
-    InputFormat { name: "console output", extensions: &["txt", "csv", "tsv", "rpt"], commands: &[Import],
+    InputFormat { name: "console output", extensions: &["txt", "csv", "tsv", "rpt", "out"], commands: &[Import],
         detect: |file| matches!(file.syntax, PlainText | Xml),
         is_export: |file| file.syntax == PlainText && file.has_cluster_listing(),
         reader: Reader::Text(read_pasted) },
@@ -282,6 +282,11 @@ fn has_objects(export: &ParsedExport) -> bool {
 pub(in crate::import) fn looks_like_export(start: &str) -> bool {
     let file = FileStart::new(start);
     !is_estate(&file) && file.format(|format| (format.is_export)(&file)).is_some()
+}
+
+/// Whether a text has the listings of a console or of a query, and is no log.
+pub(in crate::import) fn is_listing(start: &str) -> bool {
+    !log::is_cluster_log(start) && FileStart::new(start).has_cluster_listing()
 }
 
 /// Returns the name of a file's format, with the commands that take it.
