@@ -274,6 +274,10 @@ fn change_table_row(row: &ChangeRow) -> Vec<String> {
     };
     let case =
         if row.most_significant_case == NO_FAULT { "normal operation" } else { &row.most_significant_case };
-    let more = if row.case_count > 1 { format!(", and {} more", row.case_count - 1) } else { String::new() };
+    let more = if row.case_count > 1 {
+        format!(", and {}", count_with_noun(row.case_count - 1, "other case"))
+    } else {
+        String::new()
+    };
     vec![direction.to_owned(), quoted_name(&row.object_name), a, b, truncate_chars(case, 60) + &more]
 }

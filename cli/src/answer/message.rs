@@ -35,7 +35,7 @@ pub(crate) fn describe(
     };
     let best = found.matches.first().filter(|_| found.quality != MatchQuality::Topic);
     let grade = best.map(|best| format!(" ({})", best.grade.name())).unwrap_or_default();
-    answer.basis = format!("From callboard's list of messages{grade}; {NOTHING_READ}.");
+    answer.basis = format!("Source: the built-in error reference{grade}; {NOTHING_READ}.");
     answer.finish()
 }
 
@@ -64,12 +64,12 @@ fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entr
         if has_commands || !best.powershell.is_empty() {
             answer.add(Statement::new(
                 LabelV1::Note,
-                "the commands use example names; put your own in single quotes",
+                "replace the example names in the commands with your own, in single quotes",
             ));
         }
         if !best.rehearse.is_empty() {
             answer.add(
-                Statement::new(LabelV1::Note, "to rehearse it on an example")
+                Statement::new(LabelV1::Note, "to simulate it on a sample cluster")
                     .with_commands([CommandV1::whole(best.rehearse)]),
             );
         }

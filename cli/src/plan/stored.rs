@@ -12,7 +12,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value as Json;
 
 use crate::json::answer::AnswerV1;
-use crate::json::plan::{PlanInputsV1, PlanV1, PowerShellCall, SqlActionV1};
+use crate::json::plan::{
+    PlanInputsV1, PlanSafetyGateV1, PlanV1, PowerShellCall, SafetyCheckProblemV1, SqlActionV1,
+};
 use crate::text::sha256;
 
 /// The reason why a file is rejected as a plan.
@@ -38,7 +40,27 @@ pub(crate) struct StoredPlan {
 #[derive(Deserialize)]
 pub(crate) struct StoredSafetyGate {
     pub(crate) open: bool,
-    pub(crate) objections: Vec<String>,
+    objections: Vec<String>,
+    /// Missing before 0.1.2.
+    reasons: Option<Vec<StoredReason>>,
+}
+
+#[derive(Deserialize)]
+struct StoredReason {
+    kind: String,
+    objects: Vec<String>,
+}
+
+impl StoredSafetyGate {
+    /// Returns the reasons against a plan that its approver has not seen. Their texts change between versions, so
+    /// they are compared by kind and object.
+    pub(crate) fn find_unapproved<'a>(&self, planned: &'a PlanSafetyGateV1) -> Vec<&'a SafetyCheckProblemV1> {
+        let is_approved = |reason: &SafetyCheckProblemV1| match &self.reasons {
+            Some(stored) => stored.iter().any(|one| one.kind == reason.kind && one.objects == reason.objects),
+            None => planned.objections.len() <= self.objections.len(),
+        };
+        planned.reasons.iter().filter(|reason| !is_approved(reason)).collect()
+    }
 }
 
 #[derive(Deserialize)]

@@ -1,9 +1,9 @@
 //! Words what a change of state costs an availability group, for answers and plans alike.
 
-use callboard_sim::impact::{Gap, SideEffect};
-use callboard_sim::model::server_object::{CdcJob, Difference, ServerObjectKind};
+use callboard_sim::impact::{Gap, GroupSideEffect, SideEffect};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::server_object::{CdcJob, Cost, Difference, ServerObjectKind};
 
-use super::count_with_noun;
 use super::phrases::{display_duration, display_host, join_list, quoted_name, singular_or_plural};
 use super::powershell::string_literal_for_console;
 use super::tsql::{quote_identifier, quote_literal};
@@ -32,7 +32,8 @@ pub(crate) fn keyword(effect: &SideEffect) -> &'static str {
 }
 
 /// Describes a side effect as a clause. `groups` names those that have it, and `primary` is their primary.
-pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> String {
+/// `unused` has the [`unused_differences`] of that replica.
+pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str, unused: &[Gap]) -> String {
     let primary = display_host(primary);
     match effect {
         SideEffect::NotWorking(gaps) => {
@@ -83,16 +84,36 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> Stri
             singular_or_plural(replicas.len(), "is", "are")
         ),
         SideEffect::LogHeld(replicas) => format!(
-            "the transaction log of {primary} can't be truncated until {} {} back or removed from {groups}",
+            "the transaction logs on {primary} keep growing until {} {} back or removed from {groups}",
             list_hosts(replicas),
             singular_or_plural(replicas.len(), "is", "are")
         ),
-        SideEffect::OtherDifferences(count) => format!(
-            "{primary} has {} with no known impact; `callboard validate` lists {}",
-            count_with_noun(*count, "difference"),
-            singular_or_plural(*count, "it", "them")
-        ),
+        SideEffect::OtherDifferences(count) => {
+            const MAX_NAMED: usize = 3;
+            let mut names: Vec<String> = unused.iter().take(MAX_NAMED).map(name_object).collect();
+            names.extend(
+                (*count > MAX_NAMED).then(|| format!("{} more (`callboard validate`)", count - MAX_NAMED)),
+            );
+            let [verb, them] = if *count == 1 { ["is", "it"] } else { ["are", "them"] };
+            format!(
+                "{} {verb} missing or different on {primary}, but no AG is known to need {them}",
+                join_list(names, "and")
+            )
+        }
         SideEffect::NotCompared(kinds) => format!("it was not checked {}", describe_not_compared(kinds)),
+    }
+}
+
+/// Lists the objects that differ on a replica and that its group is not known to use.
+pub(crate) fn unused_differences(estate: &Estate, one: &GroupSideEffect) -> Vec<Gap> {
+    let replicas =
+        estate.availability_group(one.availability_group).into_iter().flat_map(|group| &group.replicas);
+    let primary = replicas.filter(|id| estate.replicas[**id].server_name == one.primary);
+    match one.effect {
+        SideEffect::OtherDifferences(_) => {
+            primary.flat_map(|id| Gap::find(estate, *id, Cost::NoneKnown)).collect()
+        }
+        _ => Vec::new(),
     }
 }
 

@@ -139,6 +139,9 @@ flaws! { |subject, node|
     DataDiskStaysBehind "data-disk-stays-behind" HasData Doubt "start:T-18", "databases are on a disk of another role",
         "databases on the disk {subject} stay RECOVERY_PENDING on {node} unless the disk, which is in another role, gets there first",
         "move the disk {subject} into the role, and make SQL Server depend on it";
+    DataOnLocalDrive "data-on-local-drive" HasData Doubt "start:T-18", "databases are on no clustered disk",
+        "the database folder {subject} is on no clustered disk, so its files may be missing on {node}",
+        "move the databases in {subject} to a disk of the role";
     DataDiskNotRequired "data-disk-not-required" HasData Warning "start:T-18",
         "databases are on a disk that is not a dependency",
         "databases on the disk {subject} can come up RECOVERY_PENDING, because SQL Server does not wait for that disk",
@@ -163,6 +166,9 @@ flaws! { |subject, node|
         "reinstall the instance on {node} with the collation of the primary";
     AgentDisabled "agent-disabled" Works Warning "start:T-06", "SQL Server Agent is disabled",
         "SQL Server Agent is disabled on {node}, so no job runs there, not even a backup",
+        "set the startup type of the service {subject} on {node} to Automatic, and start it";
+    AgentNotStarted "agent-not-started" Works Warning "start:T-06", "SQL Server Agent does not start by itself",
+        "SQL Server Agent does not start automatically on {node}, so jobs may not run there, not even a backup",
         "set the startup type of the service {subject} on {node} to Automatic, and start it";
     OtherAccount "other-account" ClientsConnect Warning "start:T-07", "the service account differs",
         "SQL Server runs under a different account on {node} ({subject}), so Kerberos logons may fail there",

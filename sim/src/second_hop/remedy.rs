@@ -88,7 +88,7 @@ fn try_ssis_in_sql_role(denied: DeniedRequest<'_>) -> Option<Remedy> {
     let world = denied.placement.world(&changed);
     let followed = simulate_store_access(&changed, &world, denied.mode, denied.client, denied.target);
     let change = format!(
-        "put `{}` in the role `{}`, with its disk and its configuration, and connect to `{}`",
+        "move `{}`, its disk and its configuration file into the role `{}`, and connect to `{}`",
         changed.resources[ssis].name, changed.groups[group].name, typed.name
     );
     let side_effects = "both then fail over together and compete for CPU and memory; with RestartAction 2, a failure of SSIS can also move SQL Server";

@@ -294,7 +294,23 @@ impl LiveCluster {
             );
             placed.metadata_mut(Kind::Role, &role.name).has_assumed_owner = true;
         }
+        self.forget_standby_states(other, &mut placed);
         LiveCluster::new(placed, ClusterDescription::clone(&self.spare))
+    }
+
+    /// An address that is offline in `other` because its role is in another subnet was only observed to be so.
+    /// Once the role is in its subnet, it is meant to start.
+    fn forget_standby_states(&self, other: &LiveCluster, placed: &mut ClusterDescription) {
+        for (id, address) in self.estate().resources.pairs().filter(|(_, one)| !one.starts_online) {
+            let was_standby =
+                other.resource(&address.name).is_ok_and(|id| other.estate().is_standby_address(id));
+            let owner =
+                placed.text_value(placed.role_of(&address.name), Key::OwnerNode).map(|name| self.node(name));
+            if was_standby && matches!(owner, Some(Ok(node)) if !self.estate().is_outside_subnet(id, node)) {
+                placed.set_value(&address.name, Key::ResourceState, Json::Null);
+                placed.set_value(&address.name, Key::ResourcePersistentState, Json::Null);
+            }
+        }
     }
 
     /// Copies the estate keys that are not Windows settings, such as timings, loads and clients, from

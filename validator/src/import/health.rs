@@ -81,5 +81,24 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
             ));
         }
     }
+    for agent in
+        inventory.objects_of_kind(ObjectKind::Service).into_iter().filter(|one| is_stopped_agent(one))
+    {
+        notes.push_finding(
+            &agent.facts["State"].at,
+            format!(
+                "SQL Server Agent is stopped on `{}`, so no job runs there, not even a backup",
+                agent.names[0]
+            ),
+        );
+    }
     notes.findings.extend(others);
+}
+
+/// The estate shows an Agent that is not set to start by itself, and the cluster starts that of its instances.
+fn is_stopped_agent(service: &InventoryObject) -> bool {
+    let name = folded(service.name());
+    (name == "sqlserveragent" || name.starts_with("sqlagent$"))
+        && service.text_fact("start-type") == Some("Automatic")
+        && service.text_fact("State").is_some_and(|state| state.eq_ignore_ascii_case("Stopped"))
 }

@@ -77,7 +77,7 @@ const PROPERTIES_WITHOUT_ESTATE_KEY: &[(ObjectKind, ValueSyntax, &str)] = &[
     ),
     (ObjectKind::Account, Text, "Sid DistinguishedName SamAccountName"),
     (ObjectKind::Account, Number, "LockedOut PasswordExpired AccountExpired Exists"),
-    (ObjectKind::Service, TextOrEmpty, "PatchLevel=product-version certificate"),
+    (ObjectKind::Service, TextOrEmpty, "State PatchLevel=product-version certificate"),
     (ObjectKind::Service, UnorderedList, "SystemFolders TempdbFolders DataFolders MissingFolders"),
     (ObjectKind::Account, UnorderedList, DUPLICATE_SPNS_PROPERTY),
 ];

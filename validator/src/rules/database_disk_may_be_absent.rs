@@ -22,6 +22,9 @@ pub(super) static RULE: Rule = rule! {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     report_flaws(survey, findings, "may come up without its databases", |kind, _| {
-        matches!(kind, FlawKind::SystemDiskNotRequired | FlawKind::DataDiskStaysBehind)
+        matches!(
+            kind,
+            FlawKind::SystemDiskNotRequired | FlawKind::DataDiskStaysBehind | FlawKind::DataOnLocalDrive
+        )
     });
 }

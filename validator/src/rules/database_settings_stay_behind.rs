@@ -30,6 +30,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 | FlawKind::ClrDisabled
                 | FlawKind::OtherCollation
                 | FlawKind::AgentDisabled
+                | FlawKind::AgentNotStarted
         )
     });
 }

@@ -120,6 +120,14 @@ impl Survey {
         position
     }
 
+    /// Returns true for an instance on a node that has no replica of the group. What `import` noted about it
+    /// stays behind when a user removes the replica from a copy of the estate.
+    fn is_former_replica(&self, group: usize, name: &str) -> bool {
+        let host = |server: &str| server.split('\\').next().unwrap_or_default().to_owned();
+        self.nodes.iter().any(|node| same_name(&node.name.value, &host(name)))
+            && !self.replicas_of(group).any(|replica| same_name(&host(&replica.name.value), &host(name)))
+    }
+
     fn resolve_routing_list(&self, replica: &ReplicaFacts, reader: &mut Reader<'_>) -> Vec<Vec<usize>> {
         let written = &self.document.replica[replica.document_index].value.read_only_routing_list;
         let mut list: Vec<Vec<usize>> = Vec::new();
@@ -170,8 +178,8 @@ impl Survey {
         let mut differences: Vec<(usize, Difference)> = Vec::new();
         let lists = [&object.missing_on, &object.differs_on, &object.disabled_on];
         for (difference, names) in Difference::ALL.into_iter().zip(lists) {
-            for replica in
-                names.iter().filter_map(|name| self.resolve_replica_name(group, name.as_ref(), reader))
+            let current = names.iter().filter(|name| !self.is_former_replica(group, &name.value));
+            for replica in current.filter_map(|name| self.resolve_replica_name(group, name.as_ref(), reader))
             {
                 if differences.iter().all(|(known, _)| *known != replica) {
                     differences.push((replica, difference));

@@ -160,7 +160,7 @@ pub(crate) fn add_cures_of_promises(answer: &mut Answer, path: &str, checkup: &C
 /// Returns the clause in line 1 of a plan without steps.
 pub(super) fn describe_empty_plan(problems: &ProblemsV1) -> &'static str {
     if !problems.mistakes.is_empty() || !problems.broken_now.is_empty() {
-        "the problems need manual work or a decision"
+        "nothing can be scripted: the problems need a manual fix or a decision"
     } else if !problems.undecided.is_empty() {
         "no problem was found, but some facts are missing"
     } else if problems.other_warnings > 0 {

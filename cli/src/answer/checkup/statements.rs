@@ -69,7 +69,7 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     let cure = |one| vec![summary(LabelV1::Cures, "", one), fix(one).without_advice()];
     answer.add_first(MAX_LISTED, cured.into_iter().map(cure).collect());
     answer.add_first(MAX_LISTED, problems.broken_now.iter().map(|one| in_full(BROKEN_NOW, one)).collect());
-    answer.add_first(MAX_LISTED, open.into_iter().map(|one| in_full("not in this plan: ", one)).collect());
+    answer.add_first(MAX_LISTED, open.into_iter().map(|one| in_full("needs a manual fix: ", one)).collect());
     let doubts = problems.undecided.iter().map(|doubt| vec![Statement::verbatim(LabelV1::Caution, doubt)]);
     answer.add_first(MAX_LISTED, doubts.collect());
     if !problems.undecided.is_empty() {

@@ -25,8 +25,8 @@ const COMPARISON_ROW_LABELS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Node overload in normal operation", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
-    ("SSIS can't reach msdb during a SQL Server restart", "msdb is unavailable to SSIS for less time"),
-    ("SSIS is offline when it moves", "SSIS is offline for less time"),
+    ("SSIS can't reach msdb during a SQL Server restart", "SSIS reconnects to msdb sooner after a restart"),
+    ("SSIS is offline when it moves", "SSIS fails over faster"),
     ("SQL Server is offline when SSIS moves", "SQL Server has less downtime when SSIS moves"),
 ];
 
@@ -51,7 +51,7 @@ pub(crate) fn comparison_answer(
     }
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
     let mut answer = problems;
-    answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("the advantages of each SSIS placement"));
+    answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("each SSIS layout has its advantages"));
     let line = |(cells, (heading, _)): (&Vec<TableCellWithScore>, (&str, _))| {
         [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
     };
@@ -75,7 +75,7 @@ pub(crate) fn comparison_answer(
     }
     answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
     answer.add(Statement::to_do(
-        "choose by your priorities; Microsoft recommends SSIS on each node, outside the cluster",
+        "pick what matters more to you; Microsoft recommends SSIS on each node, outside the cluster",
     ));
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
     answer.assumed = inputs

@@ -29,7 +29,7 @@ const UNKNOWN_CAUSE_ADVICE: IncidentAdvice = IncidentAdvice {
     title: "the one",
     description: "{role} failed or moved to another node, and these lines do not say why",
     open_question: "the cause; it may be in earlier lines, or in the logs of another node",
-    recommended_action: "collect cluster.log on any node, and give the logs of all nodes to `callboard explain`",
+    recommended_action: "collect cluster.log on any node, and run `callboard explain` on the logs of all nodes",
     simulation_arguments: None,
 };
 
@@ -141,7 +141,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         title: "lease timeout{on}",
         description: "the lease between SQL Server and the cluster expired{on}",
         open_question: "why SQL Server, the Cluster service or the whole node was frozen",
-        recommended_action: "check that node for full CPU, paging, a memory dump or a snapshot; cluster.log lists its counters after \"Lease timeout detected\"",
+        recommended_action: "check that node for 100% CPU, paging, a memory dump or a snapshot; cluster.log shows the performance counters after \"Lease timeout detected\"",
         simulation_arguments: Some("what-if shipped:replica-pair node-hang N1 lasts=15s"),
     }),
     (Cause::AddressConflict, IncidentAdvice {

@@ -82,7 +82,9 @@ pub(super) fn secondary_clause(incident: &Incident, files: &LogFiles) -> String 
 pub(super) fn late_report_clause(incident: &Incident, files: &LogFiles) -> Option<String> {
     let delay = display_duration(Millis(incident.report_delay_ms?));
     let old = describe_host(incident.changes.first()?.from.as_ref(), files);
-    Some(format!("the old primary, {old}, logged this {delay} late, which suggests that it was frozen"))
+    Some(format!(
+        "the old primary, {old}, did not log the failover until {delay} later, which suggests that it was frozen"
+    ))
 }
 
 fn describe_downtime(downtime: Downtime) -> String {

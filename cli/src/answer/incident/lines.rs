@@ -57,7 +57,7 @@ pub(crate) fn describe_cause(cause: Cause) -> AnswerV1 {
 }
 
 fn rehearsal(command: CommandV1) -> Statement {
-    Statement::new(LabelV1::Note, "to rehearse it on an example").with_commands([command])
+    Statement::new(LabelV1::Note, "to simulate it on a sample cluster").with_commands([command])
 }
 
 fn next(step: &StepV1) -> Statement {

@@ -105,7 +105,7 @@ pub(crate) fn next_step(found: &MessageSearchResult) -> Option<Statement> {
         None if found.quality == MatchQuality::OuterOnly => return None,
         None if destructive.is_some() => next("run the check in step 1 before you change anything"),
         None if entry.check.is_empty() => {
-            next("if the error persists, give the logs of that time to `callboard explain`")
+            next("if the error persists, run `callboard explain` on the logs from that time")
         }
         None => next(&format!("confirm the cause{}", module_remark(entry.check)))
             .with_commands([CommandV1::whole(entry.check)]),

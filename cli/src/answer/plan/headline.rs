@@ -57,7 +57,7 @@ fn summarize(plan: &PlanV1) -> String {
     let can_be_undone =
         plan.steps.iter().all(|step| step.undo_obstacle().is_none() && step.not_restored.is_empty());
     let mut facts = vec![count_with_noun(plan.steps.len(), "step"), outage.to_owned()];
-    facts.extend(fixed_time(plan).map(|time| format!("{} in total", rough_duration(time))));
+    facts.extend(fixed_time(plan).map(|time| format!("takes {}", rough_duration(time))));
     facts.push(if can_be_undone { "can be rolled back" } else { "no full rollback" }.to_owned());
     let kind = if plan.origin.desired.is_none() { "rolling patch in " } else { "" };
     format!("{kind}{}", facts.join(", "))

@@ -162,7 +162,7 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let missing = document.steps_where(|step| misses_objective_temporarily(plan, &plan.steps[step.id - 1]));
     answer.state(
         LabelV1::Note,
-        missing.map(|steps| format!("a recovery objective is temporarily missed after {steps}")),
+        missing.map(|steps| format!("a failure right after {steps} would miss a recovery objective")),
     );
 }
 

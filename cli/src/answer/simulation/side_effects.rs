@@ -11,7 +11,7 @@ use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
-use crate::text::side_effects::{Cure, describe, describe_copy_side_effect};
+use crate::text::side_effects::{Cure, describe, describe_copy_side_effect, unused_differences};
 use crate::text::tsql;
 
 /// The most objects whose cures an answer lists.
@@ -28,6 +28,7 @@ pub(crate) fn describe_not_working(estate: &Estate, effects: &RunEffects) -> Vec
             &one.effect,
             &format!("role {}", quoted_group_name(estate, one.availability_group)),
             &one.primary,
+            &[],
         )
     });
     lost.chain(gaps).collect()
@@ -107,7 +108,15 @@ fn describe_together<'a>(
         }
     }
     let clause = |(first, names): (&'a GroupSideEffect, Vec<String>)| {
-        (&first.effect, describe(&first.effect, &join_list(names, "and"), &first.primary))
+        (
+            &first.effect,
+            describe(
+                &first.effect,
+                &join_list(names, "and"),
+                &first.primary,
+                &unused_differences(estate, first),
+            ),
+        )
     };
     alike.into_iter().map(clause).collect()
 }

@@ -261,7 +261,7 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     };
     if result.promises.is_empty() {
         return answer.add(Statement::to_do(
-            "to test double faults too, state a recovery objective (RTO) in the estate file, under [[promise]]",
+            "to test double faults too, set a recovery objective (RTO) in a [[promise]] section of the estate file",
         ));
     }
     let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };

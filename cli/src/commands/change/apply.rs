@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use clap::ValueEnum;
 
 use super::powershell;
-use super::stored::LoadedPlan;
+use super::stored::{LoadedPlan, Progress};
 use crate::answer::Statement;
 use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::commands::{Format, write_files_to_folder};
@@ -41,7 +41,7 @@ pub(crate) struct Args {
     /// How to apply the plan
     #[arg(long, value_enum, default_value_t)]
     backend: ApplyBackend,
-    /// First compare the plan with a fresh export of the cluster
+    /// First rehearse the remaining steps from a fresh export of the cluster
     #[arg(long, value_name = "EXPORT")]
     current: Option<PathBuf>,
     /// Output format
@@ -79,7 +79,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let stored = LoadedPlan::load(&args.plan, io)?;
     let (result, answer) = match stored.check_runnable(args.current.as_deref(), io)? {
-        Ok(done) => run_backend(args, &stored, done, io)?,
+        Ok(progress) => run_backend(args, &stored, progress, io)?,
         Err(refusal) => (refusal.to_json(&stored.regenerated_json), Some(refusal.answer)),
     };
     match (args.format, answer) {
@@ -124,7 +124,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 fn run_backend(
     args: &Args,
     stored: &LoadedPlan,
-    done: usize,
+    Progress { done, remarks }: Progress,
     io: &mut Io<'_>,
 ) -> Result<(ApplyResultV1, Option<ApplyAnswer>), Error> {
     let plan = &stored.regenerated_json;
@@ -160,7 +160,7 @@ fn run_backend(
     };
     let progress =
         args.current.is_some().then(|| Statement::new(LabelV1::Note, stored.describe_progress(done)));
-    let answer = answer.with(progress).with(stored.describe_new_risks());
+    let answer = answer.with(progress).with(remarks).with(stored.describe_new_risks());
     Ok((ApplyResultV1::without_changes(plan, done, 0, &answer.sentences()), Some(answer)))
 }
 

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::stored::LoadedPlan;
+use super::stored::{LoadedPlan, Progress};
 use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -14,7 +14,8 @@ use crate::text::{printable, printable_lines};
 
 /// Tell a pipeline whether an approved plan may run
 ///
-/// The exit code is 0 for go. Anything else is 2, with the reason on standard error.
+/// The remaining steps are rehearsed from the export, and a new problem that affects them stops the plan. The exit
+/// code is 0 for go. Anything else is 2, with the reason on standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// The file that `callboard plan` wrote
@@ -37,8 +38,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         false => Err("The approved hash does not match this plan. Have the plan reviewed.".to_owned()),
     };
     match verdict {
-        Ok(done) => {
+        Ok(Progress { done, remarks }) => {
             let answer = ApplyAnswer::new(Applied::Allowed, stored.describe_progress(done))
+                .with(remarks)
                 .with(stored.describe_new_risks());
             let parts = answer.to_parts(&stored.regenerated_json);
             let mut lines = answer.sentences();

@@ -15,8 +15,10 @@ use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::PlanV1;
+use crate::plan::document::RecheckTexts;
 use crate::plan::harms;
 use crate::plan::planner::position::{self, SettingMismatch};
+use crate::plan::planner::recheck::Recheck;
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
 use crate::text::phrases::{join_list, quote_argument, to_sentence};
@@ -33,6 +35,13 @@ pub(crate) struct LoadedPlan {
     /// The change plan's JSON as this version of callboard generates it, but with the hash from the saved
     /// file.
     pub(crate) regenerated_json: PlanV1,
+}
+
+/// How far a plan that may run has come, and what an export adds to it.
+#[derive(Default)]
+pub(super) struct Progress {
+    pub(super) done: usize,
+    pub(super) remarks: Vec<Statement>,
 }
 
 /// The reason why a plan may not run.
@@ -122,20 +131,30 @@ impl LoadedPlan {
         Err(Error::Refused { why })
     }
 
-    /// Checks that the plan may run. Returns the number of steps that a fresh export of the cluster shows as
-    /// done, or else a result that explains why the plan is refused.
+    /// Checks that the plan may run. With a fresh export, it finds how far the plan has come, and rehearses the
+    /// rest from there.
     pub(super) fn check_runnable(
         &self,
         export: Option<&Path>,
         io: &mut Io<'_>,
-    ) -> Result<Result<usize, Refusal>, Error> {
+    ) -> Result<Result<Progress, Refusal>, Error> {
         if let Some(deviation) = self.stored_plan.first_mismatch(&self.regenerated_json) {
             return Ok(Err(self.refuse_changed_commands(&deviation)));
         }
         if !self.regenerated_json.gate.open || !self.stored_plan.gate.open {
             return Ok(Err(self.refuse_blocked_plan()));
         }
-        let Some(export) = export else { return Ok(Ok(0)) };
+        let unapproved = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
+        if !unapproved.is_empty() {
+            let answer = ApplyAnswer::new(
+                Applied::GateClosed,
+                "this version finds problems that the override does not cover",
+            )
+            .with(unapproved.iter().map(|reason| reason.to_statement(LabelV1::Problem)))
+            .with([self.replan_advice()]);
+            return Ok(Err(Refusal { answer, differences: Vec::new() }));
+        }
+        let Some(export) = export else { return Ok(Ok(Progress::default())) };
         let mut pending_restarts = Vec::new();
         for path in inputs::expand_path_arguments(&[export.to_owned()]) {
             let notes = cluster_exports::read_import_notes(&path, io)?;
@@ -164,13 +183,38 @@ impl LoadedPlan {
             Ok(done) => done,
             Err(differences) => return Ok(Err(Self::refuse_stale_plan(&differences))),
         };
-        let Some(node) =
+        if let Some(node) =
             position::find_blocking_pending_restart(&self.rehearsed_plan, done, &pending_restarts)
-        else {
-            return Ok(Ok(done));
+        {
+            let next = Statement::next(Priority::Proceed, format!("restart {node}, and export again"));
+            return Ok(Err(Refusal::stale(
+                format!("the plan relies on {node}, which has a restart pending"),
+                [next],
+            )));
+        }
+        self.rehearse_rest(done, &export)
+    }
+
+    fn rehearse_rest(&self, done: usize, export: &LiveCluster) -> Result<Result<Progress, Refusal>, Error> {
+        let recheck = Recheck::of(&self.rehearsed_plan, done, export)?;
+        let texts = RecheckTexts::of(&recheck, &self.rehearsed_plan, describe_promise);
+        let mut remarks = Vec::from_iter(texts.blockers.iter().map(|one| one.to_statement(LabelV1::Problem)));
+        remarks.extend(texts.warnings.iter().map(|one| one.to_statement(LabelV1::Warning)));
+        if !recheck.stops_plan() {
+            remarks.extend(
+                texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),
+            );
+            return Ok(Ok(Progress { done, remarks }));
+        }
+        let clause = match self.regenerated_json.gate.overridden {
+            Some(_) => "the export shows a new problem, which the override does not cover",
+            None => "the export shows a new problem that affects the plan",
         };
-        let next = Statement::next(Priority::Proceed, format!("restart {node}, and export again"));
-        Ok(Err(Refusal::stale(format!("the plan relies on {node}, which has a restart pending"), [next])))
+        remarks.push(Statement::next(
+            Priority::Proceed,
+            "fix it and export again, or make a new plan from this export",
+        ));
+        Ok(Err(Refusal::stale(clause, remarks)))
     }
 
     pub(super) fn describe_progress(&self, done: usize) -> String {
@@ -185,7 +229,7 @@ impl LoadedPlan {
         }
     }
 
-    /// Lists the service interruptions and harmful effects that simulating the plan again found, but that the
+    /// Lists the service interruptions that simulating the plan again found, but that the
     /// approved plan file does not mention.
     pub(super) fn describe_new_risks(&self) -> Vec<Statement> {
         let interrupted = self.regenerated_json.interruptions.iter().map(|one| one.of.clone());
@@ -197,13 +241,6 @@ impl LoadedPlan {
             let clause =
                 format!("the commands also interrupt {}, which the plan does not say", join_list(new, "and"));
             risks.push(Statement::new(LabelV1::Caution, clause));
-        }
-        if self.regenerated_json.gate.objections.len() > self.stored_plan.gate.objections.len() {
-            risks.push(Statement::new(
-                LabelV1::Caution,
-                "the override now covers more problems than the plan lists",
-            ));
-            risks.extend(self.gate_reasons());
         }
         risks
     }

@@ -208,6 +208,9 @@ impl ClusterAnswers {
         if address.parse::<std::net::Ipv4Addr>().is_err() {
             return Err(invalid("--ssis-address", "give an IPv4 address, such as 10.0.0.20"));
         }
+        if self.ssis == Some(Layout::SameRole) && (self.ssis_name.is_some() || self.ssis_address.is_some()) {
+            return Err(invalid("--ssis", "--ssis-name and --ssis-address go with own-role"));
+        }
         let own_role = (self.ssis == Some(Layout::OwnRole)).then_some((name, address));
         let disk = self.ssis_disk.as_deref().map(str::trim);
         let sql_role = self.sql_role.as_deref().map(str::trim);

@@ -7,6 +7,7 @@ mod objectives;
 mod origin;
 mod procedure;
 mod reasons;
+mod recheck;
 mod releases;
 mod rollback;
 mod side_effects;
@@ -26,6 +27,7 @@ use callboard_validator::words::resource_types::ResourceType;
 
 use self::objectives::DescribeObjective;
 pub(crate) use self::objectives::Objectives;
+pub(crate) use self::recheck::RecheckTexts;
 pub(crate) use self::summary::describe_steps;
 use super::commands;
 use crate::json::plan::{
@@ -180,6 +182,7 @@ impl PlanInterruptionV1 {
         };
         match self.outages.len() {
             1 => format!("offline for {time}"),
+            2 if !self.waits_for_person => format!("offline twice, for {time} in total"),
             count if self.waits_for_person => format!("offline {count} times, for {time}"),
             count => format!("offline {count} times, for {time} in total"),
         }

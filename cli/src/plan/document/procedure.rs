@@ -128,7 +128,7 @@ pub(super) fn describe_checkpoint_order_effects(
         ""
     };
     let lost = format!(
-        "Edit the registry before you add the checkpoint{whose}. Otherwise the cluster restores the old value \
+        "Edit the registry before you add the checkpoint{whose}. Otherwise the checkpoint resets the value \
          on {node} when {resource} comes online: {restored}."
     );
     let also_safe = format!(

@@ -2,7 +2,7 @@
 
 use callboard_sim::decisions::availability::listener::OFFLINE_ADDRESS_TIMEOUT;
 use callboard_sim::model::version::WindowsVersion;
-use callboard_validator::change::{CloudNeed, Setting};
+use callboard_validator::change::{CloudNeed, Key, Setting};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
@@ -209,11 +209,16 @@ fn windows_release_name(version: WindowsVersion) -> &'static str {
 }
 
 fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
-    let text = format!("{setting}: not collected. Look up the value, and add it to the current estate file");
-    let command = match Guide::of_unread(setting).read {
-        read if read == REPLICA_QUERY => CommandV1::callboard("import --query -o replicas.sql"),
-        read => CommandV1::on_server(read),
+    let subject =
+        if setting.key() == Some(Key::Replicas) { "The replicas".to_owned() } else { setting.to_string() };
+    let (advice, command) = match Guide::of_unread(setting).read {
+        read if read == REPLICA_QUERY => (
+            "Get the replica query, and import its result",
+            CommandV1::callboard("import --query -o replicas.sql"),
+        ),
+        read => ("Look up the value, and add it to the current estate file", CommandV1::on_server(read)),
     };
+    let text = format!("{subject}: not collected. {advice}");
     plan_wide_safety_problem("unread", &[&setting.to_string()], text).with_command(command)
 }
 
@@ -231,6 +236,13 @@ fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
             &[role, node],
             format!(
                 "{node} has a newer version of SQL Server, which would upgrade the databases of {role}. There would be no failback."
+            ),
+        ),
+        HardPlanBlocker::ReplicaLost { group, replica } => plan_wide_safety_problem(
+            "replica-lost",
+            &[group, replica],
+            format!(
+                "Replica {replica} of {group} is suspended, disconnected or stopped, and the script would wait for it in vain."
             ),
         ),
         HardPlanBlocker::WitnessPathMissing => plan_wide_safety_problem(
@@ -461,9 +473,10 @@ fn list_single_points_of_failure(nodes: &[String], witness: bool, sites: &[Strin
     parts.extend(sites.iter().map(|site| format!("site {site}")));
     parts.extend(link.then(|| "the link between the sites or subnets".to_owned()));
     if parts.is_empty() {
-        parts.push("the networks and resources".to_owned());
+        parts.push("a network or resource".to_owned());
     }
-    join_with_and(parts)
+    let last = parts.pop().unwrap_or_default();
+    if parts.is_empty() { last } else { format!("{} or {last}", parts.join(", ")) }
 }
 
 fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
@@ -505,7 +518,7 @@ fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> Safe
             "promise-not-kept",
             &[],
             format!(
-                "A recovery objective is missed, both before and after: {}.",
+                "A recovery objective is missed, with or without this change: {}.",
                 objectives.describe(promise)
             ),
         ),
@@ -565,7 +578,7 @@ fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> Safe
                 *step,
                 "must-not-fail",
                 &Vec::from_iter(nodes),
-                format!("{when}, {parts} must not fail: {cost}{loss}."),
+                format!("{when}, {cost} if {parts} fails{loss}."),
             )
         }
         PlanWarning::PossibleNodeOverload { step, node } => safety_problem_at_step(

@@ -27,8 +27,8 @@ pub(super) fn weight(one: &StepSideEffect) -> WarningWeight {
 }
 
 pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
-    let StepSideEffect { group, primary, effect, step, until } = one;
-    let clause = side_effects::describe(effect, group, primary);
+    let StepSideEffect { group, primary, effect, unused, step, until } = one;
+    let clause = side_effects::describe(effect, group, primary, unused);
     let mut text = match until {
         _ if weight(one) == WarningWeight::Note => to_sentence(&clause),
         None => format!("From step {step} on, {clause}."),

@@ -28,18 +28,15 @@ impl PlanV1 {
     pub(crate) fn describe_total_time(&self) -> String {
         let is_timed = |step: &SimulatedPlanStepV1| step.simulated && !step.open_ended;
         let seconds: u64 = self.steps.iter().filter(|step| is_timed(step)).map(|step| step.seconds).sum();
-        let verb =
-            singular_or_plural(self.steps.iter().filter(|step| !is_timed(step)).count(), "takes", "take");
-        let parts = [
-            self.steps
-                .iter()
-                .any(is_timed)
-                .then(|| format!("about {}", display_duration(Millis::seconds(seconds)))),
-            self.steps_where(|step| !is_timed(step)).map(|steps| format!("however long {steps} {verb}")),
-            self.steps_where(|step| is_timed(step) && step.is_manual())
-                .map(|steps| format!("manual {steps}")),
-        ];
-        Vec::from_iter(parts.into_iter().flatten()).join(", plus ")
+        let untimed = self.steps_where(|step| !is_timed(step) || step.is_manual());
+        let time = format!("about {}", display_duration(Millis::seconds(seconds)));
+        match untimed {
+            None => time,
+            Some(steps) if self.steps.iter().all(|step| !is_timed(step) || step.is_manual()) => {
+                format!("not estimated; it depends on your work in {steps}")
+            }
+            Some(steps) => format!("{time}, not counting manual work and waits in {steps}"),
+        }
     }
 
     /// Says from which step on nothing can be taken back, if there is such a step.

@@ -10,7 +10,7 @@
 //! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
 //! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding`,
-//! `cloud`, `protection` and `dr_test`. `verdict` and `position` read the finished [`Plan`].
+//! `cloud`, `protection` and `dr_test`. `verdict`, `position` and `recheck` read the finished [`Plan`].
 
 pub(crate) mod addresses;
 pub(crate) mod cloud;
@@ -22,6 +22,7 @@ pub(crate) mod health;
 pub(crate) mod order;
 pub(crate) mod position;
 pub(crate) mod protection;
+pub(crate) mod recheck;
 pub(crate) mod rehearsal;
 pub(crate) mod seeding;
 pub(crate) mod services;

@@ -8,6 +8,7 @@ use callboard_validator::change::{
 };
 
 use super::health;
+use crate::text::takeover::describe_flaw;
 
 /// The assumed duration of one command of the change script.
 pub(crate) const ASSUMED_COMMAND_DURATION: Millis = Millis::seconds(1);
@@ -167,8 +168,19 @@ fn apply_and_verify(
     if found.is_equivalent_to(to) {
         Ok(())
     } else {
-        Err(Refusal(format!("{setting} should be {to}, but is {found}")))
+        Err(find_start_blocker(cluster, setting, to)
+            .unwrap_or_else(|| Refusal(format!("{setting} should be {to}, but is {found}"))))
     }
+}
+
+/// Explains a move that ends elsewhere, if a resource of the role cannot start on its target.
+fn find_start_blocker(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Option<Refusal> {
+    let Setting::Owner(role) = setting else { return None };
+    let estate = cluster.estate();
+    let node = cluster.node(&to.to_string()).ok()?;
+    let mut resources = estate.groups[cluster.role(role).ok()?].resources.iter();
+    let flaw = resources.find_map(|id| estate.resources[*id].start_blocker(node))?;
+    Some(Refusal(describe_flaw(estate, flaw)))
 }
 
 /// Changes a setting in the simulated cluster, together with the settings that the same command changes.

@@ -1,7 +1,9 @@
 //! `plan`, `apply`, `gate` and `serve`, and the PowerShell that callboard prints.
 
 mod change_script;
+mod dr_test;
 mod fix;
+mod gate;
 mod key_laws;
 mod plan;
 mod plan_cloud;

@@ -1,5 +1,6 @@
 //! `import` and `redact`.
 
+mod change_laws;
 mod collect_all;
 mod collect_flaws;
 mod collected_fields;

@@ -141,3 +141,36 @@ fn the_witness_comes_online_on_a_paused_node() {
         assert_says(&Change::between("", ""), &line, "NO", "Cluster Group Online on N1");
     }
 }
+
+#[test]
+fn an_agent_that_does_not_start_by_itself_on_one_replica_is_named() {
+    let agents = |own: &str| {
+        let node = |(name, start_type): (&str, &str)| {
+            format!(
+                "{{ name = '{name}', service = [{{ name = 'MSSQLSERVER' }}, {{ name = 'SQLSERVERAGENT', start-type = '{start_type}' }}] }}"
+            )
+        };
+        format!("node = [{}]", [("N1", own), ("N2", "Manual")].map(node).join(", "))
+    };
+    for (on_primary, is_named) in [("Automatic", true), ("Manual", false)] {
+        let change = Change::between(&flaws::group("", &agents(on_primary)), "");
+        let said = change.run("what-if @current.toml failover Orders to N2").out;
+        assert_eq!(said.contains("Agent does not start automatically on N2"), is_named, "{said}");
+    }
+}
+
+#[test]
+fn a_recovery_says_if_its_target_lacks_a_login() {
+    let lacking = "server-object = [{ kind = 'login', name = 'shop', availability-group = 'Orders AG', missing-on = ['N2'] }]";
+    let change = Change::between(&flaws::group("failover-mode = 'MANUAL'", lacking), "");
+    let said = change.run("what-if @current.toml lose N1").out;
+    assert!(said.contains("would not work yet, because login \"shop\" is missing"), "{said}");
+}
+
+#[test]
+fn databases_on_a_local_drive_make_a_move_unknown() {
+    let local = r"resource = [{ name = 'SQL Server', data-folders = ['Z:\Archive'] }]";
+    let said =
+        Change::between(&flaws::instance(1, local), "").run("what-if @current.toml move Ledger to SQL2").out;
+    assert!(said.starts_with("UNKNOWN") && said.contains("is on no clustered disk"), "{said}");
+}

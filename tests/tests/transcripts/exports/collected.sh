@@ -185,3 +185,15 @@ done
 #> aws: platform = "aws" probe-port = 59999
 #> : probe-port = 59999
 #> moon: probe-port = 59999
+
+## An Agent that should run and is stopped is a finding
+cat > N1.json <<END
+{"schema": "collected/1",
+ "computer": [{"Name": "N1"}],
+ "nodes": [{"Name": "N1", "Id": "1", "State": "Up", "NodeWeight": "1"}],
+ "services": [{"Name": "SQLSERVERAGENT", "State": "Stopped", "StartMode": "Auto"},
+              {"Name": "SQLAgent\$SHOP", "State": "Running", "StartMode": "Auto"},
+              {"Name": "SQLAgent\$OLD", "State": "Stopped", "StartMode": "Disabled"}]}
+END
+notes_of N1.json
+#>

@@ -234,10 +234,44 @@ impl<'a> FlawSearch<'a> {
                 }
             }
         }
-        // What looks local can be a volume that was not read, or one that other software replicates.
-        let mut shared =
+        let shared =
             [&document.system_folders, &document.data_folders].into_iter().filter_map(Field::value).flatten();
-        has_dependencies && shared.all(|folder| survey.path_kind(&folder.value) != PathKind::Local)
+        let local =
+            Vec::from_iter(shared.filter(|folder| survey.path_kind(&folder.value) == PathKind::Local));
+        if let Some(folder) = local.first()
+            && self.are_all_volumes_known(role)
+        {
+            let others = survey
+                .possible_owners_of_role(role)
+                .iter()
+                .filter(|node| Some(**node) != self.owner_of(role));
+            for node in Vec::from_iter(others.copied()) {
+                self.add(
+                    Placement { resource, node },
+                    FlawKind::DataOnLocalDrive,
+                    &folder.value,
+                    folder.place,
+                );
+            }
+        }
+        has_dependencies && local.is_empty()
+    }
+
+    /// What looks local can be a volume that was not read, or one that other software replicates.
+    fn are_all_volumes_known(&self, role: usize) -> bool {
+        use ResourceType::{GenericService, IpAddress, NetworkName, PhysicalDisk, SqlServer, SqlServerAgent};
+        let survey = self.survey;
+        let kinds = Vec::from_iter(survey.resources_in(role).map(|one| survey.resources[one].kind));
+        let has_volumes = |one: usize| !survey.document.resource[one].value.volumes.is_empty();
+        kinds.contains(&PhysicalDisk)
+            && kinds.iter().all(|kind| {
+                [PhysicalDisk, IpAddress, NetworkName, SqlServer, SqlServerAgent, GenericService]
+                    .contains(kind)
+            })
+            && survey
+                .resources_in(role)
+                .filter(|one| survey.resources[*one].kind == PhysicalDisk)
+                .all(has_volumes)
     }
 
     /// Two instances that never meet on a node can use the same drive letter, each for its own disk.

@@ -79,16 +79,19 @@ impl<'a> FlawSearch<'a> {
         Some(self.find_service(node, &agent_service_name(instance_of_engine_service(engine)?))?.1)
     }
 
-    /// Where Agent is disabled on every replica, something else runs the jobs.
+    /// Where Agent starts on no replica, something else runs the jobs.
     fn check_replica_agent(&mut self, at: Placement, replica: &ReplicaFacts) {
-        let disabled = self.agent_of(replica).filter(|agent| has_start_type(agent, "Disabled"));
-        let Some(name) = disabled.and_then(|agent| agent.name.located()) else { return };
-        let is_used = self
-            .survey
-            .replicas_of(at.resource)
-            .any(|other| self.agent_of(other).is_none_or(|agent| !has_start_type(agent, "Disabled")));
-        if is_used {
-            self.add(at, FlawKind::AgentDisabled, name.value, name.place);
+        let Some(agent) = self.agent_of(replica) else { return };
+        let Some(name) = agent.name.located() else { return };
+        let mut agents = self.survey.replicas_of(at.resource).map(|other| self.agent_of(other));
+        if has_start_type(agent, "Disabled") {
+            if agents.any(|other| other.is_none_or(|other| !has_start_type(other, "Disabled"))) {
+                self.add(at, FlawKind::AgentDisabled, name.value, name.place);
+            }
+        } else if has_start_type(agent, "Manual")
+            && agents.flatten().any(|other| has_start_type(other, "Automatic"))
+        {
+            self.add(at, FlawKind::AgentNotStarted, name.value, name.place);
         }
     }
 

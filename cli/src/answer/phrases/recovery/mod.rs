@@ -6,8 +6,11 @@ mod words;
 
 use std::collections::BTreeSet;
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::impact::Gap;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::verb::{Action, Fault};
 use callboard_sim::verdict::recovery::{Path, Recovery, Step, Way};
 
@@ -19,6 +22,7 @@ use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::singular_or_plural;
+use crate::text::side_effects::describe_gaps_with_harm;
 
 /// The most steps that the sentence of a recovery names. Its commands have all.
 const MAX_NAMED_STEPS: usize = 5;
@@ -109,6 +113,14 @@ fn describe_outcome(estate: &Estate, recovery: &Recovery, way: &Way) -> String {
             "{} would have the wrong configuration",
             format_resources(estate, &way.misconfigured)
         ));
+    }
+    for group in way.restores.iter().filter_map(|role| estate.availability_group_in_role(*role)) {
+        let primary = AvailabilityGroupView { estate, world: &way.path.end, group }.primary();
+        let gaps = Gap::find(estate, primary, Cost::NotWorking);
+        if !gaps.is_empty() {
+            let name = format_resources(estate, &[group.resource]);
+            clauses.push(format!("{name} would not work yet, because {}", describe_gaps_with_harm(&gaps)));
+        }
     }
     clauses.extend(describe_rest(estate, recovery, way));
     clauses.join("; ")

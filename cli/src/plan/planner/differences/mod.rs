@@ -179,6 +179,21 @@ impl Differences {
         Ok(differences)
     }
 
+    /// Returns the frame for steps that were planned earlier, and so lists no changes.
+    pub(super) fn for_given_steps(start: LiveCluster, renames: Vec<PlanStep>, desired: LiveCluster) -> Self {
+        Differences {
+            current: renames.last().map_or(start, |last| last.cluster_after().clone()),
+            renames,
+            desired,
+            changes: Vec::new(),
+            groups: GroupDifferences::default(),
+            manual_preparations: Vec::new(),
+            manual_follow_ups: Vec::new(),
+            release_obstacles: BTreeSet::new(),
+            subnet_moves: Vec::new(),
+        }
+    }
+
     /// Adds notes for the estate keys that the desired estate changes but no step can set, because Windows
     /// derives them.
     fn note_read_only_changes(&mut self) {

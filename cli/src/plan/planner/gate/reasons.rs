@@ -51,7 +51,12 @@ pub(crate) enum HardPlanBlocker {
     ReleaseCannotFollow(ReleaseObstacle),
     /// No statement of SQL Server can make a change, as this sentence says.
     NoStatement(String),
-    /// A DR test would upgrade the databases of a role on this node.
+    /// The script would wait for this replica, which worked when the plan was made.
+    ReplicaLost {
+        group: String,
+        replica: String,
+    },
+    /// A step that is not meant as an upgrade would upgrade the databases of a role on this node.
     NoFailback {
         role: String,
         node: String,
@@ -59,6 +64,7 @@ pub(crate) enum HardPlanBlocker {
 }
 
 /// A harmful effect that blocks a change plan, unless `--override` accepts it.
+#[derive(PartialEq)]
 pub(crate) enum OverridableBlocker {
     ResourceCannotComeOnline {
         role: String,

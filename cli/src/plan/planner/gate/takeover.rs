@@ -4,6 +4,7 @@ use callboard_sim::impact::readiness::{Objection, Readiness};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawEffect, FlawKind};
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
+use callboard_validator::change::LiveCluster;
 
 use super::SafetyGate;
 use super::reasons::{OverridableBlocker, PlanUncertainty, PlanWarning, UnreadyTarget};
@@ -12,7 +13,8 @@ use crate::plan::planner::step::PlanStep;
 
 impl SafetyGate {
     pub(super) fn check_takeovers(&mut self, steps: &[PlanStep], moves: &[RoleMoveAssessment]) {
-        let mut check = Check { gate: self, seen: Vec::new() };
+        let Some(first) = steps.first() else { return };
+        let mut check = Check { gate: self, start: first.cluster_before(), seen: Vec::new() };
         for (number, step) in (1..).zip(steps) {
             check.new_owners(number, step);
             check.restarted_replicas(number, step);
@@ -28,6 +30,7 @@ impl SafetyGate {
 
 struct Check<'a> {
     gate: &'a mut SafetyGate,
+    start: &'a LiveCluster,
     /// The role, the kind and the subject of each flaw that was reported, and whether it blocks the plan.
     seen: Vec<(String, FlawKind, String, bool)>,
 }
@@ -86,6 +89,11 @@ impl Check<'_> {
         let found = target(step, estate, resource.group, flaw.node, flaw.clone());
         let blocks = flaw.kind.stops_start() && (is_restart || !resource.is_availability_group());
         let identity = (found.role.clone(), flaw.kind, flaw.subject.clone(), blocks);
+        // The databases came from there, so it is the other instance whose collation differs.
+        let is_failback = self.start.owner(&found.role) == Some(&found.node);
+        if flaw.kind == FlawKind::OtherCollation && is_failback {
+            return;
+        }
         // Backups follow the preferred replica, not the primary, so they are a side effect.
         if flaw.kind == FlawKind::NoBackupJob || self.seen.contains(&identity) {
             return;

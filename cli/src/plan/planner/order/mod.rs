@@ -11,7 +11,8 @@ use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
 use self::checkpoints::OverwrittenRegistryEdit;
-use self::queue::{Blocked, Queue};
+pub(super) use self::queue::Blocked;
+use self::queue::Queue;
 use super::databases::DatabaseUpgrade;
 use super::differences::Differences;
 use super::step::{Lifecycle, PlanStep, SettingChange, is_supply};
@@ -56,6 +57,18 @@ impl Order {
         steps.splice(..0, renames.iter().cloned());
         let changed_settings = record_side_effects(&mut steps);
         Order { steps, blocked, changed_settings, workloads, overwritten_edits }
+    }
+
+    /// Takes steps that are simulated and in their final order already.
+    pub(super) fn from_steps(
+        mut steps: Vec<PlanStep>,
+        blocked: Option<Blocked>,
+        differences: &Differences,
+    ) -> Order {
+        let Differences { renames, current, desired, .. } = differences;
+        let changed_settings = record_side_effects(&mut steps);
+        let workloads = WorkloadIndex::new([current, desired], renames, changed_settings.iter());
+        Order { steps, blocked, changed_settings, workloads, overwritten_edits: Vec::new() }
     }
 }
 

@@ -17,7 +17,7 @@ use crate::plan::planner::workloads::WorkloadIndex;
 const MAX_FAILED_STARTS: u32 = 20;
 
 /// A failure that the planner injects during a plan step, to see what it would interrupt.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub(crate) enum FailureEvent {
     /// The cluster refuses the last command of the plan step.
     CommandFails,

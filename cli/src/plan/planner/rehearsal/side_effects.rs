@@ -1,11 +1,14 @@
 //! Finds what each step costs the availability groups besides their outages.
 
-use callboard_sim::impact::{GroupSideEffect, SideEffect, side_effects};
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::{Gap, GroupSideEffect, SideEffect, side_effects};
 use callboard_sim::model::scenario::{Action, StopKind};
 use callboard_validator::change::{LiveCluster, Setting};
 
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::step::{PlanStep, SettingChange, run_until_stable};
+use crate::text::side_effects::unused_differences;
 
 /// A side effect with the steps during which it holds.
 #[derive(Clone, PartialEq)]
@@ -13,6 +16,8 @@ pub(crate) struct StepSideEffect {
     pub(crate) group: String,
     pub(crate) primary: String,
     pub(crate) effect: SideEffect,
+    /// The objects behind [`SideEffect::OtherDifferences`].
+    pub(crate) unused: Vec<Gap>,
     /// The step that brings it.
     pub(crate) step: usize,
     /// The step that ends it; `None` if it outlasts the plan.
@@ -66,7 +71,9 @@ impl Findings<'_> {
         counts: fn(&SideEffect) -> bool,
     ) {
         let [before, after] = [self.start, state].map(|one| (one.estate(), one.simulation().world()));
-        for GroupSideEffect { availability_group, primary, effect } in side_effects(before, after) {
+        for found in side_effects(before, after) {
+            let unused = unused_differences(state.estate(), &found);
+            let GroupSideEffect { availability_group, primary, mut effect } = found;
             if !counts(&effect) {
                 continue;
             }
@@ -74,12 +81,26 @@ impl Findings<'_> {
             let goes_on = |known: &&mut StepSideEffect| {
                 known.group == group
                     && known.effect.is_like(&effect)
+                    && (known.primary == primary || !matches!(effect, SideEffect::NotWorking(_)))
                     && known.until.is_none_or(|end| end >= step)
             };
             match self.all.iter_mut().find(goes_on) {
-                Some(known) => *known = StepSideEffect { group, primary, effect, step: known.step, until },
-                None => self.all.push(StepSideEffect { group, primary, effect, step, until }),
+                Some(known) => {
+                    keep_earlier_gaps(&known.effect, &mut effect);
+                    *known = StepSideEffect { group, primary, effect, unused, step: known.step, until };
+                }
+                None => self.all.push(StepSideEffect { group, primary, effect, unused, step, until }),
             }
         }
+    }
+}
+
+/// An override accepts the objects that a blocker lists, so a later state must not hide any.
+fn keep_earlier_gaps(earlier: &SideEffect, later: &mut SideEffect) {
+    if let (SideEffect::NotWorking(earlier), SideEffect::NotWorking(gaps)) = (earlier, later)
+        && earlier != gaps
+    {
+        let listed: BTreeSet<_> = gaps.iter().map(|gap| (gap.kind, gap.name.clone())).collect();
+        gaps.extend(earlier.iter().filter(|gap| !listed.contains(&(gap.kind, gap.name.clone()))).cloned());
     }
 }

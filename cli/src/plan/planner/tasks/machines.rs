@@ -159,7 +159,8 @@ pub(super) fn service_tasks(differences: &Differences) -> Vec<Task> {
                 );
             }
             Some(to) if stops => {
-                stop = task(format!("Stop {name}, with the start type {to}")).with_write(start_type, to);
+                stop =
+                    task(format!("Stop {name}, and set its startup type to {to}")).with_write(start_type, to);
             }
             Some(to) => tasks.push(
                 task(format!("Set the start type of {name} to {to}"))
@@ -279,7 +280,7 @@ pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<Task> {
                     .requires(FolderEmptied, path)
                     .provides_each(FolderEmptied, &parents)
             }
-            (Setting::Folder(..), _) => create(format!("Create the folder {place}, with its rights"))
+            (Setting::Folder(..), _) => create(format!("Create the folder {place}, and set its permissions"))
                 .with_writes(
                     differences.changes_of_object(volume.kind(), volume.name(), &is_folder_right),
                     Lifecycle::Created,

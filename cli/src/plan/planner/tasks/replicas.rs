@@ -42,7 +42,13 @@ pub(super) fn replica_task(
         (group.estate.replicas[replica].server_name.clone(), availability_group_name(group).to_owned());
     let title = match &operation {
         ReplicaOperation::SetMode { to, .. } => {
-            format!("Set the replica {replica} of {group} to {}", to.key_and_value().1)
+            let mode = match *to {
+                TO_SYNCHRONOUS_COMMIT => "synchronous commit",
+                TO_ASYNCHRONOUS_COMMIT => "asynchronous commit",
+                TO_AUTOMATIC_FAILOVER => "automatic failover",
+                TO_MANUAL_FAILOVER => "manual failover",
+            };
+            format!("Set replica {replica} of {group} to {mode}")
         }
         ReplicaOperation::Synchronize(_) => {
             format!("Wait until the replica {replica} of {group} is synchronized")

@@ -1,0 +1,48 @@
+//! Words what a fresh export means for an approved plan.
+
+use callboard_sim::model::flaw::TakeoverCondition;
+
+use super::objectives::DescribeObjective;
+use super::{Objectives, join_with_and, reasons};
+use crate::json::plan::SafetyCheckProblemV1;
+use crate::plan::planner::Plan;
+use crate::plan::planner::recheck::{Recheck, UncheckedTarget};
+
+/// The results of a [`Recheck`] in words.
+#[derive(Default)]
+pub(crate) struct RecheckTexts {
+    pub(crate) blockers: Vec<SafetyCheckProblemV1>,
+    /// The warnings, and the doubts if the plan is stopped.
+    pub(crate) warnings: Vec<SafetyCheckProblemV1>,
+    /// Phrases that follow "not checked".
+    pub(crate) unchecked: Vec<String>,
+}
+
+impl RecheckTexts {
+    pub(crate) fn of(recheck: &Recheck, plan: &Plan, describe: DescribeObjective) -> RecheckTexts {
+        let objectives = Objectives::of(plan, describe);
+        let warnings = reasons::warnings_to_json(&recheck.news, &objectives);
+        RecheckTexts {
+            blockers: reasons::safety_gate_to_json(&recheck.news, None, &objectives).reasons,
+            warnings: warnings.into_iter().map(|warning| warning.reason).collect(),
+            unchecked: recheck.unchecked.iter().map(describe_unchecked).collect(),
+        }
+    }
+}
+
+fn describe_unchecked(target: &UncheckedTarget) -> String {
+    let predicates = target.conditions.iter().map(|condition| match condition {
+        TakeoverCondition::MayRun => "is allowed to run",
+        TakeoverCondition::Starts => "starts",
+        TakeoverCondition::HasData => "has its data",
+        TakeoverCondition::Works => "works",
+        TakeoverCondition::ClientsConnect => "is reachable",
+        TakeoverCondition::StaysProtected => "stays protected",
+    });
+    format!(
+        "whether {} still {} on {}: the export lacks facts that the plan had",
+        target.role,
+        join_with_and(predicates),
+        target.node
+    )
+}

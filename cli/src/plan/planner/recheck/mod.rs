@@ -1,0 +1,148 @@
+//! Rehearses the remaining steps of an approved plan from a fresh export, and keeps what is new since the approval.
+
+mod novelty;
+mod replay;
+
+use callboard_sim::impact::readiness::{ConditionState, Readiness};
+use callboard_sim::model::flaw::TakeoverCondition;
+use callboard_validator::change::{LiveCluster, Refusal};
+use callboard_validator::words::names::same_name;
+
+use self::replay::Replay;
+use super::gate::SafetyGate;
+use super::gate::reasons::HardPlanBlocker;
+use super::health::healthy_replicas;
+use super::rehearsal::conditions::StepCondition;
+use super::step::PlanStep;
+use super::{Plan, SimulatedStep};
+
+/// What today's cluster means for a plan. Steps have their numbers in that plan.
+#[derive(Default)]
+pub(crate) struct Recheck {
+    /// The blockers and uncertainties that nobody has approved, and the new warnings about a takeover.
+    pub(crate) news: SafetyGate,
+    pub(crate) unchecked: Vec<UncheckedTarget>,
+}
+
+/// A target for which the plan had facts that the export lacks.
+pub(crate) struct UncheckedTarget {
+    pub(crate) role: String,
+    pub(crate) node: String,
+    pub(crate) conditions: Vec<TakeoverCondition>,
+}
+
+impl Recheck {
+    /// Rehearses the steps after the first `done`.
+    pub(crate) fn of(plan: &Plan, done: usize, export: &LiveCluster) -> Result<Recheck, Refusal> {
+        let remaining = &plan.steps[done..];
+        let Some(first) = remaining.first() else { return Ok(Recheck::default()) };
+        let planned = first.step.cluster_before();
+        let today = Replay::of(plan, remaining, complete(export, planned))?;
+        let mut news = today.gate;
+        news.hard_blockers.extend(find_new_upgrades(remaining, &today.steps));
+        if news.hard_blockers.is_empty() {
+            news.hard_blockers.extend(find_lost_replicas(remaining, &today.steps));
+        }
+        novelty::drop_approved(&mut news, &plan.safety_gate);
+        let mut recheck = Recheck { news, unchecked: find_unchecked_targets(remaining, export) };
+        // Halfway, the cluster is worse off than at the start in ways that the plan has foreseen.
+        if done > 0 && (recheck.stops_plan() || !recheck.news.warnings.is_empty()) {
+            novelty::drop_approved(&mut recheck.news, &Replay::of(plan, remaining, planned.clone())?.gate);
+        }
+        novelty::renumber(&mut recheck.news, done);
+        Ok(recheck)
+    }
+
+    /// A doubt stops the plan too, because the approver has not seen it.
+    pub(crate) fn stops_plan(&self) -> bool {
+        !self.news.allows_plan_to_run(false) || !self.news.uncertainties.is_empty()
+    }
+}
+
+/// Returns the export with what only the plan's estate knows. Those facts can refer to objects that a partial
+/// export lacks, so they are dropped rather than make it invalid.
+fn complete(export: &LiveCluster, planned: &LiveCluster) -> LiveCluster {
+    let earlier = planned.snapshot();
+    let with_settings = export.description().with_unread_settings_from(&earlier);
+    let candidates =
+        [with_settings.with_annotations_from(&earlier), with_settings, export.description().clone()];
+    let mut valid =
+        candidates.into_iter().flat_map(|one| LiveCluster::new(one, planned.addable_objects().clone()));
+    valid.next().unwrap_or_else(|| export.clone())
+}
+
+/// Finds the steps that would now upgrade databases, which cannot be reversed.
+fn find_new_upgrades(approved: &[SimulatedStep], today: &[PlanStep]) -> Vec<HardPlanBlocker> {
+    let mut blockers = Vec::new();
+    for (approved, today) in approved.iter().zip(today) {
+        let expected = approved.step.database_upgrades();
+        for upgrade in today.database_upgrades().into_iter().filter(|upgrade| !expected.contains(upgrade)) {
+            let after = today.cluster_after();
+            let role = after.description().role_of(&upgrade.resource);
+            let node = after.owner(role).unwrap_or_default();
+            blockers.push(HardPlanBlocker::NoFailback { role: role.to_owned(), node: node.to_owned() });
+        }
+    }
+    blockers
+}
+
+/// Finds the replicas for which the script would wait in vain. One that only has to catch up is not among them.
+fn find_lost_replicas(approved: &[SimulatedStep], today: &[PlanStep]) -> Vec<HardPlanBlocker> {
+    let mut lost: Vec<(&String, &String)> = Vec::new();
+    for (approved, today) in approved.iter().zip(today) {
+        let conditions = &approved.conditions;
+        for (awaited, cluster) in [
+            (&conditions.preconditions, today.cluster_before()),
+            (&conditions.postconditions, today.cluster_after()),
+        ] {
+            let healthy = healthy_replicas(cluster);
+            for condition in awaited {
+                let StepCondition::ReplicaHealthy(replica) = condition else { continue };
+                let works = healthy
+                    .iter()
+                    .any(|one| same_name(&one.group, &replica.group) && same_name(&one.name, &replica.name));
+                let is_listed = cluster.availability_group(&replica.group).is_some();
+                if is_listed && !works && !lost.contains(&(&replica.group, &replica.name)) {
+                    lost.push((&replica.group, &replica.name));
+                }
+            }
+        }
+    }
+    let blocker = |(group, replica): (&String, &String)| HardPlanBlocker::ReplicaLost {
+        group: group.clone(),
+        replica: replica.clone(),
+    };
+    lost.into_iter().map(blocker).collect()
+}
+
+/// Compares the evidence for each node to which a step takes a role.
+fn find_unchecked_targets(approved: &[SimulatedStep], export: &LiveCluster) -> Vec<UncheckedTarget> {
+    let judge = |cluster: &LiveCluster, role: &str, node: &str| {
+        let (role, node) = (cluster.role(role).ok()?, cluster.node(node).ok()?);
+        Some(Readiness::of(cluster.estate(), cluster.simulation().world(), role, node))
+    };
+    let mut targets: Vec<UncheckedTarget> = Vec::new();
+    for SimulatedStep { step, .. } in approved {
+        let before = step.cluster_before();
+        for role in before.estate().groups.iter().filter(|role| !role.core).map(|role| &role.name) {
+            let new_owner = step.cluster_after().owner(role).filter(|node| before.owner(role) != Some(node));
+            let Some(node) = new_owner else { continue };
+            let Some(then) = judge(before, role, node) else { continue };
+            let now = judge(export, role, node);
+            let mut conditions = TakeoverCondition::ALL.to_vec();
+            conditions.retain(|condition| {
+                let is_unread = |now: &Readiness| {
+                    matches!(now.state(*condition), ConditionState::NotChecked | ConditionState::Unknown)
+                };
+                matches!(then.state(*condition), ConditionState::Passed | ConditionState::Limited)
+                    && now.as_ref().is_none_or(is_unread)
+            });
+            if !conditions.is_empty()
+                && !targets.iter().any(|known| known.role == *role && known.node == node)
+            {
+                targets.push(UncheckedTarget { role: role.clone(), node: node.to_owned(), conditions });
+            }
+        }
+    }
+    targets
+}

@@ -1,0 +1,81 @@
+//! Simulates approved steps on another cluster, and gives them to the planner's own rehearsal and safety checks.
+
+use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_validator::change::{LiveCluster, Refusal, ReplicaOperation, ReplicaTask, Setting};
+
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::gate::SafetyGate;
+use crate::plan::planner::order::{Blocked, Order};
+use crate::plan::planner::rehearsal::Rehearsal;
+use crate::plan::planner::step::{PlanStep, SettingChange};
+use crate::plan::planner::{Plan, SimulatedStep};
+
+/// Some steps as they go on another cluster, numbered from 1. They end early if one is refused.
+pub(super) struct Replay {
+    pub(super) steps: Vec<PlanStep>,
+    pub(super) gate: SafetyGate,
+}
+
+impl Replay {
+    pub(super) fn of(plan: &Plan, approved: &[SimulatedStep], start: LiveCluster) -> Result<Replay, Refusal> {
+        let mut steps: Vec<PlanStep> = Vec::new();
+        let mut blocked = None;
+        for (at, SimulatedStep { step, .. }) in approved.iter().enumerate() {
+            let mut cluster = steps.last().map_or(&start, PlanStep::cluster_after).clone();
+            if let Some((login, next)) = supplied_login(step).zip(approved.get(at + 1))
+                && supplied_login(&next.step).is_some_and(|next| next.replica == login.replica)
+            {
+                cluster.defer_login(login);
+            }
+            match repeat(step, cluster) {
+                Ok(step) => steps.push(step),
+                Err(why) => {
+                    blocked = Some(Blocked { title: step.title.clone(), why });
+                    break;
+                }
+            }
+        }
+        let is_rename = |step: &&PlanStep| matches!(step.last_change().setting, Setting::ObjectName { .. });
+        let renames = steps.iter().take_while(is_rename).cloned().collect();
+        let differences = Differences::for_given_steps(start, renames, plan.final_cluster.clone());
+        let order = Order::from_steps(steps, blocked, &differences);
+        let rehearsal = Rehearsal::of(&order, &differences, true)?;
+        let mut gate = SafetyGate::evaluate(&differences, &order, &rehearsal);
+        // The plan holds the old values, and the script reads them again before it changes anything.
+        gate.settings_with_unknown_value.clear();
+        Ok(Replay { steps: order.steps, gate })
+    }
+}
+
+fn supplied_login(step: &PlanStep) -> Option<&ReplicaTask> {
+    let Setting::ReplicaTaskDone(task) = &step.last_change().setting else { return None };
+    matches!(&task.operation, ReplicaOperation::Supply(gap) if gap.kind == ServerObjectKind::Login)
+        .then_some(task)
+}
+
+fn repeat(step: &PlanStep, mut cluster: LiveCluster) -> Result<PlanStep, Refusal> {
+    let mut changes = Vec::new();
+    for approved in &step.changes {
+        let SettingChange { setting, to, lifecycle, .. } = approved;
+        let change =
+            match SettingChange::simulate(&cluster, setting, to, *lifecycle, &approved.implied_writes()) {
+                Ok(change) => change,
+                Err(why) if is_made_already(approved, &why) => SettingChange {
+                    cluster_before: cluster.clone(),
+                    cluster_after: cluster.clone(),
+                    ..approved.clone()
+                },
+                Err(why) => return Err(why),
+            };
+        cluster = change.cluster_after.clone();
+        changes.push(SettingChange { side_effects: Vec::new(), ..change });
+    }
+    Ok(PlanStep { changes, ..step.clone() })
+}
+
+/// No setting of an export shows that work in SQL Server is done. It is, if the cluster refuses it exactly as it
+/// refuses a repetition.
+fn is_made_already(change: &SettingChange, why: &Refusal) -> bool {
+    matches!(change.setting, Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_))
+        && change.cluster_after.clone().write(&change.setting, &change.to).is_err_and(|again| again == *why)
+}
