@@ -69,6 +69,8 @@ impl Rollback {
                 NOTE_SERVICE,
             ),
             Setting::Node(_) if is_added => complete("evict it"),
+            Setting::Node(_) if (from, to) == (&Value::UP, &Value::PAUSED) => complete("resume it"),
+            Setting::Node(_) if (from, to) == (&Value::PAUSED, &Value::UP) => complete("drain it again"),
             Setting::Folder(..) if is_added => complete("delete it if it is empty"),
             Setting::Property(_, property) if property.may_hold_password() => complete("the old value"),
             Setting::State(_) | Setting::Service { .. } => {

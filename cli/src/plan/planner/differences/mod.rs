@@ -191,6 +191,7 @@ impl Differences {
             manual_follow_ups: Vec::new(),
             release_obstacles: BTreeSet::new(),
             subnet_moves: Vec::new(),
+            package_copies: Vec::new(),
         }
     }
 

@@ -40,10 +40,10 @@ impl Recheck {
         let today = Replay::of(plan, remaining, complete(export, planned))?;
         let mut news = today.gate;
         news.hard_blockers.extend(find_new_upgrades(remaining, &today.steps));
+        novelty::drop_approved(&mut news, &plan.safety_gate);
         if news.hard_blockers.is_empty() {
             news.hard_blockers.extend(find_lost_replicas(remaining, &today.steps));
         }
-        novelty::drop_approved(&mut news, &plan.safety_gate);
         let mut recheck = Recheck { news, unchecked: find_unchecked_targets(remaining, export) };
         // Halfway, the cluster is worse off than at the start in ways that the plan has foreseen.
         if done > 0 && (recheck.stops_plan() || !recheck.news.warnings.is_empty()) {

@@ -15,10 +15,11 @@ const REDO_TOLERANCE: u64 = 2;
 
 /// Removes from `today` what `approved` has too, and the warnings and doubts that are not about a takeover.
 pub(super) fn drop_approved(today: &mut SafetyGate, approved: &SafetyGate) {
-    // The steps are given, so whether a script could follow them was decided when they were planned.
-    today
-        .hard_blockers
-        .retain(|blocker| !matches!(blocker, HardPlanBlocker::StepProgressUndetectable { .. }));
+    // The other hard blockers are about the steps and the desired estate, and those have not changed.
+    today.hard_blockers.retain(|blocker| {
+        use HardPlanBlocker::{NoFailback, ReplicaLost, StepRefused};
+        matches!(blocker, StepRefused { .. } | NoFailback { .. } | ReplicaLost { .. })
+    });
     today.overridable_blockers.retain_mut(|blocker| is_new_blocker(blocker, approved));
     today.uncertainties.retain(|doubt| match doubt {
         PlanUncertainty::Flaw(target) => !approved
