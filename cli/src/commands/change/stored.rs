@@ -125,7 +125,7 @@ impl LoadedPlan {
         let sentences = ["this version of callboard plans the change differently.".to_owned()].into_iter();
         let why = sentences
             .chain(self.known_harms().iter().map(|harm| to_sentence(harm)))
-            .chain([self.replan_advice().to_sentence()])
+            .chain(self.gate_reasons().chain([self.replan_advice()]).map(|one| one.to_sentence()))
             .collect::<Vec<_>>()
             .join(" ");
         Err(Error::Refused { why })
