@@ -478,7 +478,7 @@ fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
     assert_plan(
         &Change::between(&k2, &k2.replace("Disk S", "Data")),
         0,
-        "Move the files from Disk S to Data",
+        "Move the files and packages from Disk S to Data",
     );
     assert_plan(
         &Change::of("k2", "", "resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"),

@@ -5,7 +5,7 @@ callboard what-if shipped:n3 drain N1 then drain N1 at=1s --format lines | grep 
 #> t=0 node=N1 action=drain
 #> t=0 node=N1 action=drain-in-progress rule=wsfc:W-DRAIN-01
 #> t=1000 node=N1 action=drain
-#> t=1000 node=N1 action=refused verb=drain
+#> t=1000 node=N1 action=refused verb=drain rule=wsfc:W-DRAIN-01
 #> t=2000 node=N1 action=drain-completed rule=wsfc:W-DRAIN-01,wsfc:W-DRAIN-02
 
 ## A node that was dropped and does not know yet can't be paused
@@ -13,7 +13,7 @@ callboard what-if shipped:m3 node-hang N3 then pause N3 at=1min --format lines |
 #> t=60000 node=N3 action=pause
 #> t=60000 node=N3 action=refused verb=pause
 
-## A drain to the node itself, or to a node that enforced anti-affinity forbids, fails
+## A drain to the node itself is refused, and one to a node that enforced anti-affinity forbids fails
 cat > estate.toml <<'END'
 windows-server = '2019'
 cluster.cluster-enforced-anti-affinity = 1
@@ -24,9 +24,8 @@ group = [
 ]
 resource = [{ name = 'A', type = 'Generic Application', group = 'DC1' }, { name = 'B', type = 'Generic Application', group = 'DC2' }]
 END
-for to in N1 N2 N3; do callboard what-if estate.toml drain N1 to=$to --format lines | grep -E 'failed|group-moved'; done
-#> t=0 group=DC1 node=N1 action=drain-move-failed rule=wsfc:W-MOVE-02
-#> t=0 node=N1 action=drain-failed rule=wsfc:W-DRAIN-01,wsfc:W-DRAIN-02
+for to in N1 N2 N3; do callboard what-if estate.toml drain N1 to=$to --format lines | grep -E 'refused|failed|group-moved'; done
+#> t=0 node=N1 action=refused verb=drain rule=wsfc:W-DRAIN-01
 #> t=0 group=DC1 node=N1 action=drain-move-failed rule=wsfc:W-PLC-10
 #> t=0 node=N1 action=drain-failed rule=wsfc:W-DRAIN-01,wsfc:W-DRAIN-02
 #> t=1000 group=DC1 node=N3 action=group-moved from=N1 to=N3 rule=wsfc:W-DRAIN-01

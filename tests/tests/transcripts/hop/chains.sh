@@ -133,7 +133,7 @@ callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Problem Cause Fix
 #> Problem  Anna does not reach Orders: the logon from WEB1 to DB1 fails
 #> Cause    the account CONTOSO\svc-sql has no AES keys, because its password is too old, and RC4 is not used (KDC_ERR_ETYPE_NOSUPP); some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON
 #> Fix      after these steps, Anna connects as CONTOSO\WEB1$ (simulated):
-#>          1 in AD, reset the password of CONTOSO\svc-sql to create its AES keys, and update it in its services:
+#>          1 in AD, reset the password of CONTOSO\svc-sql to create its AES keys, and update it in its services, using the ActiveDirectory module:
 #>              Set-ADAccountPassword -Identity 'svc-sql' -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')
 #>          2 wait 15 minutes for the cached Kerberos failure on WEB1 to expire
 #>          3 restart Orders on DB1 (this causes downtime for its databases)

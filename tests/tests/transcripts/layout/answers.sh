@@ -200,7 +200,7 @@ callboard hop my.toml
 #> Cause    the computer account WEB1$ is not trusted for delegation (assumed)
 #> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.
 #> Fix      after these steps, Anna connects as CONTOSO\anna (simulated):
-#>          1 in AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation):
+#>          1 in AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module:
 #>              Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }
 #>          2 purge the Kerberos tickets on WEB1:
 #>              klist purge -li 0x3e7

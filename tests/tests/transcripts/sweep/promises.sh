@@ -150,7 +150,7 @@ sweep 1 | tee one | grep ' met\|^  [^ ]'
 #> Result   1 of 1 objective in the file met; each covers only the faults that it lists
 #>   timing    during each recovery and after it, with every random outcome
 #>   faults    2, of resources
-#>   tried     80 sequences, 600 runs
+#>   tried     110 sequences, 762 runs
 #>   states    64 visited, 52 repeated, 0 equivalent faults skipped
 #>   complete  yes
 sweep 2 | cmp - one
