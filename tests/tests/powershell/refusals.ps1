@@ -3,7 +3,7 @@ Assert-Same (Invoke-Apply 0 '(?s)preview.*overridden: CHG4711' -WhatIf).steps.af
 $env:CALLBOARD_SESSION = 'deserialized'; Invoke-Apply 2 'PowerShell 7'
 $env:CALLBOARD_SESSION = 'not-elevated'; Invoke-Apply 2 'Administrator rights'
 $env:CALLBOARD_SESSION = ''
-$env:COMPUTERNAME = 'WS1'; Invoke-Apply 2 'does not run on WS1'; $env:COMPUTERNAME = 'N1'
+$env:COMPUTERNAME = 'WS1'; Invoke-Apply 2 'is not running on WS1'; $env:COMPUTERNAME = 'N1'
 $restricted = & $env:PWSH -NoProfile -Command '$ExecutionContext.SessionState.LanguageMode = "ConstrainedLanguage"; ./apply.ps1 -Json' | ConvertFrom-Json
 Assert-Same ($restricted.exit, ($restricted.message -match 'Constrained Language')) '2 True'
 Assert-Same (Find-Command 'untouched.state') ''

@@ -312,16 +312,13 @@ fn further_changes_go_from_the_collector_to_the_gate_and_back() {
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_has_nothing_that_powershell_4_lacks() {
     let change = Change::of("replica-pair", "", "").handed_over("--change patch");
-    let dr_test = Change::of("k2", "", "").handed_over("--change dr-test");
-    change.write("dr-test.ps1", &dr_test.read("apply.ps1"));
     // The lists have no aliases. Server 2012 has only this name of the parameter, and later releases keep it.
     holds(
         &change,
         r#"
         . "$env:TESTS/checker/compat.ps1"
-        foreach ($file in 'apply.ps1', 'dr-test.ps1') {
-            Assert-Same (Find-Incompatible (Get-Content -Raw $file)).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'
-        }"#,
+        $optional = 'dr-test', 'registry', 'releases' | ForEach-Object { [IO.File]::ReadAllText("$env:TESTS/../../../cli/powershell/apply/$_.ps1") }
+        Assert-Same (Find-Incompatible ((Get-Content -Raw apply.ps1) + ($optional -join "`n"))).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
     );
 }
 

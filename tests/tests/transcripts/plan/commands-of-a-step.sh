@@ -52,8 +52,10 @@ callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Ap
 sed '/^name = "Role"/,/^$/s/owner-node.*/owner-node = "N2"\npreferred-owners = ["N2"]/' ag3.toml > new.toml
 callboard plan ag3.toml new.toml --format checklist | grep -e 'SQL Server' -e FAILOVER -e '^Failover'
 #> Failover Cluster Manager: Roles, Role, Properties, General.
+#> - [ ] Check first. Check that the replica of AG on N2 is SYNCHRONIZED, has a short redo queue, and runs the same major version of SQL Server as the primary.
 #> Fail the availability group of the role Role over to N2: ALTER AVAILABILITY GROUP ... FAILOVER, on that node.
 #> - [ ] Preferred owners of Role: SQL Server sets them again at each failover. Change the failover mode of the replicas.
+#> - [ ] Check first. Check that the replica of AG on N1 is SYNCHRONIZED, has a short redo queue, and runs the same major version of SQL Server as the primary.
 #> Fail the availability group of the role Role over to N1: ALTER AVAILABILITY GROUP ... FAILOVER, on that node.
 #> Failover Cluster Manager: Roles, Role, Properties, General.
 
