@@ -3,8 +3,8 @@
 use super::rows;
 
 rows! {
-    "W-DEP-01" Documented Checked []
-        "A dependency expression is an AND of resources and OR lists.";
+    "W-DEP-01" Documented Simulated []
+        "A dependency expression is an AND of resources and OR lists, and names each resource once.";
     "W-DEP-02" Documented Checked []
         "A resource depends only on resources in its own role, without cycles.";
     "W-DEP-03" Documented Simulated ["ssis/failover/s01-same-group-failover", "sim/src/model/dependency.rs::an_and_needs_all_and_an_or_needs_one_for_every_combination"]
