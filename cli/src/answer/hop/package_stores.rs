@@ -14,7 +14,7 @@ use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::phrases::{display_host, join_list};
+use crate::text::phrases::{display_host, join_list, truncate_chars};
 
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_STORE_NAME: usize = 60;
@@ -188,16 +188,14 @@ fn access_table(
 
 /// Cuts the middle out of a long name, because folders differ at their end.
 fn shorten(store: &str) -> String {
-    const START: usize = 13;
-    const END: usize = 24;
-    let letters: Vec<char> = store.chars().collect();
-    if letters.len() <= MAX_STORE_NAME {
-        return store.to_owned();
+    const KEPT_FOLDERS: usize = 3;
+    let parts: Vec<&str> = store.split('\\').collect();
+    if store.chars().count() <= MAX_STORE_NAME || parts.len() <= KEPT_FOLDERS + 1 {
+        return truncate_chars(store, MAX_STORE_NAME);
     }
-    format!(
-        "{}...{}",
-        String::from_iter(&letters[..START]),
-        String::from_iter(&letters[letters.len() - END..])
+    truncate_chars(
+        &format!(r"{}\...\{}", parts[0], parts[parts.len() - KEPT_FOLDERS..].join("\\")),
+        MAX_STORE_NAME,
     )
 }
 

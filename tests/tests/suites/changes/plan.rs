@@ -98,7 +98,7 @@ fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
     assert_plan(
         &Change::of("m2w", &format!("{PROMISE}\n{ONLY_N1}"), "group = [{ name = 'G', priority = 3000 }]"),
         0,
-        "missed, both before and after",
+        "missed, with or without this change",
     );
     assert_says(
         &Change::of("m2w", PROMISE, ""),

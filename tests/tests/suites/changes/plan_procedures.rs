@@ -237,7 +237,7 @@ fn a_patch_plan_has_the_risks_and_the_doubts_of_what_if() {
         assert!(ends_well(&what_if) || !ends_well(&plan), "{shipped}: {what_if}\n{plan}");
     }
     let list = Change::of(FCI, "", "").run("plan @current.toml --change patch --format checklist").out;
-    assert!(list.contains("While A2 is paused or down, A1"), "{list}");
+    assert!(list.contains("While A2 is paused or down, the whole cluster could stop if A1"), "{list}");
 }
 
 #[test]

@@ -38,7 +38,7 @@ fn steps(plan: &Value) -> Vec<String> {
     assert_eq!(plan["gate"]["open"], true, "{:#}", plan["gate"]);
     let titles = each(&plan["steps"], "title").into_iter();
     let short = |title: &str| {
-        ["the replica ", " of Sales AG", " of Orders AG"]
+        ["the replica ", "replica ", " of Sales AG", " of Orders AG"]
             .iter()
             .fold(title.to_owned(), |title, words| title.replace(words, ""))
     };
@@ -55,14 +55,14 @@ fn patching_follows_the_rolling_upgrade() {
     assert_eq!(
         steps(&plan),
         [
-            "Set N1 to MANUAL",
-            "Set N2 to MANUAL",
+            "Set N1 to manual failover",
+            "Set N2 to manual failover",
             "Update and restart N3",
             "Update and restart N2",
             "Fail Orders AG over to N2",
             "Update and restart N1",
-            "Set N1 to AUTOMATIC",
-            "Set N2 to AUTOMATIC",
+            "Set N1 to automatic failover",
+            "Set N2 to automatic failover",
         ]
     );
     let statement = "ALTER AVAILABILITY GROUP [Orders AG] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = ";
@@ -191,11 +191,11 @@ fn an_asynchronous_secondary_is_synchronous_only_for_the_night() {
         steps(&patch(&sales(&[MANUAL, &imported], ""))),
         [
             "Update and restart N2",
-            "Set N2 to SYNCHRONOUS_COMMIT",
+            "Set N2 to synchronous commit",
             "Fail Sales AG over to N2",
             "Update and restart N1",
             "Fail Sales AG over to N1",
-            "Set N2 to ASYNCHRONOUS_COMMIT",
+            "Set N2 to asynchronous commit",
         ]
     );
 }
@@ -248,9 +248,9 @@ fn names_stay_names_in_statements() {
 #[test]
 fn modes_change_in_an_order_that_sql_server_accepts() {
     let (near, far) = (sales(&[AUTOMATIC, AUTOMATIC], ""), sales(&[AUTOMATIC, ASYNCHRONOUS], ""));
-    assert_eq!(steps(&plan(&near, &far)), ["Set N2 to MANUAL", "Set N2 to ASYNCHRONOUS_COMMIT"]);
+    assert_eq!(steps(&plan(&near, &far)), ["Set N2 to manual failover", "Set N2 to asynchronous commit"]);
     let back = plan(&far, &near);
-    assert_eq!(steps(&back), ["Set N2 to SYNCHRONOUS_COMMIT", "Set N2 to AUTOMATIC"]);
+    assert_eq!(steps(&back), ["Set N2 to synchronous commit", "Set N2 to automatic failover"]);
     assert!(task(&back, 1, "undo").ends_with("WITH (AVAILABILITY_MODE = ASYNCHRONOUS_COMMIT);"));
     assert!(back["steps"].as_array().unwrap().iter().all(|step| step["no_way_back"].is_null()));
 }
@@ -258,8 +258,8 @@ fn modes_change_in_an_order_that_sql_server_accepts() {
 #[test]
 fn a_synchronous_replica_makes_room_only_at_the_limit() {
     for (release, expected) in [
-        ("2016", ["Set N3 to ASYNCHRONOUS_COMMIT", "Set N4 to SYNCHRONOUS_COMMIT"]),
-        ("2019", ["Set N4 to SYNCHRONOUS_COMMIT", "Set N3 to ASYNCHRONOUS_COMMIT"]),
+        ("2016", ["Set N3 to asynchronous commit", "Set N4 to synchronous commit"]),
+        ("2019", ["Set N4 to synchronous commit", "Set N3 to asynchronous commit"]),
     ] {
         let nodes = format!("sql-server = '{release}'\nnode = [{{ name = 'N3' }}, {{ name = 'N4' }}]");
         let current = sales(&[AUTOMATIC, AUTOMATIC, MANUAL, ASYNCHRONOUS], &nodes);
@@ -280,7 +280,7 @@ fn another_primary_is_a_planned_failover() {
     assert_eq!(manual["not_included"].as_array().unwrap().len(), 2);
     assert_eq!(
         steps(&plan(&sales(&[MANUAL, ASYNCHRONOUS], ""), &sales(&[ASYNCHRONOUS, MANUAL], ON_N2))),
-        ["Set N2 to SYNCHRONOUS_COMMIT", "Fail Sales AG over to N2", "Set N1 to ASYNCHRONOUS_COMMIT"]
+        ["Set N2 to synchronous commit", "Fail Sales AG over to N2", "Set N1 to asynchronous commit"]
     );
 }
 

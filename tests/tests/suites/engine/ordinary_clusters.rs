@@ -457,7 +457,10 @@ fn a_risk_ends_when_a_node_that_was_paused_from_the_start_is_resumed() {
             .iter()
             .all(|risk| risk["while_away"] == json!(["N1"]))
     );
-    Changed::of("ag2w").says("what-if|witness-loss|then|patch|N1", "while N1 is paused or down, N1");
+    Changed::of("ag2w").says(
+        "what-if|witness-loss|then|patch|N1",
+        "while N1 is paused or down, the whole cluster would stop if N1",
+    );
 }
 
 #[test]

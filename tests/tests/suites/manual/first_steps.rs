@@ -190,9 +190,9 @@ fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
 
 #[test]
 fn the_steps_for_ssis_use_the_names_that_were_given() {
-    for (layout, role) in [("same-role", "'Payroll'"), ("own-role", "'ETL'")] {
+    for (layout, role) in [("same-role", "'Payroll'"), ("own-role --ssis-name ETL", "'ETL'")] {
         let folder = Change::between("", "");
-        let names = "--servers A,B --name PAYSQL --sql-role Payroll --ssis-disk Disk7 --ssis-name ETL";
+        let names = "--servers A,B --name PAYSQL --sql-role Payroll --ssis-disk Disk7";
         assert_eq!(
             folder.run(&format!("new cluster {names} --witness disk --ssis {layout} -o @c.toml")).code,
             0
@@ -200,4 +200,11 @@ fn the_steps_for_ssis_use_the_names_that_were_given() {
         let list = folder.run("plan @c-before.toml @c.toml --format checklist").out;
         assert!(list.contains(role) && list.contains("[Disk7]"), "{list}");
     }
+}
+
+#[test]
+fn a_name_for_ssis_in_the_role_of_sql_server_is_refused_and_not_ignored() {
+    let line = "new cluster --servers A,B --name PAYSQL --ssis same-role --ssis-name ETL -o @c.toml";
+    let said = Change::between("", "").run(line);
+    assert!(said.code == 2 && said.err.contains("go with own-role"), "{said:?}");
 }

@@ -137,7 +137,7 @@ fn every_cause_has_a_next_step_and_its_rehearsal_runs() {
         assert_eq!(json_of(text.clone().into_bytes())["incidents"][0]["cause"], cause);
         let said = explain(text.into_bytes(), &[]);
         assert!(said.out.starts_with(char::is_numeric) && said.out.contains("\nNext "), "{}", said.out);
-        let rehearsal = said.out.lines().skip_while(|line| !line.contains("to rehearse it")).nth(1);
+        let rehearsal = said.out.lines().skip_while(|line| !line.contains("to simulate it")).nth(1);
         let command = rehearsal.and_then(|line| line.trim().strip_prefix("callboard "));
         assert_eq!(command.is_none(), ["unknown", "start-failed"].contains(&cause.as_str()), "{}", said.out);
         let words = super::arguments(command.unwrap_or("--version"));

@@ -228,13 +228,17 @@ fn a_failed_drain_records_what_keeps_the_role() {
         .replace("group = [", "cluster = { cluster-enforced-anti-affinity = 1 }\ngroup = [{ name = 'Other', owner-node = 'N2', anti-affinity-class-names = ['a'] }, ")
         .replace("name = 'Role',", "name = 'Role', anti-affinity-class-names = ['a'],");
     let with = |keys: &str| pair().replace("name = 'App',", &format!("name = 'App', {keys},"));
+    let trio = SmallCluster::new("2022", true, WITNESSES[3], 3)
+        .estate()
+        .replace("name = 'App',", "name = 'App', possible-owners = ['N1', 'N2'],");
     for (estate, steps, reason) in [
         (apart.clone(), &["drain N1"][..], Reason::AntiAffinityElsewhere),
         (apart.clone(), &["drain N1 to=N2"], Reason::AntiAffinity),
         (with("locked = 1"), &["drain N1"], Reason::HasLockedResource),
         (with("vetoes-moves = 1"), &["drain N1"], Reason::Vetoed { targeted: false }),
         (with("possible-owners = ['N1']"), &["drain N1"], Reason::NoEligibleNode),
-        (pair(), &["pause N2", "drain N1"], Reason::OtherOwnersPaused),
+        // Without a third node that is up, the drain would not even begin.
+        (trio, &["pause N2", "drain N1"], Reason::OtherOwnersPaused),
     ] {
         let trace = simulate(&estate, steps).run.trace;
         let failed = trace.iter().rfind(|record| matches!(record.what, RecordKind::DrainMoveFailed { .. }));

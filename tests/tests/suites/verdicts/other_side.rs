@@ -85,7 +85,7 @@ fn a_lost_database_moves_the_group_only_with_db_failover_and_a_partner() {
 #[test]
 fn each_side_effect_is_said_only_where_it_applies() {
     const WORDS: [&str; 9] = [
-        "can't be truncated",
+        "keep growing",
         "backups are skipped",
         "lose their replica",
         "land on the primary",

@@ -183,10 +183,10 @@ resource = [{ name = 'Till', type = 'Physical Disk', group = 'Shop', unknown = [
 END
 plan() { sed "$1" now.toml > desired.toml; callboard plan now.toml desired.toml | labelled Verdict Unknown; }
 plan 's/threshold = 1/threshold = 5/'
-#> UNKNOWN  whether the plan is safe: 1 step, no outage, about 1 s in total, can be rolled back
+#> UNKNOWN  whether the plan is safe: 1 step, no outage, takes about 1 s, can be rolled back
 #> Unknown  the possible owners of Till
 plan 's/threshold = 2/threshold = 5/'
-#> READY  1 step, no outage, about 1 s in total, can be rolled back
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
 plan 's/node-weight = 1/node-weight = 0/'
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Unknown  NodeWeight of N1

@@ -59,7 +59,7 @@ callboard explain CLU | cut -d';' -f1
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
-#> From callboard's list of messages
+#> Source: the built-in error reference
 #> error: no match for `CLU`
 #> [exit 4]
 callboard explain CLUX12 | cut -d';' -f1
@@ -67,7 +67,7 @@ callboard explain CLUX12 | cut -d';' -f1
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
-#> From callboard's list of messages
+#> Source: the built-in error reference
 #> error: no match for `CLUX12`
 #> [exit 4]
 callboard explain 99999 | cut -d';' -f1
@@ -75,7 +75,7 @@ callboard explain 99999 | cut -d';' -f1
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
-#> From callboard's list of messages
+#> Source: the built-in error reference
 #> error: no match for `99999`
 #> [exit 4]
 
@@ -85,7 +85,7 @@ callboard explain "$(printf 'z%.0s' $(seq 60))" | cut -d';' -f1
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
-#> From callboard's list of messages
+#> Source: the built-in error reference
 #> error: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz`
 #> [exit 4]
 callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
@@ -93,7 +93,7 @@ callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
-#> From callboard's list of messages
+#> Source: the built-in error reference
 #> error: no match for `zzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzzz...`
 #> [exit 4]
 
@@ -120,7 +120,7 @@ callboard explain 0x46f | cut -d';' -f1
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
-#> From callboard's list of messages
+#> Source: the built-in error reference
 #> error: no match for `0x46f`
 #> [exit 4]
 

@@ -26,7 +26,7 @@ callboard hop estate.toml --client C1 --target msdb --as-stated --format mermaid
 
 ## The exchanges are shown for each pair of owner nodes, and each remedy once
 callboard hop shipped:k2d --client C1 --target msdb --show exchanges | sed -n '/^  to allow/,/^  Kerberos/p' | grep '^    - '
-#>     - put `SSIS` in the role `SQLG`, with its disk and its configuration, and connect to `SQLV1`
+#>     - move `SSIS`, its disk and its configuration file into the role `SQLG`, and connect to `SQLV1`
 #>     - run Management Studio on the node that owns SSIS, for example through Remote Desktop
 #>     - run the SSIS service on `WS1`, with the instance as ServerName in its configuration
 callboard hop shipped:k2d --client C1 --target msdb --show exchanges | grep '^  ISG'

@@ -13,6 +13,7 @@ offered alma.collected.json --newest 1
 #> "Check the configuration",
 #> "Plan the fix",
 #> "Plan a patch night",
+#> "Plan a DR test",
 #> "Why does the logon fail?",
 
 ## What came last decides the first question

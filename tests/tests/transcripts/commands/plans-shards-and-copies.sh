@@ -30,12 +30,12 @@ callboard plan now.toml desired.toml --format checklist
 #> - The plan introduces the error CLU016: Network Name \`SHOP\` cannot come online, because it depends on no IP Address.
 #> [exit 1]
 callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief | head -1
-#> yes-if: 1 step, no outage, about 1 s in total, can be rolled back
+#> yes-if: 1 step, no outage, takes about 1 s, can be rolled back
 
 ## A check list has no commands to undo a step that has no way back
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollback.*step/,$p' | grep -v '^$' | head -9
 #> ## Rollback steps
-#> ### Roll back step 9: back to Paused
+#> ### Roll back step 9: drain it again
 #> - [ ] Check first. Roles on N1 other than G: none
 #> Failover Cluster Manager: Nodes, N1, Pause, Drain Roles.
 #> ```powershell
@@ -72,7 +72,7 @@ promise = [{ resource = 'Data', is = 'Offline', after = 'any-losses' }]
 END
 sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
 callboard plan now.toml desired.toml | labelled Verdict Unknown
-#> UNKNOWN  whether the plan is safe: 1 step, no outage, about 1 s in total, can be rolled back
+#> UNKNOWN  whether the plan is safe: 1 step, no outage, takes about 1 s, can be rolled back
 #> Unknown  whether this objective is met in every case: Data is Offline eventually after losing nodes; run `callboard sweep` on the desired estate
 
 ## Steps that an export shows as done are reported as done already
@@ -156,7 +156,7 @@ printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml
 printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief
-#> yes: 26 steps, no outage, about 30 s in total, can be rolled back
+#> yes: 26 steps, no outage, takes about 30 s, can be rolled back
 #> Next     save the plan, and write its script:
 #>            callboard plan now.toml desired.toml -o plan.json
 #>            callboard apply plan.json --backend script

@@ -196,4 +196,6 @@ cat > N1.json <<END
               {"Name": "SQLAgent\$OLD", "State": "Stopped", "StartMode": "Disabled"}]}
 END
 notes_of N1.json
-#>
+#>   N1.json: collect.ps1
+#> findings
+#>   N1.json:4: SQL Server Agent is stopped on `N1`, so no job runs there, not even a backup

@@ -38,7 +38,7 @@ headline s/NORMAL_QUORUM/FORCED_QUORUM/
 grep -q 'forced quorum' page.html && echo 'The page says so.'
 #> The page says so.
 callboard plan results.txt --change fix | labelled Verdict Caution Problem
-#> NO STEPS  the problems need manual work or a decision
+#> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
 #> Caution  Unknown: whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing.
 #> Problem  broken now: the cluster runs with forced quorum
 

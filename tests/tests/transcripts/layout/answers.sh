@@ -120,16 +120,16 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          with this fix, Finance is back within about 50 s (simulated)
-#> Outage   "Import service" is offline 2 times, for about 60 s in total
-#>          "Finance SQL Server" is offline 2 times, for about 50 s in total
+#> Outage   "Import service" is offline twice, for about 60 s in total
+#>          "Finance SQL Server" is offline twice, for about 50 s in total
 #>          "Documents file server" is offline for about 15 s
 #>          2 more (-v)
-#> Risk     While SQL1 is paused or down, SQL2 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data.
-#>          While SQL2 is paused or down, SQL1 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data.
+#> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data.
+#>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
-#>          A recovery objective is missed, both before and after: DBA can list packages in msdb within 180s after losing a node.
+#>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #>          It was not checked whether logins, jobs and other server objects match on all replicas.
-#> Note     a recovery objective is temporarily missed after steps 1 to 13
+#> Note     a failure right after steps 1 to 13 would miss a recovery objective
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
 #> Next     plan the fix:
@@ -227,8 +227,8 @@ callboard explain shipped:logs
 #> Cause    the lease between SQL Server and the cluster expired on N1
 #> Impact   role Sales failed over from N1 to N2 and was down for at least 9 s
 #> Unknown  why SQL Server, the Cluster service or the whole node was frozen
-#> Note     the old primary, N1, logged this 6 min 11 s late, which suggests that it was frozen
-#>          to rehearse it on an example:
+#> Note     the old primary, N1, did not log the failover until 6 min 11 s later, which suggests that it was frozen
+#>          to simulate it on a sample cluster:
 #>            callboard what-if shipped:replica-pair service-hang "Sales AG"
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 #>
@@ -238,7 +238,7 @@ callboard explain shipped:logs
 #> 14:08:30  N1/ERRORLOG line 8   N1 stops being the primary of role Sales: its lease has expired
 #> 14:08:33  N1/ERRORLOG line 9   N1 is a secondary of role Sales
 #>
-#> Next     check that node for full CPU, paging, a memory dump or a snapshot; cluster.log lists its counters after "Lease timeout detected"
+#> Next     check that node for 100% CPU, paging, a memory dump or a snapshot; cluster.log shows the performance counters after "Lease timeout detected"
 #> Read 28 lines; your cluster was not touched. More: -v
 
 ## The brief format has the verdict, the reason, the warning about data and the next step
@@ -269,7 +269,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines
 callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /callboard /p' > next.sh
 . ./next.sh | grep -e '^READY' -e '^WRITTEN'
-#> READY  9 steps, with an outage, about 35 s in total, can be rolled back
+#> READY  9 steps, with an outage, takes about 35 s, can be rolled back
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 grep -c '"parts"' plan.json
 #> 0

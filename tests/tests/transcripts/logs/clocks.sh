@@ -39,8 +39,8 @@ callboard explain . | without_next
 #> 1 FAILOVER  the lease between SQL Server and the cluster expired on N1
 #> Impact   role Sales failed over from N1 to N2
 #> Unknown  why SQL Server, the Cluster service or the whole node was frozen
-#> Note     the old primary, N1, logged this 5 min 59 s late, which suggests that it was frozen
-#>          to rehearse it on an example:
+#> Note     the old primary, N1, did not log the failover until 5 min 59 s later, which suggests that it was frozen
+#>          to simulate it on a sample cluster:
 #>            callboard what-if shipped:replica-pair service-hang "Sales AG"
 #>          the times in "./cluster.log" are 1 h behind this clock, and were converted; that is inferred from events in both logs
 #> Time     2026-03-10, in local time of N1, UTC+01:00
@@ -70,6 +70,7 @@ told
 #> 1 FAILOVER  a person or a tool requested a failover
 #> Impact   role "SQLV1\A" failed over from N1 to N2 and was down for at least 20 s
 #> Unknown  who requested the failover, a person or a patch tool
+#> Note     to simulate it on a sample cluster:
 #>          the times in "./cluster.log" are 1 h behind this clock, and were converted; that is inferred from events in both logs
 #> Time     2026-03-10, in local time of "SQLV1\A", UTC+01:00
 

@@ -53,7 +53,7 @@ echo '2026-03-10 01:00:00.10 The full-text daemon has started.' > LOG/FDLAUNCHER
 callboard explain LOG | without_next
 #> 1 INCIDENT  the SQL Server service was stopped on request on N1
 #> Unknown  who or what stopped it
-#> Note     to rehearse it on an example:
+#> Note     to simulate it on a sample cluster:
 #>            callboard what-if shipped:replica-pair service-kill "Sales AG"
 #>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
 #>          "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`

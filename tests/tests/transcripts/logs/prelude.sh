@@ -19,7 +19,7 @@ shutdown() { line "$1" 'SQL Server is terminating because of a system shutdown.'
 trace() { echo "00000a10.00001b20::2026/03/10-$1.000 INFO  $2" >> "$to"; }
 
 # The first line of the answer for this folder, what it leaves open, and its history.
-told() { callboard explain . | without_next | sed '/to rehearse it/d; /callboard what-if/d; /^TIME  /d; /^[0-9:]\{8\}  /d'; }
+told() { callboard explain . | without_next | sed '/to simulate it/d; /callboard what-if/d; /^TIME  /d; /^[0-9:]\{8\}  /d'; }
 
 # knows TIME SERVER PARTNER, and alive TIME 'TIME OF THE LAST ACTIVITY'
 knows() { line "$1" "A connection for availability group 'Sales' from availability replica '$2' with id  [1F] to '$3' with id [2E] has been successfully established."; }

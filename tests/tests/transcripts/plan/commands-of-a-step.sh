@@ -7,7 +7,7 @@ node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4' }]
 END
 sed "s/'N3'/&, state = 'Paused'/; s/'N4'/&, state = 'Down'/" now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json | grep '^[0-9]'
-#> 1  Drain N3                        script  -           back to Up
+#> 1  Drain N3                        script  -           resume it
 #> 2  Stop the Cluster service on N4  script  -           back to Up
 callboard apply plan.json --backend script > /dev/null
 grep -E '^ +(Do|Undo) += \{ Find-Node' apply.ps1 | tr -d '\r'
@@ -30,25 +30,25 @@ take scenarios/estates/ag3.toml
 callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Approve
 #> READY  rolling patch in 9 steps, with an outage, can be rolled back
 #> Outage   AG is offline for about 2 s
-#> Risk     While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
-#>          While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
-#>          While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
+#> Risk     While N2 is paused or down, the whole cluster could stop if N1 or N3 fails.
+#>          While N3 is paused or down, the whole cluster could stop if N1 or N2 fails.
+#>          While N1 is paused or down, the whole cluster could stop if N2 or N3 fails.
 #> To do    Afterwards Role runs on N2. The plan does not move it back.
 #>          Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
-#> Time     about 8 s, plus however long steps 2, 5 and 8 take, plus manual steps 1, 4 and 7
+#> Time     about 8 s, not counting manual work and waits in steps 1, 2, 4, 5, 7 and 8
 #>          after step 2, wait until N2 is in sync, if it hosts a replica
 #>          after step 5, wait until N3 is in sync, if it hosts a replica
 #>          after step 8, wait until N1 is in sync, if it hosts a replica
 #> #  STEP                   HOW           INTERRUPTS  ROLLBACK
-#> 1  Drain N2               manual        -           back to Up
+#> 1  Drain N2               manual        -           resume it
 #> 2  Update and restart N2  manual on N2  -           remove it, by hand
-#> 3  Resume N2              script        -           back to Paused, by hand
-#> 4  Drain N3               manual        -           back to Up
+#> 3  Resume N2              script        -           drain it again, by hand
+#> 4  Drain N3               manual        -           resume it
 #> 5  Update and restart N3  manual on N3  -           remove it, by hand
-#> 6  Resume N3              script        -           back to Paused, by hand
-#> 7  Drain N1               manual        AG (2 s)    back to Up
+#> 6  Resume N3              script        -           drain it again, by hand
+#> 7  Drain N1               manual        AG (2 s)    resume it
 #> 8  Update and restart N1  manual on N1  -           remove it, by hand
-#> 9  Resume N1              script        -           back to Paused, by hand
+#> 9  Resume N1              script        -           drain it again, by hand
 sed '/^name = "Role"/,/^$/s/owner-node.*/owner-node = "N2"\npreferred-owners = ["N2"]/' ag3.toml > new.toml
 callboard plan ag3.toml new.toml --format checklist | grep -e 'SQL Server' -e FAILOVER -e '^Failover'
 #> Failover Cluster Manager: Roles, Role, Properties, General.
@@ -93,7 +93,7 @@ resource = [
 END
 sed "s/depends-on = 'A'/depends-on = 'B'/" now.toml > new.toml
 callboard plan now.toml new.toml | labelled Verdict Change Problem Warning 'To do'
-#> READY  1 step, no outage, about 1 s in total, can be rolled back
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
 #> Warning  broken afterwards: Name of role G is offline
 #>          a problem afterwards: the whole cluster can stop if N1 fails, because it has no other server
 
@@ -172,7 +172,7 @@ callboard plan now.toml new.toml --override 'SSIS is configured later' --show or
 #> 4  Bring SSIS online                                   script                        -           stop it
 #> 5  Add a registry checkpoint to App                    script                        -           remove it
 #> 6  Bring App online                                    script                        -           stop it
-#> 7  Create the folder T:\In, with its rights            script on the owner of Other  -           delete it if it is empty
+#> 7  Create the folder T:\In, and set its permissions    script on the owner of Other  -           delete it if it is empty
 #> 8  Write T:\a.xml                                      script on the owner of Other  -           remove it
 #> 9  Set the registry value Mode on N1                   script on N1                  -           the old value
 #> order
@@ -185,7 +185,7 @@ callboard plan now.toml new.toml --override 'SSIS is configured later' --show or
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" "group = [{ name = 'G' }]" > now.toml
 sed "s/'G'/&, anti-affinity-class-names = ['Straße', 'strategy']/" now.toml > new.toml
 callboard plan now.toml new.toml | labelled Verdict Table
-#> READY  1 step, no outage, about 1 s in total, can be rolled back
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
 #> #  STEP                                                 HOW     INTERRUPTS  ROLLBACK
 #> 1  Set AntiAffinityClassNames of G to strategy, Straße  script  -           back to none
 

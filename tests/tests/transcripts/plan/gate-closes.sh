@@ -169,7 +169,7 @@ resource = [
 END
 sed 's/192.0.2.2/0.0.0.0/; s/192.0.2.4/192.0.2.3/; s/192.0.2.5//' now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> READY  5 steps, with an outage, about 7 s in total, can be rolled back
+#> READY  5 steps, with an outage, takes about 7 s, can be rolled back
 
 ## SQL Server may lose one disk with a warning, and all only with an override
 cat > now.toml <<'END'
@@ -232,7 +232,7 @@ resource = [{ name = 'Web', type = 'Generic Service', group = 'G', service-name 
 END
 sed s/100/200/ now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> READY  1 step, no outage, about 1 s in total, can be rolled back
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
 
 ## A promise about two faults is tried with two, and one about any number stays open
 cat > now.toml <<'END'
@@ -293,7 +293,7 @@ group = [{ name = 'G', failover-period = 6, unknown = ['anti-affinity-class-name
 END
 sed 's/= 6/&, priority = 3000/' now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> READY  1 step, no outage, about 1 s in total, can be rolled back
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
 
 ## A role is not moved to where none of its addresses can be online
 cat > now.toml <<'END'
@@ -327,15 +327,15 @@ callboard plan now.toml new.toml --override 'in a hurry' --show gate | sed -n '/
 #> gate
 #>   Owner node of G ends as N1, not as N2.
 #>   Warning: Afterwards the loss of N1 leaves Disk offline.
-#>   Warning: While N2 is paused or down, N1 must not fail: G could stop working.
+#>   Warning: While N2 is paused or down, G could stop working if N1 fails.
 #> [exit 1]
 
 ## No way out of a failure counts on the node that was lost
 callboard plan shipped:m2 --change patch --update KB1 --show gate | sed -n '/^gate/,$p'
 #> gate
 #>   If N1 is lost in step 4, neither continuing nor rolling back brings App online.
-#>   Warning: While N2 is paused or down, N1 must not fail: the whole cluster could stop.
-#>   Warning: While N1 is paused or down, N2 must not fail: the whole cluster could stop.
+#>   Warning: While N2 is paused or down, the whole cluster could stop if N1 fails.
+#>   Warning: While N1 is paused or down, the whole cluster could stop if N2 fails.
 #>   Not included: Afterwards G runs on N2. The plan does not move it back.
 #> [exit 1]
 
@@ -344,7 +344,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 cp k2/server-is-dot.ini.xml k2/MsDtsSrvr.ini.xml
 { cat k2.toml; printf '%s\n' '[[group]]' "name = 'Reports'"; } > new.toml
 callboard plan k2.toml new.toml | head -n 1
-#> READY  1 step, no outage, about 1 s in total, can be rolled back
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
 
 ## A step in the role of SSIS that breaks a promise to a client says so
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2

@@ -10,10 +10,10 @@ sed 's/"Cluster Name"/"CLU2"/; s/"CLU1"/"CLU2"/' now.toml > renamed.toml
 callboard plan now.toml renamed.toml | labelled Verdict
 #> NOT READY  blocked by a safety check; do not run this plan
 callboard plan now.toml renamed.toml --rename 'Cluster Name=CLU2' | labelled Verdict
-#> READY  4 steps, with an outage, about 10 s in total, can be rolled back
+#> READY  4 steps, with an outage, takes about 10 s, can be rolled back
 sed '/^resource/a { name = "Alias", type = "Network Name", group = "Cluster Group", depends-on = ["Cluster IP Address"] },' now.toml > two.toml
 callboard plan two.toml now.toml | labelled Verdict
-#> READY  2 steps, with an outage, about 3 s in total, can be rolled back
+#> READY  2 steps, with an outage, takes about 3 s, can be rolled back
 echo '{"do":"remove-resource","name":"Cluster Name"}' | callboard serve now.toml | grep -oE '"error":.*[^}]'
 #> "error":"Cluster Name is the cluster's own name, a core resource that Windows does not remove (error 5026)."
 
@@ -22,7 +22,7 @@ core_estate > now.toml
 with() { sed "$1" now.toml > new.toml; callboard plan now.toml new.toml | labelled Verdict Problem; }
 monitor='/^resource/a { name = "Monitor", type = "Generic Application", command-line = "m.exe", group = "Cluster Group", depends-on ='
 with "$monitor [\"Cluster Name\"] },"
-#> READY  2 steps, no outage, about 5 s in total, can be rolled back
+#> READY  2 steps, no outage, takes about 5 s, can be rolled back
 with "$monitor [\"Witness\"] },"
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Problem  Windows allows no dependency on or of the witness (error 5069). Remove the dependency between Monitor and Witness from the desired estate.
@@ -38,7 +38,7 @@ core_estate > disk.toml
 sed "s/\"Physical Disk\"/\"File Share Witness\", share-path = '\\\\\\\\FS1\\\\witness'/" disk.toml > share.toml
 sed 's/"Physical Disk"/"Cloud Witness"/' disk.toml > cloud.toml
 callboard plan disk.toml share.toml | labelled Verdict Table
-#> READY  4 steps, no outage, about 5 s in total, can be rolled back
+#> READY  4 steps, no outage, takes about 5 s, can be rolled back
 #> #  STEP                                          HOW     INTERRUPTS  ROLLBACK
 #> 1  Rename the resource Witness to Witness (old)  script  -           back to Witness
 #> 2  Make the share \\FS1\witness the witness      script  -           back to the disk Witness (old)

@@ -75,7 +75,7 @@ sed -n '/^### Roll back/,$p' checklist.md | grep -E '^(On |DROP|CREATE|ALTER)'
 
 ## Packages are moved while SSIS is stopped, and before their disk goes offline
 callboard plan shipped:k2d shipped:k2 -o plan.json | grep -E '^ ?[0-9]+ .*(Disk P|SSIS (off|on)line|Packages)' | sed -E 's/^ ?[0-9]+ +//; s/  .*//'
-#> Create the folder S:\Packages, with its rights
+#> Create the folder S:\Packages, and set its permissions
 #> Take SSIS offline
 #> Set the dependencies of SSIS to none
 #> Move the files and packages from Disk P to Disk S

@@ -39,7 +39,7 @@ callboard plan now.toml renamed.toml | without_basis
 #> Next     Rename the witness FSW to Witness, if you want that name.
 sed s/old/new/ renamed.toml > moved.toml
 callboard plan now.toml moved.toml --show steps | sed -n '1p; /^steps/,$p'
-#> READY  1 step, no outage, about 1 s in total, can be rolled back
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
 #> steps
 #>   1. Make the share \\FS1\new the witness (script, 1 s)
 #>      Witness: the share \\FS1\old -> the share \\FS1\new
@@ -94,7 +94,7 @@ callboard plan paused.toml anywhere.toml | head -n 1
 #> NOTHING TO DO  the cluster is already in the desired state
 callboard plan up.toml anywhere.toml | grep '^[0-9]'
 #> 1  Move the role G to N2  script  Disk (4 s)  back to N1
-#> 2  Drain N1               script  -           back to Up
+#> 2  Drain N1               script  -           resume it
 sed s/Paused/Down/ anywhere.toml > down.toml
 callboard plan paused.toml down.toml | grep '^[0-9]'
 #> 1  Move the role G to N2           script  Disk (4 s)  no rollback
@@ -123,23 +123,23 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | without_next 
 #> Problem  broken now: server N4 is down
 #> Fix      find out why N4 is down, and start it (not simulated)
 #> Outage   Disk is offline for about 4 s
-#> Risk     While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
-#>          While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
-#>          While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
+#> Risk     While N2 is paused or down, the whole cluster could stop if N1 or N3 fails.
+#>          While N3 is paused or down, the whole cluster could stop if N1 or N2 fails.
+#>          While N1 is paused or down, the whole cluster could stop if N2 or N3 fails.
 #> To do    Update N4 yourself: it is down.
 #>          Afterwards G runs on N2. The plan does not move it back.
 #> Rollback steps 2, 5 and 8 cannot be rolled back
-#> Time     about 10 s, plus however long steps 2, 5 and 8 take
+#> Time     about 10 s, not counting manual work and waits in steps 2, 5 and 8
 #> #  STEP                   HOW           INTERRUPTS  ROLLBACK
-#> 1  Drain N2               script        -           back to Up
+#> 1  Drain N2               script        -           resume it
 #> 2  Update and restart N2  manual on N2  -           no rollback
-#> 3  Resume N2              script        -           back to Paused
-#> 4  Drain N3               script        -           back to Up
+#> 3  Resume N2              script        -           drain it again
+#> 4  Drain N3               script        -           resume it
 #> 5  Update and restart N3  manual on N3  -           no rollback
-#> 6  Resume N3              script        -           back to Paused
-#> 7  Drain N1               script        Disk (4 s)  back to Up
+#> 6  Resume N3              script        -           drain it again
+#> 7  Drain N1               script        Disk (4 s)  resume it
 #> 8  Update and restart N1  manual on N1  -           no rollback
-#> 9  Resume N1              script        -           back to Paused
+#> 9  Resume N1              script        -           drain it again
 
 ## A folder with packages is never deleted, and an empty one goes with its rights
 cat > now.toml <<'END'
@@ -154,12 +154,12 @@ folder = [
 END
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1', folder = [{ path = 'C:\\Parent\\Child' }] }]" > new.toml
 callboard plan now.toml new.toml | without_next | grep -v ^Approve
-#> READY  2 steps, no outage, about 2 s in total, can be rolled back
+#> READY  2 steps, no outage, takes about 2 s, can be rolled back
 #> Change   Change the node N1
 #> To do    Delete C:\Store on N1 when nobody needs it.
-#> #  STEP                                                      HOW           INTERRUPTS  ROLLBACK
-#> 1  Create the folder C:\Parent\Child on N1, with its rights  script on N1  -           delete it if it is empty
-#> 2  Delete the empty folder C:\Empty on N1                    script on N1  -           add it again
+#> #  STEP                                                              HOW           INTERRUPTS  ROLLBACK
+#> 1  Create the folder C:\Parent\Child on N1, and set its permissions  script on N1  -           delete it if it is empty
+#> 2  Delete the empty folder C:\Empty on N1                            script on N1  -           add it again
 
 ## Missing folders are made from the top down, but not a mount point
 cat > now.toml <<'END'
@@ -171,7 +171,7 @@ END
 sed 's/file = \[\]/folder = [{ path = "M:\/Mounts\/Data\/A\/B" }]/' now.toml > new.toml
 callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
 #> steps
-#>   1. Create the folder M:\Mounts\Data\A\B, with its rights (script on the owner of G, 2 s)
+#>   1. Create the folder M:\Mounts\Data\A\B, and set its permissions (script on the owner of G, 2 s)
 #>      Folder M:\Mounts\Data\A on Disk: none -> present
 #>      Folder M:\Mounts\Data\A\B on Disk: none -> present
 #>      Interrupts nothing. Rollback: delete it if it is empty.
@@ -189,7 +189,7 @@ resource = [
 END
 sed 's/monitor = 0/monitor = 1/' now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^Outage/p; /^[0-9]/p'
-#> READY  5 steps, with an outage, about 15 s in total, can be rolled back
+#> READY  5 steps, with an outage, takes about 15 s, can be rolled back
 #> Outage   Name is offline for about 15 s
 #> 1  Take Name offline              script  Name (1 s)  start it
 #> 2  Take A offline                 script  Name (2 s)  start it
@@ -211,14 +211,14 @@ END
 steps() { callboard plan "$@" | sed -n '1p; /^Outage/p; /DNS/p; /^[0-9]/p'; }
 sed "/name = 'A'/d; s/\[A\] or //" now.toml > only-b.toml
 steps now.toml only-b.toml
-#> READY  3 steps, no outage, about 4 s in total, can be rolled back
+#> READY  3 steps, no outage, takes about 4 s, can be rolled back
 #> To do    Check that DNS has the addresses of Name; Update-ClusterNetworkNameResource registers them.
 #> 1  Take A offline                     script  -           start it
 #> 2  Set the dependencies of Name to B  script  -           back to (A or B)
 #> 3  Remove the resource A              script  -           add it again
 sed s/Online/Offline/ now.toml > b-offline.toml
 steps b-offline.toml only-b.toml
-#> READY  6 steps, with an outage, about 15 s in total, can be rolled back
+#> READY  6 steps, with an outage, takes about 15 s, can be rolled back
 #> Outage   Name is offline for about 8 s
 #> 1  Bring B online                     script  -           stop it
 #> 2  Take Name offline                  script  Name (1 s)  start it
@@ -228,7 +228,7 @@ steps b-offline.toml only-b.toml
 #> 6  Remove the resource A              script  -           add it again
 sed "s/^]/{ name = 'C', type = 'IP Address', group = 'G', address = '192.0.2.3' }]/; s/\[B\]/[C]/" only-b.toml > c.toml
 steps now.toml c.toml
-#> READY  7 steps, with an outage, about 20 s in total, can be rolled back
+#> READY  7 steps, with an outage, takes about 20 s, can be rolled back
 #> Outage   Name is offline for about 8 s
 #> 1  Create the resource C in the role G, offline  script  -           remove it
 #> 2  Bring C online                                script  -           stop it
@@ -250,7 +250,7 @@ resource = [
 END
 sed "/App/d; s/group = 'G'/group = 'H'/" now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^Outage/p; /^[0-9]/p'
-#> READY  3 steps, with an outage, about 4 s in total, can be rolled back
+#> READY  3 steps, with an outage, takes about 4 s, can be rolled back
 #> Outage   App is offline from step 1 on
 #> 1  Take App offline           script  App (1 s)   start it
 #> 2  Remove the resource App    script  App (1 s)   add it again

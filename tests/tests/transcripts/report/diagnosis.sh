@@ -125,8 +125,8 @@ diagnose
 ## Synchronous commit to another site is a decision, and is not planned
 pair 's/{ name = "N2" }/{ name = "N2", subnet = "far" }/' '/server-name = "N2"/s/"SYNC.*"/"ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL"/'
 callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix
-#> NO STEPS  the problems need manual work or a decision
-#> Problem  not in this plan: Sales stays offline if N1 fails
+#> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
+#> Problem  needs a manual fix: Sales stays offline if N1 fails
 #> Cause    replica N2 is asynchronous
 #> Fix      manual step: set replica N2 of Sales to synchronous commit; then set replica N2 of Sales to automatic failover
 #>          with this fix, Sales is back within about 30 s (simulated)

@@ -53,20 +53,20 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Ready: rolling patch in 6 steps, with an outage, can be rolled back.
 #> Change: Rolling patch, one node at a time
 #> "App" is offline for about 2 s.
-#> Risk: While N2 is paused or down, N1 and the witness must not fail: the whole cluster could stop.
-#> Risk: While N1 is paused or down, N2 and the witness must not fail: the whole cluster could stop.
-#> Time: about 6 s, plus however long steps 2 and 5 take.
-#> Hash to approve: 1f211bcf79b9c0729773eefb01c1756b91552f32c7134af1bff24b22185fe724
+#> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
+#> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
+#> Time: about 6 s, not counting manual work and waits in steps 2 and 5.
+#> Hash to approve: 4c24d19f75e6aa6b7a63e1bf7b3284d86ccbb3234cc52e7a981c93eeaa5c1900
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        Afterwards G runs on N2. The plan does not move it back.
 #>
 #> STEP                     WHO     INTERRUPTS  UNDO
-#> 1 Drain N2               script  -           back to Up
+#> 1 Drain N2               script  -           resume it
 #> 2 Update and restart N2  person  -           remove it, by hand
-#> 3 Resume N2              script  -           back to Paused
-#> 4 Drain N1               script  App (2 s)   back to Up
+#> 3 Resume N2              script  -           drain it again
+#> 4 Drain N1               script  App (2 s)   resume it
 #> 5 Update and restart N1  person  -           remove it, by hand
-#> 6 Resume N1              script  -           back to Paused
+#> 6 Resume N1              script  -           drain it again
 #>
 #> More: -v, or --show steps,failures,order,gate,limits
 #> Simulated: each step, its failures and its rollback; your cluster was not touched. Assumed: 1 value.
