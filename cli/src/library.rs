@@ -362,8 +362,15 @@ pub(crate) struct Example {
 }
 
 /// The clusters that people recognize, in the order in which they are listed. The others serve scenarios.
-const FEATURED_CLUSTERS: [&str; 6] =
-    ["contoso", "replica-pair", "two-data-centers", "other-side", "clustered-replica", "two-subnets"];
+const FEATURED_CLUSTERS: [&str; 7] = [
+    "contoso",
+    "replica-pair",
+    "two-data-centers",
+    "other-side",
+    "second-node",
+    "clustered-replica",
+    "two-subnets",
+];
 
 impl Example {
     pub(crate) fn is_featured(&self) -> bool {

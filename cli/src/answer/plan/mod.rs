@@ -21,8 +21,8 @@ use crate::json::plan::{PlanV1, PlanWarningV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::document::Objectives;
 use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
-use crate::plan::planner::Plan;
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
+use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name, rough_duration};
 
@@ -340,6 +340,10 @@ fn worst_data_losses(plan: &Plan) -> Vec<DataLossV1> {
                 (failover.data_loss, DataLossV1::from_failover(one.cluster.estate(), failover))
             }),
         );
+    }
+    // A DR test is about the way there, so that wins a tie.
+    if matches!(plan.kind, PlanKind::DrTest(_)) {
+        losses.reverse();
     }
     losses.sort_by_key(|(loss, _)| *loss);
     let by_role: BTreeMap<String, DataLossV1> =

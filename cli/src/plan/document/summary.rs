@@ -56,7 +56,7 @@ impl PlanV1 {
             let rest = describe_steps(&Vec::from_iter(first.id..=self.steps.len()));
             return vec![
                 format!(
-                    r"To abort the test before step {}, run .\apply.ps1 -Undo: it fails back, and restores the modes.",
+                    r"To abort the test before step {}, run .\apply.ps1 -Undo -RunSql: it fails back, and restores the modes.",
                     first.id
                 ),
                 format!("From then on, finish the plan. It ends where it began, after {rest}."),
