@@ -13,7 +13,7 @@ use crate::workspace;
 pub fn run(script: &str, pages: &[(&str, String)]) {
     if let Err(why) = availability() {
         assert!(std::env::var_os("CALLBOARD_NEEDS_BROWSER").is_none(), "{why}");
-        return skip(&format!("tests/browser/{script}"), &why);
+        return skip(&format!("tests/browser/{script}"), why);
     }
     let folder = tempfile::tempdir().expect("a temporary folder");
     for (name, page) in pages {

@@ -152,10 +152,11 @@ fn examine(target: &Target, threads: usize, io: &mut Io<'_>) -> Outcome {
         row.json.name = last_name(&path);
     }
     if let Some(error) = outcome.error.as_ref().filter(|_| row.json.unknown.is_empty()) {
-        let file = if let Target::Exports(exports) = target { exports.name() } else { path.clone() };
+        let of_exports = if let Target::Exports(exports) = target { Some(exports.name()) } else { None };
+        let file = of_exports.as_ref().unwrap_or(&path);
         match error {
-            Error::Unreadable { why, .. } | Error::NotImported { why } => row.add_unreadable(&file, why),
-            other => row.add_unreadable(&file, &other.to_string()),
+            Error::Unreadable { why, .. } | Error::NotImported { why } => row.add_unreadable(file, why),
+            other => row.add_unreadable(file, &other.to_string()),
         }
     }
     row.json.path = Some(path);
@@ -188,7 +189,7 @@ fn add_files(row: &mut Row, exports: &ClusterExports) -> bool {
         let is_of_node = || row.json.nodes.iter().any(|node| is_named_after(&part.file, node));
         match &part.condition {
             PartCondition::Unreadable(why) if part.is_export || row.json.lacks_comparison || is_of_node() => {
-                row.add_unreadable(&part.file, why)
+                row.add_unreadable(&part.file, why);
             }
             PartCondition::Damaged => row.add_unreadable(&part.file, "rows are damaged or cut off"),
             // Notes about a server may lie beside its result.

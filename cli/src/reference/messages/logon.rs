@@ -16,6 +16,7 @@ pub fn recognize(message: &str) -> ReportedError {
 }
 
 /// A message that somebody got from the SSIS service.
+#[derive(Clone, Copy)]
 pub(crate) enum SsisError {
     DoubleHop,
     Other(&'static Entry),

@@ -104,7 +104,7 @@ fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
         &Change::of("m2w", PROMISE, ""),
         "plan @current.toml --change patch",
         0,
-        "temporarily missed",
+        "would miss a recovery objective",
     );
 }
 

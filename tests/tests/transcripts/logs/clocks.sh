@@ -70,7 +70,6 @@ told
 #> 1 FAILOVER  a person or a tool requested a failover
 #> Impact   role "SQLV1\A" failed over from N1 to N2 and was down for at least 20 s
 #> Unknown  who requested the failover, a person or a patch tool
-#> Note     to simulate it on a sample cluster:
 #>          the times in "./cluster.log" are 1 h behind this clock, and were converted; that is inferred from events in both logs
 #> Time     2026-03-10, in local time of "SQLV1\A", UTC+01:00
 

@@ -48,7 +48,6 @@ told
 #> 2026-03-10 03:00:05  HR     N1    N2  5 s       node-stopped
 #> Impact   roles Sales and HR failed over from N1 to N2 and were down for 5 s
 #> Unknown  who requested the stop
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A cycled log is no crash, and belongs to the server of its neighbors
@@ -59,7 +58,6 @@ told
 #> 1 FAILOVER  probable cause: a person or a tool requested a failover
 #> Impact   role Sales failed over from N1 to N2 and was down for 2 s
 #> Unknown  whether a failed health check took the role offline instead, which looks the same here; cluster.log shows that
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A missing file is no crash
@@ -93,7 +91,6 @@ told
 #> Impact   role Sales failed over from the server of "./a/ERRORLOG" to N2 and was down for at least 2 s
 #> Unknown  why SQL Server, the Cluster service or the whole node was frozen
 #> Note     the old primary, the server of "./a/ERRORLOG", did not log the failover until 5 min 58 s later, which suggests that it was frozen
-#>          to simulate it on a sample cluster:
 #> Time     2026-03-10, in local time of "./a/ERRORLOG", UTC+01:00
 
 ## One log names the other server if it knows only one partner
@@ -129,7 +126,6 @@ told
 #> Impact   role Sales failed over from N1 to N2 and was down for 2 s
 #> Unknown  whether a failed health check took the role offline instead, which looks the same here; cluster.log shows that
 #>          the offset of "./b/ERRORLOG" is based on one event that another log has too; if those are two events, add `--utc-offset './b/ERRORLOG=+HH:MM'`
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-04-10, in local time of N1
 
 ## Servers in different time zones are put in order
@@ -139,7 +135,6 @@ told
 #> 1 FAILOVER  the SQL Server service was stopped on request on N1
 #> Impact   role Sales failed over from N1 to N2 and was down for 2 s
 #> Unknown  who or what stopped it
-#> Note     to simulate it on a sample cluster:
 #>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
 #>          the times in "./b/ERRORLOG" are 6 h behind this clock, and were converted
 #> Time     2026-03-10, in local time of N1, UTC+01:00
@@ -156,7 +151,6 @@ told
 #> Impact   role Sales failed over from N2 to N1 and was down for at least 2 s
 #> Unknown  whether the path, the storage or a reservation by another node is at fault
 #>          whether this came first or only came with the failure; read the minutes before it
-#> Note     to simulate it on a sample cluster:
 #>          the rehearsal fails the AG instead of its disk, as the loss of a database does with DB_FAILOVER
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -167,7 +161,6 @@ told
 #> 1 FAILOVER  the SQL Server service was stopped on request on N1
 #> Impact   role Sales failed over from N1 to N2 and was down for 20 min 3 s
 #> Unknown  who or what stopped it
-#> Note     to simulate it on a sample cluster:
 #>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -186,7 +179,6 @@ told
 #> Cause    the SQL Server service was stopped on request on N1
 #> Impact   role SQLV1 came back on N1 and was down for at least 15 s
 #> Unknown  who or what stopped it
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in local time of SQLV1, UTC+01:00
 
 ## cluster.log decides what an error log leaves open
@@ -204,7 +196,6 @@ told
 #> Cause    a person or a tool requested a failover
 #> Impact   role Sales failed over from N2 to N1 and was down for 2 s
 #> Unknown  who requested the failover, a person or a patch tool
-#> Note     to simulate it on a sample cluster:
 #>          the times in "./cluster.log" are 1 h behind this clock, and were converted
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -223,7 +214,6 @@ told
 #> Cause    a person or a tool requested a failover
 #> Impact   role Sales failed over from N2 to N1
 #> Unknown  who requested the failover, a person or a patch tool
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in UTC, unless the log was made with local times
 
 ## A connection that is lost without missed heartbeats is a stop
@@ -232,7 +222,6 @@ told
 #> 1 INCIDENT  probable cause: Windows or the Cluster service was stopped on N1
 #> Unknown  who requested the stop
 #>          whether this came first or only came with the failure; read the minutes before it
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in UTC, unless the log was made with local times
 
 ## Quarantine is named where the cluster logs it, and suspected at the third loss of quorum
@@ -254,14 +243,12 @@ told
 #> 1 INCIDENT  Windows was shut down or restarted on N2
 #> Impact   it was a secondary replica at the time
 #> Unknown  who requested the stop
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in local time of N2, UTC+01:00
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 10:00:11 "A connection timeout has occurred on a previously established connection to availability replica 'N2'."
 told
 #> 1 INCIDENT  Windows was shut down or restarted on N2
 #> Impact   it was a secondary replica at the time, and role Sales stayed online on N1
 #> Unknown  who requested the stop
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A shutdown long after a move did not cause the move
@@ -271,7 +258,6 @@ told
 #> 1 FAILOVER  probable cause: a person or a tool requested a failover, and then Windows was shut down or restarted on N1
 #> Impact   role Sales failed over from N1 to N2 and was down for 3 s
 #> Unknown  whether a failed health check took the role offline instead, which looks the same here; cluster.log shows that
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## The first replica to start takes over from nobody, unless its partner ran in the meantime
@@ -319,7 +305,6 @@ told
 #> 1 FAILOVER  SQL Server ended on N1 without a clean shutdown
 #> Impact   role Sales failed over from N1 to N2 and was down for at least 7 s
 #> Unknown  whether only the process crashed, or the whole node failed or lost power
-#> Note     to simulate it on a sample cluster:
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A session that ends with an exception is no stop of SQL Server

@@ -28,7 +28,7 @@ pub(super) fn write_calls(editor: &mut Editor<'_>, facts: &Facts) {
                 editor.set(call, "login", login.as_str());
             }
             Some(LoginMapping::Missing) => {
-                editor.report("the linked server has no login mapping for the user".to_owned())
+                editor.report("the linked server has no login mapping for the user".to_owned());
             }
             None => {}
         }
