@@ -268,8 +268,6 @@ reasons! {
     SettingChanged ("a setting changed") &["wsfc:W-Q-01"];
     NotWhileOnline ("an online resource cannot get a dependency that is not online, or lose an OR alternative that is online")
         &["wsfc:W-DEP-10"];
-    WitnessDependency ("the witness cannot have a dependency, and nothing can depend on it (error 5069)") &["wsfc:W-Q-26"];
-    RepeatedDependency ("a dependency expression can name each resource only once (error 5003)") &["wsfc:W-DEP-01"];
     OwnerExcluded ("the resource runs on a node that would no longer be a possible owner") &[];
     GroupAttempt ("the Cluster service requests it") &["wsfc:W-GRP-04"];
     WaitsForCoreGroup ("the core cluster resources start first") &["wsfc:W-START-05"];
@@ -296,9 +294,6 @@ reasons! {
     ForcedOff ("no node can bring it online, and the drain is forced") &["wsfc:W-DRAIN-02"];
     FailsBack ("a preferred owner, or the node that it was drained from, is available again") &["wsfc:W-FB-02"];
     NodeIsPaused ("its node is paused, so nothing can come online there") &["wsfc:W-NODE-06"];
-    NoOtherNodeUp ("no other node is Up to take its roles (error 5050)") &["wsfc:W-DRAIN-01"];
-    DrainTargetNotUp ("the target of a drain must be another node that is Up") &["wsfc:W-DRAIN-01"];
-    DrainInProgress ("the node is already being drained (error 5962)") &["wsfc:W-DRAIN-01"];
     NotPaused ("the node is not paused") &[];
     NotInThisRelease ("this release of Windows Server does not support it") &[];
     OwnAdaptersLost ("this node has lost its last network adapter") &["wsfc:W-NODE-14", "observed:O-004"];
@@ -376,6 +371,11 @@ reasons! {
         &["wsfc:W-FO-04"];
     InstanceEnded ("SQL Server has ended") &["ag:AG-20", "observed:O-048"];
     CannotStart { flaw: FlawKind } ("{}", flaw.info().summary) flaw.info().sources;
+    WitnessDependency ("the witness cannot have a dependency, and nothing can depend on it (error 5069)") &["wsfc:W-Q-26"];
+    RepeatedDependency ("a dependency expression can name each resource only once (error 5003)") &["wsfc:W-DEP-01"];
+    NoOtherNodeUp ("no other node is Up to take its roles (error 5050)") &["wsfc:W-DRAIN-01"];
+    DrainTargetNotUp ("the target of a drain must be another node that is Up") &["wsfc:W-DRAIN-01"];
+    DrainInProgress ("the node is already being drained (error 5962)") &["wsfc:W-DRAIN-01"];
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.
