@@ -13,7 +13,7 @@ use super::{Task, order_sequentially};
 use crate::plan::planner::differences::replicas::availability_group_name;
 use crate::plan::planner::dr_test::{DrTest, TestMove};
 
-/// Builds the tasks of a test. The way back is the way there in reverse.
+/// Builds the tasks of a test. The failback reverses the earlier steps, last one first.
 pub(crate) fn dr_test_tasks(cluster: &LiveCluster, test: &DrTest) -> Vec<Task> {
     if test.moves.is_empty() {
         return Vec::new();
