@@ -1,4 +1,4 @@
-//! The typed reasons why a plan's safety checks block it or warn about it. `document/reasons.rs` turns them
+//! The typed reasons why a plan's safety checks block it or warn about it. `document/reasons` turns them
 //! into sentences.
 
 use std::collections::BTreeSet;

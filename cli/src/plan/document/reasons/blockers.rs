@@ -1,0 +1,260 @@
+//! Describes why a plan may not run.
+
+use callboard_validator::change::{Key, Setting};
+use callboard_validator::finding::Severity;
+
+use super::{
+    describe_failure_event, describe_port_use, plan_wide_safety_problem, safety_problem_at_step,
+    windows_release_name,
+};
+use crate::json::parts::CommandV1;
+use crate::json::plan::SafetyCheckProblemV1;
+use crate::plan::commands::guide::{Guide, REPLICA_QUERY};
+use crate::plan::document::{Objectives, join_with_and, releases};
+use crate::plan::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker};
+use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
+use crate::text::phrases::quote_argument;
+
+pub(super) fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
+    let subject =
+        if setting.key() == Some(Key::Replicas) { "The replicas".to_owned() } else { setting.to_string() };
+    let (advice, command) = match Guide::of_unread(setting).read {
+        read if read == REPLICA_QUERY => (
+            "Get the replica query, and import its result",
+            CommandV1::callboard("import --query -o replicas.sql"),
+        ),
+        read => ("Look up the value, and add it to the current estate file", CommandV1::on_server(read)),
+    };
+    let text = format!("{subject}: not collected. {advice}");
+    plan_wide_safety_problem("unread", &[&setting.to_string()], text).with_command(command)
+}
+
+pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
+    match obstacle {
+        HardPlanBlocker::StepRefused { title, why } => plan_wide_safety_problem(
+            "step-refused",
+            &[],
+            format!("The step \"{title}\" cannot be done: {why}."),
+        ),
+        HardPlanBlocker::ReleaseCannotFollow(obstacle) => releases::describe_obstacle(*obstacle),
+        HardPlanBlocker::NoStatement(text) => plan_wide_safety_problem("no-statement", &[], text.clone()),
+        HardPlanBlocker::NoFailback { role, node } => plan_wide_safety_problem(
+            "no-failback",
+            &[role, node],
+            format!(
+                "{node} has a newer version of SQL Server, which would upgrade the databases of {role}. There would be no failback."
+            ),
+        ),
+        HardPlanBlocker::ReplicaLost { group, replica } => plan_wide_safety_problem(
+            "replica-lost",
+            &[group, replica],
+            format!(
+                "Replica {replica} of {group} is suspended, disconnected or stopped, and the script would wait for it in vain."
+            ),
+        ),
+        HardPlanBlocker::WitnessPathMissing => plan_wide_safety_problem(
+            "witness-path",
+            &[],
+            "The desired estate does not say where the witness is: add `share-path`.".to_owned(),
+        ),
+        HardPlanBlocker::WitnessPathNotUnc(path) => plan_wide_safety_problem(
+            "witness-path",
+            &[path],
+            format!(r"The witness needs a path like \\SERVER\share, not {path}."),
+        ),
+        HardPlanBlocker::WitnessDependency { witness, other } => plan_wide_safety_problem(
+            "witness-dependency",
+            &[witness, other],
+            format!(
+                "Windows allows no dependency on or of the witness (error 5069). Remove the dependency between \
+                 {other} and {witness} from the desired estate."
+            ),
+        ),
+        HardPlanBlocker::ClusterNameRemoved(name) => plan_wide_safety_problem(
+            "core-resource",
+            &[name],
+            format!(
+                "{name} is a core resource, which Windows does not remove (error 5026). Keep it in the desired \
+                 estate. To rename it, add --rename {}.",
+                quote_argument(&format!("{name}=NEW"))
+            ),
+        ),
+        HardPlanBlocker::ResourcePropertyMissing { resource, property } => plan_wide_safety_problem(
+            "property-missing",
+            &[resource],
+            format!(
+                "The new resource {resource} does not start without its {}: add `{}` to the desired estate.",
+                property.name, property.key
+            ),
+        ),
+        HardPlanBlocker::DesiredValueNotReached { setting, found, wanted } => plan_wide_safety_problem(
+            "not-reached",
+            &[&setting.to_string()],
+            format!("{setting} ends as {found}, not as {wanted}."),
+        ),
+        HardPlanBlocker::StepProgressUndetectable { step } => safety_problem_at_step(
+            *step,
+            "ambiguous-point",
+            &[],
+            format!(
+                "After step {step} the cluster looks as it did earlier, so the script could not find its \
+                 place. Make two plans."
+            ),
+        ),
+        HardPlanBlocker::NoClusterCmdlets(version) => plan_wide_safety_problem(
+            "no-cmdlets",
+            &[],
+            format!(
+                "Windows Server {} has no cluster cmdlets, so neither the script nor the checklist \
+                 commands run on it. Do the steps (--show steps) in Failover Cluster Management or with \
+                 cluster.exe.",
+                windows_release_name(*version)
+            ),
+        ),
+    }
+}
+
+pub(super) fn describe_overridable_blocker(
+    objection: &OverridableBlocker,
+    objectives: &Objectives,
+) -> SafetyCheckProblemV1 {
+    match objection {
+        OverridableBlocker::ResourceCannotComeOnline { role, node, resource } => plan_wide_safety_problem(
+            "cannot-be-online",
+            &[role, node, resource],
+            format!(
+                "The desired estate has the role {role} on {node}, where {resource} cannot be online. \
+                 Look at `owner-node`, possible owners, networks and services."
+            ),
+        ),
+        OverridableBlocker::CannotStart(target) => crate::plan::document::takeover::describe_flaw(target),
+        OverridableBlocker::LongRedo(target) => crate::plan::document::takeover::describe_redo(target),
+        OverridableBlocker::NotWorking(one) => crate::plan::document::side_effects::describe(one),
+        OverridableBlocker::UnsupportedRelease { windows, sql } => {
+            releases::describe_unsupported(*windows, *sql)
+        }
+        OverridableBlocker::WorkloadsLeftOffline(names) => plan_wide_safety_problem(
+            "left-offline",
+            &Vec::from_iter(names),
+            format!(
+                "The plan leaves {} offline, which the desired estate does not ask for.",
+                join_with_and(names)
+            ),
+        ),
+        OverridableBlocker::PromiseBroken(promise) => plan_wide_safety_problem(
+            "promise-broken",
+            &[],
+            format!(
+                "A recovery objective that is met today would be missed: {}.",
+                objectives.describe(promise)
+            ),
+        ),
+        OverridableBlocker::NewValidationFinding(finding) => {
+            let kind = if finding.severity == Severity::Error { "error" } else { "warning" };
+            let text = format!("The plan introduces the {kind} {}: {}.", finding.code, finding.message);
+            plan_wide_safety_problem("finding", &[&finding.object], text)
+        }
+        OverridableBlocker::DuplicateIdentifier { step, finding } => safety_problem_at_step(
+            *step,
+            "collision",
+            &[&finding.object],
+            format!(
+                "After step {step}, {} ({}). If one is only a new name for the other, plan with --rename \
+                 OLD=NEW.",
+                finding.message, finding.code
+            ),
+        ),
+        OverridableBlocker::SubnetMaskDiffers { resource, mask, network_mask: of_network } => {
+            plan_wide_safety_problem(
+                "mask-differs",
+                &[resource],
+                format!(
+                    "{resource} would have the mask {mask} in a network of {of_network}. Correct its \
+                 `subnet-mask`."
+                ),
+            )
+        }
+        OverridableBlocker::ServiceDisabled { node, service, start_type } => plan_wide_safety_problem(
+            "service-disabled",
+            &[node, service],
+            format!(
+                "With the start type {start_type}, {service} on {node} does not start when the cluster \
+                 needs it. To take a node out of service, change its `state` or remove it."
+            ),
+        ),
+        OverridableBlocker::BadOwner(BadOwner { role, node, resource, problem: flaw }) => {
+            let (kind, words) = match flaw {
+                ProblemAfterMove::Offline => ("offline-on-node", "does not come online"),
+                ProblemAfterMove::WrongConfiguration => {
+                    ("wrong-configuration", "is Online with a wrong configuration")
+                }
+            };
+            plan_wide_safety_problem(
+                kind,
+                &[role, node, resource],
+                format!("When the role {role} is on {node}, {resource} {words}."),
+            )
+        }
+        OverridableBlocker::WrongConfiguration { step, resource, node } => safety_problem_at_step(
+            *step,
+            "wrong-configuration",
+            &[resource, node],
+            format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
+        ),
+        OverridableBlocker::ReplicaCannotTakeOver { group, replica, why } => plan_wide_safety_problem(
+            "cannot-take-over",
+            &[group, replica],
+            format!("Afterwards {replica} cannot take over {group}, even by a forced failover: {why}."),
+        ),
+        OverridableBlocker::PortInUse { port, uses } => {
+            let [one, other] = uses.map(describe_port_use);
+            plan_wide_safety_problem(
+                "port-in-use",
+                &[&port.to_string()],
+                format!(
+                    "Afterwards {one} and {other} both need port {port}, and only one can have it. Choose a free port."
+                ),
+            )
+        }
+        OverridableBlocker::StandardEdition { group, replica, basic_group } => plan_wide_safety_problem(
+            "standard-edition",
+            &[group, replica],
+            format!(
+                "{replica} has the basic AG {basic_group}, so it has Standard Edition, which refuses {group}. \
+                 Give {group} `basic = true`, unless the edition has been upgraded."
+            ),
+        ),
+        OverridableBlocker::EndpointNotMoved { replica, port } => plan_wide_safety_problem(
+            "endpoint-not-moved",
+            &[replica],
+            format!(
+                "The plan changes the URL of {replica}, but not its endpoint. The replica disconnects unless \
+                 that listens on port {port} (LISTENER_PORT in ALTER ENDPOINT), and the firewall allows it."
+            ),
+        ),
+        OverridableBlocker::TooFewSecondaries { group, required, synchronized } => plan_wide_safety_problem(
+            "cannot-be-online",
+            &[group],
+            format!(
+                "Afterwards {group} commits nothing (error 988): it requires {required} of its secondaries to be \
+                 synchronized, and has {synchronized}. Lower `required-synchronized-secondaries-to-commit`."
+            ),
+        ),
+        OverridableBlocker::QuorumLost { step } => safety_problem_at_step(
+            *step,
+            "quorum-lost",
+            &[],
+            format!("In step {step} the cluster loses quorum."),
+        ),
+        OverridableBlocker::UnrecoverableStepFailure { step, event, offline } => safety_problem_at_step(
+            *step,
+            "no-recovery",
+            &Vec::from_iter(offline),
+            format!(
+                "If {} in step {step}, neither continuing nor rolling back brings {} online.",
+                describe_failure_event(event),
+                join_with_and(offline)
+            ),
+        ),
+    }
+}

@@ -1,0 +1,126 @@
+//! Turns the results of a plan's safety checks (the gate) into sentences.
+
+mod blockers;
+mod uncertainties;
+mod warnings;
+
+use self::blockers::{describe_hard_blocker, describe_overridable_blocker, describe_unread_setting};
+use self::uncertainties::describe_uncertainty;
+use self::warnings::{describe_plan_warning, lasts, warning_weight};
+use callboard_sim::model::version::WindowsVersion;
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
+
+use super::Objectives;
+use crate::json::parts::CommandV1;
+use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
+use crate::plan::planner::cloud::PortUse;
+use crate::plan::planner::gate::SafetyGate;
+use crate::plan::planner::rehearsal::failures::FailureEvent;
+use crate::text::phrases::to_sentence;
+
+pub(super) fn safety_gate_to_json(
+    gate: &SafetyGate,
+    overridden: Option<String>,
+    objectives: &Objectives,
+) -> PlanSafetyGateV1 {
+    let unread: Vec<SafetyCheckProblemV1> =
+        gate.settings_with_unknown_value.iter().map(describe_unread_setting).collect();
+    let obstacles: Vec<SafetyCheckProblemV1> = gate.hard_blockers.iter().map(describe_hard_blocker).collect();
+    let objections: Vec<SafetyCheckProblemV1> =
+        gate.overridable_blockers.iter().map(|one| describe_overridable_blocker(one, objectives)).collect();
+    let texts = |reasons: &[SafetyCheckProblemV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
+    PlanSafetyGateV1 {
+        open: gate.allows_plan_to_run(overridden.is_some()),
+        unread: texts(&unread),
+        obstacles: texts(&obstacles),
+        objections: texts(&objections),
+        reasons: [unread, obstacles, objections].into_iter().flatten().collect(),
+        overridden,
+    }
+}
+
+pub(super) fn warnings_to_json(gate: &SafetyGate, objectives: &Objectives) -> Vec<PlanWarningV1> {
+    let warning = |weight, lasts, reason| PlanWarningV1 { rule: None, weight, lasts, reason };
+    let doubts =
+        gate.uncertainties.iter().map(|one| warning(WarningWeight::Doubt, false, describe_uncertainty(one)));
+    let cautions = gate
+        .warnings
+        .iter()
+        .map(|one| warning(warning_weight(one), lasts(one), describe_plan_warning(one, objectives)));
+    doubts.chain(cautions).chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
+}
+
+fn describe_port_use(port_use: PortUse) -> &'static str {
+    match port_use {
+        PortUse::Listener => "a listener",
+        PortUse::DistributedName => "a distributed network name",
+        PortUse::Probe => "the probe of a load balancer",
+        PortUse::Endpoint => "the endpoint of a replica",
+        PortUse::DefaultInstance => "SQL Server, unless it has another port,",
+    }
+}
+
+fn finding_weight(finding: &Finding) -> WarningWeight {
+    use Implication::{BreaksFailover, NoFailoverTarget, QuorumLoss, UnsimulatedFailure};
+    let is_risk = [BreaksFailover, NoFailoverTarget, QuorumLoss, UnsimulatedFailure]
+        .into_iter()
+        .any(|one| finding.implies(one));
+    match finding.severity {
+        Severity::Info => WarningWeight::Note,
+        _ if is_risk => WarningWeight::LastingRisk,
+        _ => WarningWeight::Caution,
+    }
+}
+
+pub(super) fn finding_to_warning(finding: &Finding) -> PlanWarningV1 {
+    PlanWarningV1 {
+        rule: Some(finding.code),
+        weight: finding_weight(finding),
+        lasts: true,
+        reason: plan_wide_safety_problem("finding", &[&finding.object], to_sentence(&finding.message)),
+    }
+}
+
+pub(super) fn describe_failure_event(event: &FailureEvent) -> String {
+    match event {
+        FailureEvent::CommandFails => "the command fails".to_owned(),
+        FailureEvent::ResourceKeepsFailing(resource) => format!("{resource} keeps failing"),
+        FailureEvent::NodeLost(node) => format!("{node} is lost"),
+    }
+}
+
+pub(super) fn plan_wide_safety_problem(
+    kind: &'static str,
+    objects: &[&String],
+    text: String,
+) -> SafetyCheckProblemV1 {
+    SafetyCheckProblemV1 {
+        kind,
+        step: None,
+        objects: objects.iter().map(|name| (*name).clone()).collect(),
+        text,
+        instruction: None,
+    }
+}
+
+impl SafetyCheckProblemV1 {
+    /// Ends the text with a command, which an answer shows on a line of its own.
+    fn with_command(self, command: CommandV1) -> SafetyCheckProblemV1 {
+        let text = format!("{}: {}", self.text, command.text);
+        SafetyCheckProblemV1 { text, instruction: Some((self.text, command)), ..self }
+    }
+}
+
+pub(super) fn safety_problem_at_step(
+    step: usize,
+    kind: &'static str,
+    objects: &[&String],
+    text: String,
+) -> SafetyCheckProblemV1 {
+    SafetyCheckProblemV1 { step: Some(step), ..plan_wide_safety_problem(kind, objects, text) }
+}
+
+fn windows_release_name(version: WindowsVersion) -> &'static str {
+    WindowsVersion::ALL.iter().find(|(one, _)| *one == version).map_or("", |(_, name)| name)
+}

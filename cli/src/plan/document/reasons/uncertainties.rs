@@ -1,0 +1,99 @@
+//! Describes what the rehearsal of a plan cannot decide.
+
+use callboard_validator::change::CloudNeed;
+
+use super::{plan_wide_safety_problem, safety_problem_at_step};
+use crate::json::parts::CommandV1;
+use crate::json::plan::SafetyCheckProblemV1;
+use crate::plan::document::{join_with_and, releases};
+use crate::plan::planner::gate::reasons::PlanUncertainty;
+
+pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
+    match uncertainty {
+        PlanUncertainty::RandomTieBreaker { step } => safety_problem_at_step(
+            *step,
+            "random-choice",
+            &[],
+            format!(
+                "From step {step} on, a coin toss for a vote decides whether the whole cluster stops. \
+                 Give it a witness first."
+            ),
+        ),
+        PlanUncertainty::RandomPlacement { step, roles } => safety_problem_at_step(
+            *step,
+            "random-choice",
+            &Vec::from_iter(roles),
+            format!(
+                "In step {step} Windows picks a node at random, and {} may not work there. Move the roles \
+                 yourself first, or correct their possible owners.",
+                if roles.is_empty() { "a role".to_owned() } else { join_with_and(roles) }
+            ),
+        ),
+        PlanUncertainty::UnknownSsisConfiguration(service) => plan_wide_safety_problem(
+            "missing-fact",
+            &[service],
+            format!("It is unknown which configuration {service} reads on its next node."),
+        ),
+        PlanUncertainty::UnknownResources(role) => plan_wide_safety_problem(
+            "missing-fact",
+            &[role],
+            format!(
+                "The role {role} must start again. Its resources were not collected, so its outage is unknown."
+            ),
+        ),
+        PlanUncertainty::UnknownSqlRelease(windows) => releases::describe_unknown_release(*windows),
+        PlanUncertainty::DistributedGroup { group, distributed } => plan_wide_safety_problem(
+            "distributed-group",
+            &[group, distributed],
+            format!(
+                "{group} is a member of the distributed AG {distributed}, which is not simulated. Its other \
+                 member needs this listener, these databases, and the same or a later version."
+            ),
+        ),
+        PlanUncertainty::AddressNotInDns(name) => plan_wide_safety_problem(
+            "dns-registration",
+            &[name],
+            format!("The new address of {name} is not registered in DNS, so clients may not find it."),
+        ),
+        PlanUncertainty::Flaw(target) => crate::plan::document::takeover::describe_flaw(target),
+PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
+            "suspect",
+            &[role, node],
+            format!(
+                "The role {role} may not work on {node}, although it comes Online there. `callboard \
+                 validate` says why."
+            ),
+        ),
+        PlanUncertainty::ListenerAccountChanges { role, node } => plan_wide_safety_problem(
+            "suspect",
+            &[role, node],
+            format!(
+                "On {node}, the listener of {role} runs under another account. Move its SPNs to that account \
+                 at the failover, or Kerberos logons through it fail."
+            ),
+        ),
+        PlanUncertainty::UnknownReplicas(group) => plan_wide_safety_problem(
+            "replicas-not-read",
+            &[group],
+            format!(
+                "The failover targets of {group} were not collected. Get the replica query, and import its result")).with_command(CommandV1::callboard("import --query -o replicas.sql")),
+        PlanUncertainty::CloudStep { step, needs } => {
+            let of = if needs.iter().any(CloudNeed::is_of_load_balancer) {
+                "load balancer"
+            } else {
+                "cloud network"
+            };
+            let text = format!(
+                "Clients depend on step {step}, which callboard cannot check. The {of} must get {}.",
+                join_with_and(needs)
+            );
+            safety_problem_at_step(*step, "outside-the-cluster", &[], text)
+        }
+        PlanUncertainty::IncompleteSimulation { step } => safety_problem_at_step(
+            *step,
+            "not-simulated",
+            &[],
+            format!("Not every outcome of step {step} could be simulated."),
+        ),
+    }
+}
