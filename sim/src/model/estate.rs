@@ -122,6 +122,17 @@ pub fn virtual_machines(groups: &IdVec<GroupId, Group>) -> Vec<GroupId> {
 }
 
 impl Estate {
+    /// Returns the import warnings that `earlier` lacks. Only texts are compared, because each export has its
+    /// own file names.
+    #[doc(hidden)]
+    pub fn import_warnings_since<'a>(
+        &'a self,
+        earlier: &'a Estate,
+    ) -> impl Iterator<Item = &'a super::unknown::ImportWarning> {
+        let is_known = |text: &String| earlier.import_warnings.iter().any(|known| known.text == *text);
+        self.import_warnings.iter().filter(move |warning| !is_known(&warning.text))
+    }
+
     /// Returns the core group `Cluster Group`, if the estate has one.
     pub fn core_group(&self) -> Option<GroupId> {
         self.groups.find(|group| group.core)

@@ -79,7 +79,6 @@ fn known_facts(replica: &Replica) -> BTreeSet<ReplicaFact> {
 impl Exclusive {
     pub(crate) fn to(estate: &Estate, other: &Estate) -> Exclusive {
         let unknown: BTreeSet<_> = estate.unknown.iter().map(|fact| identify(estate, *fact)).collect();
-        let is_new = |text: &String| other.import_warnings.iter().all(|known| known.text != *text);
         let mut exclusive = Exclusive {
             objections: takeover::only_in(estate, other),
             has_more_settings: has_more_checked_starts(estate, other)
@@ -87,12 +86,7 @@ impl Exclusive {
                     one.influence == SettingInfluence::DecidesVerdict
                         && !unknown.contains(&identify(other, one.object_and_key))
                 }),
-            import_warnings: estate
-                .import_warnings
-                .iter()
-                .map(|one| one.text.clone())
-                .filter(is_new)
-                .collect(),
+            import_warnings: estate.import_warnings_since(other).map(|one| one.text.clone()).collect(),
             ..Exclusive::default()
         };
         // These decide no simulated fault, but they show whether a service can start.

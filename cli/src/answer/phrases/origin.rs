@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeId;
+use callboard_sim::model::unknown::ImportWarning;
 
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
@@ -11,10 +12,19 @@ use crate::text::phrases::{display_host, join_list};
 use crate::text::printable;
 
 pub(crate) fn import_warnings(estate: &Estate) -> impl Iterator<Item = Statement> {
-    estate.import_warnings.iter().map(|warning| {
-        let clause = format!("import warning at {}: {}", warning.source, warning.text);
-        Statement::new(LabelV1::Caution, printable(&clause))
-    })
+    estate.import_warnings.iter().map(state_import_warning)
+}
+
+pub(crate) fn new_import_warnings<'a>(
+    estate: &'a Estate,
+    earlier: &'a Estate,
+) -> impl Iterator<Item = Statement> + 'a {
+    estate.import_warnings_since(earlier).map(state_import_warning)
+}
+
+fn state_import_warning(warning: &ImportWarning) -> Statement {
+    let clause = format!("import warning at {}: {}", warning.source, warning.text);
+    Statement::new(LabelV1::Caution, printable(&clause))
 }
 
 pub(crate) fn describe_answers(estate: &Estate) -> Option<String> {

@@ -6,6 +6,7 @@ use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Valu
 use callboard_validator::files::FileNameOrigin;
 
 use crate::answer::apply::{Applied, ApplyAnswer};
+use crate::answer::phrases::origin::new_import_warnings;
 use crate::answer::phrases::wording::describe_promise;
 use crate::answer::{Priority, Statement};
 use crate::commands::read_editable_estate;
@@ -200,6 +201,7 @@ impl LoadedPlan {
         let texts = RecheckTexts::of(&recheck, &self.rehearsed_plan, describe_promise);
         let mut remarks = Vec::from_iter(texts.blockers.iter().map(|one| one.to_statement(LabelV1::Problem)));
         remarks.extend(texts.warnings.iter().map(|one| one.to_statement(LabelV1::Warning)));
+        remarks.extend(new_import_warnings(export.estate(), self.rehearsed_plan.initial_cluster.estate()));
         if !recheck.stops_plan() {
             remarks.extend(
                 texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),

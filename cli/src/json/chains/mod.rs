@@ -126,6 +126,7 @@ pub struct ChainQuestionV1 {
 
 /// A block of commands that reads facts about a chain of calls, and changes nothing.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
+#[doc(hidden)]
 pub struct NextQuestionV1 {
     /// `directory`, `protocol` or `names`.
     pub id: &'static str,

@@ -74,6 +74,21 @@ fn a_new_warning_and_a_fact_that_the_export_lacks_are_shown_with_the_go() {
 }
 
 #[test]
+fn only_an_import_warning_that_the_approver_has_not_seen_is_shown() {
+    let warning =
+        |source: &str, text: &str| format!("import-warning = [{{ source = '{source}', text = '{text}' }}]");
+    let change = failover("", &warning("monday.csv:2", "SQL Server Agent is stopped on N3"));
+    let ask = |text| gate(&change, "", &flaws::group("", &warning("friday.csv:7", text)));
+    let said = ask("SQL Server Agent is stopped on N2");
+    assert!(
+        said.code == 0 && said.out.contains("friday.csv:7: SQL Server Agent is stopped on N2"),
+        "{said:?}"
+    );
+    let said = ask("SQL Server Agent is stopped on N3");
+    assert!(said.code == 0 && !said.out.contains("import warning"), "{said:?}");
+}
+
+#[test]
 fn an_override_covers_only_the_problems_that_were_approved() {
     let lacking = |names| missing_logins(names, "N2");
     let change = failover("", &lacking(&["shop"]));
