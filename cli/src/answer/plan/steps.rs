@@ -44,36 +44,28 @@ fn describe_interruption(step: &SimulatedPlanStepV1) -> String {
     }
 }
 
-/// The steps that wait for one state of one replica.
-#[derive(Default)]
-struct WaitingSteps {
-    before: BTreeSet<usize>,
-    after: BTreeSet<usize>,
-}
-
 /// Returns a clause for each secondary that some steps wait for. `--show steps` has every check in full.
 pub(super) fn describe_waits(plan: &Plan) -> Vec<String> {
-    let mut waits: BTreeMap<(&str, &str), WaitingSteps> = BTreeMap::new();
+    // A wait after a step is one before the next.
+    let mut delayed_steps: BTreeMap<(&str, &str), BTreeSet<usize>> = BTreeMap::new();
     for (id, step) in (1..).zip(&plan.steps) {
-        for awaited in step.conditions.preconditions.iter().filter_map(awaited_secondary) {
-            waits.entry(awaited).or_default().before.insert(id);
-        }
-        for awaited in step.conditions.postconditions.iter().filter_map(awaited_secondary) {
-            waits.entry(awaited).or_default().after.insert(id);
+        let conditions = &step.conditions;
+        for (delayed, conditions) in [(id, &conditions.preconditions), (id + 1, &conditions.postconditions)] {
+            for awaited in conditions.iter().filter_map(awaited_secondary) {
+                delayed_steps.entry(awaited).or_default().insert(delayed);
+            }
         }
     }
-    let mut waits = Vec::from_iter(waits);
-    waits.sort_by_key(|(_, steps)| steps.before.union(&steps.after).next().copied());
-    let mut clauses = Vec::new();
-    for ((server, state), steps) in waits {
-        let mut times =
-            vec![("before", Vec::from_iter(steps.before)), ("after", Vec::from_iter(steps.after))];
-        times.retain(|(_, ids)| !ids.is_empty());
-        times.sort_by_key(|(_, ids)| ids[0]);
-        let times = Vec::from_iter(times.iter().map(|(when, ids)| format!("{when} {}", describe_steps(ids))));
-        clauses.push(format!("{}, wait until {server} is {state}", times.join(" and ")));
-    }
-    clauses
+    let mut waits = Vec::from_iter(delayed_steps);
+    waits.sort_by_key(|(_, steps)| steps.first().copied());
+    let describe = |((server, state), mut steps): ((&str, &str), BTreeSet<usize>)| {
+        let at_end = steps.remove(&(plan.steps.len() + 1)).then(|| "at the end".to_owned());
+        let before =
+            (!steps.is_empty()).then(|| format!("before {}", describe_steps(&Vec::from_iter(steps))));
+        let times = Vec::from_iter(before.into_iter().chain(at_end)).join(", and ");
+        format!("{times}, wait until {server} is {state}")
+    };
+    waits.into_iter().map(describe).collect()
 }
 
 /// Returns the server and the state that a condition waits for.

@@ -35,6 +35,7 @@ impl PlanChangeV1 {
         match (&self.from, &self.to) {
             _ if !in_sql.is_empty() => in_sql,
             _ if self.sensitive => format!("{}: not shown", self.what),
+            (Some(_), Some(to)) if *to == Value::DONE.to_string() => format!("{}: {to}", self.what),
             (Some(from), Some(to)) => format!("{}: {from} -> {to}", self.what),
             (Some(from), None) => format!("{}: {from}, which the rollback restores", self.what),
             (None, to) => format!("{}: {}", self.what, to.as_deref().unwrap_or_default()),
