@@ -12,7 +12,7 @@ use crate::run::{AvailabilitySnapshot, possibly_changed_resources};
 use crate::world::World;
 
 /// A resource or service that clients use, identified by name.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Workload {
     /// A cluster resource, by name.
     Resource(String),

@@ -219,8 +219,9 @@ impl LiveCluster {
         let mut put = |kind, name: &str, entries: &[(Key, Json, Json)]| {
             let table = self.description.get(kind, name);
             for (key, value, default) in entries {
-                let value = if value != default || table[*key] == *default { value } else { &Json::Null };
-                if table[*key] != *value {
+                let stated = &table[*key];
+                let value = if value != default || stated == default { value } else { &Json::Null };
+                if stated != value {
                     now.set_value(name, *key, value.clone());
                 }
             }

@@ -3,7 +3,7 @@
 use serde_json::Value as Json;
 
 use super::description::{ClusterDescription, Kind};
-use super::estate_files::ESTATE_FILE;
+use super::estate_files::{ESTATE_FILE, WrittenEstate};
 use super::object::find_or_insert_table;
 use crate::check;
 use crate::document::keys::Key;
@@ -50,7 +50,7 @@ impl ClusterDescription {
 
     /// Returns a copy with the automatic fixes of the findings that `is_wanted` selects.
     pub fn with_suggestions(&self, is_wanted: impl Fn(&Finding) -> bool) -> Option<ClusterDescription> {
-        let (mut files, report) = self.write_and_validate(check::estate);
+        let (WrittenEstate { mut files, .. }, report) = self.write_and_validate(check::estate);
         for file in corrected(&report, is_wanted) {
             files.0.insert(file.name, encode(&file.after, file.encoding));
         }

@@ -17,7 +17,7 @@ use super::setting::TextFile;
 use super::storage::path_of_entry;
 use crate::check;
 use crate::document::keys::{Key, TableKind};
-use crate::finding::{Report, Severity};
+use crate::finding::{Finding, Report, Severity};
 use crate::source::files::{Files, MemoryFiles};
 use crate::source::text::{Encoding, declared_encoding_span, encode};
 use crate::survey::DEFAULT_NETWORK_NAME;
@@ -31,18 +31,41 @@ struct EstateWriter<'a> {
     description: &'a ClusterDescription,
     toml: String,
     files: MemoryFiles,
-    /// The generated name of each written file, with its path on the cluster.
     cluster_paths_by_file: Vec<(String, String)>,
     /// The byte ranges of optional entries, which are omitted if they refer to an object that does not exist.
     optional_entry_spans: Vec<std::ops::Range<usize>>,
     omitted_entry_indices: BTreeSet<usize>,
 }
 
+/// The files of a description.
+pub(super) struct WrittenEstate {
+    pub(super) files: MemoryFiles,
+    /// The generated name of each written file, with its path on the cluster.
+    cluster_paths_by_file: Vec<(String, String)>,
+}
+
+impl WrittenEstate {
+    /// Users never see the generated file names, so messages get the paths on the cluster instead.
+    pub(super) fn with_cluster_paths(&self, mut report: Report) -> Report {
+        for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/")) {
+            for (name, path) in &self.cluster_paths_by_file {
+                finding.message = finding.message.replace(name, path);
+            }
+        }
+        report
+    }
+}
+
+/// Returns true if a finding says that the estate is malformed, or refers to something that does not exist.
+pub(super) fn is_syntax_error(finding: &Finding) -> bool {
+    finding.severity == Severity::Error && finding.code.starts_with("SYN")
+}
+
 impl ClusterDescription {
     /// Writes the estate and the files that it refers to. Promises (`promise` tables), clients and the like
     /// are omitted while they name a missing object.
     pub fn files(&self) -> MemoryFiles {
-        self.write_and_validate(check::build_model_without_rules).0
+        self.write_and_validate(check::build_model_without_rules).0.files
     }
 
     /// Validates the description, and returns the same report as `callboard validate`.
@@ -52,20 +75,32 @@ impl ClusterDescription {
 
     /// Returns true only if both would write the same [`files`](Self::files), without writing them.
     pub fn has_same_files(&self, other: &ClusterDescription) -> bool {
-        fn written(ClusterObject { estate_table, metadata }: &ClusterObject) -> impl PartialEq {
-            (estate_table, metadata.node_id, metadata.is_omitted_while_empty, &metadata.new_folders)
-        }
-        let ClusterDescription { objects, registries, checkpoints, file_contents } = self;
-        objects.keys().eq(other.objects.keys())
-            && objects
-                .values()
-                .zip(other.objects.values())
-                .all(|(a, b)| Arc::ptr_eq(a, b) || written(a) == written(b))
-            && (registries, checkpoints, file_contents)
-                == (&other.registries, &other.checkpoints, &other.file_contents)
+        self.tables_changed_in(other).is_some_and(|mut changed| changed.next().is_none())
     }
 
-    pub(super) fn write_and_validate(&self, check: fn(&dyn Files, &str) -> Report) -> (MemoryFiles, Report) {
+    /// Returns each table that `other` writes differently, with this description's version first. Returns
+    /// `None` if more than the keys of tables differs.
+    pub(super) fn tables_changed_in<'a>(
+        &'a self,
+        other: &'a ClusterDescription,
+    ) -> Option<impl Iterator<Item = (Kind, &'a Json, &'a Json)>> {
+        fn written(ClusterObject { metadata, .. }: &ClusterObject) -> impl PartialEq {
+            (metadata.node_id, metadata.is_omitted_while_empty, &metadata.new_folders)
+        }
+        let ClusterDescription { objects, registries, checkpoints, file_contents } = self;
+        let edited = objects.iter().zip(other.objects.values()).filter(|((_, a), b)| !Arc::ptr_eq(a, b));
+        let is_rest_equal = objects.keys().eq(other.objects.keys())
+            && edited.clone().all(|((_, a), b)| written(a) == written(b))
+            && (registries, checkpoints, file_contents)
+                == (&other.registries, &other.checkpoints, &other.file_contents);
+        let tables = edited.map(|(((kind, _), a), b)| (*kind, &a.estate_table, &b.estate_table));
+        is_rest_equal.then_some(tables.filter(|(_, a, b)| a != b))
+    }
+
+    pub(super) fn write_and_validate(
+        &self,
+        check: fn(&dyn Files, &str) -> Report,
+    ) -> (WrittenEstate, Report) {
         let mut left_out = BTreeSet::new();
         loop {
             let mut writer = EstateWriter {
@@ -78,11 +113,8 @@ impl ClusterDescription {
             };
             writer.write_estate();
             writer.files.0.insert(ESTATE_FILE.to_owned(), writer.toml.into_bytes());
-            let mut report = check(&writer.files, ESTATE_FILE);
-            let errors = report
-                .findings
-                .iter()
-                .filter(|finding| finding.severity == Severity::Error && finding.code.starts_with("SYN"));
+            let report = check(&writer.files, ESTATE_FILE);
+            let errors = report.findings.iter().filter(|finding| is_syntax_error(finding));
             let places = errors
                 .filter_map(|finding| finding.place)
                 .filter(|place| report.sources.get(place.source).name == ESTATE_FILE);
@@ -92,14 +124,12 @@ impl ClusterDescription {
                 })
                 .collect();
             if dangling.is_empty() {
-                // Users never see the generated file names, so messages get the paths on the cluster instead.
-                for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/"))
-                {
-                    for (name, path) in &writer.cluster_paths_by_file {
-                        finding.message = finding.message.replace(name, path);
-                    }
-                }
-                return (writer.files, report);
+                let written = WrittenEstate {
+                    files: writer.files,
+                    cluster_paths_by_file: writer.cluster_paths_by_file,
+                };
+                let report = written.with_cluster_paths(report);
+                return (written, report);
             }
             left_out = writer.omitted_entry_indices;
             left_out.extend(dangling);

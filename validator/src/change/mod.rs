@@ -32,6 +32,7 @@ mod replicas;
 mod routing;
 mod server_objects;
 mod setting;
+mod state_validator;
 mod storage;
 mod structure;
 mod write;
@@ -54,6 +55,7 @@ pub use releases::Software;
 pub use replicas::{ReplicaOperation, ReplicaTask};
 pub use routing::{NO_ROUTING, RoutingList};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};
+pub use state_validator::StateValidator;
 pub use storage::{describe_icacls_rights, format_icacls_rights, parent_of};
 
 renamed! { Description => ClusterDescription, rights_in_letters => format_icacls_rights }

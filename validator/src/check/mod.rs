@@ -8,6 +8,8 @@ mod rehearsal;
 mod unknown;
 pub mod what_if;
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::scenario::Scenario;
 use jiff::civil::Date;
 
@@ -255,6 +257,35 @@ fn validate_estate(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Repo
         return build_report(reader, None, None);
     }
     let document = reader.deserialize_document::<EstateDocument>(tree);
+    validate_document(reader, source, document)
+}
+
+/// An estate file that was deserialized without any finding, so that only its rules remain to be checked.
+#[derive(Clone)]
+pub(crate) struct DecodedEstate {
+    pub(crate) document: EstateDocument,
+    tables_with_file_lists: BTreeSet<Place>,
+}
+
+impl DecodedEstate {
+    pub(crate) fn read(files: &dyn Files, name: &str) -> Option<DecodedEstate> {
+        let mut reader = Reader::new(files);
+        let tree = reader.load_toml(name, None).filter(|tree| size::check_estate_size(tree, &mut reader))?;
+        let document = reader.deserialize_document(tree);
+        let is_clean = !reader.findings.any_finding_matches(|_| true);
+        is_clean.then_some(DecodedEstate { document, tables_with_file_lists: reader.tables_with_file_lists })
+    }
+
+    /// Does the rest of what [`estate`] does. The arguments must be those of [`DecodedEstate::read`].
+    pub(crate) fn validate(self, files: &dyn Files, name: &str) -> Option<Report> {
+        let mut reader = Reader::new(files);
+        let source = reader.load_text(name, None)?;
+        reader.tables_with_file_lists = self.tables_with_file_lists;
+        Some(validate_document(reader, source, self.document))
+    }
+}
+
+fn validate_document(mut reader: Reader<'_>, source: SourceId, document: EstateDocument) -> Report {
     let survey = Survey::build(document, source, &mut reader);
     acknowledge::check_acknowledged_codes(&survey, &mut reader);
     let script = Script::default();

@@ -1,6 +1,6 @@
 //! Tracks the outages of workloads: the resources and services that clients use when the plan starts.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use callboard_sim::live::Workload;
 use callboard_sim::model::time::Millis;
@@ -17,6 +17,10 @@ pub(crate) struct WorkloadIndex {
     /// a resource can be renamed, or change from a main workload to an auxiliary one when a service joins its
     /// role.
     display_names: BTreeMap<Workload, String>,
+    /// The values of `display_names` without repeats, and the position of each workload's name among them.
+    /// Every simulated failure asks for all names, so they are sorted only once.
+    names: Vec<String>,
+    name_indexes: HashMap<Workload, usize>,
     /// The cluster role of each resource or service that clients use, by display name. A service outside the
     /// cluster has no entry.
     role_by_name: BTreeMap<String, String>,
@@ -91,6 +95,11 @@ impl WorkloadIndex {
                 }
             }
         }
+        workloads.names =
+            BTreeSet::from_iter(workloads.display_names.values().cloned()).into_iter().collect();
+        let index = |name| workloads.names.partition_point(|other| other < name);
+        workloads.name_indexes =
+            workloads.display_names.iter().map(|(workload, name)| (workload.clone(), index(name))).collect();
         workloads
     }
 
@@ -107,16 +116,18 @@ impl WorkloadIndex {
     }
 
     pub(crate) fn offline_with_auxiliary(&self, cluster: &LiveCluster) -> BTreeSet<String> {
-        let online: BTreeSet<&Workload> = cluster.simulation().availability().online().collect();
-        let mut display_name = ascending_lookup(&self.display_names);
-        let online: BTreeSet<&String> = online.into_iter().filter_map(&mut display_name).collect();
+        let mut is_online = vec![false; self.names.len()];
+        for at in cluster.simulation().availability().online().filter_map(|one| self.name_indexes.get(one)) {
+            is_online[*at] = true;
+        }
         // A disk is no longer tracked as a workload once a service joins its role, so check its state
         // directly.
         let serves = |name: &str| {
             cluster.resource(name).is_ok_and(|id| cluster.simulation().world().serving(cluster.estate(), id))
         };
-        let all: BTreeSet<&String> = self.display_names.values().collect();
-        all.difference(&online).filter(|name| !serves(name)).copied().cloned().collect()
+        let offline =
+            self.names.iter().zip(is_online).filter(|(name, is_online)| !is_online && !serves(name));
+        offline.map(|(name, _)| name.clone()).collect()
     }
 
     /// Returns how long each resource or service that clients use was offline in the simulated time from
@@ -210,7 +221,7 @@ impl WorkloadIndex {
     /// Returns the names of all resources and services that clients use, except SQL Server Agents and network
     /// names.
     pub(crate) fn names_except_auxiliary(&self) -> BTreeSet<&String> {
-        self.display_names.values().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
+        self.names.iter().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
     }
 }
 

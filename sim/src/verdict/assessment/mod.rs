@@ -39,6 +39,8 @@ const MAX_RANDOM_OUTCOMES: usize = 1_024;
 /// The most nodes whose unknown settings are varied one by one. In a larger cluster, only the nodes that a
 /// run touches are varied.
 const MAX_NODES_WITH_VARIED_SETTINGS: usize = 8;
+/// The most identical nodes on which each role is tried during their maintenance. Up to here it costs little.
+const MAX_IDENTICAL_NODES_TRIED: usize = 8;
 
 /// Whether the cluster survives a simulated fault or command, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -372,12 +374,22 @@ impl<'a> OutcomeComparison<'a> {
             return;
         }
         let nodes_differ = outcomes::can_placement_matter(trial.estate());
+        let cluster = &trial.estate().cluster;
+        let maintained = (self.reported_outcome.ends_without_harm())
+            .then(|| outcomes::maintained_equal_nodes(&trial.what_if().scenario))
+            .flatten();
+        // A role that comes online on one of these nodes does so on each.
+        if maintained.is_some()
+            && !varies_votes
+            && cluster.nodes.len() > MAX_IDENTICAL_NODES_TRIED
+            && outcomes::are_nodes_identical(trial.estate())
+        {
+            return;
+        }
         // An enumeration that cannot end would only vary the last two drains, among nodes that are all alike.
         // Each role is still tried on each node.
-        let is_endless = self.max_runs() < trial.estate().cluster.nodes.len().saturating_sub(1).pow(2);
-        let is_futile = is_endless
-            && self.reported_outcome.ends_without_harm()
-            && outcomes::is_maintenance_of_equal_nodes(&trial.what_if().scenario);
+        let is_endless = self.max_runs() < cluster.nodes.len().saturating_sub(1).pow(2);
+        let is_futile = is_endless && maintained == Some(cluster.all_nodes());
         let runs = if is_futile { 1 } else { self.max_runs() };
         let coverage = trial.each_outcome(Budget { varies_votes, ..Budget::of(runs) }, |mut outcome| {
             let Some(other) = self.evaluate(&mut outcome) else { return };

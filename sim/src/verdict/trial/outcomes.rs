@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use crate::chain::WhatIfSequenceOutcome;
 use crate::history::record::RecordKind;
 use crate::judge::promise::ScenarioPromiseChecker;
+use crate::model::cluster::Node;
 use crate::model::decision::{ChoicePoint, Decision};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeSet};
@@ -166,14 +167,14 @@ pub fn can_placement_matter(estate: &Estate) -> bool {
         || estate.resources.iter().any(|resource| !resource.flaws.is_empty() || differs(resource))
 }
 
-/// Returns whether a script only drains, restarts and resumes every node in turn, in a cluster where no role,
+/// Returns the nodes that a script drains, restarts and resumes in turn, if it does nothing else, and no role,
 /// load or promise can tell one node from another.
-pub(in crate::verdict) fn is_maintenance_of_equal_nodes(scenario: &Scenario) -> bool {
+pub(in crate::verdict) fn maintained_equal_nodes(scenario: &Scenario) -> Option<NodeSet> {
     let estate = &scenario.estate;
     let nodes = estate.cluster.all_nodes();
     let mut drained = NodeSet::EMPTY;
     for turn in scenario.script.chunks(3) {
-        let [drain, restart, resume] = turn else { return false };
+        let [drain, restart, resume] = turn else { return None };
         match (&drain.action, &restart.action, &resume.action) {
             (
                 Action::Drain { node, .. },
@@ -182,7 +183,7 @@ pub(in crate::verdict) fn is_maintenance_of_equal_nodes(scenario: &Scenario) -> 
             ) if node == restarted && node == resumed => {
                 drained.insert(*node);
             }
-            _ => return false,
+            _ => return None,
         }
     }
     let coupling = RoleCoupling::from_scenario(scenario);
@@ -191,13 +192,48 @@ pub(in crate::verdict) fn is_maintenance_of_equal_nodes(scenario: &Scenario) -> 
             && resource.unreachable_on.is_empty()
             && resource.load == Default::default()
     };
-    drained == nodes
-        && estate.unknown.is_empty()
+    let are_equal = estate.unknown.is_empty()
         && estate.replicas.is_empty()
         && estate.clients.is_empty()
         && estate.cluster.nodes.iter().all(|node| node.node_weight && node.starts_up && !node.starts_paused)
         && estate.groups.pairs().all(|(id, role)| role.core || coupling.is_independent(id))
         && estate.resources.iter().all(runs_anywhere)
         && !can_placement_matter(estate)
-        && ScenarioPromiseChecker::all_for_scenario(scenario).is_empty()
+        && ScenarioPromiseChecker::all_for_scenario(scenario).is_empty();
+    are_equal.then_some(drained)
+}
+
+/// Returns whether the nodes differ in nothing but their names, and hold nothing that a role could need.
+pub(in crate::verdict) fn are_nodes_identical(estate: &Estate) -> bool {
+    // Without `..`, so that a new fact about a node cannot be forgotten here.
+    fn facts(node: &Node) -> impl PartialEq {
+        let Node {
+            name: _,
+            number: _,
+            read_at: _,
+            node_weight,
+            starts_without_vote,
+            subnet,
+            site,
+            capacity,
+            starts_up,
+            starts_paused,
+            registry_known,
+            registry,
+            open_keys,
+            dcom,
+            windows,
+            sql_server,
+        } = node;
+        let state = (node_weight, starts_without_vote, starts_up, starts_paused);
+        (state, subnet, site, capacity, registry_known, registry, open_keys, dcom, windows, sql_server)
+    }
+    let cluster = &estate.cluster;
+    cluster.nodes.iter().zip(cluster.nodes.iter().skip(1)).all(|(one, next)| facts(one) == facts(next))
+        && cluster.networks.iter().all(|network| network.nodes == cluster.all_nodes())
+        && cluster.witness_share.as_ref().is_none_or(|share| share.host.is_none())
+        && estate.services.is_empty()
+        && estate.files.is_empty()
+        && estate.checkpoints.is_empty()
+        && !estate.resources.iter().any(Resource::is_sql_instance_or_availability_group)
 }

@@ -17,4 +17,5 @@ mod printed_sql;
 mod round_trips;
 pub(crate) mod serve;
 mod serve_sql;
+mod state_laws;
 mod upgrades;

@@ -14,7 +14,7 @@ use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
 use callboard_sim::sweep::{Exploration, Settings, explore_promises, vocabulary};
 use callboard_sim::verdict::SweepUncertainty;
-use callboard_validator::change::{ClusterDescription, LiveCluster, Setting};
+use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, StateValidator};
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::words::names::same_name;
 
@@ -55,6 +55,7 @@ pub(crate) struct Checks {
 #[derive(Default)]
 pub(super) struct Checker<'a> {
     last: Option<Validated<'a>>,
+    validator: StateValidator,
 }
 
 /// The state of a cluster as a validated estate.
@@ -81,7 +82,7 @@ impl<'a> Checker<'a> {
         let snapshot = cluster.snapshot();
         self.last.take_if(|last| !last.snapshot.has_same_files(&snapshot));
         self.last.get_or_insert_with(|| {
-            let Report { mut findings, estate, .. } = snapshot.report();
+            let Report { mut findings, estate, .. } = self.validator.report(&snapshot);
             findings.retain(|finding| finding.severity > Severity::Info);
             let suspects =
                 estate.iter().flat_map(|one| roles_with_unsimulated_problems(one, &findings)).collect();

@@ -1,0 +1,118 @@
+//! Validates one state of a cluster after the other.
+//!
+//! Most of a validation is spent on writing the estate and reading it again. A drain or a move changes only
+//! where and whether things run, so those few keys are set in the document that was read before. Every rule
+//! runs either way.
+
+use std::cell::OnceCell;
+
+use serde_json::Value as Json;
+
+use super::description::{ClusterDescription, Kind};
+use super::estate_files::{ESTATE_FILE, WrittenEstate, is_syntax_error};
+use super::object::{list_items, text_or_empty};
+use crate::check::{self, DecodedEstate};
+use crate::document::estate::EstateDocument;
+use crate::document::keys::Key;
+use crate::document::values::Flag;
+use crate::finding::Report;
+use crate::source::{Located, Place};
+use crate::syntax::field::Field;
+
+/// Gives the findings and the model of [`ClusterDescription::report`]. The report's sources may be those of an
+/// earlier state, so they must not be shown.
+#[derive(Default)]
+#[doc(hidden)]
+pub struct StateValidator {
+    base: Option<Base>,
+}
+
+/// The last description that was written out.
+struct Base {
+    description: ClusterDescription,
+    written: WrittenEstate,
+    decoded: OnceCell<Option<DecodedEstate>>,
+}
+
+impl StateValidator {
+    pub fn report(&mut self, description: &ClusterDescription) -> Report {
+        self.base.as_ref().and_then(|base| base.report_other_state(description)).unwrap_or_else(|| {
+            let (written, report) = description.write_and_validate(check::estate);
+            self.base = Some(Base { description: description.clone(), written, decoded: OnceCell::new() });
+            report
+        })
+    }
+}
+
+impl Base {
+    /// Returns `None` if `other` must be written out.
+    fn report_other_state(&self, other: &ClusterDescription) -> Option<Report> {
+        // Whether the copy of a checkpoint is written depends on the registry of the role's owner.
+        if !other.checkpoints.is_empty() {
+            return None;
+        }
+        let mut changes = Vec::new();
+        for (kind, old, new) in self.description.tables_changed_in(other)? {
+            let names =
+                [old, new].into_iter().flat_map(|table| table.as_object()).flat_map(|keys| keys.keys());
+            for name in names.filter(|name| old[name.as_str()] != new[name.as_str()]) {
+                let (_, key) = STATE_KEYS.iter().find(|(of, key)| *of == kind && key.name() == name)?;
+                // Reading removes a key that has a value from the unknown ones.
+                if list_items(&new["unknown"]).iter().any(|unknown| unknown == name.as_str()) {
+                    return None;
+                }
+                changes.push((text_or_empty(&new[kind.name_key()]), *key, &new[*key]));
+            }
+        }
+        let files = &self.written.files;
+        let mut decoded = self.decoded.get_or_init(|| DecodedEstate::read(files, ESTATE_FILE)).clone()?;
+        for (object, key, value) in changes {
+            set_state(&mut decoded.document, object, key, value)?;
+        }
+        let report = decoded.validate(files, ESTATE_FILE)?;
+        (!report.findings.iter().any(is_syntax_error)).then(|| self.written.with_cluster_paths(report))
+    }
+}
+
+/// The keys that [`LiveCluster::snapshot`](super::LiveCluster::snapshot) sets.
+const STATE_KEYS: [(Kind, Key); 6] = [
+    (Kind::Node, Key::NodeState),
+    (Kind::Node, Key::DynamicWeight),
+    (Kind::Role, Key::OwnerNode),
+    (Kind::Role, Key::RolePersistentState),
+    (Kind::Resource, Key::ResourceState),
+    (Kind::Resource, Key::ResourcePersistentState),
+];
+
+/// Sets or removes one of [`STATE_KEYS`]. Returns `None` if the document lacks the object.
+fn set_state(document: &mut EstateDocument, object: &str, key: Key, value: &Json) -> Option<()> {
+    let text = |value: &Json| value.as_str().map(str::to_owned);
+    let flag = |value: &Json| value.as_u64().filter(|number| *number <= 1).map(|number| Flag(number == 1));
+    let is_named = |name: &Field<String>| name.text() == Some(object);
+    let mut nodes = document.node.iter_mut().filter(|table| is_named(&table.value.name));
+    let mut roles = document.group.iter_mut().filter(|table| is_named(&table.value.name));
+    let mut resources = document.resource.iter_mut().filter(|table| is_named(&table.value.name));
+    match key {
+        Key::NodeState => set_field(nodes.next()?, |node| &mut node.state, value, text),
+        Key::DynamicWeight => set_field(nodes.next()?, |node| &mut node.dynamic_weight, value, flag),
+        Key::OwnerNode => set_field(roles.next()?, |role| &mut role.owner_node, value, text),
+        Key::RolePersistentState => set_field(roles.next()?, |role| &mut role.persistent_state, value, flag),
+        Key::ResourceState => set_field(resources.next()?, |one| &mut one.state, value, text),
+        Key::ResourcePersistentState => {
+            set_field(resources.next()?, |one| &mut one.persistent_state, value, flag)
+        }
+        _ => None,
+    }
+}
+
+fn set_field<D, T>(
+    table: &mut Located<D>,
+    field: fn(&mut D) -> &mut Field<T>,
+    value: &Json,
+    convert: fn(&Json) -> Option<T>,
+) -> Option<()> {
+    let field = field(&mut table.value);
+    let place: Place = field.place().unwrap_or(table.place);
+    *field = if value.is_null() { Field::default() } else { Field::of(Located::new(convert(value)?, place)) };
+    Some(())
+}
