@@ -220,7 +220,7 @@ pub struct EventV1 {
 
 /// The topics that no simulation covers.
 pub const NOT_MODELLED: [&str; 4] = [
-    "forest trusts, Kerberos ticket lifetimes",
+    "Kerberos ticket lifetimes, domain trusts for SSIS clients",
     "permissions inside msdb, firewalls, certificate checks",
     "Storage Spaces Direct, Cluster Shared Volumes, virtual machine roles (except the wait for an \
      isolated node)",
