@@ -75,7 +75,11 @@ fn a_patch_finds_one_odd_node_among_ten() {
     let [manual, disabled] =
         ["Manual", "Disabled"].map(|start| format!("service = [{{ name = 'Svc', start-type = '{start}' }}]"));
     for (keys, rest, words) in [
-        ([&*manual, &*disabled], "type = 'Generic Service'\nservice-name = 'Svc'", "UNKNOWN"),
+        (
+            [&*manual, &*disabled],
+            "type = 'Generic Service'\nservice-name = 'Svc'\nrestart-action = 1",
+            "UNKNOWN",
+        ),
         (["", "capacity.memory = 1"], "type = 'Generic Application'\nload.memory = 8", "N7 is overloaded"),
     ] {
         let said = verdict(&ten_nodes(keys, rest));

@@ -36,9 +36,9 @@ callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Ap
 #> To do    Afterwards Role runs on N2. The plan does not move it back.
 #>          Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
 #> Time     about 8 s, not counting manual work and waits in steps 1, 2, 4, 5, 7 and 8
-#>          after step 2, wait until N2 is in sync, if it hosts a replica
-#>          after step 5, wait until N3 is in sync, if it hosts a replica
-#>          after step 8, wait until N1 is in sync, if it hosts a replica
+#>          before step 3, wait until N2 is in sync, if it hosts a replica
+#>          before step 6, wait until N3 is in sync, if it hosts a replica
+#>          before step 9, wait until N1 is in sync, if it hosts a replica
 #> #  STEP                   HOW           INTERRUPTS  ROLLBACK
 #> 1  Drain N2               manual        -           resume it
 #> 2  Update and restart N2  manual on N2  -           remove it, by hand

@@ -134,7 +134,7 @@ callboard sweep estate.toml --only directory --textbook -v | sed '2,/^promises/{
 #>   complete  yes
 #>
 #> not simulated
-#>   forest trusts, Kerberos ticket lifetimes
+#>   Kerberos ticket lifetimes, domain trusts for SSIS clients
 #>   permissions inside msdb, firewalls, certificate checks
 #>   Storage Spaces Direct, Cluster Shared Volumes, virtual machine roles (except the wait for an isolated node)
 #>   the time user databases need to recover after SQL Server is online
