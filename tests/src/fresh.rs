@@ -9,7 +9,9 @@ pub fn read(path: &str) -> String {
 
 /// Compares a committed file with what it must hold; `UPDATE=1` writes it.
 pub fn assert_fresh(path: &str, expected: &str) {
-    if std::env::var_os("UPDATE").is_some() {
+    // Writing an unchanged file would make cargo build the crate that embeds it again.
+    let is_stale = || std::fs::read(workspace().join(path)).ok().as_deref() != Some(expected.as_bytes());
+    if std::env::var_os("UPDATE").is_some() && is_stale() {
         std::fs::write(workspace().join(path), expected).unwrap_or_else(|error| panic!("{path}: {error}"));
     }
     assert!(
