@@ -77,7 +77,7 @@ const choose = (page, question) => page.locator("#starts").getByRole("button", {
 
 test("each question has an example that answers it", () =>
   usePage(async (page) => {
-    for (const [question, answer] of [["survive", /FIX NEEDED/], ["patch", /you can patch/], ["fail over", /FAILOVERS/], ["logon", /FAILS AT HOP 2/]]) {
+    for (const [question, answer] of [["survive", /FIX NEEDED/], ["patch", /you can start a rolling patch/], ["fail over", /FAILOVERS/], ["logon", /FAILS AT HOP 2/]]) {
       await choose(page, question);
       await press(page, "Show an example");
       assert.match(await shown(page).innerText(), answer);
@@ -250,7 +250,7 @@ test("an anonymous logon leads to a chain with one's own names, to which pasted 
     await press(page, "Run callboard example iis-to-sql-server -o my.toml");
     await page.locator("#editor").fill((await page.locator("#editor").inputValue()).replaceAll("Orders", "Mine"));
     await paste("Registered ServicePrincipalNames for CN=svc-sql,DC=contoso,DC=example:\n\tMSSQLSvc/DB1.contoso.example:1433\n");
-    assert.match(await shown(page).innerText(), /Shop reaches Mine without the user's credentials/);
+    assert.match(await shown(page).innerText(), /Anna > Shop > Mine.*WEB1 cannot pass the user's credentials to DB1/s);
   }));
 
 test("a mistake becomes a saved script", () =>
