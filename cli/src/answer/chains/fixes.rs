@@ -164,7 +164,7 @@ fn describe_steps<'a>(target: CallChainWithFix<'a>, fix: &'a CallChainFix) -> Ve
         for changes in repair.changes.chunk_by(belong_to_same_step) {
             let mut step = Step::new(other, changes);
             step.clause += &if repair.works_today {
-                format!("; that keeps {kept} working")
+                format!(" to keep {kept} working")
             } else {
                 format!("; that is for {kept}")
             };
