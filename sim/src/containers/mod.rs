@@ -2,3 +2,4 @@
 
 pub mod shared;
 pub mod sparse;
+pub(crate) mod write_log;

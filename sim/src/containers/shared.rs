@@ -3,9 +3,10 @@
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
-use std::ops::{Index, IndexMut};
+use std::ops::{Index, IndexMut, Range};
 use std::sync::Arc;
 
+use super::write_log::{LogReader, WriteLog};
 use crate::model::ids::Id;
 
 /// The number of items in a chunk, which is the unit that a write copies. The last chunk is padded with
@@ -31,6 +32,7 @@ fn count_shared<T>(these: &[Arc<T>], those: &[Arc<T>]) -> usize {
 pub struct CowIdVec<I, T> {
     chunks: Vec<Arc<[T; CHUNK_LEN]>>,
     len: usize,
+    writes: WriteLog,
     id_type: std::marker::PhantomData<fn(I) -> I>,
 }
 
@@ -95,6 +97,11 @@ impl<I: Id, T> CowIdVec<I, T> {
             .map(I::from_index)
     }
 
+    /// Returns a range with the index of every item that has changed since `reader` last asked.
+    pub(crate) fn take_writes(&mut self, reader: &mut LogReader) -> Range<usize> {
+        self.writes.take(reader, self.len)
+    }
+
     /// Whether the two copy-on-write vectors still share all their data: one is a clone of the other, and
     /// neither was written to since.
     pub fn is_same(&self, other: &Self) -> bool {
@@ -104,11 +111,17 @@ impl<I: Id, T> CowIdVec<I, T> {
 
 impl<I, T> Clone for CowIdVec<I, T> {
     fn clone(&self) -> Self {
-        CowIdVec { chunks: self.chunks.clone(), len: self.len, id_type: self.id_type }
+        CowIdVec {
+            chunks: self.chunks.clone(),
+            len: self.len,
+            writes: WriteLog::default(),
+            id_type: self.id_type,
+        }
     }
 
     /// Copies `other` into `self`, skipping the chunks that they already share.
     fn clone_from(&mut self, other: &Self) {
+        self.writes.record_all();
         self.len = other.len;
         self.chunks.truncate(other.chunks.len());
         let missing = self.chunks.len()..;
@@ -132,6 +145,7 @@ impl<I: Id, T> Index<I> for CowIdVec<I, T> {
 impl<I: Id, T: Clone> IndexMut<I> for CowIdVec<I, T> {
     #[inline]
     fn index_mut(&mut self, id: I) -> &mut T {
+        self.writes.record(id.index());
         &mut Arc::make_mut(&mut self.chunks[id.index() / CHUNK_LEN])[id.index() % CHUNK_LEN]
     }
 }
@@ -151,7 +165,7 @@ impl<I: Id, T: Clone> FromIterator<T> for CowIdVec<I, T> {
             };
             chunks.push(Arc::new(std::array::from_fn(next)));
         }
-        CowIdVec { chunks, len, id_type: std::marker::PhantomData }
+        CowIdVec { chunks, len, writes: WriteLog::default(), id_type: std::marker::PhantomData }
     }
 }
 

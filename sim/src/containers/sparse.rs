@@ -1,19 +1,49 @@
 //! A sparse map by id, for state that only a few objects have.
 
+use std::fmt;
+use std::ops::Range;
+
+use super::write_log::{LogReader, WriteLog};
 use crate::model::ids::Id;
 
 /// A map from ids to values, stored as a vector sorted by id.
-#[derive(Debug, PartialEq, Eq, Hash)]
-pub struct SparseIdMap<I, T>(Vec<(I, T)>);
+#[derive(PartialEq, Eq, Hash)]
+pub struct SparseIdMap<I, T> {
+    entries: Vec<(I, T)>,
+    writes: WriteLog,
+}
+
+impl<I: fmt::Debug, T: fmt::Debug> fmt::Debug for SparseIdMap<I, T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("SparseIdMap").field(&self.entries).finish()
+    }
+}
 
 impl<I: Clone, T: Clone> Clone for SparseIdMap<I, T> {
     fn clone(&self) -> Self {
-        SparseIdMap(self.0.clone())
+        SparseIdMap { entries: self.entries.clone(), writes: WriteLog::default() }
     }
 
     /// Copies `other` into `self`, reusing the existing allocation.
     fn clone_from(&mut self, other: &Self) {
-        self.0.clone_from(&other.0);
+        self.entries_mut().clone_from(&other.entries);
+    }
+}
+
+impl<I, T> SparseIdMap<I, T> {
+    fn entries_mut(&mut self) -> &mut Vec<(I, T)> {
+        self.writes.record_all();
+        &mut self.entries
+    }
+
+    fn value_mut(&mut self, position: usize) -> &mut T {
+        self.writes.record(position);
+        &mut self.entries[position].1
+    }
+
+    /// Returns a range with the position of every entry that has changed since `reader` last asked.
+    pub(crate) fn take_writes(&mut self, reader: &mut LogReader) -> Range<usize> {
+        self.writes.take(reader, self.entries.len())
     }
 }
 
@@ -23,18 +53,18 @@ impl<I: Id, T> SparseIdMap<I, T> {
         if self.get_at(id.index(), id).is_some() {
             return Ok(id.index());
         }
-        self.0.binary_search_by_key(&id, |(known, _)| *known)
+        self.entries.binary_search_by_key(&id, |(known, _)| *known)
     }
 
     /// Returns the value for `id`, if any.
     pub fn get(&self, id: I) -> Option<&T> {
-        self.binary_search(id).ok().map(|position| &self.0[position].1)
+        self.binary_search(id).ok().map(|position| &self.entries[position].1)
     }
 
     /// Returns the value for `id` if it is at this position, which spares the search.
     #[inline]
     pub(crate) fn get_at(&self, position: usize, id: I) -> Option<&T> {
-        match self.0.get(position) {
+        match self.entries.get(position) {
             Some((known, value)) if *known == id => Some(value),
             _ => None,
         }
@@ -42,7 +72,7 @@ impl<I: Id, T> SparseIdMap<I, T> {
 
     /// Returns a mutable reference to the value for `id`, if any.
     pub fn get_mut(&mut self, id: I) -> Option<&mut T> {
-        self.binary_search(id).ok().map(|position| &mut self.0[position].1)
+        self.binary_search(id).ok().map(|position| self.value_mut(position))
     }
 
     /// Whether the map has a value for `id`.
@@ -53,8 +83,8 @@ impl<I: Id, T> SparseIdMap<I, T> {
     /// Inserts or replaces the value for `id`.
     pub fn set(&mut self, id: I, value: T) {
         match self.binary_search(id) {
-            Ok(position) => self.0[position].1 = value,
-            Err(position) => self.0.insert(position, (id, value)),
+            Ok(position) => *self.value_mut(position) = value,
+            Err(position) => self.entries_mut().insert(position, (id, value)),
         }
     }
 
@@ -64,46 +94,46 @@ impl<I: Id, T> SparseIdMap<I, T> {
         T: Default,
     {
         let position = self.binary_search(id).unwrap_or_else(|position| {
-            self.0.insert(position, (id, T::default()));
+            self.entries_mut().insert(position, (id, T::default()));
             position
         });
-        &mut self.0[position].1
+        self.value_mut(position)
     }
 
     /// Removes and returns the value for `id`.
     pub fn take(&mut self, id: I) -> Option<T> {
-        self.binary_search(id).ok().map(|position| self.0.remove(position).1)
+        self.binary_search(id).ok().map(|position| self.entries_mut().remove(position).1)
     }
 
     /// Keeps only the entries for which `keeps` returns `true`.
     pub fn retain(&mut self, mut keeps: impl FnMut(I, &mut T) -> bool) {
-        self.0.retain_mut(|(id, value)| keeps(*id, value));
+        self.entries_mut().retain_mut(|(id, value)| keeps(*id, value));
     }
 
     /// The ids that have a value, in ascending order.
     pub fn ids(&self) -> impl Iterator<Item = I> + '_ {
-        self.0.iter().map(|(id, _)| *id)
+        self.entries.iter().map(|(id, _)| *id)
     }
 
     /// Iterates over the values, in id order.
     pub fn values(&self) -> impl Iterator<Item = &T> {
-        self.0.iter().map(|(_, value)| value)
+        self.entries.iter().map(|(_, value)| value)
     }
 
     /// Mutable references to the values, in id order.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
-        self.0.iter_mut().map(|(_, value)| value)
+        self.entries_mut().iter_mut().map(|(_, value)| value)
     }
 
     /// Whether the map has no entries.
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.entries.is_empty()
     }
 }
 
 impl<I, T> Default for SparseIdMap<I, T> {
     fn default() -> Self {
-        SparseIdMap(Vec::new())
+        SparseIdMap { entries: Vec::new(), writes: WriteLog::default() }
     }
 }
 

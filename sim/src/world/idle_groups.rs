@@ -2,11 +2,13 @@
 //!
 //! The engine compares the replicas with the rest of the world after each step, but most steps concern one
 //! role. A group is idle if that comparison has changed nothing, and stays so while its inputs are the same.
+//! Only the inputs that were written to are compared, so a step costs the same for any number of groups.
 
 use crate::containers::shared::CowIdVec;
+use crate::containers::write_log::LogReader;
 use crate::model::availability_group::AvailabilityGroup;
 use crate::model::estate::Estate;
-use crate::model::ids::{EstateId, GroupId, NodeId, NodeSet, ReplicaId, ServiceId};
+use crate::model::ids::{EstateId, GroupId, Id, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
 use crate::world::diagnostics::HealthCheckMode;
 use crate::world::links::Links;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld};
@@ -17,8 +19,18 @@ use crate::world::{NodeWorld, ResourceState, RunningService, World};
 pub(crate) struct IdleGroups {
     shared: Option<Box<SharedInputs>>,
     groups: Vec<GroupInputs>,
-    /// Whether no handler has run since the groups were last compared with their inputs.
-    pub(crate) is_current: bool,
+    /// The groups that are not idle, in ascending order.
+    awake: Vec<usize>,
+    readers: Readers,
+}
+
+/// A reader for each part of the world that holds inputs of single groups.
+#[derive(Debug, Clone, Default)]
+struct Readers {
+    roles: LogReader,
+    resources: LogReader,
+    groups: LogReader,
+    replicas: LogReader,
 }
 
 /// A cache is no part of the value that holds it.
@@ -86,10 +98,50 @@ impl IdleGroups {
 
     pub(crate) fn wake_all(&mut self) {
         self.groups.iter_mut().for_each(|group| group.is_idle = false);
+        self.awake.clear();
+        self.awake.extend(0..self.groups.len());
+    }
+
+    /// Wakes the groups whose inputs have changed.
+    pub(crate) fn wake_changed(&mut self, estate: &Estate, world: &mut World) {
+        self.check_shared_inputs(estate, world);
+        if self.awake.len() == self.groups.len() {
+            return;
+        }
+        let groups = &estate.availability_groups;
+        let position = |resource: &ResourceId| groups.binary_search_by_key(resource, |one| one.resource).ok();
+        for role in world.groups.take_writes(&mut self.readers.roles) {
+            for at in estate.groups[GroupId::from_index(role)].resources.iter().filter_map(position) {
+                self.wake_if_changed(estate, world, at);
+            }
+        }
+        let resources = world.resources.take_writes(&mut self.readers.resources);
+        if !resources.is_empty() {
+            let first_from = |index: usize| groups.partition_point(|one| one.resource.index() < index);
+            for at in first_from(resources.start)..first_from(resources.end) {
+                self.wake_if_changed(estate, world, at);
+            }
+        }
+        // The world has a state for each group and replica, in the order of the estate.
+        for at in world.replication.availability_groups.take_writes(&mut self.readers.groups) {
+            self.wake_if_changed(estate, world, at);
+        }
+        for replica in world.replication.replicas.take_writes(&mut self.readers.replicas) {
+            if let Some(at) = position(&estate.replicas[ReplicaId::from_index(replica)].availability_group) {
+                self.wake_if_changed(estate, world, at);
+            }
+        }
+    }
+
+    fn wake_if_changed(&mut self, estate: &Estate, world: &World, at: usize) {
+        if self.groups[at].is_idle && !self.has_same_inputs(estate, world, at) {
+            self.groups[at].is_idle = false;
+            self.awake.insert(self.awake.partition_point(|other| *other < at), at);
+        }
     }
 
     /// Wakes all groups if a node, a service, a link or a setting has changed.
-    pub(crate) fn check_shared_inputs(&mut self, estate: &Estate, world: &World) {
+    fn check_shared_inputs(&mut self, estate: &Estate, world: &World) {
         let estate_address = std::ptr::from_ref(estate).addr();
         let is_same = self.shared.as_ref().is_some_and(|known| {
             known.estate_address == estate_address
@@ -116,18 +168,17 @@ impl IdleGroups {
         }));
     }
 
-    /// Returns whether a group was idle when it was last looked at.
+    /// Returns the first position, starting at `from`, that is not known to hold an idle group.
     #[inline]
-    pub(crate) fn was_idle(&self, at: usize) -> bool {
-        self.groups.get(at).is_some_and(|group| group.is_idle)
+    pub(crate) fn skip_idle(&self, from: usize) -> usize {
+        let next = self.awake.get(self.awake.partition_point(|at| *at < from));
+        next.copied().unwrap_or(from.max(self.groups.len()))
     }
 
-    /// Returns whether a group is idle, provided that the shared inputs have just been checked.
-    #[inline]
-    pub(crate) fn is_idle(&self, world: &World, at: usize, group: &AvailabilityGroup) -> bool {
+    fn has_same_inputs(&self, estate: &Estate, world: &World, at: usize) -> bool {
+        let group = &estate.availability_groups[at];
         let known = &self.groups[at];
-        known.is_idle
-            && known.role.is_some_and(|(role, inputs)| inputs == RoleInputs::read(world, at, group, role))
+        known.role.is_some_and(|(role, inputs)| inputs == RoleInputs::read(world, at, group, role))
             && known.replicas.iter().all(|(id, state)| world.replica(*id) == state)
     }
 
@@ -139,14 +190,19 @@ impl IdleGroups {
         known.role = Some((role, RoleInputs::read(world, at, group, role)));
         known.replicas.clear();
         known.replicas.extend(group.replicas.iter().map(|id| (*id, *world.replica(*id))));
-        known.is_idle = true;
         known.update_count += 1;
     }
 
     /// `may_rest` says that the next update would read nothing but the inputs that are stored here.
-    pub(crate) fn end_update(&mut self, estate: &Estate, world: &World, at: usize, may_rest: bool) {
-        self.groups[at].is_idle = may_rest && self.is_idle(world, at, &estate.availability_groups[at]);
-        self.check_shared_inputs(estate, world);
+    pub(crate) fn end_update(&mut self, estate: &Estate, world: &mut World, at: usize, may_rest: bool) {
+        if may_rest
+            && self.has_same_inputs(estate, world, at)
+            && let Ok(position) = self.awake.binary_search(&at)
+        {
+            self.groups[at].is_idle = true;
+            self.awake.remove(position);
+        }
+        self.wake_changed(estate, world);
     }
 
     /// Returns a number that stays the same for as long as a group is idle; `None` if it is not.

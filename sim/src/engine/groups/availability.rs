@@ -20,16 +20,15 @@ pub(super) fn advance_availability_groups(cx: &mut StepContext<'_>) -> bool {
 fn update_replicas_and_move_roles(cx: &mut StepContext<'_>) -> bool {
     replicas::update_replicas(cx);
     let mut began = false;
-    for (at, group) in cx.estate.availability_groups.iter().enumerate() {
-        // The move of one role can change what the others depend on.
-        if !began && cx.idle_groups().was_idle(at) {
-            continue;
-        }
+    let mut at = cx.idle_groups().skip_idle(0);
+    while let Some(group) = cx.estate.availability_groups.get(at) {
         update_primary_availability(cx, group);
         began |= match cx.world.availability_group(group.resource).failover_request {
             Some(request) => advance_failover_request(cx, group, request),
             None => move_role_to_primary(cx, group),
         };
+        // The move of one role can change what the others depend on.
+        at = if began { at + 1 } else { cx.idle_groups().skip_idle(at + 1) };
     }
     began
 }

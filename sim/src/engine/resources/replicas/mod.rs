@@ -39,16 +39,14 @@ pub(crate) fn update_replicas(cx: &mut StepContext<'_>) {
         }
         return;
     }
-    idle.check_shared_inputs(estate, cx.world);
-    let is_current = std::mem::take(&mut idle.is_current);
-    for (at, group) in estate.availability_groups.iter().enumerate() {
-        let is_idle = if is_current { idle.was_idle(at) } else { idle.is_idle(cx.world, at, group) };
-        if !is_idle {
-            idle.begin_update(estate, cx.world, at);
-            let waits_for_quorum = update_group(cx, group);
-            let may_rest = !waits_for_quorum && is_self_contained(availability_group_view(cx, group));
-            idle.end_update(estate, cx.world, at, may_rest);
-        }
+    idle.wake_changed(estate, cx.world);
+    let mut at = idle.skip_idle(0);
+    while let Some(group) = estate.availability_groups.get(at) {
+        idle.begin_update(estate, cx.world, at);
+        let waits_for_quorum = update_group(cx, group);
+        let may_rest = !waits_for_quorum && is_self_contained(availability_group_view(cx, group));
+        idle.end_update(estate, cx.world, at, may_rest);
+        at = idle.skip_idle(at + 1);
     }
     *cx.idle_groups() = idle;
 }
