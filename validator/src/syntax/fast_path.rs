@@ -1,6 +1,6 @@
 //! The fast path of the TOML parser: builds a [`Tree`] directly from the events of `toml_parser`.
 //!
-//! It gives up on syntax errors, dotted keys before `=`, and dates. The `toml` crate then parses the file and
+//! It gives up on syntax errors, dotted keys in inline tables, and dates. The `toml` crate then parses the file and
 //! explains the errors. Tests check that both give the same tree.
 //!
 //! The fast path exists for large files. The `toml` crate builds a tree of its own, which must then be
@@ -22,7 +22,7 @@ use toml_parser::{ErrorSink, ParseError, Source, Span};
 
 use super::tree::{Node, NodeFactory, Table, Tree};
 use crate::source::{Located, Place};
-use builder::{InsertionOrderMap, Subtable, TableBuilder};
+use builder::{InsertionOrderMap, Subtable, TableBuilder, TableOrigin};
 
 /// The maximum nesting depth of TOML values, equal to that of the `toml` crate.
 const MAX_DEPTH: u32 = 80;
@@ -34,7 +34,7 @@ pub(super) const CHUNK_SIZE: usize = 32 * 1024;
 /// Parses a TOML file in chunks of about `chunk` bytes. Returns `None` if this fast parser cannot handle the
 /// file, so that the `toml` crate must parse it.
 pub(super) fn parse_in_chunks(text: &str, chunk: usize, values: &mut NodeFactory) -> Option<Table> {
-    let root = TableBuilder::new(values.place(0..0), false);
+    let root = TableBuilder::new(values.place(0..0), TableOrigin::Header);
     let mut parser = ChunkParser {
         source: Source::new(""),
         chunk_offset: 0,
@@ -42,7 +42,7 @@ pub(super) fn parse_in_chunks(text: &str, chunk: usize, values: &mut NodeFactory
         root_table: root,
         current_table_path: Vec::new(),
         pending_header: None,
-        pending_key: None,
+        pending_key: Vec::new(),
         unclosed_values: Vec::new(),
         needs_fallback: false,
     };
@@ -93,7 +93,8 @@ struct ChunkParser<'t, 'v> {
     /// table.
     current_table_path: Vec<usize>,
     pending_header: Option<TableHeader>,
-    pending_key: Option<Located<String>>,
+    /// The parts of the key before `=`.
+    pending_key: Vec<Located<String>>,
     unclosed_values: Vec<UnclosedValue>,
     needs_fallback: bool,
 }
@@ -148,14 +149,14 @@ impl<'t> ChunkParser<'t, '_> {
             let at = match known {
                 Some(at) => at,
                 None => {
-                    let new_table = TableBuilder::new(part.place, true);
+                    let new_table = TableBuilder::new(part.place, TableOrigin::ParentInHeader);
                     table.add_subtable(part, Subtable::Table(new_table))?
                 }
             };
             self.current_table_path.push(at);
             table = table.subtable_mut(at);
         }
-        let new_table = TableBuilder::new(place, false);
+        let new_table = TableBuilder::new(place, TableOrigin::Header);
         let at = match (table.subtables.position(&key.value), header.is_array_of_tables) {
             (None, true) => table.add_subtable(key, Subtable::ArrayOfTables(place, vec![new_table]))?,
             (None, false) => table.add_subtable(key, Subtable::Table(new_table))?,
@@ -163,8 +164,10 @@ impl<'t> ChunkParser<'t, '_> {
                 let (known, part) = &mut table.subtables.entries[at];
                 match part {
                     Subtable::ArrayOfTables(_, tables) if is_array_of_tables => tables.push(new_table),
-                    Subtable::Table(table) if !is_array_of_tables && table.is_implicit_parent => {
-                        (table.is_implicit_parent, table.place, known.place) = (false, place, key.place);
+                    Subtable::Table(table)
+                        if !is_array_of_tables && table.origin == TableOrigin::ParentInHeader =>
+                    {
+                        (table.origin, table.place, known.place) = (TableOrigin::Header, place, key.place);
                     }
                     _ => return None,
                 }
@@ -183,7 +186,11 @@ impl<'t> ChunkParser<'t, '_> {
             }
             (None, Some(UnclosedValue::InlineTable { key, .. })) => key,
             (None, Some(UnclosedValue::Array { .. })) => return None,
-            (None, None) => &mut self.pending_key,
+            (None, None) => {
+                let has_room =
+                    self.current_table_path.len() + self.pending_key.len() + 1 < MAX_DEPTH as usize;
+                return has_room.then(|| self.pending_key.push(key));
+            }
         };
         pending.replace(key).is_none().then_some(())
     }
@@ -200,7 +207,13 @@ impl<'t> ChunkParser<'t, '_> {
                 for at in &self.current_table_path {
                     table = table.subtable_mut(*at);
                 }
-                let key = self.pending_key.take().filter(|key| table.is_key_unused(&key.value))?;
+                let key = self.pending_key.pop()?;
+                for part in self.pending_key.drain(..) {
+                    table = table.enter_by_dotted_key(part)?;
+                }
+                if !table.is_key_unused(&key.value) {
+                    return None;
+                }
                 table.values.push(key, value);
             }
         }

@@ -46,11 +46,20 @@ impl<T> InsertionOrderMap<T> {
 /// A TOML table that later lines can still add to.
 pub(super) struct TableBuilder {
     pub(super) place: Place,
-    /// Whether the table was only created as a parent, as `a` is by the header `[a.b]`.
-    pub(super) is_implicit_parent: bool,
+    pub(super) origin: TableOrigin,
     pub(super) values: InsertionOrderMap<Tree>,
-    /// The subtables that `[header]` lines have created in this table.
+    /// The subtables that `[header]` lines and dotted keys have created in this table.
     pub(super) subtables: InsertionOrderMap<Subtable>,
+}
+
+/// The way in which a table was created, which decides how later lines may add to it.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum TableOrigin {
+    Header,
+    /// As `a` is by the header `[a.b]`.
+    ParentInHeader,
+    /// As `a` is by the line `a.b = 1`.
+    DottedKey,
 }
 
 pub(super) enum Subtable {
@@ -60,10 +69,10 @@ pub(super) enum Subtable {
 }
 
 impl TableBuilder {
-    pub(super) fn new(place: Place, implicit: bool) -> Self {
+    pub(super) fn new(place: Place, origin: TableOrigin) -> Self {
         TableBuilder {
             place,
-            is_implicit_parent: implicit,
+            origin,
             values: InsertionOrderMap::default(),
             subtables: InsertionOrderMap::default(),
         }
@@ -76,6 +85,19 @@ impl TableBuilder {
     /// Adds a subtable and returns its index. Returns `None` if the key is already in use.
     pub(super) fn add_subtable(&mut self, key: Located<String>, part: Subtable) -> Option<usize> {
         self.is_key_unused(&key.value).then(|| self.subtables.push(key, part))
+    }
+
+    /// Returns the subtable that a part of a dotted key names. Returns `None` if anything but a dotted key has
+    /// used the name.
+    pub(super) fn enter_by_dotted_key(&mut self, part: Located<String>) -> Option<&mut TableBuilder> {
+        let at = match self.subtables.position(&part.value) {
+            Some(at) => at,
+            None => {
+                let table = TableBuilder::new(part.place, TableOrigin::DottedKey);
+                self.add_subtable(part, Subtable::Table(table))?
+            }
+        };
+        Some(self.subtable_mut(at)).filter(|table| table.origin == TableOrigin::DottedKey)
     }
 
     /// Returns the subtable at an index. For an array of tables, returns the last one.

@@ -55,6 +55,7 @@ fn the_two_parsers_agree_on_tables_and_their_headers() {
     for text in [
         "[a]\n[a.b]\nc=1\n[d.e]\n[d]\nf={g=[1,{h=2}],i=''}\n",
         "[[a]]\nb=1\n[[a]]\n[a.c]\nd=1\n[[a.e]]\n[[a.e]]\nf=1.5\n[[a]]\n[[a.e]]\n",
+        "a.b=1\nc=2\na . 'd'.e=3\n[a.f]\n[[g]]\nh.i=1\n[[g]]\nh.i=2\n",
         "[x.y.z]\n[x]\na=1\n[x.y]\nb=0x10\n",
         "a=[\n1, # one\n'two',\n]\n\"b c\"=\"\"\"x\ny\"\"\"\nd=-inf\n",
     ] {
@@ -96,6 +97,19 @@ fn both_parsers_reject_the_same_texts() {
     ] {
         let (fast_path, any) = parse_with_both(text);
         assert!(fast_path.is_none() && any.is_none(), "{text}");
+    }
+}
+
+#[test]
+fn the_two_parsers_agree_on_dotted_keys_among_headers() {
+    let lines =
+        ["", "a.b=1", "a.b.c=1", "a.c={}", "b.c=1", "a={}", "[a]", "[a.b]", "[a.b.d]", "[[a]]", "[[a.b]]"];
+    let deep = (75..85).map(|depth| format!("{}b=1", "a.".repeat(depth)));
+    let line = |number: usize, at: u32| lines[number / lines.len().pow(at) % lines.len()];
+    let mixed = (0..lines.len().pow(4)).map(|number| [0, 1, 2, 3].map(|at| line(number, at)).join("\n"));
+    for text in mixed.chain(deep) {
+        let (fast_path, any) = parse_with_both(&text);
+        assert!(fast_path.is_none() || fast_path == any, "{text}");
     }
 }
 
