@@ -33,6 +33,7 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::plan::{PlanInputsV1, PlanV1};
 use crate::json::what_if::{WhatIfV1, requested_actions};
+use crate::plan::planner::{PlanGoal, build_plan};
 use crate::progress::ProgressLine;
 use crate::render;
 use crate::text::phrases::quote_argument;
@@ -170,7 +171,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let needs_checkup = assessment.as_ref().is_some_and(|assessment| {
         is_patch_night || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
     });
-    let checkup = if is_shown && needs_checkup { check_up(&name, io) } else { None };
+    let is_affordable = Checkup::is_affordable(&chain.scenario.estate);
+    let checkup = if is_shown && needs_checkup && is_affordable { check_up(&name, io) } else { None };
     drop(progress);
     let requested = requested_actions(&verbs, &chain, &outcome);
     let build_answer = |assessment| {
@@ -242,8 +244,9 @@ fn is_patch_of_all_nodes(requested: &RequestedAction) -> bool {
 /// Plans the patch night that was simulated, so that both commands give one verdict. Returns the plan if it
 /// has something to add: a closed gate, or a worse verdict, which `assessment` then gets.
 fn plan_patch(name: &str, assessment: &mut Assessment, io: &Io<'_>) -> Option<PlanV1> {
-    let origin = PlanInputsV1::for_patch_night(&ClusterDescription::read(io.files.as_ref(), name)?);
-    let plan = origin.rebuild_plan().ok()?;
+    let current = ClusterDescription::read(io.files.as_ref(), name)?;
+    let goal = PlanGoal::PatchNodes { can_be_removed: false, sets_modes_by_node: true };
+    let plan = build_plan(current.clone(), &goal).ok()?;
     if plan.safety_gate.allows_plan_to_run(false) {
         let verdict = plan.verdict(false, true);
         if verdict <= assessment.verdict {
@@ -256,6 +259,7 @@ fn plan_patch(name: &str, assessment: &mut Assessment, io: &Io<'_>) -> Option<Pl
             assessment.unknown_settings.push(*fact);
         }
     }
+    let origin = PlanInputsV1::for_patch_night(&current);
     Some(PlanV1::from_plan(&plan, origin, crate::answer::phrases::wording::describe_promise))
 }
 

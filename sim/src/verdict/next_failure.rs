@@ -78,6 +78,20 @@ impl FailureDamage {
     }
 }
 
+/// A settled state in which many failures are tried. They share its snapshot and one working copy.
+struct StartingPoint {
+    world: World,
+    availability: AvailabilitySnapshot,
+    working_copy: World,
+}
+
+impl StartingPoint {
+    fn new(scenario: &Scenario, world: &World) -> StartingPoint {
+        let world = settled_state(scenario, world);
+        StartingPoint { availability: AvailabilitySnapshot::new(&world), working_copy: world.clone(), world }
+    }
+}
+
 /// Simulates one more failure in each of `states`, and adds to `risks` those failures that would cause harm
 /// that they would not have caused before the run. The first state is the one before the run, and the last is
 /// its end. It overwrites the scenario's script and time limit.
@@ -89,26 +103,27 @@ pub(super) fn add_further_failure_risks(
     let mut search = FailureSearchStats::default();
     let Some((before, states)) = states.split_first() else { return search };
     scenario.horizon = SimTime(u64::MAX);
-    let before = settled_state(scenario, before);
-    let usual = available_nodes(&before).union(states.last().map(available_nodes).unwrap_or_default());
+    let mut before = StartingPoint::new(scenario, before);
+    let usual = available_nodes(&before.world).union(states.last().map(available_nodes).unwrap_or_default());
     let picks = outcomes::can_placement_matter(&scenario.estate)
         .then(|| OutcomeEnumerator::new(RoleCoupling::from_scenario(scenario), &scenario.estate));
     // Without roles, as under an Exchange database availability group, quorum is all that there is to lose.
     let judges_quorum =
         !scenario.estate.resources.ids().any(|one| is_needed_by_clients(&scenario.estate, one));
     for (from_end, state) in states.iter().rev().enumerate() {
-        let state = settled_state(scenario, state);
-        let away = usual.difference(available_nodes(&state));
-        for fault in further_failures(scenario.estate_version(state.estate), &state) {
+        let mut state = StartingPoint::new(scenario, state);
+        let away = usual.difference(available_nodes(&state.world));
+        for fault in further_failures(scenario.estate_version(state.world.estate), &state.world) {
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
-            let now = simulate_damage(scenario, &state, picks.as_ref(), &mut search);
+            let now = simulate_damage(scenario, &mut state, picks.as_ref(), &mut search);
             if now.harmed.is_empty() && now.broken_chains.is_empty() && !now.stops_cluster {
                 continue;
             }
-            let earlier = simulate_damage(scenario, &before, picks.as_ref(), &mut search);
+            let earlier = simulate_damage(scenario, &mut before, picks.as_ref(), &mut search);
             // A resource that was already offline before the run is not a new risk.
-            let lost =
-                now.worse_than(&earlier, Harm::Offline).filter(|one| before.serving(&scenario.estate, *one));
+            let lost = now
+                .worse_than(&earlier, Harm::Offline)
+                .filter(|one| before.world.serving(&scenario.estate, *one));
             let offline: BTreeSet<GroupId> = lost.map(|one| scenario.estate.resources[one].group).collect();
             let wrong = now.worse_than(&earlier, Harm::WrongConfiguration).collect();
             let at_risk = now.worse_than(&earlier, Harm::DataLoss);
@@ -193,7 +208,7 @@ fn run_until_settled(scenario: &Scenario, world: &mut World, choices: &mut impl 
 /// combination of them in `picks`.
 fn simulate_damage(
     scenario: &Scenario,
-    state: &World,
+    start: &mut StartingPoint,
     picks: Option<&OutcomeEnumerator>,
     search: &mut FailureSearchStats,
 ) -> FailureDamage {
@@ -201,10 +216,10 @@ fn simulate_damage(
     if let Some(picks) = picks {
         // Past the budget each role is still tried on each node, and only that makes a difference here.
         let _ = picks.for_each(BUDGET, |choices| {
-            add_outcome_damage(&mut damage, scenario, state, choices);
+            add_outcome_damage(&mut damage, scenario, start, choices);
         });
     } else {
-        add_outcome_damage(&mut damage, scenario, state, &mut Nominal);
+        add_outcome_damage(&mut damage, scenario, start, &mut Nominal);
     }
     search.run_count += damage.outcome_count;
     search.assumptions.extend(damage.assumptions);
@@ -214,17 +229,20 @@ fn simulate_damage(
 fn add_outcome_damage(
     damage: &mut FailureDamage,
     scenario: &Scenario,
-    state: &World,
+    start: &mut StartingPoint,
     choices: &mut impl Choices,
 ) {
     damage.outcome_count += 1;
-    let (mut after, mut step) = (state.clone(), StepOutput::with_detail(TraceDetailLevel::Facts));
-    simulate_script_step_at(scenario, &mut after, (0, state.now + Millis(1)), choices, &mut step);
+    let state = &start.world;
+    let after = &mut start.working_copy;
+    after.clone_from(state);
+    let mut step = StepOutput::with_detail(TraceDetailLevel::Facts);
+    simulate_script_step_at(scenario, after, (0, state.now + Millis(1)), choices, &mut step);
     if step.records.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
         return;
     }
     damage.assumptions.extend(step.assumptions);
-    damage.assumptions.extend(run_until_settled(scenario, &mut after, choices));
+    damage.assumptions.extend(run_until_settled(scenario, after, choices));
     let estate = scenario.estate_version(state.estate);
     let is_lost = |one: &ResourceId| {
         !after.serving(estate, *one) && state.serving(estate, *one) && is_needed_by_clients(estate, *one)
@@ -232,16 +250,16 @@ fn add_outcome_damage(
     let wrong = |world| -> BTreeSet<ResourceId> {
         wrong_configurations(estate, world).into_iter().map(|(resource, _)| resource).collect()
     };
-    let changed = possibly_changed_resources(estate, &after, &AvailabilitySnapshot::new(state));
-    let crowded = doubts::crowded_primaries(estate, state, &after).filter(|one| !is_lost(one));
+    let changed = possibly_changed_resources(estate, after, &start.availability);
+    let crowded = doubts::crowded_primaries(estate, state, after).filter(|one| !is_lost(one));
     damage.add(Harm::Offline, changed.into_iter().filter(is_lost).chain(crowded));
-    let chains = regressions_after_failover(estate, state, &after).into_iter();
+    let chains = regressions_after_failover(estate, state, after).into_iter();
     let broken = chains.filter(|chain| chain.outcome_after_failover.verdict.is_broken());
     for role in broken.flat_map(|chain| chain.moved_roles).collect::<BTreeSet<_>>() {
         *damage.broken_chains.entry(role).or_default() += 1;
     }
-    damage.add(Harm::WrongConfiguration, wrong(&after).difference(&wrong(state)).copied());
-    damage.add(Harm::DataLoss, groups_with_data_at_risk(estate, &after).filter(is_lost));
+    damage.add(Harm::WrongConfiguration, wrong(after).difference(&wrong(state)).copied());
+    damage.add(Harm::DataLoss, groups_with_data_at_risk(estate, after).filter(is_lost));
     damage.stops_cluster |= after.working_members().is_empty();
 }
 

@@ -8,8 +8,6 @@ use callboard_sim::decisions::placement::possible_owners;
 use callboard_sim::live::Simulation;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{DataId, EntryId, GroupId, Id, NodeId, ResourceId, ServiceId};
-use callboard_sim::model::resource::ResourceKind;
-use callboard_sim::model::states::{NodeState, ResourceState};
 use callboard_sim::model::time::SimTime;
 use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
@@ -65,7 +63,7 @@ pub struct LiveCluster {
     /// instance and database.
     pub(super) old_copies: BTreeSet<(String, String)>,
     pub(super) deferred_logins: DeferredLogins,
-    index_by_name: Arc<BTreeMap<(Kind, String), usize>>,
+    pub(super) index_by_name: Arc<BTreeMap<(Kind, String), usize>>,
 }
 
 fn build_model(description: &ClusterDescription) -> Result<Estate, Refusal> {
@@ -211,56 +209,12 @@ impl LiveCluster {
         Some(&self.estate().cluster.nodes[self.simulation.world().groups[self.role(role).ok()?].owner].name)
     }
 
-    /// Returns a description whose initial states and owner nodes are the cluster's current ones.
-    pub fn snapshot(&self) -> ClusterDescription {
-        let (mut now, estate, world) =
-            (ClusterDescription::clone(&self.description), self.estate(), self.simulation.world());
-        // Each entry is a key with its value and its default, which is left out unless the estate states it.
-        let mut put = |kind, name: &str, entries: &[(Key, Json, Json)]| {
-            let table = self.description.get(kind, name);
-            for (key, value, default) in entries {
-                let stated = &table[*key];
-                let value = if value != default || stated == default { value } else { &Json::Null };
-                if stated != value {
-                    now.set_value(name, *key, value.clone());
-                }
-            }
-        };
-        for (id, node) in estate.cluster.nodes.pairs() {
-            let state = match world.node_state(id) {
-                NodeState::Up => "Up",
-                NodeState::Paused => "Paused",
-                _ => "Down",
-            };
-            put(Kind::Node, &node.name, &[(Key::NodeState, json!(state), json!("Up"))]);
-            if node.starts_without_vote && world.votes.nodes.contains(id) {
-                put(Kind::Node, &node.name, &[(Key::DynamicWeight, json!(1), json!(1))]);
-            }
-        }
-        let is_online = |id: ResourceId| world.resources[id].state == ResourceState::Online;
-        for (id, role) in estate.groups.pairs() {
-            let owner = Some(world.groups[id].owner)
-                .filter(|node| matches!(world.node_state(*node), NodeState::Up | NodeState::Paused));
-            let owner =
-                (Key::OwnerNode, json!(owner.map(|node| &estate.cluster.nodes[node].name)), Json::Null);
-            let runs = role.resources.is_empty() || role.resources.iter().copied().any(is_online);
-            let [wanted, default] = [world.groups[id].persistent, runs].map(|flag| json!(u8::from(flag)));
-            put(Kind::Role, &role.name, &[owner, (Key::RolePersistentState, wanted, default)]);
-        }
-        for (id, resource) in estate.resources.pairs() {
-            let wanted = world.resources[id].wanted;
-            let online = is_online(id) || wanted && resource.starts_online && estate.is_alternative(id);
-            let state =
-                (Key::ResourceState, json!(if online { "Online" } else { "Offline" }), json!("Online"));
-            // The default persistent state of an address in another subnet depends on the rest of its role,
-            // so it is always written.
-            let may_stand_by = matches!(resource.kind, ResourceKind::IpAddress { network: Some(network) } if !estate.cluster.networks[network].nodes.contains(world.owner_of(estate, id)));
-            let default = if may_stand_by && !online { Json::Null } else { json!(u8::from(online)) };
-            let persistent = (Key::ResourcePersistentState, json!(u8::from(wanted)), default);
-            put(Kind::Resource, &resource.name, &[state, persistent]);
-        }
-        self.drop_overwritten_owner_lists(&mut now);
-        now
+    /// Returns whether [`LiveCluster::with_owner_nodes_from`] can change anything.
+    #[doc(hidden)]
+    pub fn needs_placement(&self) -> bool {
+        let estate = self.estate();
+        estate.groups.iter().any(|role| !self.description.has_explicit_value(&role.name, Key::OwnerNode))
+            || estate.resources.iter().any(|resource| !resource.starts_online)
     }
 
     /// Returns a copy in which each role without a stated owner runs on the same node as in `other`, or else

@@ -99,7 +99,7 @@ impl ClusterDescription {
 
     pub(super) fn write_and_validate(
         &self,
-        check: fn(&dyn Files, &str) -> Report,
+        mut check: impl FnMut(&dyn Files, &str) -> Report,
     ) -> (WrittenEstate, Report) {
         let mut left_out = BTreeSet::new();
         loop {

@@ -32,6 +32,7 @@ mod replicas;
 mod routing;
 mod server_objects;
 mod setting;
+mod snapshot;
 mod state_validator;
 mod storage;
 mod structure;

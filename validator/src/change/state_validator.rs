@@ -4,14 +4,13 @@
 //! where and whether things run, so those few keys are set in the document that was read before. Every rule
 //! runs either way.
 
-use std::cell::OnceCell;
-
 use serde_json::Value as Json;
 
 use super::description::{ClusterDescription, Kind};
-use super::estate_files::{ESTATE_FILE, WrittenEstate, is_syntax_error};
+use super::estate_files::{WrittenEstate, is_syntax_error};
 use super::object::{list_items, text_or_empty};
-use crate::check::{self, DecodedEstate};
+use crate::check;
+use crate::check::reusable::ReusableEstate;
 use crate::document::estate::EstateDocument;
 use crate::document::keys::Key;
 use crate::document::values::Flag;
@@ -27,31 +26,36 @@ pub struct StateValidator {
     base: Option<Base>,
 }
 
-/// The last description that was written out.
+/// The last description that was validated, with the files of the last one that was written out.
 struct Base {
     description: ClusterDescription,
     written: WrittenEstate,
-    decoded: OnceCell<Option<DecodedEstate>>,
+    estate: ReusableEstate,
 }
 
 impl StateValidator {
     pub fn report(&mut self, description: &ClusterDescription) -> Report {
-        self.base.as_ref().and_then(|base| base.report_other_state(description)).unwrap_or_else(|| {
-            let (written, report) = description.write_and_validate(check::estate);
-            self.base = Some(Base { description: description.clone(), written, decoded: OnceCell::new() });
-            report
-        })
+        if let Some(report) = self.base.as_mut().and_then(|base| base.report_other_state(description)) {
+            return report;
+        }
+        self.base = None;
+        // Whether the copy of a checkpoint is written depends on the registry of the role's owner.
+        if !description.checkpoints.is_empty() {
+            return description.report();
+        }
+        let mut estate = None;
+        let (written, report) = description.write_and_validate(|files, name| {
+            estate = ReusableEstate::read(files, name);
+            estate.as_mut().map_or_else(|| check::estate(files, name), |estate| estate.validate(files))
+        });
+        self.base = estate.map(|estate| Base { description: description.clone(), written, estate });
+        report
     }
 }
 
 impl Base {
-    /// Returns `None` if `other` must be written out.
-    fn report_other_state(&self, other: &ClusterDescription) -> Option<Report> {
-        // Whether the copy of a checkpoint is written depends on the registry of the role's owner.
-        if !other.checkpoints.is_empty() {
-            return None;
-        }
-        let mut changes = Vec::new();
+    /// Returns `None` if `other` must be written out. This base is then of no further use.
+    fn report_other_state(&mut self, other: &ClusterDescription) -> Option<Report> {
         for (kind, old, new) in self.description.tables_changed_in(other)? {
             let names =
                 [old, new].into_iter().flat_map(|table| table.as_object()).flat_map(|keys| keys.keys());
@@ -61,15 +65,12 @@ impl Base {
                 if list_items(&new["unknown"]).iter().any(|unknown| unknown == name.as_str()) {
                     return None;
                 }
-                changes.push((text_or_empty(&new[kind.name_key()]), *key, &new[*key]));
+                let object = text_or_empty(&new[kind.name_key()]);
+                set_state(self.estate.document_mut(), object, *key, &new[*key])?;
             }
         }
-        let files = &self.written.files;
-        let mut decoded = self.decoded.get_or_init(|| DecodedEstate::read(files, ESTATE_FILE)).clone()?;
-        for (object, key, value) in changes {
-            set_state(&mut decoded.document, object, key, value)?;
-        }
-        let report = decoded.validate(files, ESTATE_FILE)?;
+        self.description = other.clone();
+        let report = self.estate.validate(&self.written.files);
         (!report.findings.iter().any(is_syntax_error)).then(|| self.written.with_cluster_paths(report))
     }
 }

@@ -5,10 +5,9 @@ mod artefacts;
 mod expected;
 mod pending_restarts;
 mod rehearsal;
+pub(crate) mod reusable;
 mod unknown;
 pub mod what_if;
-
-use std::collections::BTreeSet;
 
 use callboard_sim::model::scenario::Scenario;
 use jiff::civil::Date;
@@ -260,46 +259,25 @@ fn validate_estate(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Repo
     validate_document(reader, source, document)
 }
 
-/// An estate file that was deserialized without any finding, so that only its rules remain to be checked.
-#[derive(Clone)]
-pub(crate) struct DecodedEstate {
-    pub(crate) document: EstateDocument,
-    tables_with_file_lists: BTreeSet<Place>,
-}
-
-impl DecodedEstate {
-    pub(crate) fn read(files: &dyn Files, name: &str) -> Option<DecodedEstate> {
-        let mut reader = Reader::new(files);
-        let tree = reader.load_toml(name, None).filter(|tree| size::check_estate_size(tree, &mut reader))?;
-        let document = reader.deserialize_document(tree);
-        let is_clean = !reader.findings.any_finding_matches(|_| true);
-        is_clean.then_some(DecodedEstate { document, tables_with_file_lists: reader.tables_with_file_lists })
-    }
-
-    /// Does the rest of what [`estate`] does. The arguments must be those of [`DecodedEstate::read`].
-    pub(crate) fn validate(self, files: &dyn Files, name: &str) -> Option<Report> {
-        let mut reader = Reader::new(files);
-        let source = reader.load_text(name, None)?;
-        reader.tables_with_file_lists = self.tables_with_file_lists;
-        Some(validate_document(reader, source, self.document))
-    }
-}
-
 fn validate_document(mut reader: Reader<'_>, source: SourceId, document: EstateDocument) -> Report {
     let survey = Survey::build(document, source, &mut reader);
-    acknowledge::check_acknowledged_codes(&survey, &mut reader);
+    validate_survey(reader, &survey)
+}
+
+fn validate_survey(mut reader: Reader<'_>, survey: &Survey) -> Report {
+    acknowledge::check_acknowledged_codes(survey, &mut reader);
     let script = Script::default();
-    run_estate_rules(&survey, &mut reader);
-    run_initial_state_rules(&survey, &mut reader);
-    let lowered = lower::lower_estate(&survey, &script, &mut reader);
+    run_estate_rules(survey, &mut reader);
+    run_initial_state_rules(survey, &mut reader);
+    let lowered = lower::lower_estate(survey, &script, &mut reader);
     let scenario = lowered.map(|(estate, _)| Scenario::without_script(estate));
-    rehearsal::run_simulation_rules(&survey, &script, scenario.as_ref(), &mut reader);
-    let without_cluster = lower::lower_estate_without_cluster(&survey, &mut reader).map(Box::new);
+    rehearsal::run_simulation_rules(survey, &script, scenario.as_ref(), &mut reader);
+    let without_cluster = lower::lower_estate_without_cluster(survey, &mut reader).map(Box::new);
     let model = scenario.as_ref().map(|scenario| &scenario.estate).or(without_cluster.as_deref());
-    rehearsal::run_call_rules(&survey, model, &mut reader);
+    rehearsal::run_call_rules(survey, model, &mut reader);
     Report {
         model_without_cluster: without_cluster,
-        ..build_report(reader, Some(&survey), scenario.map(|scenario| scenario.estate))
+        ..build_report(reader, Some(survey), scenario.map(|scenario| scenario.estate))
     }
 }
 

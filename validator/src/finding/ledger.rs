@@ -19,7 +19,7 @@ const MAX_MESSAGE_LEN: usize = 1_000;
 type RuleAndFile = (&'static str, Option<SourceId>);
 
 /// Collects the findings of one validation, without duplicates and with a limit per rule and file.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct FindingCollector {
     kept_findings: Vec<Finding>,
     seen_finding_hashes: HashSet<u64>,
@@ -31,7 +31,7 @@ pub struct FindingCollector {
 }
 
 /// How many findings of one rule in one file were kept, and how many were dropped for exceeding the limit.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 struct FindingCounts {
     kept_count: usize,
     dropped_count: usize,

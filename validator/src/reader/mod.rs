@@ -67,6 +67,23 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Returns a copy of this reader that loads any further file from `files`.
+    pub(crate) fn continue_with<'b>(&self, files: &'b dyn Files) -> Reader<'b> {
+        Reader {
+            files,
+            sources: self.sources.clone(),
+            findings: self.findings.clone(),
+            not_checked: self.not_checked.clone(),
+            today: self.today,
+            loaded_files: self.loaded_files.clone(),
+            registry_cache: self.registry_cache.clone(),
+            remaining_input_bytes: self.remaining_input_bytes,
+            keys_with_invalid_values: self.keys_with_invalid_values.clone(),
+            tables_with_file_lists: self.tables_with_file_lists.clone(),
+            ssis_configuration_cache: self.ssis_configuration_cache.clone(),
+        }
+    }
+
     /// Reports a problem in an input file under the syntax rule `code`, such as `SYN003`. Returns the
     /// finding, so that help can be added.
     pub fn report(

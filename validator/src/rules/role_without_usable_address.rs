@@ -24,6 +24,11 @@ pub(super) static RULE: Rule = rule! {
 fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
     for (role, facts) in survey.groups.iter().enumerate() {
         let hosts = survey.failover_target_nodes(role);
+        let is_address = |one: &usize| survey.resources[*one].kind == ResourceType::IpAddress;
+        let fits_all = |address| hosts.iter().all(|node| survey.address_fits_node(address, *node));
+        if survey.resources_in(role).filter(is_address).all(fits_all) {
+            continue;
+        }
         let barred: Vec<(usize, usize)> =
             hosts.iter().filter_map(|node| Some((*node, unusable_address(survey, role, *node)?))).collect();
         let Some(&(first, address)) = barred.first() else { continue };

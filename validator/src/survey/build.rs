@@ -89,6 +89,21 @@ impl Survey {
         survey
     }
 
+    /// Returns whether [`Survey::refresh_states`] can stand in for a new survey. The primary of an availability
+    /// group follows from the owner of its role.
+    pub(crate) fn can_refresh_states(document: &EstateDocument) -> bool {
+        document.replica.is_empty()
+    }
+
+    /// Updates what depends on the states and owner nodes in the document, after these have changed.
+    pub(crate) fn refresh_states(&mut self, reader: &mut Reader<'_>) {
+        for role in 0..self.groups.len() {
+            let stated = self.document.group[role].value.owner_node.located();
+            self.groups[role].owner = stated.and_then(|owner| self.resolve_node(owner, reader));
+        }
+        self.flaws = OnceLock::new();
+    }
+
     /// Finds the SSIS resources. Any beyond the maximum number of nodes in a cluster are reported and
     /// ignored, because a node cannot run the service twice.
     fn resolve_ssis_resources(&mut self, reader: &mut Reader<'_>) {

@@ -32,16 +32,17 @@ impl ComputerName<'_> {
 }
 
 impl Survey {
+    /// Groups the names that fill a NetBIOS name. A shorter one is not cut, so it cannot collide with another.
     pub(crate) fn computer_names_by_netbios_name(&self) -> BTreeMap<String, Vec<ComputerName<'_>>> {
         let mut namesakes: BTreeMap<String, Vec<_>> = BTreeMap::new();
-        for one in self.computer_names() {
+        for one in self.long_computer_names() {
             namesakes.entry(one.netbios_name()).or_default().push(one);
         }
         namesakes
     }
 
-    /// Lists each computer name once: those of the nodes, of the cluster, and of the other network names.
-    fn computer_names(&self) -> Vec<ComputerName<'_>> {
+    /// Lists each long name once: those of the nodes, of the cluster, and of the other network names.
+    fn long_computer_names(&self) -> Vec<ComputerName<'_>> {
         let nodes =
             self.nodes.iter().map(|node| (node.name.value.as_str(), node.name.place, NameBearer::Node));
         let cluster = self.document.cluster.name.located();
@@ -51,7 +52,7 @@ impl Survey {
             Some((name, place, NameBearer::Resource(resource)))
         });
         let mut seen = BTreeSet::new();
-        let all = nodes.chain(cluster).chain(resources);
+        let all = nodes.chain(cluster).chain(resources).filter(|(name, ..)| name.len() >= NETBIOS_LENGTH);
         all.map(|(name, place, bearer)| ComputerName {
             name: short_computer_name(name.trim()),
             place,

@@ -13,6 +13,14 @@ pub fn folded(name: &str) -> String {
 
 /// Whether two names are equal, ignoring case (as Windows does) and surrounding whitespace.
 pub fn same_name(a: &str, b: &str) -> bool {
+    // Most names that are compared differ in their first letter.
+    if let (Some(one), Some(other)) = (a.as_bytes().first(), b.as_bytes().first())
+        && one.is_ascii_graphic()
+        && other.is_ascii_graphic()
+        && !one.eq_ignore_ascii_case(other)
+    {
+        return false;
+    }
     let (a, b) = (a.trim(), b.trim());
     match (a.is_ascii(), b.is_ascii()) {
         (true, true) => a.eq_ignore_ascii_case(b),

@@ -105,11 +105,16 @@ impl Checkup {
         describe: impl FnOnce() -> Option<ClusterDescription>,
         stop: &AtomicBool,
     ) -> Option<Checkup> {
-        let size = estate.cluster.nodes.len() * estate.resources.len();
-        if estate.cluster.nodes.is_empty() || size > MAX_SIZE_UNASKED {
+        if !Checkup::is_affordable(estate) {
             return None;
         }
         Some(Checkup::new(estate, findings, Known { is_quick: true, ..Known::default() }, describe, stop))
+    }
+
+    /// Returns whether an estate has a cluster that is small enough to be examined unasked.
+    pub(crate) fn is_affordable(estate: &Estate) -> bool {
+        let nodes = estate.cluster.nodes.len();
+        nodes > 0 && nodes * estate.resources.len() <= MAX_SIZE_UNASKED
     }
 
     /// Returns whether the answer to another question needs the list of problems: its verdict is not good, or

@@ -268,6 +268,9 @@ pub(in crate::commands) fn list_remaining_problems(
         return None;
     }
     let cluster = if plan.changes_settings() { &plan.final_cluster } else { &plan.initial_cluster };
+    if !Checkup::is_affordable(cluster.estate()) {
+        return None;
+    }
     let verdict = plan.verdict(document.gate.overridden.is_some(), false);
     let has_findings = !gate.preexisting_errors.is_empty() || !gate.non_blocking_findings.is_empty();
     if plan.changes_settings() && !has_findings && !Checkup::is_warranted(cluster.estate(), &[], verdict) {

@@ -111,16 +111,20 @@ impl Plan {
 
 /// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
 pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, Refusal> {
-    let (desired, renames) = match goal {
+    let (start, differences) = match goal {
         PlanGoal::ReachDesiredEstate { desired, renames } => {
-            (desired.clone().with_releases_stated_for(&current), &renames[..])
+            let desired = desired.clone().with_releases_stated_for(&current);
+            let start = LiveCluster::new(current, desired.clone())?;
+            let desired = LiveCluster::new(desired, ClusterDescription::default())?;
+            let differences = Differences::between(&start, &desired, renames)?;
+            (start, differences)
         }
-        PlanGoal::PatchNodes { .. } | PlanGoal::TestDr { .. } => (current.clone(), &[][..]),
+        PlanGoal::PatchNodes { .. } | PlanGoal::TestDr { .. } => {
+            let start = LiveCluster::new(current.clone(), current)?;
+            let differences = Differences::between(&start, &start, &[])?;
+            (start, differences)
+        }
     };
-    let start = LiveCluster::new(current, desired.clone())?;
-    let desired = LiveCluster::new(desired, ClusterDescription::default())?;
-
-    let differences = Differences::between(&start, &desired, renames)?;
     let (kind, tasks) = match goal {
         PlanGoal::ReachDesiredEstate { .. } => {
             (PlanKind::Change, tasks::tasks_in_phases(&differences, order::complete_steps)?)

@@ -50,7 +50,10 @@ fn assert_states_are_validated_alike(text: &str) -> usize {
 fn a_state_gets_the_findings_and_the_model_of_an_estate_that_was_written_anew() {
     let tidy = (0..4).map(|seed| super::plan_laws::estate(&drawn::bytes(seed, 99)));
     let untidy = (0..6).map(|seed| estates::made(&drawn::bytes(seed, 400)).estate());
+    // Which node has the odd build depends on the owner.
+    let builds = flaws::of_instances().into_iter().filter(|flaw| flaw.patch.contains("product-version"));
     let with_sql = [flaws::instance(1, ""), groups::between(&[], &[]).read("current.toml")];
+    let with_sql = with_sql.into_iter().chain(builds.map(|flaw| flaws::instance(1, &flaw.patch)));
     let states: usize =
         tidy.chain(untidy).chain(with_sql).map(|text| assert_states_are_validated_alike(&text)).sum();
     assert!(states > 100, "{states}");
@@ -84,5 +87,24 @@ fn a_patch_finds_one_odd_node_among_ten() {
     ] {
         let said = verdict(&ten_nodes(keys, rest));
         assert!(said.contains(words), "{said}");
+    }
+}
+
+/// The capacity of N7 limits no role, but it makes callboard try each role on each node.
+#[test]
+fn one_outcome_among_identical_nodes_gives_the_answer_of_all() {
+    for rest in [
+        "type = 'Generic Application'",
+        "type = 'Generic Application'\nonline-time = '10min'",
+        "type = 'Physical Disk'\nrestart-action = 0",
+        "type = 'Virtual Machine'",
+    ] {
+        let [one, all] = ["", "capacity.memory = 1"].map(|of_n7| {
+            let change = Change::between(&ten_nodes(["", of_n7], rest), "");
+            let said = change.run("what-if @current.toml patch N1 N2").out;
+            Vec::from_iter(said.lines().filter(|line| !line.contains("current.toml")).map(str::to_owned))
+        });
+        assert!(one.len() > 2, "{one:?}");
+        assert_eq!(one, all, "{rest}");
     }
 }

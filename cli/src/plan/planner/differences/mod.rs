@@ -125,7 +125,11 @@ impl Differences {
             renames.push(renames::rename_step(cluster, Kind::Network, new_network, old_network)?);
         }
         let current = renames.last().map_or(start, PlanStep::cluster_after).clone();
-        let mut desired = desired.with_owner_nodes_from(&current)?;
+        let mut desired = if desired.needs_placement() {
+            desired.with_owner_nodes_from(&current)?
+        } else {
+            desired.clone()
+        };
         let mut not_included = Vec::new();
         let (old, new) = (current.read(&Setting::Witness), desired.read(&Setting::Witness));
         if let (true, Value::Witness(_, old), Value::Witness(_, new)) =

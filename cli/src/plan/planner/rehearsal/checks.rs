@@ -70,7 +70,7 @@ pub(super) struct Validated<'a> {
 }
 
 impl<'a> Checker<'a> {
-    /// Returns the state before a step, which must follow the step that was checked last, if any.
+    /// Returns the state before a step, which must begin in the state that was checked last, if any.
     pub(super) fn before(&mut self, step: &PlanStep) -> &Validated<'a> {
         match self.last {
             Some(ref last) => last,

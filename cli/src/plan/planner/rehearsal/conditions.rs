@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Software, Value};
 use callboard_validator::words::names::same_name;
@@ -308,11 +309,12 @@ fn moves_roles_away(from: &Value, to: &Value) -> bool {
 
 /// Returns the roles that a node owns, except the core role and Available Storage.
 pub(crate) fn roles_owned_by(cluster: &LiveCluster, node: &str) -> BTreeSet<String> {
-    let roles = cluster.estate().groups.iter().filter(|role| !role.core).map(|role| &role.name);
+    let Ok(node) = cluster.node(node) else { return BTreeSet::new() };
+    let owned = cluster.simulation().world().groups_of(NodeSet::of(node));
+    let roles = owned.into_iter().map(|id| &cluster.estate().groups[id]);
     roles
-        .filter(|role| !same_name(role, AVAILABLE_STORAGE))
-        .filter(|role| cluster.owner(role).is_some_and(|owner| same_name(owner, node)))
-        .cloned()
+        .filter(|role| !role.core && !same_name(&role.name, AVAILABLE_STORAGE))
+        .map(|role| role.name.clone())
         .collect()
 }
 

@@ -31,6 +31,7 @@ pub(super) struct Rehearsal {
     pub(super) moves: Vec<RoleMoveAssessment>,
     /// The cluster after the last step, with the timings, loads and promises of the desired estate.
     pub(super) end: LiveCluster,
+    /// The checks of the start. Its promises are tested in depth only if `after` breaks one.
     pub(super) before: Checks,
     /// The checks of `end`, or those of the desired estate if the order is blocked.
     pub(super) after: Checks,
@@ -60,16 +61,18 @@ impl Rehearsal {
         let periods: Vec<_> = moves::periods(steps).skip(renames.len()).collect();
         let (early, late) = periods.split_at(periods.len() / 2);
         let mut rehearsal = thread::scope(|scope| {
-            let before = spawn_or_run_later(scope, || {
+            // Each thread checks consecutive states, because one is cheap to validate after the one before.
+            let first_half = spawn_or_run_later(scope, || {
                 let mut checker = Checker::default();
                 let for_steps = if others.is_empty() { Skipped } else { SingleFaults(None) };
-                [FaultSequences, for_steps].map(|depth| checker.check(start, depth))
+                (checker.check(start, for_steps), check_and_assess(early, &mut checker))
             });
-            let after = spawn_or_run_later(scope, || {
-                if is_complete { check(&end, FaultSequences) } else { check(desired, Skipped) }
+            let second_half = spawn_or_run_later(scope, || {
+                let mut checker = Checker::default();
+                let checked = check_and_assess(late, &mut checker);
+                let (last, depth) = if is_complete { (&end, FaultSequences) } else { (desired, Skipped) };
+                (checked, checker.check(last, depth))
             });
-            let halves =
-                [early, late].map(|periods| spawn_or_run_later(scope, move || check_and_assess(periods)));
             let failures = failures::simulate_step_failures(steps, &order.changed_settings, workloads);
             let (bad_owners, weak_nodes, weak_sites) = match is_complete {
                 true => (
@@ -79,8 +82,9 @@ impl Rehearsal {
                 ),
                 false => Default::default(),
             };
-            let [before, before_steps] = before();
-            let (checked, moves): (Vec<_>, Vec<_>) = halves.into_iter().flat_map(|half| half()).unzip();
+            let (before, early) = first_half();
+            let (late, after) = second_half();
+            let (checked, moves): (Vec<_>, Vec<_>) = early.into_iter().chain(late).unzip();
             // A rename is not checked, because every existing finding would look new under the new name.
             let unchecked = renames.iter().map(|step| Checks {
                 quorum_votes: checks::quorum_votes(step.cluster_after()),
@@ -88,14 +92,14 @@ impl Rehearsal {
             });
             Rehearsal {
                 checks: unchecked
-                    .chain(checks::keep_new_problems(checked.into_iter().flatten(), &before_steps))
+                    .chain(checks::keep_new_problems(checked.into_iter().flatten(), &before))
                     .collect(),
                 failures,
                 conditions: conditions::conditions_per_step(steps, workloads),
                 moves: moves.into_iter().flatten().collect(),
                 end: end.clone(),
                 before,
-                after: after(),
+                after,
                 bad_owners,
                 weak_nodes,
                 weak_sites,
@@ -105,8 +109,11 @@ impl Rehearsal {
         if !can_undo_updates {
             failures::mark_irreversible(steps, &mut rehearsal.failures);
         }
-        // A promise that is new in the desired estate may already hold for the current cluster.
         let Rehearsal { before, after, .. } = &mut rehearsal;
+        if !after.broken_promises.is_empty() {
+            *before = check(start, FaultSequences);
+        }
+        // A promise that is new in the desired estate may already hold for the current cluster.
         if !after.broken_promises.is_subset(&(&before.kept_promises | &before.broken_promises)) {
             before.kept_promises.extend(check(&annotated(start.clone())?, FaultSequences).kept_promises);
         }
@@ -121,10 +128,12 @@ impl Rehearsal {
 
 /// Checks the steps of each period, and assesses its moves. Both are done in one pass, because a period
 /// starts from the state that has just been validated.
-fn check_and_assess(periods: &[(usize, &[PlanStep])]) -> Vec<(Vec<Checks>, Option<RoleMoveAssessment>)> {
-    let mut checker = Checker::default();
+fn check_and_assess<'a>(
+    periods: &[(usize, &'a [PlanStep])],
+    checker: &mut Checker<'a>,
+) -> Vec<(Vec<Checks>, Option<RoleMoveAssessment>)> {
     let of_periods = periods.iter().map(|&(first, steps)| {
-        let assessment = moves::assess(first, steps, &mut checker);
+        let assessment = moves::assess(first, steps, checker);
         (steps.iter().map(|step| checker.check_step(step)).collect(), assessment)
     });
     of_periods.collect()

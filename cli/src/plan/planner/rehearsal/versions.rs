@@ -50,11 +50,16 @@ fn targets(from: &LiveCluster, to: &LiveCluster) -> Vec<TargetVersion> {
         release_of_databases(cluster.estate(), cluster.simulation().world(), cluster.resource(name).ok()?)
     };
     let condition = |id: ResourceId| {
+        let target = target_of(id, from, to)?;
         let name = &from.estate().resources[id].name;
         let planned = release(to, name).filter(|new| release(from, name).is_some_and(|old| old != *new));
-        Some(TargetVersion { target: target_of(id, from, to)?, planned })
+        Some(TargetVersion { target, planned })
     };
-    from.estate().resources.ids().filter_map(condition).collect()
+    let resources = from.estate().resources.pairs();
+    resources
+        .filter(|(_, one)| one.is_sql_instance_or_availability_group())
+        .filter_map(|(id, _)| condition(id))
+        .collect()
 }
 
 fn target_of(id: ResourceId, from: &LiveCluster, to: &LiveCluster) -> Option<FailoverTarget> {
