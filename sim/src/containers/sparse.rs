@@ -26,7 +26,18 @@ impl<I: Clone, T: Clone> Clone for SparseIdMap<I, T> {
 
     /// Copies `other` into `self`, reusing the existing allocation.
     fn clone_from(&mut self, other: &Self) {
-        self.entries_mut().clone_from(&other.entries);
+        let entries = self.entries_mut();
+        if !std::mem::needs_drop::<T>() {
+            return entries.clone_from(&other.entries);
+        }
+        // A tuple does not pass `clone_from` on to its values, so they would allocate again.
+        entries.truncate(other.entries.len());
+        let (common, rest) = other.entries.split_at(entries.len());
+        for ((id, value), (other_id, other_value)) in entries.iter_mut().zip(common) {
+            id.clone_from(other_id);
+            value.clone_from(other_value);
+        }
+        entries.extend_from_slice(rest);
     }
 }
 

@@ -45,10 +45,15 @@ impl WriteLog {
             let written = std::mem::take(&mut subscription.written);
             return written.start..written.end.min(len);
         }
-        // A new identity, so that the log that this reader came from no longer knows it.
+        self.subscribe(reader);
+        0..len
+    }
+
+    /// Gives the reader a new identity, so that the log that it came from no longer knows it.
+    #[cold]
+    fn subscribe(&mut self, reader: &mut LogReader) {
         let reader = Arc::clone(reader.0.insert(Arc::new(())));
         self.0 = Some(Box::new(Subscription { reader, written: 0..0 }));
-        0..len
     }
 }
 

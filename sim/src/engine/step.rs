@@ -90,6 +90,7 @@ pub(crate) fn apply_immediate_consequences(cx: &mut StepContext<'_>) {
     while groups::continue_pending_group_actions(cx) || witness::update_witness_from_share_host(cx) {
         deliver_notifications(cx);
     }
+    cx.idle_groups().is_current = !cx.has_notifications();
     deliver_notifications(cx);
     // Replicas must also see the changes caused by the last notifications.
     while !cx.world.replication.is_empty()

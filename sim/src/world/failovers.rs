@@ -25,12 +25,26 @@ pub enum MoveCause {
 }
 
 /// The recent owner changes of one group. Queries take amortized constant time.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+#[derive(Debug, PartialEq, Eq, Hash, Default)]
 pub struct Failovers {
     recent_owner_changes: VecDeque<(SimTime, MoveCause)>,
     counts_by_cause: [u32; 7],
     last_failure: Option<SimTime>,
     consecutive_failures: u32,
+}
+
+impl Clone for Failovers {
+    fn clone(&self) -> Failovers {
+        Failovers { recent_owner_changes: self.recent_owner_changes.clone(), ..*self }
+    }
+
+    /// Copies `other` into `self`, reusing the existing allocation.
+    fn clone_from(&mut self, other: &Failovers) {
+        let mut recent_owner_changes = std::mem::take(&mut self.recent_owner_changes);
+        recent_owner_changes.clear();
+        recent_owner_changes.extend(&other.recent_owner_changes);
+        *self = Failovers { recent_owner_changes, ..*other };
+    }
 }
 
 impl Failovers {

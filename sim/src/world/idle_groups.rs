@@ -22,6 +22,8 @@ pub(crate) struct IdleGroups {
     /// The groups that are not idle, in ascending order.
     awake: Vec<usize>,
     readers: Readers,
+    /// Whether no handler has run since the groups were last compared with their inputs.
+    pub(crate) is_current: bool,
 }
 
 /// A reader for each part of the world that holds inputs of single groups.
@@ -105,7 +107,7 @@ impl IdleGroups {
     /// Wakes the groups whose inputs have changed.
     pub(crate) fn wake_changed(&mut self, estate: &Estate, world: &mut World) {
         self.check_shared_inputs(estate, world);
-        if self.awake.len() == self.groups.len() {
+        if std::mem::take(&mut self.is_current) || self.awake.len() == self.groups.len() {
             return;
         }
         let groups = &estate.availability_groups;
@@ -195,14 +197,14 @@ impl IdleGroups {
 
     /// `may_rest` says that the next update would read nothing but the inputs that are stored here.
     pub(crate) fn end_update(&mut self, estate: &Estate, world: &mut World, at: usize, may_rest: bool) {
-        if may_rest
-            && self.has_same_inputs(estate, world, at)
-            && let Ok(position) = self.awake.binary_search(&at)
-        {
+        if !self.has_same_inputs(estate, world, at) {
+            return self.wake_changed(estate, world);
+        }
+        if may_rest && let Ok(position) = self.awake.binary_search(&at) {
             self.groups[at].is_idle = true;
             self.awake.remove(position);
         }
-        self.wake_changed(estate, world);
+        self.check_shared_inputs(estate, world);
     }
 
     /// Returns a number that stays the same for as long as a group is idle; `None` if it is not.

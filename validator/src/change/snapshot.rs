@@ -61,8 +61,10 @@ impl LiveCluster {
         // Both maps are sorted alike, so one pass finds the tables of all objects.
         let mut described = self.description.objects.iter().peekable();
         for (id @ (kind, name), &index) in self.index_by_name.iter() {
-            while described.next_if(|(other, _)| *other < id).is_some() {}
-            let object = described.next_if(|(other, _)| *other == id);
+            let mut object = described.next_if(|(other, _)| *other == id);
+            while object.is_none() && described.next_if(|(other, _)| *other < id).is_some() {
+                object = described.next_if(|(other, _)| *other == id);
+            }
             let stated = object.map_or(&Json::Null, |(_, object)| &object.estate_table);
             let mut writer = StateWriter { snapshot: &mut snapshot, kind: *kind, name, stated };
             match kind {

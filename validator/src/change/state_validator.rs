@@ -4,6 +4,8 @@
 //! where and whether things run, so those few keys are set in the document that was read before. Every rule
 //! runs either way.
 
+use std::sync::Arc;
+
 use serde_json::Value as Json;
 
 use super::description::{ClusterDescription, Kind};
@@ -28,13 +30,13 @@ pub struct StateValidator {
 
 /// The last description that was validated, with the files of the last one that was written out.
 struct Base {
-    description: ClusterDescription,
+    description: Arc<ClusterDescription>,
     written: WrittenEstate,
     estate: ReusableEstate,
 }
 
 impl StateValidator {
-    pub fn report(&mut self, description: &ClusterDescription) -> Report {
+    pub fn report(&mut self, description: &Arc<ClusterDescription>) -> Report {
         if let Some(report) = self.base.as_mut().and_then(|base| base.report_other_state(description)) {
             return report;
         }
@@ -48,14 +50,14 @@ impl StateValidator {
             estate = ReusableEstate::read(files, name);
             estate.as_mut().map_or_else(|| check::estate(files, name), |estate| estate.validate(files))
         });
-        self.base = estate.map(|estate| Base { description: description.clone(), written, estate });
+        self.base = estate.map(|estate| Base { description: Arc::clone(description), written, estate });
         report
     }
 }
 
 impl Base {
     /// Returns `None` if `other` must be written out. This base is then of no further use.
-    fn report_other_state(&mut self, other: &ClusterDescription) -> Option<Report> {
+    fn report_other_state(&mut self, other: &Arc<ClusterDescription>) -> Option<Report> {
         for (kind, old, new) in self.description.tables_changed_in(other)? {
             let names =
                 [old, new].into_iter().flat_map(|table| table.as_object()).flat_map(|keys| keys.keys());
@@ -69,7 +71,7 @@ impl Base {
                 set_state(self.estate.document_mut(), object, *key, &new[*key])?;
             }
         }
-        self.description = other.clone();
+        self.description = Arc::clone(other);
         let report = self.estate.validate(&self.written.files);
         (!report.findings.iter().any(is_syntax_error)).then(|| self.written.with_cluster_paths(report))
     }

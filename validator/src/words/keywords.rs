@@ -1,6 +1,6 @@
 //! Parses keywords, booleans and integers, ignoring case and punctuation.
 
-use super::names::strip_prefix_ignore_case;
+use super::names::{begin_differently, strip_prefix_ignore_case};
 
 /// Returns the letters and digits of a keyword in lower case, which is the form in which keywords are
 /// compared.
@@ -11,6 +11,9 @@ pub(crate) fn keyword_comparison_chars(word: &str) -> impl Iterator<Item = char>
 /// Whether two keywords are equal apart from case and punctuation, like `FullControl` and `FULL_CONTROL`.
 /// Numbers must match exactly.
 pub fn same_word(a: &str, b: &str) -> bool {
+    if begin_differently(a, b) {
+        return false;
+    }
     a.trim() == b.trim()
         || keyword_comparison_chars(a).eq(keyword_comparison_chars(b)) && a.contains(char::is_alphabetic)
 }

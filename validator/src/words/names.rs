@@ -13,12 +13,7 @@ pub fn folded(name: &str) -> String {
 
 /// Whether two names are equal, ignoring case (as Windows does) and surrounding whitespace.
 pub fn same_name(a: &str, b: &str) -> bool {
-    // Most names that are compared differ in their first letter.
-    if let (Some(one), Some(other)) = (a.as_bytes().first(), b.as_bytes().first())
-        && one.is_ascii_graphic()
-        && other.is_ascii_graphic()
-        && !one.eq_ignore_ascii_case(other)
-    {
+    if begin_differently(a, b) {
         return false;
     }
     let (a, b) = (a.trim(), b.trim());
@@ -31,6 +26,12 @@ pub fn same_name(a: &str, b: &str) -> bool {
         }
         (false, false) => folded(a) == folded(b),
     }
+}
+
+/// Whether two texts begin with different ASCII letters or digits, which settles most comparisons at once.
+pub(super) fn begin_differently(a: &str, b: &str) -> bool {
+    let ([one, ..], [other, ..]) = (a.as_bytes(), b.as_bytes()) else { return false };
+    one.is_ascii_alphanumeric() && other.is_ascii_alphanumeric() && !one.eq_ignore_ascii_case(other)
 }
 
 /// Whether a character is non-ASCII whitespace, such as a no-break space.

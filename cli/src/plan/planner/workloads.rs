@@ -1,6 +1,7 @@
 //! Tracks the outages of workloads: the resources and services that clients use when the plan starts.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use callboard_sim::live::Workload;
 use callboard_sim::model::time::Millis;
@@ -16,11 +17,9 @@ pub(crate) struct WorkloadIndex {
     /// The display name of each resource or service that clients use. Several keys can share a name, because
     /// a resource can be renamed, or change from a main workload to an auxiliary one when a service joins its
     /// role.
-    display_names: BTreeMap<Workload, String>,
-    /// The values of `display_names` without repeats, and the position of each workload's name among them.
-    /// Every simulated failure asks for all names, so they are sorted only once.
-    names: Vec<String>,
-    name_indexes: HashMap<Workload, usize>,
+    display_names: HashMap<Workload, String>,
+    /// The workloads that are online when the plan starts, in the order of the simulation.
+    initially_online: Vec<Workload>,
     /// The cluster role of each resource or service that clients use, by display name. A service outside the
     /// cluster has no entry.
     role_by_name: BTreeMap<String, String>,
@@ -95,11 +94,7 @@ impl WorkloadIndex {
                 }
             }
         }
-        workloads.names =
-            BTreeSet::from_iter(workloads.display_names.values().cloned()).into_iter().collect();
-        let index = |name| workloads.names.partition_point(|other| other < name);
-        workloads.name_indexes =
-            workloads.display_names.iter().map(|(workload, name)| (workload.clone(), index(name))).collect();
+        workloads.initially_online = start.simulation().availability().online().cloned().collect();
         workloads
     }
 
@@ -116,18 +111,18 @@ impl WorkloadIndex {
     }
 
     pub(crate) fn offline_with_auxiliary(&self, cluster: &LiveCluster) -> BTreeSet<String> {
-        let mut is_online = vec![false; self.names.len()];
-        for at in cluster.simulation().availability().online().filter_map(|one| self.name_indexes.get(one)) {
-            is_online[*at] = true;
+        let online = || cluster.simulation().availability().online();
+        // Most simulated failures end with everything back.
+        if online().eq(&self.initially_online) {
+            return BTreeSet::new();
         }
+        let online: HashSet<&String> = online().filter_map(|one| self.display_names.get(one)).collect();
         // A disk is no longer tracked as a workload once a service joins its role, so check its state
         // directly.
         let serves = |name: &str| {
             cluster.resource(name).is_ok_and(|id| cluster.simulation().world().serving(cluster.estate(), id))
         };
-        let offline =
-            self.names.iter().zip(is_online).filter(|(name, is_online)| !is_online && !serves(name));
-        offline.map(|(name, _)| name.clone()).collect()
+        self.display_names.values().filter(|name| !online.contains(name) && !serves(name)).cloned().collect()
     }
 
     /// Returns how long each resource or service that clients use was offline in the simulated time from
@@ -221,7 +216,7 @@ impl WorkloadIndex {
     /// Returns the names of all resources and services that clients use, except SQL Server Agents and network
     /// names.
     pub(crate) fn names_except_auxiliary(&self) -> BTreeSet<&String> {
-        self.names.iter().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
+        self.display_names.values().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
     }
 }
 
@@ -230,7 +225,12 @@ impl WorkloadIndex {
 fn ascending_lookup<K: Ord, V>(entries: impl IntoIterator<Item = (K, V)>) -> impl FnMut(K) -> Option<V> {
     let mut entries = entries.into_iter().peekable();
     move |key| {
-        while entries.next_if(|(other, _)| *other < key).is_some() {}
-        entries.next_if(|(other, _)| *other == key).map(|(_, value)| value)
+        loop {
+            match entries.peek()?.0.cmp(&key) {
+                Ordering::Less => entries.next(),
+                Ordering::Equal => return entries.next().map(|(_, value)| value),
+                Ordering::Greater => return None,
+            };
+        }
     }
 }

@@ -314,7 +314,8 @@ impl<'a> StepContext<'a> {
         change: impl FnOnce(&mut ResourceWorld),
     ) {
         let group = self.estate.resources[resource].group;
-        if self.step_output.changed_groups.iter().all(|(touched, _)| *touched != group) {
+        let is_traced = self.step_output.trace_detail != TraceDetailLevel::Nothing;
+        if is_traced && self.step_output.changed_groups.iter().all(|(touched, _)| *touched != group) {
             self.step_output.changed_groups.push((group, self.world.group_state(self.estate, group)));
         }
         let from = self.world.resources[resource].state;

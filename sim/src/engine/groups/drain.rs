@@ -110,6 +110,9 @@ fn groups_owned_by(cx: &mut StepContext<'_>, node: NodeId) -> Vec<GroupId> {
 
 /// Continues every node drain in progress. Returns whether a group moved.
 pub(super) fn advance_all_drains(cx: &mut StepContext<'_>) -> bool {
+    if cx.world.drains.is_empty() {
+        return false;
+    }
     let nodes: Vec<NodeId> = cx.world.drains.ids().collect();
     let mut advanced = false;
     for node in nodes {

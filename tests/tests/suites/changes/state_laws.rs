@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use callboard_sim::model::time::Millis;
 use callboard_tests::changes::Change;
@@ -33,11 +34,11 @@ fn assert_states_are_validated_alike(text: &str) -> usize {
     let resources = cluster.estate().resources.iter();
     writes.extend(resources.map(|resource| (Setting::State(resource.name.clone()), Value::OFFLINE)));
     let (mut validator, mut count) = (StateValidator::default(), 0);
-    validator.report(&cluster.snapshot());
+    validator.report(&Arc::new(cluster.snapshot()));
     for (setting, value) in writes {
         if cluster.write(&setting, &value).is_ok() {
             cluster.simulate(|simulation| simulation.wait(Millis::seconds(120)));
-            let state = cluster.snapshot();
+            let state = Arc::new(cluster.snapshot());
             let [reused, fresh] = [validator.report(&state), state.report()];
             assert_eq!(findings_and_model(&reused), findings_and_model(&fresh), "{setting}: {value}\n{text}");
             count += 1;

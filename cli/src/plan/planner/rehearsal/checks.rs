@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::decisions::{clients, quorum};
@@ -60,7 +61,7 @@ pub(super) struct Checker<'a> {
 
 /// The state of a cluster as a validated estate.
 pub(super) struct Validated<'a> {
-    snapshot: ClusterDescription,
+    snapshot: Arc<ClusterDescription>,
     pub(super) estate: Option<Box<Estate>>,
     /// The roles that may not work on another node, whatever the simulation shows.
     pub(super) suspects: Vec<GroupId>,
@@ -79,7 +80,7 @@ impl<'a> Checker<'a> {
     }
 
     fn validate(&mut self, cluster: &LiveCluster) -> &mut Validated<'a> {
-        let snapshot = cluster.snapshot();
+        let snapshot = Arc::new(cluster.snapshot());
         self.last.take_if(|last| !last.snapshot.has_same_files(&snapshot));
         self.last.get_or_insert_with(|| {
             let Report { mut findings, estate, .. } = self.validator.report(&snapshot);
