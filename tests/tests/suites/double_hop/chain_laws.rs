@@ -265,6 +265,7 @@ fn no_fix_has_a_step_that_can_be_dropped() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn the_order_of_tables_and_a_redaction_change_no_result() {
     for estate in estates().step_by(3) {
         let expected = behavior(&chains(&estate));

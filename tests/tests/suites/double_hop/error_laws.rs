@@ -114,6 +114,7 @@ fn places_of_hidden_faults(step: usize) -> Vec<usize> {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn a_hidden_fault_is_among_the_causes_of_its_message() {
     assert!(places_of_hidden_faults(6).len() > 30);
 }
@@ -193,6 +194,7 @@ fn run_commands(fix: &CallChainFix, mut route: CallRoute) -> CallRoute {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn no_fix_breaks_a_chain_outside_the_file_without_saying_so() {
     let mut harmful = 0;
     let mut silent = Vec::new();

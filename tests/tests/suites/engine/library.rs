@@ -192,6 +192,7 @@ fn the_sentences_of_timelines_read_as_their_golden() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn a_library_full_of_harm_is_a_passed_library() {
     let said = callboard(&["run", "scenarios"]);
     assert_eq!(said.code, 0, "{}", said.out);

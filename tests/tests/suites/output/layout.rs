@@ -81,6 +81,7 @@ impl Case {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() {
     for question in QUESTIONS {
         let case = Case::new(question).expect(question);

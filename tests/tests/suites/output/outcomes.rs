@@ -351,6 +351,7 @@ fn exports_are_imported_as_their_golden() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn wrong_estates_are_redacted_as_their_golden() {
     let mut answers = Answers::default();
     for rule in RULES {
