@@ -21,6 +21,13 @@ ROOT = Path(__file__).resolve().parent.parent
 
 
 @dataclass(frozen=True)
+class Call:
+    line: str
+    expected: str
+    program: str | None = None
+
+
+@dataclass(frozen=True)
 class Cost:
     seconds: float
     megabytes: float
@@ -44,36 +51,44 @@ class Bench:
     folder: Path
     rounds: int
 
-    def measure(self, line: str, expected: str, program: str | None = None) -> Cost:
-        costs = []
-        for _ in range(self.rounds):
-            with tempfile.TemporaryFile("w+") as out:
-                command = [program or str(self.program), *line.split()]
-                process = subprocess.Popen(command, cwd=self.folder, stdout=out, stderr=out)
-                _, status, used = os.wait4(process.pid, 0)
-                process.returncode = os.waitstatus_to_exitcode(status)
-                out.seek(0)
-                printed = out.read()
-            if process.returncode or expected not in printed:
-                sys.exit(f"{line}: expected {expected!r}, but got:\n{printed}")
-            costs.append(Cost(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6))
-        return Cost(statistics.median(cost.seconds for cost in costs), max(cost.megabytes for cost in costs))
+    def measure(self, call: Call) -> Cost:
+        with tempfile.TemporaryFile("w+") as out:
+            command = [call.program or str(self.program), *call.line.split()]
+            process = subprocess.Popen(command, cwd=self.folder, stdout=out, stderr=out)
+            _, status, used = os.wait4(process.pid, 0)
+            process.returncode = os.waitstatus_to_exitcode(status)
+            out.seek(0)
+            printed = out.read()
+        if process.returncode or call.expected not in printed:
+            sys.exit(f"{call.line}: expected {call.expected!r}, but got:\n{printed}")
+        return Cost(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6)
 
-    def clusters(self, count: int, layout: str) -> Cost:
+    def compare(self, title: str, call: Call, base: Call, target: float) -> None:
+        # The two take turns, so that a slow phase of the machine affects both.
+        rounds = [(self.measure(call), self.measure(base)) for _ in range(self.rounds)]
+        seconds = statistics.median(cost.seconds for cost, _ in rounds)
+        base_seconds = statistics.median(cost.seconds for _, cost in rounds)
+        ratios = [cost.seconds / base_cost.seconds for cost, base_cost in rounds]
+        megabytes = max(cost.megabytes for cost, _ in rounds)
+        ratio = f"{seconds:6.2f} s / {base_seconds:5.2f} s = {seconds / base_seconds:.3g}"
+        spread = f"{min(ratios):.3g} to {max(ratios):.3g}"
+        print(f"{title:30} {ratio} ({spread}), {megabytes:.0f} MB (target: at most {target})", flush=True)
+
+    def clusters(self, count: int, layout: str) -> Call:
         name = f"{layout}{count}"
         # In a process of its own, because a child's peak memory starts at that of its parent.
         command = [sys.executable, str(ROOT / "benches/fleet.py"), str(count), name, "--layout", layout]
         subprocess.run(command, cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
-        return self.measure(f"report {name}", f"of {count} clusters, 2 are broken now and 3 need a fix")
+        return Call(f"report {name}", f"of {count} clusters, 2 are broken now and 3 need a fix")
 
-    def groups(self, count: int) -> Cost:
+    def groups(self, count: int) -> Call:
         cluster = fleet.Cluster(number=1, week=1, seed=1, groups=count, replicas=3)
         fleet.write([cluster], self.folder / f"groups{count}", "folders")
-        return self.measure(f"report groups{count}", "NOTHING TO FIX")
+        return Call(f"report groups{count}", "NOTHING TO FIX")
 
-    def logins(self, count: int) -> Cost:
+    def logins(self, count: int) -> Call:
         fleet.write([ClusterWithoutLogins(count)], self.folder / f"logins{count}", "flat")
-        return self.measure(f"plan logins{count} --change fix", f"READY  {count} steps")
+        return Call(f"plan logins{count} --change fix", f"READY  {count} steps")
 
     def patch(self) -> None:
         problem = self.program.parent / "examples" / "problem"
@@ -82,21 +97,16 @@ class Bench:
             return
         subprocess.run([problem, "16x100", self.folder / "peer"], check=True, capture_output=True)
         (self.folder / "ordinary.toml").write_text(ordinary.estate(16, 100))
-        peer = self.measure("--simulate --node-fail N0 --xml-file peer/cib.xml", "* Start", "crm_simulate")
-        show("patch plan / crm_simulate", self.measure("plan ordinary.toml --change patch", "READY"), peer, 0.1)
-        show("what-if patch / crm_simulate", self.measure("what-if ordinary.toml patch", "YES"), peer, 0.1)
-
-
-def show(title: str, cost: Cost, base: Cost, target: float) -> None:
-    ratio = f"{cost.seconds:6.2f} s / {base.seconds:5.2f} s = {cost.seconds / base.seconds:5.2f}"
-    print(f"{title:30} {ratio}, {cost.megabytes:4.0f} MB (target: at most {target})", flush=True)
+        peer = Call("--simulate --node-fail N0 --xml-file peer/cib.xml", "* Start", "crm_simulate")
+        self.compare("patch plan / crm_simulate", Call("plan ordinary.toml --change patch", "READY"), peer, 0.1)
+        self.compare("what-if patch / crm_simulate", Call("what-if ordinary.toml patch", "YES"), peer, 0.1)
 
 
 def main() -> None:
     works = ["folders", "merged", "groups", "logins", "patch"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--program", type=Path, help="a callboard that is built already")
-    parser.add_argument("--rounds", type=int, default=3, help="300 clusters get only one")
+    parser.add_argument("--rounds", type=int, default=9, help="the clusters get at most three")
     parser.add_argument("--only", nargs="+", choices=works, default=works)
     args = parser.parse_args()
     if not args.program:
@@ -107,14 +117,14 @@ def main() -> None:
         bench = Bench(program, Path(folder), args.rounds)
         for work in args.only:
             if work == "groups":
-                show("30 groups / 3", bench.groups(30), bench.groups(3), 15)
+                bench.compare("30 groups / 3", bench.groups(30), bench.groups(3), 15)
             elif work == "logins":
-                show("500 logins / 50", bench.logins(500), bench.logins(50), 15)
+                bench.compare("500 logins / 50", bench.logins(500), bench.logins(50), 15)
             elif work == "patch":
                 bench.patch()
             else:
-                many = Bench(program, Path(folder), 1).clusters(300, work)
-                show(f"300 clusters / 30, {work}", many, bench.clusters(30, work), 12)
+                short = Bench(program, Path(folder), min(args.rounds, 3))
+                short.compare(f"300 clusters / 30, {work}", bench.clusters(300, work), bench.clusters(30, work), 12)
 
 
 if __name__ == "__main__":
