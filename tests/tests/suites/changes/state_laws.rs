@@ -109,3 +109,27 @@ fn one_outcome_among_identical_nodes_gives_the_answer_of_all() {
         assert_eq!(one, all, "{rest}");
     }
 }
+
+/// The idle resources make the plan so large that its halves are checked on two threads.
+#[test]
+fn a_broken_promise_is_found_in_both_halves_of_a_small_and_a_large_plan() {
+    let rest = "type = 'Generic Application'\npossible-owners = ['N1', 'N2']\n\
+                [[promise]]\ngroup = 'App'\nis = 'Online'\nafter = 'any-one-loss'\n\
+                [[group]]\nname = 'Idle'\nowner-node = 'N1'";
+    let idle = |number| {
+        format!(
+            "[[resource]]\nname = 'R{number}'\ngroup = 'Idle'\ntype = 'Generic Application'\nstate = 'Offline'\n"
+        )
+    };
+    for count in [1, 1000] {
+        let text = ten_nodes(["", ""], rest) + &String::from_iter((0..count).map(idle));
+        let said = Change::between(&text, "").run("plan @current.toml --change patch --format json").out;
+        let plan: serde_json::Value = serde_json::from_str(&said).unwrap();
+        let steps = plan["steps"].as_array().unwrap().iter();
+        let missed = steps.filter(|step| step["checks"].to_string().contains("is missed: App is Online"));
+        assert_eq!(
+            Vec::from_iter(missed.map(|step| step["title"].as_str().unwrap())),
+            ["Drain N2", "Update and restart N2", "Drain N1", "Update and restart N1"],
+        );
+    }
+}

@@ -23,6 +23,10 @@ use super::differences::Differences;
 use super::order::Order;
 use super::step::PlanStep;
 
+/// The size of a plan, as steps × resources, from which its states are checked on two threads. Each thread reads
+/// the estate for itself, which costs a smaller plan more CPU time than it saves in waiting.
+const MIN_WORK_FOR_THREADS: usize = 30_000;
+
 /// The simulated effects of a plan. `checks`, `failures` and `conditions` have one entry for each step.
 pub(super) struct Rehearsal {
     pub(super) checks: Vec<Checks>,
@@ -45,8 +49,8 @@ pub(super) struct Rehearsal {
 
 impl Rehearsal {
     /// Rehearses the steps. `can_undo_updates` says whether a node's update can be removed again.
-    pub(super) fn of(
-        order: &Order,
+    pub(super) fn of<'a>(
+        order: &'a Order,
         differences: &Differences,
         can_undo_updates: bool,
     ) -> Result<Rehearsal, Refusal> {
@@ -60,52 +64,57 @@ impl Rehearsal {
         let (renames, others) = steps.split_at(differences.renames.len());
         let periods: Vec<_> = moves::periods(steps).skip(renames.len()).collect();
         let (early, late) = periods.split_at(periods.len() / 2);
-        let mut rehearsal = thread::scope(|scope| {
-            // Each thread checks consecutive states, because one is cheap to validate after the one before.
-            let first_half = spawn_or_run_later(scope, || {
-                let mut checker = Checker::default();
-                let for_steps = if others.is_empty() { Skipped } else { SingleFaults(None) };
-                (checker.check(start, for_steps), check_and_assess(early, &mut checker))
-            });
-            let second_half = spawn_or_run_later(scope, || {
-                let mut checker = Checker::default();
-                let checked = check_and_assess(late, &mut checker);
-                let (last, depth) = if is_complete { (&end, FaultSequences) } else { (desired, Skipped) };
-                (checked, checker.check(last, depth))
-            });
-            let failures = failures::simulate_step_failures(steps, &order.changed_settings, workloads);
-            let (bad_owners, weak_nodes, weak_sites) = match is_complete {
-                true => (
-                    end_state::new_bad_owners(start, steps, &end),
-                    end_state::new_weak_nodes(start, &end, workloads),
-                    end_state::new_weak_sites(start, &end, workloads),
-                ),
-                false => Default::default(),
-            };
-            let (before, early) = first_half();
-            let (late, after) = second_half();
-            let (checked, moves): (Vec<_>, Vec<_>) = early.into_iter().chain(late).unzip();
-            // A rename is not checked, because every existing finding would look new under the new name.
-            let unchecked = renames.iter().map(|step| Checks {
-                quorum_votes: checks::quorum_votes(step.cluster_after()),
-                ..Checks::default()
-            });
-            Rehearsal {
-                checks: unchecked
-                    .chain(checks::keep_new_problems(checked.into_iter().flatten(), &before))
-                    .collect(),
-                failures,
-                conditions: conditions::conditions_per_step(steps, workloads),
-                moves: moves.into_iter().flatten().collect(),
-                end: end.clone(),
-                before,
-                after,
-                bad_owners,
-                weak_nodes,
-                weak_sites,
-                side_effects: side_effects::find(differences, steps),
-            }
+        // Each half has consecutive states, because one is cheap to validate after the one before.
+        let first_half = |checker: &mut Checker<'a>| {
+            let for_steps = if others.is_empty() { Skipped } else { SingleFaults(None) };
+            (checker.check(start, for_steps), check_and_assess(early, checker))
+        };
+        let second_half = |checker: &mut Checker<'a>| {
+            let (last, depth) = if is_complete { (&end, FaultSequences) } else { (desired, Skipped) };
+            (check_and_assess(late, checker), checker.check(last, depth))
+        };
+        let simulate_failures =
+            || failures::simulate_step_failures(steps, &order.changed_settings, workloads);
+        let is_large = steps.len() * start.estate().resources.len() >= MIN_WORK_FOR_THREADS;
+        let (failures, (before, early), (late, after)) = if is_large {
+            thread::scope(|scope| {
+                let first = spawn_or_run_later(scope, || first_half(&mut Checker::default()));
+                let second = spawn_or_run_later(scope, || second_half(&mut Checker::default()));
+                (simulate_failures(), first(), second())
+            })
+        } else {
+            let mut checker = Checker::default();
+            (simulate_failures(), first_half(&mut checker), second_half(&mut checker))
+        };
+        let (bad_owners, weak_nodes, weak_sites) = match is_complete {
+            true => (
+                end_state::new_bad_owners(start, steps, &end),
+                end_state::new_weak_nodes(start, &end, workloads),
+                end_state::new_weak_sites(start, &end, workloads),
+            ),
+            false => Default::default(),
+        };
+        let (checked, moves): (Vec<_>, Vec<_>) = early.into_iter().chain(late).unzip();
+        // A rename is not checked, because every existing finding would look new under the new name.
+        let unchecked = renames.iter().map(|step| Checks {
+            quorum_votes: checks::quorum_votes(step.cluster_after()),
+            ..Checks::default()
         });
+        let mut rehearsal = Rehearsal {
+            checks: unchecked
+                .chain(checks::keep_new_problems(checked.into_iter().flatten(), &before))
+                .collect(),
+            failures,
+            conditions: conditions::conditions_per_step(steps, workloads),
+            moves: moves.into_iter().flatten().collect(),
+            end,
+            before,
+            after,
+            bad_owners,
+            weak_nodes,
+            weak_sites,
+            side_effects: side_effects::find(differences, steps),
+        };
         if !can_undo_updates {
             failures::mark_irreversible(steps, &mut rehearsal.failures);
         }
