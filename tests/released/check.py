@@ -5,6 +5,7 @@
 """
 
 import csv
+import gzip
 import io
 import json
 import os
@@ -219,6 +220,8 @@ def play(program, command, expected, place):
     for at, word in enumerate(words):
         if field := re.fullmatch(r"@(.+\.json):(\w+)", word):
             words[at] = json.loads((place / field[1]).read_text(encoding="utf-8"))[field[2]]
+        elif word.endswith(".json") and (packed := place / f"{word}.gz").is_file():  # a large stored file
+            (place / word).write_bytes(gzip.decompress(packed.read_bytes()))
     files = {}
     for sign in "<>":
         if sign in words:
