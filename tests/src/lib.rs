@@ -27,6 +27,7 @@ pub mod schemas;
 pub mod skips;
 pub mod small_clusters;
 pub mod sql_estates;
+pub mod three_nodes;
 pub mod traces;
 pub mod tsql;
 pub mod twin;

@@ -7,7 +7,7 @@ use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::world::World;
-use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::blocks_change_plan;
 
@@ -43,9 +43,18 @@ pub(crate) fn roles_with_unsimulated_problems(estate: &Estate, findings: &[Findi
 }
 
 pub(crate) fn role_of_finding(estate: &Estate, finding: &Finding) -> Option<GroupId> {
-    let of_resource =
-        estate.resources.iter().find(|resource| resource.name == finding.object).map(|one| one.group);
-    of_resource.or_else(|| estate.groups.find(|one| one.name == finding.object))
+    match finding.subject {
+        Subject::Role => estate.groups.find(|one| one.name == finding.object),
+        Subject::Resource => {
+            estate.resources.iter().find(|one| one.name == finding.object).map(|one| one.group)
+        }
+        Subject::Cluster
+        | Subject::Node
+        | Subject::Client
+        | Subject::ServerObject
+        | Subject::File
+        | Subject::Other => None,
+    }
 }
 
 /// Returns true if a finding concerns a role that `is_about` accepts. A finding about a file or a node
@@ -58,7 +67,7 @@ pub(crate) fn finding_concerns_roles(
     match role_of_finding(estate, finding) {
         Some(role) => is_about(role),
         None => {
-            finding.object == estate.cluster.name
+            finding.subject == Subject::Cluster
                 || estate.intended.iter().any(|ssis| is_about(estate.resources[ssis.resource].group))
         }
     }
@@ -111,9 +120,7 @@ pub(crate) struct FindingChanges {
 
 impl FindingChanges {
     pub(crate) fn between(a: (&Estate, &[Finding]), b: (&Estate, &[Finding])) -> FindingChanges {
-        let is_in = |one: &Finding, all: &[Finding]| {
-            all.iter().any(|other| (other.code, &other.object) == (one.code, &one.object))
-        };
+        let is_in = |one: &Finding, all: &[Finding]| all.iter().any(|other| other.is_same(one));
         let mut changes = FindingChanges::default();
         for (first, (these, those)) in
             [(&mut changes.first_corrected_finding, (a, b)), (&mut changes.first_new_finding, (b, a))]

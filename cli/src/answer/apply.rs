@@ -3,7 +3,9 @@
 use super::{Answer, Headline, Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1, PartsV1, ToneV1};
 use crate::json::plan::PlanV1;
+use crate::plan::export_age::{ExportAge, Reading};
 use crate::text::count_with_noun;
+use crate::text::phrases::display_host;
 use crate::text::phrases::{quote_argument, to_sentence};
 
 const MAX_BLOCKERS: usize = 6;
@@ -98,4 +100,47 @@ impl ApplyAnswer {
         "The plan was simulated again; your cluster was not touched.".clone_into(&mut answer.basis);
         answer.finish().parts
     }
+}
+
+/// Says how old an export is beside the one that the plan was made from.
+pub(crate) fn state_export_age(age: &ExportAge<'_>) -> Statement {
+    let (label, clause) = match *age {
+        ExportAge::Unknown => {
+            (LabelV1::Note, "the age of the export is unknown: it records no time".to_owned())
+        }
+        ExportAge::NotComparable(reading) => (
+            LabelV1::Note,
+            format!(
+                "{}; its age beside the plan is unknown, because the plan's estate records no time",
+                describe_reading(reading)
+            ),
+        ),
+        ExportAge::Compared(reading, 0) => (
+            LabelV1::Warning,
+            format!("{}, like the plan's own, so it cannot show a later change", describe_reading(reading)),
+        ),
+        ExportAge::Compared(reading, seconds) => {
+            let (label, order) =
+                if seconds < 0 { (LabelV1::Problem, "older") } else { (LabelV1::Note, "newer") };
+            (
+                label,
+                format!(
+                    "{}, {} {order} than the plan's own",
+                    describe_reading(reading),
+                    describe_span(seconds.unsigned_abs())
+                ),
+            )
+        }
+    };
+    Statement::new(label, clause)
+}
+
+fn describe_reading(Reading { server, time }: Reading<'_>) -> String {
+    format!("the export of {} is from {}", display_host(server), time.strftime("%Y-%m-%d %H:%M UTC"))
+}
+
+fn describe_span(seconds: u64) -> String {
+    let units = [(86_400, "day"), (3_600, "hour"), (60, "minute")];
+    let (length, noun) = units.into_iter().find(|(length, _)| seconds >= *length).unwrap_or((1, "second"));
+    count_with_noun(usize::try_from((seconds + length / 2) / length).unwrap_or(usize::MAX), noun)
 }

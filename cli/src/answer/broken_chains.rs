@@ -23,6 +23,16 @@ pub(crate) fn describe_chain_change(estate: &Estate, change: &ChainRegression) -
     format!("with {owners}, {}", chain.clauses.summary)
 }
 
+fn describe_break(estate: &Estate, change: &ChainRegression) -> String {
+    format!("{}: {}", broken_chain_clause(change), describe_chain_change(estate, change))
+}
+
+/// Returns clauses for a chain that breaks, and for its cause.
+pub(super) fn describe_with_cause(estate: &Estate, change: &ChainRegression) -> Vec<String> {
+    let causes = result::from_regression(estate, change).clauses.causes.into_iter().map(|cause| cause.text);
+    [describe_break(estate, change)].into_iter().chain(causes.take(1)).collect()
+}
+
 fn broken_chain_clause(change: &ChainRegression) -> &'static str {
     if change.outcome_after_failover.verdict.is_broken() {
         "an authentication path breaks"
@@ -48,8 +58,7 @@ pub(super) fn report_chain_changes(
     changes: &[ChainRegression],
 ) {
     let Some(first) = changes.first() else { return };
-    let problem = format!("{}: {}", broken_chain_clause(first), describe_chain_change(estate, first));
-    let mut group = vec![Statement::new(LabelV1::Problem, problem)];
+    let mut group = vec![Statement::new(LabelV1::Problem, describe_break(estate, first))];
     group.extend(cause_statements(&result::from_regression(estate, first)).take(1));
     if let others @ [_, ..] = &changes[1..] {
         let paths = others.iter().map(|change| format_chain_path(change.route.client_and_service_names()));

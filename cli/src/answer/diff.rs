@@ -1,7 +1,9 @@
 //! The answer of `diff`: which results improve and which get worse.
 
+use callboard_sim::impact::readiness::Gravity;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
+use callboard_validator::words::names::same_name;
 
 use super::phrases::wording::{
     format_access_verdict, format_node, format_role, simulation_disclaimer, spell_out_states,
@@ -15,9 +17,11 @@ use crate::analysis::difference::knowledge::{Exclusive, ReplicaFact, ReplicaGaps
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
 use crate::analysis::difference::takeover::ExclusiveObjection;
 use crate::analysis::findings::FindingChanges;
+use crate::answer::Priority;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingDifferenceV1};
 use crate::json::parts::{LabelV1, ToneV1};
+use crate::text::phrases::quote_argument;
 use crate::text::phrases::{
     display_duration, display_host, join_list, quoted_name, singular_or_plural, truncate_chars,
 };
@@ -28,6 +32,7 @@ use crate::text::{count_with_noun, printable};
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 const MAX_LISTED: usize = 3;
+const REDO_TOLERANCE: Millis = Millis::seconds(10);
 
 /// Builds the answer for two clusters or two sets of runs. `estates` has both with their paths, or none for runs.
 pub(crate) fn diff_answer(
@@ -39,39 +44,52 @@ pub(crate) fn diff_answer(
 ) -> AnswerV1 {
     let DiffV1 { a, b, .. } = diff;
     let mut answer = open_answer(diff);
+    let gravest = after.objections.first().map_or(Gravity::Irrelevant, |one| one.gravity);
     let is_worse = summary.worse_case_count > 0
         || !after.gaps.is_empty()
-        || !after.objections.is_empty()
+        || gravest == Gravity::Harm
         || !changes.new_errors.is_empty()
         || changes.first_new_finding.is_some()
         || !changes.lost_coordinators.is_empty()
         || diff.chains.iter().any(|chain| chain.is_worse);
-    let is_corrected = changes.first_corrected_finding.is_some() || !before.objections.is_empty();
+    let is_corrected = changes.first_corrected_finding.is_some()
+        || before
+            .objections
+            .iter()
+            .any(|one| one.is_fault() && (one.gravity == Gravity::Harm || one.gravity > gravest));
     let looks_better = summary.better_case_count > 0 || is_corrected || !before.gaps.is_empty();
     // A finding also ends when the collector could not read the part that showed it.
     let knows_less = before.knows_more() || is_corrected && !after.import_warnings.is_empty();
     let findings = validation::describe_finding_changes(changes, a, b);
     let mut results = [
         only_in(b, &after.gaps),
-        describe_objections(estates.last(), after),
+        describe_objections(estates.last(), after, |one| one.gravity == Gravity::Harm),
         findings,
         only_in(a, &before.gaps),
-        describe_objections(estates.first(), before),
+        describe_objections(estates.first(), before, |one| one.gravity == Gravity::Harm),
     ]
     .concat();
-    if results.is_empty() || !diff.differences.is_empty() {
+    let new_remarks = describe_objections(estates.last(), after, |one| one.gravity < Gravity::Harm);
+    let old_remarks =
+        describe_objections(estates.first(), before, |one| one.gravity < Gravity::Harm && one.is_fault());
+    let remarks = [new_remarks.clone(), old_remarks, describe_redo(estates)].concat();
+    if results.is_empty() && remarks.is_empty() || !diff.differences.is_empty() {
         results.push(describe_cases(diff, summary));
     }
+    results.extend(remarks);
+    results.extend(describe_failovers(summary));
     let unknown = Headline::new(ToneV1::Unknown, "UNKNOWN");
     answer.head(if !is_worse && !after.unchecked_gaps.is_empty() {
         unknown.continued(format!("whether {b} is worse: it has a problem that was not checked in {a}"))
     } else if !is_worse && (looks_better && knows_less || !before.unchecked_gaps.is_empty()) {
         unknown.continued(format!("whether {b} is better: it lacks facts that {a} has"))
+    } else if !is_worse && gravest == Gravity::Doubt {
+        unknown.continued(format!("whether {b} is worse: a takeover is in doubt"))
     } else {
         headline(diff, is_worse, looks_better && !knows_less).saying(results.remove(0))
     });
     if answer.tone() == ToneV1::Unknown {
-        results = only_in(a, &before.gaps);
+        results = [new_remarks, only_in(a, &before.gaps)].concat();
     }
     answer.state_first(MAX_LISTED_CHANGED_SETTINGS, LabelV1::Result, results);
     for (file, other, own) in [(a, b, before), (b, a, after)] {
@@ -100,6 +118,23 @@ pub(crate) fn diff_answer(
         summary.rows.iter().map(change_table_row).collect(),
         MAX_TABLE_ROWS,
     );
+    let has_redo = estates
+        .iter()
+        .flat_map(|(_, estate)| estate.replicas.iter())
+        .any(|one| one.redo_time > Some(Millis::ZERO));
+    if has_redo
+        && summary.rows.iter().any(|row| matches!(row.compared_values[0], ComparedValue::OutageTime(_)))
+    {
+        answer
+            .add(Statement::new(LabelV1::Note, "the times in the table leave out the redo after a failover"));
+    }
+    if gravest == Gravity::Harm {
+        answer.suggest(
+            Priority::Advice,
+            "see the problems and their fixes",
+            format!("report {}", quote_argument(b)),
+        );
+    }
     if summary.worse_case_count > 0 {
         answer.add(Statement::to_do("check the rows marked worse before you make this change"));
     } else if answer.tone() == ToneV1::Unknown && knows_less {
@@ -121,7 +156,11 @@ fn only_in(file: &str, gaps: &[ReplicaGaps]) -> Vec<String> {
     gaps.iter().map(|gaps| format!("only in {file}, {}", describe_replica_gaps(gaps))).collect()
 }
 
-fn describe_objections(input: Option<&(String, Box<Estate>)>, own: &Exclusive) -> Vec<String> {
+fn describe_objections(
+    input: Option<&(String, Box<Estate>)>,
+    own: &Exclusive,
+    selects: fn(&ExclusiveObjection) -> bool,
+) -> Vec<String> {
     let Some((file, estate)) = input else { return Vec::new() };
     let describe = |one: &ExclusiveObjection| {
         let why = describe_objection(estate, &one.objection);
@@ -131,7 +170,39 @@ fn describe_objections(input: Option<&(String, Box<Estate>)>, own: &Exclusive) -
             format_node(estate, one.node)
         )
     };
-    own.objections.iter().map(describe).collect()
+    own.objections.iter().filter(|one| selects(one)).map(describe).collect()
+}
+
+fn describe_failovers(summary: &ComparisonSummary) -> Option<String> {
+    let moves = summary
+        .failovers
+        .iter()
+        .map(|(role, node)| format!("{} to {}", quoted_name(role), display_host(node)));
+    (!summary.failovers.is_empty()).then(|| format!("moved to an equal partner: {}", join_list(moves, "and")))
+}
+
+/// Describes the redo times that differ by more than two measurements do. Above its limit, a redo is an objection.
+fn describe_redo(estates: &[(String, Box<Estate>)]) -> Vec<String> {
+    let [(_, before), (file, after)] = estates else { return Vec::new() };
+    let mut clauses = Vec::new();
+    for replica in after.replicas.iter() {
+        let group = &after.resources[replica.availability_group].name;
+        let twin = before.replicas.iter().find(|one| {
+            same_name(&one.server_name, &replica.server_name)
+                && same_name(&before.resources[one.availability_group].name, group)
+        });
+        if let Some((old, new)) = twin.and_then(|twin| twin.redo_time).zip(replica.redo_time)
+            && old.0.abs_diff(new.0) > REDO_TOLERANCE.0
+        {
+            let [old, new] = [old, new].map(display_duration);
+            let target = display_host(&replica.server_name);
+            clauses.push(format!(
+                "in {file}, a failover of {} to {target} needs {new} of redo instead of {old}",
+                quoted_name(group)
+            ));
+        }
+    }
+    clauses
 }
 
 fn name_fact(fact: ReplicaFact) -> String {

@@ -19,7 +19,7 @@ use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
-use crate::json::parts::LabelV1;
+use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::plan::{PlanV1, WarningWeight};
 use crate::text::phrases::{quote_argument, quoted_name};
 
@@ -121,7 +121,10 @@ pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
             plan.unsimulated_steps_notice().map(|clause| Statement::new(LabelV1::Caution, clause));
         doubts.chain(tasks).chain(unsimulated).map(|one| one.introduced_by("from the patch plan: ")).collect()
     } else {
-        let blockers = plan.gate.reasons.iter().map(|reason| reason.to_statement(LabelV1::Warning));
+        // Where the run itself shows no harm, these are the reason for a no.
+        let is_reason = answer.tone() == ToneV1::Bad && !answer.has_label(LabelV1::Problem);
+        let label = if is_reason { LabelV1::Problem } else { LabelV1::Warning };
+        let blockers = plan.gate.reasons.iter().map(|reason| reason.to_statement(label));
         blockers.map(|one| one.introduced_by("the patch plan is blocked: ")).collect()
     };
     answer.add_first(MAX_REASONS, reasons.into_iter().map(|reason| vec![reason]).collect());

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use crate::analysis::difference::knowledge::Exclusive;
+use crate::analysis::difference::partners::AfterFailover;
 use crate::analysis::findings::FindingChanges;
 use crate::analysis::outcome::SimulationResult;
 use crate::analysis::outcome::{Outcome, RunOptions};
@@ -74,38 +75,59 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut both = Vec::new();
     let mut chain_differences = Vec::new();
     let mut exclusive = <[Exclusive; 2]>::default();
-    let comparison = match (read_diff_input(&a, io)?, read_diff_input(&b, io)?) {
-        (DiffInput::Estate(input_a, findings_a), DiffInput::Estate(input_b, findings_b)) => {
-            chain_differences = chains::compare_chains(&input_a, &input_b).0;
-            exclusive = [Exclusive::to(&input_a, &input_b), Exclusive::to(&input_b, &input_a)];
-            finding_changes = FindingChanges::between((&input_a, &findings_a), (&input_b, &findings_b));
-            both = vec![(a.clone(), input_a.clone()), (b.clone(), input_b.clone())];
-            services.extend(
-                input_a
-                    .groups
-                    .ids()
-                    .flat_map(|role| impact::services(&input_a, role))
-                    .map(|one| input_a.resources[one].name.clone()),
-            );
-            changed = settings::differences(io.files.as_ref(), &a, &b);
-            let _progress = ProgressLine::start("trying each fault", io);
-            estates::compare_ignoring(*input_a, *input_b, &finding_changes.excluded_resources)
-                .map_err(|count| too_many_faults_error(&a, count))?
-        }
-        (DiffInput::RunEndStates(input_a), DiffInput::RunEndStates(input_b)) => {
-            runs::compare(input_a, input_b)
-        }
-        (_, DiffInput::RunEndStates(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
-        (DiffInput::RunEndStates(_), _) => return Err(Error::NotOfAKind { estate: b, run: a }),
-        (
-            DiffInput::Estate(input_a, _) | DiffInput::EstateWithoutCluster(input_a),
-            DiffInput::Estate(input_b, _) | DiffInput::EstateWithoutCluster(input_b),
-        ) => return compare_unclustered_estates(args, (a, &input_a), (b, &input_b), io),
-    };
+    let mut failovers = Vec::new();
+    let mut beyond_failovers = None;
+    let comparison =
+        match (read_diff_input(&a, io)?, read_diff_input(&b, io)?) {
+            (DiffInput::Estate(input_a, findings_a), DiffInput::Estate(input_b, findings_b)) => {
+                chain_differences = chains::compare_chains(&input_a, &input_b).0;
+                finding_changes = FindingChanges::between((&input_a, &findings_a), (&input_b, &findings_b));
+                both = vec![(a.clone(), input_a.clone()), (b.clone(), input_b.clone())];
+                services.extend(
+                    input_a
+                        .groups
+                        .ids()
+                        .flat_map(|role| impact::services(&input_a, role))
+                        .map(|one| input_a.resources[one].name.clone()),
+                );
+                changed = settings::differences(io.files.as_ref(), &a, &b);
+                let _progress = ProgressLine::start("trying each fault", io);
+                let moved = AfterFailover::of(&input_a, &input_b);
+                let earlier = moved.as_ref().map_or(&*input_a, |moved| &moved.estate);
+                exclusive = [Exclusive::to(earlier, &input_b), Exclusive::to(&input_b, earlier)];
+                if let Some(AfterFailover { estate, roles }) = moved {
+                    let groups = roles.iter().map(|role| &estate.groups[*role]);
+                    failovers.extend(groups.map(|group| {
+                        (group.name.clone(), estate.cluster.nodes[group.owner_node].name.clone())
+                    }));
+                    beyond_failovers = estates::compare_ignoring(
+                        estate,
+                        (*input_b).clone(),
+                        &finding_changes.excluded_resources,
+                    )
+                    .ok();
+                }
+                estates::compare_ignoring(*input_a, *input_b, &finding_changes.excluded_resources)
+                    .map_err(|count| too_many_faults_error(&a, count))?
+            }
+            (DiffInput::RunEndStates(input_a), DiffInput::RunEndStates(input_b)) => {
+                runs::compare(input_a, input_b)
+            }
+            (_, DiffInput::RunEndStates(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
+            (DiffInput::RunEndStates(_), _) => return Err(Error::NotOfAKind { estate: b, run: a }),
+            (
+                DiffInput::Estate(input_a, _) | DiffInput::EstateWithoutCluster(input_a),
+                DiffInput::Estate(input_b, _) | DiffInput::EstateWithoutCluster(input_b),
+            ) => return compare_unclustered_estates(args, (a, &input_a), (b, &input_b), io),
+        };
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
     }
-    let summary = ComparisonSummary::from_comparison(&comparison, &|name| services.contains(name));
+    let judged = beyond_failovers.as_ref().unwrap_or(&comparison);
+    let summary = ComparisonSummary {
+        failovers,
+        ..ComparisonSummary::from_comparison(judged, &|name| services.contains(name))
+    };
     let result = DiffV1 {
         settings: changed.into_iter().map(Into::into).collect(),
         chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),

@@ -5,12 +5,13 @@ use std::path::PathBuf;
 
 use crate::analysis::findings;
 use crate::analysis::recovery::WaysOut;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::Verb;
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
-use callboard_sim::verdict::SettingInfluence;
 use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
+use callboard_sim::verdict::{SettingInfluence, Verdict};
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
@@ -258,9 +259,11 @@ fn plan_patch(name: &str, assessment: &mut Assessment, io: &Io<'_>) -> Option<Pl
             assessment.unknown_settings.retain(|known| known.object_and_key != fact.object_and_key);
             assessment.unknown_settings.push(*fact);
         }
+    } else if plan.safety_gate.blocks_for_harm() && assessment.verdict < Verdict::Unknown {
+        assessment.verdict = Verdict::No;
     }
     let origin = PlanInputsV1::for_patch_night(&current);
-    Some(PlanV1::from_plan(&plan, origin, crate::answer::phrases::wording::describe_promise))
+    Some(PlanV1::from_plan(&plan, origin, PLAN_WORDING))
 }
 
 /// Examines the estate as it is stated. The report of a what-if is of the estate after its steps.

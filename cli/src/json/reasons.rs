@@ -79,6 +79,8 @@ pub enum VerdictReasonKind {
     NotWorking,
     /// A failover to a newer release of SQL Server upgrades the databases for good. That takes no fixed time.
     DatabasesUpgraded,
+    /// A planned change takes a role to a node that is not ready for it. `detail` says why, such as `redo`.
+    TargetNotReady,
 }
 
 impl VerdictReasonV1 {
@@ -163,6 +165,13 @@ impl VerdictReasonV1 {
                 ChainBroken,
                 Some(change.outcome_after_failover.verdict.name()),
                 &Vec::from_iter([role_id_to_object(change.moved_roles[0])].into_iter().chain(owner)),
+            );
+        }
+        for met in effects.harmful_objections() {
+            add(
+                TargetNotReady,
+                Some(met.objection.meaning().keyword),
+                &[role_id_to_object(met.role), node_id_to_object(met.node)],
             );
         }
         for upgrade in &effects.availability_group_effects.upgraded_databases {

@@ -7,6 +7,7 @@
 pub(crate) mod checklist;
 mod commands;
 pub(crate) mod document;
+pub(crate) mod export_age;
 pub(crate) mod harms;
 pub(crate) mod outcome;
 pub(crate) mod planner;

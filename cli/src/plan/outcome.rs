@@ -29,11 +29,15 @@ pub(crate) fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {
 /// role is not enough. `estate` is the model of the checkup that found the problems.
 pub(crate) fn split_by_blocking(plan: &Plan, estate: &Estate, problems: Vec<Problem>) -> [Vec<Problem>; 2] {
     let blockers = &plan.safety_gate.overridable_blockers;
-    let harms = simulate_refused_patch(plan);
+    let of_moves = plan
+        .assessed_moves
+        .iter()
+        .map(|one| RunHarms::new(one.cluster.estate(), &one.assessment, one.cluster.simulation().world()));
+    let runs: Vec<RunHarms> = of_moves.chain(simulate_refused_patch(plan)).collect();
     let (blocking, others) = problems.into_iter().partition(|problem| {
         let explains_any = |symptom| blockers.iter().any(|blocker| explains(plan, estate, symptom, blocker));
-        let involvement = harms.as_ref().map(|harms| harms.involvement(estate, problem));
-        matches!(involvement, Some(Involvement::Cause(_))) || problem.symptoms.iter().any(explains_any)
+        runs.iter().any(|harms| matches!(harms.involvement(estate, problem), Involvement::Cause(_)))
+            || problem.symptoms.iter().any(explains_any)
     });
     [blocking, others]
 }
@@ -41,7 +45,11 @@ pub(crate) fn split_by_blocking(plan: &Plan, estate: &Estate, problems: Vec<Prob
 /// A refused step gives its reason only as text, so this finds the mechanism as `what-if patch` does.
 fn simulate_refused_patch(plan: &Plan) -> Option<RunHarms> {
     let mut blockers = plan.safety_gate.hard_blockers.iter();
-    if !plan.is_patch_night() || !blockers.any(|one| matches!(one, HardPlanBlocker::StepRefused { .. })) {
+    if !plan.is_patch_night()
+        || !blockers.any(|one| {
+            matches!(one, HardPlanBlocker::StepRefused { .. } | HardPlanBlocker::MoveRefused { .. })
+        })
+    {
         return None;
     }
     let start = &plan.initial_cluster;
@@ -68,7 +76,9 @@ fn explains(plan: &Plan, estate: &Estate, symptom: &Symptom, blocker: &Overridab
     );
     let keeps_offline = matches!(symptom, Symptom::Harm(_, Consequence { damage: Damage::Outage(_), .. }));
     match blocker {
-        OverridableBlocker::QuorumLost { .. } => victim == Some(HarmedObject::Cluster),
+        OverridableBlocker::QuorumLost { .. } | OverridableBlocker::QuorumLeftToChance { .. } => {
+            victim == Some(HarmedObject::Cluster)
+        }
         OverridableBlocker::WrongConfiguration { resource, .. } => misconfigures && hits(resource),
         OverridableBlocker::BadOwner(owner) => match owner.problem {
             ProblemAfterMove::WrongConfiguration => misconfigures && hits(&owner.resource),

@@ -1,10 +1,11 @@
 //! The date and origin of the facts on a page, by which a reader tells a stale page from a fresh one.
 
 use callboard_sim::model::estate::Estate;
-use jiff::Timestamp;
 use jiff::tz::Offset;
 use schemars::JsonSchema;
 use serde::Serialize;
+
+use crate::plan::export_age::{Reading, readings};
 
 /// When and where the facts of an estate were read from its cluster.
 #[derive(Serialize, JsonSchema)]
@@ -20,12 +21,9 @@ pub(super) struct SourceV1 {
 impl SourceV1 {
     /// Returns `None` if no node or replica has a `read-at` that is a time.
     pub(super) fn of(estate: &Estate) -> Option<SourceV1> {
-        let of_nodes = estate.cluster.nodes.iter().map(|node| (&node.name, &node.read_at));
-        let of_replicas = estate.replicas.iter().map(|replica| (&replica.server_name, &replica.read_at));
         let mut days = Vec::new();
         let mut nodes = Vec::new();
-        for (name, time) in of_nodes.chain(of_replicas) {
-            let Some(time) = time.as_ref().and_then(|time| time.parse::<Timestamp>().ok()) else { continue };
+        for Reading { server: name, time } in readings(estate) {
             days.push(Offset::UTC.to_datetime(time).date());
             let host = name.split('\\').next().unwrap_or(name).to_owned();
             if !nodes.contains(&host) {

@@ -31,9 +31,7 @@ pub(crate) fn describe_objection(estate: &Estate, objection: &Objection) -> Stri
         Objection::Unread(_, key) => format!("`{key}` was not collected"),
         Objection::Unfit(_, why) => why.to_string(),
         Objection::ManualFailover => "manual failover only".to_owned(),
-        Objection::Flaw(resource, flaw)
-            if flaw.kind.stops_start() && estate.resources[*resource].is_availability_group() =>
-        {
+        Objection::NoRestart(flaw) => {
             format!("SQL Server would not restart: {}", describe_flaw(estate, flaw))
         }
         Objection::Flaw(_, flaw) => describe_flaw(estate, flaw),
@@ -61,5 +59,25 @@ pub(crate) fn describe_objection(estate: &Estate, objection: &Objection) -> Stri
         Objection::StaysOffline => "the role stays offline when its owner node fails".to_owned(),
         Objection::WrongConfiguration(service) => format!("{} loads the wrong configuration", name(*service)),
         Objection::ClientsRefused => "authentication through the role breaks at a failover".to_owned(),
+    }
+}
+
+/// Describes an objection as a clause that names its node.
+pub(crate) fn describe_objection_on(estate: &Estate, node: NodeId, objection: &Objection) -> String {
+    let clause = describe_objection(estate, objection);
+    if objection.flaw().is_some() { clause } else { format!("{clause} on {}", node_name(estate, node)) }
+}
+
+/// Returns the imperative clause that removes an objection.
+pub(crate) fn describe_remedy(estate: &Estate, node: NodeId, objection: &Objection) -> String {
+    let node = node_name(estate, node);
+    match objection {
+        Objection::Flaw(_, flaw) | Objection::NoRestart(flaw) => describe_fix(estate, flaw),
+        Objection::LongRedo(_) => format!("let the redo queue of {node} drain, and import again"),
+        Objection::NoService(_) => {
+            format!("install or enable the service on {node}, or remove {node} from the possible owners")
+        }
+        // A simulated move shows the others, with advice of its own.
+        _ => format!("set {node} up like the role's owner node"),
     }
 }

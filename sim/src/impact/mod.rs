@@ -2,6 +2,8 @@
 
 mod aftermath;
 mod coordinators;
+#[doc(hidden)]
+mod objection;
 mod overload;
 #[doc(hidden)]
 pub mod readiness;

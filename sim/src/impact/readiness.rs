@@ -1,15 +1,15 @@
 //! Whether one node can take one role over. It collects what the model and the decisions know, so that every
 //! command gets the same result.
 
+pub use super::objection::{ConditionState, Gravity, Listing, Meaning, Objection, Occasion};
 use super::roles::services;
 use super::side_effects::Gap;
 use crate::decisions::availability::AvailabilityGroupView;
-use crate::decisions::availability::fitness::Unfitness;
 use crate::decisions::placement::possible_owners;
 use crate::model::assumptions::Assumption;
 use crate::model::availability_group::{ReplicaInstance, SynchronizationState};
 use crate::model::estate::Estate;
-use crate::model::flaw::{Flaw, FlawEffect, TakeoverCondition};
+use crate::model::flaw::TakeoverCondition;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
@@ -18,88 +18,46 @@ use crate::model::service::StartType;
 use crate::model::time::Millis;
 use crate::world::World;
 
-/// The state of one condition, from the best to the worst.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum ConditionState {
-    NotApplicable,
-    Passed,
-    /// The input never covered it.
-    NotChecked,
-    /// It holds only with a limit that is part of the design, such as a manual failover.
-    Limited,
-    /// It has failed in a way that changes no verdict.
-    Warning,
-    Unknown,
-    Failed,
-}
-
-/// The reason why a condition has not passed.
+/// An objection that a role meets on a node, and that the simulation does not show by itself.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Objection {
-    NodeDown,
-    NodePaused,
-    NotPossibleOwner,
-    NoAddress,
-    /// The estate lists this key, which decides the condition, as unknown.
-    Unread(TakeoverCondition, &'static str),
-    Unfit(ReplicaId, Unfitness),
-    ManualFailover,
-    Flaw(ResourceId, Flaw),
-    /// The service of this Generic Service resource is missing or disabled.
-    NoService(ResourceId),
-    NotSynchronized,
-    Asynchronous,
-    /// The redo of a synchronous replica takes longer than the assumption `tolerable-redo`.
-    LongRedo(Millis),
-    Gaps(Vec<Gap>),
-    JobsDisabled(Vec<Gap>),
-    OtherDifferences(Vec<Gap>),
-    OutOfReach,
-    NoListener,
-    DirectClients,
-    OtherListenerAccount,
-    /// The databases are upgraded there, and cannot fail back.
-    NewerVersion,
-    // Only a simulated failover shows the rest.
-    NoQuorum,
-    StaysOffline,
-    WrongConfiguration(ResourceId),
-    ClientsRefused,
+pub struct MetObjection {
+    pub role: GroupId,
+    pub node: NodeId,
+    pub objection: Objection,
+    pub gravity: Gravity,
 }
 
-impl Objection {
-    pub fn judge(&self) -> (TakeoverCondition, ConditionState) {
-        use ConditionState::{Failed, Limited, Unknown, Warning};
-        use TakeoverCondition::{ClientsConnect, HasData, MayRun, Starts, StaysProtected, Works};
-        match self {
-            Objection::NodeDown
-            | Objection::NodePaused
-            | Objection::NotPossibleOwner
-            | Objection::NoAddress
-            | Objection::Unfit(..)
-            | Objection::NoQuorum
-            | Objection::StaysOffline => (MayRun, Failed),
-            Objection::ManualFailover => (MayRun, Limited),
-            Objection::Unread(condition, _) => (*condition, Unknown),
-            Objection::Flaw(_, flaw) => {
-                let info = flaw.kind.info();
-                let state = match info.effect {
-                    FlawEffect::StopsStart => Failed,
-                    FlawEffect::Doubt => Unknown,
-                    FlawEffect::Warning => Warning,
-                };
-                (info.condition, state)
+impl MetObjection {
+    /// Lists what a role meets on a node. `world` is the state before the occasion.
+    pub fn find(
+        estate: &Estate,
+        world: &World,
+        role: GroupId,
+        node: NodeId,
+        occasion: Occasion,
+    ) -> Vec<MetObjection> {
+        let mut all = Vec::new();
+        for objection in Readiness::of(estate, world, role, node).objections {
+            let meaning = objection.meaning();
+            let gravity = meaning.on(occasion);
+            // A move takes nothing from a service that is down already.
+            let is_down =
+                matches!(objection, Objection::NoService(service) if !world.serving(estate, service));
+            if !meaning.is_simulated && gravity > Gravity::Irrelevant && !is_down {
+                all.push(MetObjection { role, node, objection, gravity });
             }
-            Objection::NoService(_) => (Starts, Failed),
-            Objection::NotSynchronized | Objection::LongRedo(_) => (HasData, Failed),
-            Objection::Asynchronous => (HasData, Limited),
-            Objection::Gaps(_) | Objection::WrongConfiguration(_) => (Works, Failed),
-            Objection::JobsDisabled(_) | Objection::OtherDifferences(_) => (Works, Warning),
-            Objection::OutOfReach | Objection::ClientsRefused => (ClientsConnect, Failed),
-            Objection::NoListener | Objection::DirectClients => (ClientsConnect, Warning),
-            Objection::OtherListenerAccount => (ClientsConnect, Unknown),
-            Objection::NewerVersion => (StaysProtected, Warning),
         }
+        all
+    }
+
+    /// Lists what the replicas on a node meet when it restarts.
+    pub fn on_restart(estate: &Estate, world: &World, node: NodeId) -> Vec<MetObjection> {
+        let groups = estate
+            .availability_groups
+            .iter()
+            .filter(|group| estate.replica_able_to_run_on(group, node).is_some());
+        let roles = groups.map(|group| estate.resources[group.resource].group);
+        roles.flat_map(|role| MetObjection::find(estate, world, role, node, Occasion::Restart)).collect()
     }
 }
 
@@ -127,8 +85,14 @@ impl Readiness {
     }
 
     pub fn of(estate: &Estate, world: &World, role: GroupId, node: NodeId) -> Readiness {
-        let flaws = estate.flaws_of(role).filter(|(_, flaw)| flaw.node == node);
-        let objections = flaws.map(|(resource, flaw)| Objection::Flaw(resource, flaw.clone())).collect();
+        let mut objections = Vec::new();
+        for (resource, flaw) in estate.flaws_of(role).filter(|(_, flaw)| flaw.node == node) {
+            if flaw.kind.stops_start() && estate.resources[resource].is_availability_group() {
+                objections.push(Objection::NoRestart(flaw.clone()));
+            } else {
+                objections.push(Objection::Flaw(resource, flaw.clone()));
+            }
+        }
         let mut result = Readiness { role, node, objections, evidence: [ConditionState::NotApplicable; 6] };
         result.cover(TakeoverCondition::MayRun, true);
         result.object_if(!world.is_alive(node), Objection::NodeDown);
@@ -254,8 +218,7 @@ impl Readiness {
         self.object_if(group.lacks_listener, Objection::NoListener);
         let has_direct_clients = group.direct_clients.iter().any(|one| one.connects_to == view.primary());
         self.object_if(has_direct_clients, Objection::DirectClients);
-        let accounts = replica.listener_account.zip(primary.listener_account);
-        self.object_if(accounts.is_some_and(|(own, other)| own != other), Objection::OtherListenerAccount);
+        self.object_if(changes_listener_account(estate, view.primary(), id), Objection::OtherListenerAccount);
         self.cover(
             TakeoverCondition::StaysProtected,
             replica.has_backup_job && replica.product_version.is_some(),
@@ -290,4 +253,13 @@ pub(crate) fn has_address_on(estate: &Estate, role: GroupId, node: NodeId) -> bo
 pub(crate) fn long_redo(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Option<Millis> {
     let limit = view.estate.assumptions.time(Assumption::TolerableRedo);
     view.estate.replicas[replica].redo_time.filter(|time| *time > limit && view.is_synchronous(replica))
+}
+
+/// Returns whether a failover takes the listener to another account than the one with its SPN (`ag:AG-80`).
+/// Where the estate states calls to the role, they are simulated instead.
+pub(crate) fn changes_listener_account(estate: &Estate, from: ReplicaId, to: ReplicaId) -> bool {
+    let (from, to) = (&estate.replicas[from], &estate.replicas[to]);
+    let role = estate.resources[from.availability_group].group;
+    from.listener_account.zip(to.listener_account).is_some_and(|(a, b)| a != b)
+        && estate.call_graph.service_roles().all(|called| called != role)
 }

@@ -3,6 +3,8 @@
 //! It is derived from two states alone, so that a what-if and each step of a plan get the same result. The
 //! states can have different estates, so replicas are named, not numbered.
 
+use std::collections::BTreeSet;
+
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::duties::ReadRoute;
 use crate::model::estate::Estate;
@@ -34,6 +36,17 @@ impl Gap {
     pub fn cdc_job(&self) -> Option<CdcJob<'_>> {
         let must_be_created = self.kind == ServerObjectKind::Job && self.difference != Difference::Disabled;
         CdcJob::named(&self.name).filter(|_| must_be_created)
+    }
+
+    /// Returns those of `gaps` that `known` does not have on the same replica.
+    #[doc(hidden)]
+    pub fn not_among(gaps: &[Gap], known: &[Gap]) -> Vec<Gap> {
+        let known: BTreeSet<_> = known.iter().map(Gap::identity).collect();
+        gaps.iter().filter(|gap| !known.contains(&gap.identity())).cloned().collect()
+    }
+
+    fn identity(&self) -> (ServerObjectKind, String, String) {
+        (self.kind, self.name.to_lowercase(), self.replica.to_lowercase())
     }
 
     /// Lists the gaps of a replica that have this cost.

@@ -147,6 +147,22 @@ impl Replica {
         let by_default = || assumptions.has(assumed::SystemPermissions::Granted);
         self.missing_permissions.as_ref().map_or_else(by_default, Vec::is_empty)
     }
+
+    /// Words why a replica that is simulated as suspended gets no data. One that is stated as NOT SYNCHRONIZING may
+    /// as well be disconnected or lack a database, and resuming it would not help.
+    #[doc(hidden)]
+    pub fn why_without_data(&self, name: &str) -> String {
+        let has_no_stated_cause = self.synchronization_state == SynchronizationState::NotSynchronizing
+            && self.suspended_databases.is_empty();
+        match &self.missing_databases[..] {
+            [only] => format!("{name} has not joined the database {only}"),
+            [first, others @ ..] => {
+                format!("{name} has not joined the database {first} and {} more", others.len())
+            }
+            [] if has_no_stated_cause => format!("{name} is NOT SYNCHRONIZING"),
+            [] => format!("data movement to {name} is suspended"),
+        }
+    }
 }
 
 /// The instance of SQL Server that hosts a replica.

@@ -3,6 +3,7 @@
 
 use super::missing_evidence::MissingEvidence;
 use crate::decisions::availability::AvailabilityGroupView;
+use crate::impact::readiness::changes_listener_account;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::flaw::FlawEffect;
@@ -19,7 +20,7 @@ pub(super) fn between(estate: &Estate, before: &World, after: &World) -> Vec<Mis
             intruder(earlier, now).map(|one| MissingEvidence::ReplicasShareNode(one, now.replica_node(one))),
         );
         let (from, to) = (earlier.primary(), now.primary());
-        if changes_account(estate, from, to) {
+        if changes_listener_account(estate, from, to) {
             doubts.push(MissingEvidence::ListenerAccountChanges { from, to, node: now.replica_node(to) });
         }
     }
@@ -48,7 +49,7 @@ pub(super) fn roles(estate: &Estate) -> impl Iterator<Item = GroupId> {
         };
         let instances =
             pairs().filter(overlaps).filter_map(|(one, _)| instance_with_read_owners(estate, one));
-        let has_accounts = pairs().any(|(from, to)| changes_account(estate, from, to));
+        let has_accounts = pairs().any(|(from, to)| changes_listener_account(estate, from, to));
         instances.chain(has_accounts.then_some(group.resource)).collect::<Vec<_>>()
     };
     let flawed = estate.resources.ids().filter(|one| {
@@ -72,13 +73,4 @@ fn intruder(earlier: AvailabilityGroupView<'_>, now: AvailabilityGroupView<'_>) 
 fn instance_with_read_owners(estate: &Estate, replica: ReplicaId) -> Option<ResourceId> {
     let ReplicaInstance::Clustered(instance) = estate.replicas[replica].instance else { return None };
     (!estate.is_unknown(Object::Resource(instance), "possible-owners")).then_some(instance)
-}
-
-/// Returns whether a failover takes the listener to another account than the one with its SPN (`ag:AG-80`).
-/// Where the estate states calls to the role, they are simulated instead.
-fn changes_account(estate: &Estate, from: ReplicaId, to: ReplicaId) -> bool {
-    let (from, to) = (&estate.replicas[from], &estate.replicas[to]);
-    let role = estate.resources[from.availability_group].group;
-    from.listener_account.zip(to.listener_account).is_some_and(|(a, b)| a != b)
-        && estate.call_graph.service_roles().all(|called| called != role)
 }

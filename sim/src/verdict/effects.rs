@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::arrivals;
 use super::availability::AvailabilityGroupEffects;
 use super::causes::{self, OfflineCause};
 use super::completed_run::{CompletedRun, leaves_owner_node};
@@ -14,11 +15,11 @@ use crate::decisions::clients::{self, Answer};
 use crate::decisions::ssis;
 use crate::engine::due::{self, UpcomingEvent};
 use crate::history::record::RecordKind;
+use crate::impact::readiness::{Gravity, MetObjection};
 use crate::impact::{self, RoleImpact, RunConsequences};
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::effect::SettingEffect;
 use crate::model::estate::Estate;
-use crate::model::flaw::{Flaw, FlawEffect};
 use crate::model::ids::{ClientId, GroupId, NodeSet, ResourceId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
@@ -61,9 +62,9 @@ pub struct RunEffects {
     /// The chains of service calls that worked before the run and are broken or unknown at its end, the
     /// broken ones first.
     pub regressed_call_chains: Vec<ChainRegression>,
-    /// The flaws that roles have on the nodes to which the run takes them.
+    /// The objections to the nodes that the run takes roles to or restarts, beyond those that it shows itself.
     #[doc(hidden)]
-    pub flaws: Vec<(ResourceId, Flaw)>,
+    pub objections: Vec<MetObjection>,
 }
 
 /// A role that is offline at the end of a run.
@@ -100,6 +101,22 @@ pub enum HarmedObject {
     Client(ClientId),
     /// A failed command that concerns no single role.
     FailedCommand,
+}
+
+/// The way in which a run harms an object.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum HarmKind {
+    ClusterStops,
+    /// One of [`RunEffects::objections`].
+    Objection,
+    RoleOffline,
+    CommandFails,
+    DataLoss,
+    WrongConfiguration,
+    NotWorking,
+    ChainBreaks,
+    ClientRefused,
 }
 
 impl RunEffects {
@@ -143,7 +160,7 @@ impl RunEffects {
             pending_failbacks: pending_failbacks(run),
             availability_group_effects: AvailabilityGroupEffects::from_run(run, states),
             missing_evidence: Vec::new(),
-            flaws: Vec::new(),
+            objections: arrivals::find_objections(run, &aftermath, states),
             interrupted_roles: roles,
             lasting_consequences: aftermath,
         };
@@ -152,7 +169,6 @@ impl RunEffects {
             .sort_by_key(|change| !change.outcome_after_failover.verdict.is_broken());
         effects.roles_left_offline.sort_by_key(|lost| lost.recovers_at.is_some());
         effects.new_client_refusals = effects.find_new_client_refusals(run);
-        effects.flaws = effects.find_flaws(run);
         effects.missing_evidence = effects.find_missing_evidence(run, states, suspects);
         effects
     }
@@ -201,6 +217,7 @@ impl RunEffects {
         let side_effects = self.availability_group_effects.side_effects.iter();
         own.availability_group_effects.side_effects =
             side_effects.filter(|one| is_own(one.availability_group)).cloned().collect();
+        own.objections.extend(self.objections.iter().filter(|one| one.role == role).cloned());
         own.failed_starts.extend(self.failed_starts.iter().filter(|one| is_own(one.resource)));
         own.lasting_consequences
             .wrong_starts
@@ -222,45 +239,56 @@ impl RunEffects {
 
     /// Returns the objects that the run harms. The set is empty exactly if the run ends well.
     pub fn harmed_objects(&self, estate: &Estate) -> BTreeSet<HarmedObject> {
-        let of_resource = |resource: ResourceId| HarmedObject::Role(estate.resources[resource].group);
-        let refusals = self
-            .new_client_refusals
-            .iter()
-            .chain(&self.client_request_answers)
-            .filter(|one| one.verdict.is_refusal());
-        let mut harms: BTreeSet<HarmedObject> =
-            self.roles_left_offline.iter().map(|lost| HarmedObject::Role(lost.impact.role)).collect();
+        self.harms(estate).into_iter().map(|(_, victim)| victim).collect()
+    }
+
+    /// Returns each harm of the run with its victim.
+    #[doc(hidden)]
+    pub fn harms(&self, estate: &Estate) -> BTreeSet<(HarmKind, HarmedObject)> {
+        use HarmedObject::{Client, Cluster, CommittedData, Role};
+        let groups = &self.availability_group_effects;
+        let mut harms = BTreeSet::new();
+        if self.cluster_stop == Some(ClusterStop::StillDownAtEnd) {
+            harms.insert((HarmKind::ClusterStops, Cluster));
+        }
+        harms.extend(self.harmful_objections().map(|one| (HarmKind::Objection, Role(one.role))));
         harms.extend(
-            (self.cluster_stop == Some(ClusterStop::StillDownAtEnd)).then_some(HarmedObject::Cluster),
+            self.roles_left_offline.iter().map(|lost| (HarmKind::RoleOffline, Role(lost.impact.role))),
         );
-        harms.extend(self.lasting_consequences.wrong_starts.keys().copied().map(of_resource));
-        harms.extend(self.availability_group_effects.groups_not_working().map(of_resource));
-        harms.extend(self.failed_commands.iter().map(|order| object_harmed_by(estate, order)));
-        let losses = self.availability_group_effects.failovers_with_data_loss();
-        harms.extend(
-            losses.map(|one| HarmedObject::CommittedData(estate.resources[one.availability_group].group)),
-        );
-        harms.extend(
-            self.broken_call_chains().flat_map(|change| &change.moved_roles).copied().map(HarmedObject::Role),
-        );
-        harms.extend(refusals.map(|answer| HarmedObject::Client(answer.client)));
+        for command in &self.failed_commands {
+            harms.insert((HarmKind::CommandFails, object_harmed_by(estate, command)));
+        }
+        for failover in groups.failovers_with_data_loss() {
+            harms.insert((
+                HarmKind::DataLoss,
+                CommittedData(estate.resources[failover.availability_group].group),
+            ));
+        }
+        for service in self.lasting_consequences.wrong_starts.keys() {
+            harms.insert((HarmKind::WrongConfiguration, Role(estate.resources[*service].group)));
+        }
+        for group in groups.groups_not_working() {
+            harms.insert((HarmKind::NotWorking, Role(estate.resources[group].group)));
+        }
+        for role in self.broken_call_chains().flat_map(|change| &change.moved_roles) {
+            harms.insert((HarmKind::ChainBreaks, Role(*role)));
+        }
+        let answers = self.new_client_refusals.iter().chain(&self.client_request_answers);
+        for answer in answers.filter(|one| one.verdict.is_refusal()) {
+            harms.insert((HarmKind::ClientRefused, Client(answer.client)));
+        }
         harms
+    }
+
+    #[doc(hidden)]
+    pub fn harmful_objections(&self) -> impl Iterator<Item = &MetObjection> {
+        self.objections.iter().filter(|one| one.gravity == Gravity::Harm)
     }
 
     /// Returns the nodes on which a role starts, other than the one that owned it before.
     pub fn new_owners(&self, before: &World, role: GroupId) -> NodeSet {
         let owners = self.lasting_consequences.owners.get(&role).copied().unwrap_or(NodeSet::EMPTY);
         owners.difference(NodeSet::of(before.groups[role].owner))
-    }
-
-    fn find_flaws(&self, run: &CompletedRun<'_>) -> Vec<(ResourceId, Flaw)> {
-        let mut all = Vec::new();
-        for &role in self.lasting_consequences.owners.keys() {
-            let is_met = |flaw: &Flaw| self.new_owners(run.initial_world(), role).contains(flaw.node);
-            let met = run.estate().flaws_of(role).filter(|(_, flaw)| is_met(flaw));
-            all.extend(met.map(|(resource, flaw)| (resource, flaw.clone())));
-        }
-        all
     }
 
     fn find_new_client_refusals(&self, run: &CompletedRun<'_>) -> Vec<Answer> {
@@ -310,9 +338,10 @@ impl RunEffects {
                 self.new_owners(run.initial_world(), *role).iter().next()?,
             ))
         }));
-        let doubtful = self.flaws.iter().filter(|(_, flaw)| flaw.kind.info().effect == FlawEffect::Doubt);
-        all.extend(doubtful.map(|(resource, flaw)| {
-            MissingEvidence::DoubtfulFlaw(estate.resources[*resource].group, flaw.node, flaw.kind)
+        let doubtful = self.objections.iter().filter(|one| one.gravity == Gravity::Doubt);
+        all.extend(doubtful.map(|one| match one.objection.flaw() {
+            Some(flaw) => MissingEvidence::DoubtfulFlaw(one.role, one.node, flaw.kind),
+            None => MissingEvidence::RoleMayFailOnNode(one.role, one.node),
         }));
         let reached = states.iter().chain([run.final_world()]);
         all.extend(reached.flat_map(|state| doubts::between(estate, run.initial_world(), state)));

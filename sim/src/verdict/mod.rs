@@ -8,6 +8,7 @@
 //! The modules are layers, whose order is listed in the test suite `layers`.
 
 mod absences;
+mod arrivals;
 mod assessment;
 pub mod availability;
 mod causes;
@@ -33,6 +34,8 @@ pub use absences::{Absence, ReplicaAbsence};
 pub use assessment::{Assessment, AssessmentOptions, CiFailureConditions, DecidingRandomChoice, Verdict};
 pub use causes::OfflineCause;
 pub use chain_sweep::{CallChainBreak, CallChainSweep};
+#[doc(hidden)]
+pub use effects::HarmKind;
 pub use effects::{ClusterStop, HarmedObject, OfflineRole, RunEffects};
 pub use failures::{CommandFailure, ResourceFailure};
 pub use missing_evidence::{MissingEvidence, roles_without_resources};

@@ -24,6 +24,7 @@ const SIM: &[&str] = &[
     "verdict/next_failure",
     "verdict/trial",
     "verdict/effects",
+    "verdict/arrivals",
     "verdict/orders",
     "verdict/causes",
     "verdict/availability",

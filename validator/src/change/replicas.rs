@@ -252,20 +252,26 @@ impl LiveCluster {
     ) -> Result<ClusterDescription, Refusal> {
         let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
         let (availability_group, node) = (view.group.resource, view.replica_node(replica));
-        let state = *view.world.replica(replica);
+        // The mode of the primary counts for each of its secondaries.
+        let secondaries = view
+            .secondaries()
+            .filter(|one| replica == view.primary() && view.world.replica(*one).modes.is_synchronous());
+        let affected = secondaries
+            .chain([replica])
+            .map(|one| (view.estate.replicas[one].server_name.clone(), *view.world.replica(one)));
+        let affected: Vec<_> = affected.filter(|(_, state)| !state.is_suspended).collect();
         self.start_action(&Action::ModifyReplica { availability_group, node, change })?;
         let (mut next, (key, value)) = (self.snapshot(), change.key_and_value());
         next.set_replica_value(&work.availability_group, &work.replica, key, json!(value));
         // A stated SYNCHRONIZING is normal for an asynchronous replica, but marks a synchronous one as
         // lagging for good.
-        if let ModeChange::Availability(mode) = change
-            && !state.is_suspended
-        {
+        let ModeChange::Availability(mode) = change else { return Ok(next) };
+        for (server, state) in affected {
             let stays_behind = state.never_synchronizes && mode == AvailabilityMode::SynchronousCommit;
             let stated = stays_behind.then_some(SynchronizationState::Synchronizing.name());
             next.set_replica_value(
                 &work.availability_group,
-                &work.replica,
+                &server,
                 Key::SynchronizationState.name(),
                 json!(stated),
             );
@@ -277,10 +283,12 @@ impl LiveCluster {
         self.simulate(|simulation| simulation.settle(MAX_CATCH_UP_TIME));
         let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
         if !view.is_replica_up(replica) || !view.has_all_commits(replica) {
-            let why = match view.world.replica(replica) {
-                _ if !view.is_replica_up(replica) => "its instance does not run",
-                state if state.is_suspended => "data movement to it is suspended",
-                _ => "it does not catch up",
+            let why = if !view.is_replica_up(replica) {
+                "its instance does not run".to_owned()
+            } else if view.world.replica(replica).is_suspended {
+                view.estate.replicas[replica].why_without_data(&work.replica)
+            } else {
+                "it does not catch up".to_owned()
             };
             return Err(Refusal(format!("{} never becomes SYNCHRONIZED, because {why}", work.replica)));
         }

@@ -93,7 +93,26 @@ pub enum Setting {
     ApplicationTest,
 }
 
+/// Names a [`Setting::Other`], without an article.
+fn name_other(kind: Kind, name: &str, key: &str) -> String {
+    match (name, key) {
+        (_, "") => format!("{} {name}", kind.display_name()),
+        ("", _) => format!("setting {key}"),
+        _ => format!("setting {key} of the {} {name}", kind.display_name()),
+    }
+}
+
 impl Setting {
+    /// Returns the title of a step in which a person changes the setting.
+    #[doc(hidden)]
+    pub fn manual_step_title(&self) -> String {
+        if let Setting::Other { kind, name, key } = self {
+            format!("Change the {}", name_other(*kind, name, key))
+        } else {
+            self.to_string()
+        }
+    }
+
     /// Returns the [`Setting`] that stands for an estate key of the named cluster object. Do not use it for
     /// keys that have their own enum variant, such as the owner node.
     pub fn from_key(name: &str, key: Key) -> Setting {
@@ -178,11 +197,7 @@ impl fmt::Display for Setting {
             Setting::CloudTaskDone(work) => write!(f, "{work}"),
             Setting::ApplicationTest => f.write_str("Test of the applications"),
             Setting::Update(node) => write!(f, "Update of {node}"),
-            Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.display_name()),
-            Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),
-            Setting::Other { kind, name, key } => {
-                write!(f, "The setting {key} of the {} {name}", kind.display_name())
-            }
+            Setting::Other { kind, name, key } => write!(f, "The {}", name_other(*kind, name, key)),
         }
     }
 }

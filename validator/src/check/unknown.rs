@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::finding::Subject;
 use crate::finding::{Finding, NotChecked, SkipReason};
 use crate::survey::Survey;
 use crate::survey::unknown::EstateTableRef;
@@ -83,7 +84,7 @@ pub(super) fn skip_findings_on_unread_keys(
         let needs = KEYS_NEEDED_BY_RULES.iter().filter(|(.., codes)| codes.contains(&finding.code));
         let mut keys = needs.flat_map(|(keys, scope, _)| keys.iter().map(move |key| (*key, *scope)));
         let lacking = keys.find(|(key, scope)| {
-            anywhere.contains(key) && is_key_unknown_in_scope(survey, &finding.object, key, *scope)
+            anywhere.contains(key) && is_key_unknown_in_scope(survey, finding, key, *scope)
         });
         lacking.inspect(|(key, _)| skip(finding.code, &finding.object, key)).is_none()
     });
@@ -102,9 +103,15 @@ pub(super) fn skip_findings_on_unread_keys(
 
 /// Whether `key` was not read from the real cluster for the object of a finding, or for another object within
 /// `scope`.
-fn is_key_unknown_in_scope(survey: &Survey, object: &str, key: &'static str, scope: KeyLookupScope) -> bool {
-    let resource = survey.resource(object);
-    let role = survey.group(object).or_else(|| survey.resources[resource?].group);
+fn is_key_unknown_in_scope(
+    survey: &Survey,
+    finding: &Finding,
+    key: &'static str,
+    scope: KeyLookupScope,
+) -> bool {
+    let resource = finding.name_of(Subject::Resource).and_then(|name| survey.resource(name));
+    let role = finding.name_of(Subject::Role).and_then(|name| survey.group(name));
+    let role = role.or_else(|| survey.resources[resource?].group);
     let lacks = |resource| survey.is_unknown(EstateTableRef::Resource(resource), key);
     match (scope, resource, role) {
         (KeyLookupScope::SameResource, Some(resource), _) => lacks(resource),

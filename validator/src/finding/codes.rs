@@ -1,12 +1,13 @@
 //! Default metadata of findings, and the `SYN` rules that are reported while files are parsed.
 
-use super::{Grade, Severity};
+use super::{Grade, Severity, Subject};
 
 /// The metadata that a finding inherits from its rule.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct FindingRuleMetadata {
     pub(crate) rule_code: &'static str,
     pub(crate) severity: Severity,
+    pub(crate) subject: Subject,
     pub(crate) evidence_grade: Grade,
     pub(crate) documentation_ids: &'static [&'static str],
 }
@@ -16,6 +17,7 @@ impl FindingRuleMetadata {
         FindingRuleMetadata {
             rule_code: code,
             severity,
+            subject: Subject::Other,
             evidence_grade: Grade::Documented,
             documentation_ids: &["format"],
         }

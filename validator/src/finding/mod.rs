@@ -8,6 +8,7 @@ pub mod suggestion;
 use callboard_sim::model::estate::Estate;
 
 use crate::source::{Located, Place, Sources};
+use crate::words::names::same_name;
 use codes::FindingRuleMetadata;
 use ledger::FindingCollector;
 use suggestion::edit::Edit;
@@ -70,6 +71,23 @@ impl Grade {
     }
 }
 
+/// The kind of thing that [`Finding::object`] names. Things of different kinds can have the same name.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Subject {
+    Cluster,
+    Node,
+    Role,
+    Resource,
+    Client,
+    /// A login, job or other object of a SQL Server instance.
+    ServerObject,
+    /// An SSIS configuration file.
+    File,
+    /// Something that the model has no object for, such as a key, a folder or an SPN.
+    Other,
+}
+
 /// A diagnostic: one violation of a rule, with its message and source location.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
@@ -81,6 +99,8 @@ pub struct Finding {
     pub message: String,
     /// The name of the affected node, role, resource or file.
     pub object: String,
+    #[doc(hidden)]
+    pub subject: Subject,
     /// The source location of the problem.
     pub place: Option<Place>,
     /// Advice on how to fix the problem.
@@ -110,6 +130,7 @@ impl Finding {
             severity: code.severity,
             message,
             object,
+            subject: code.subject,
             place,
             help: None,
             related: Vec::new(),
@@ -118,6 +139,21 @@ impl Finding {
             acknowledged: None,
             suggestion: Vec::new(),
         }
+    }
+
+    /// Returns whether both report the same rule for the same thing, perhaps in two estates. The folder of a file
+    /// changes with each export and its generated name with its content, so files are not told apart.
+    #[doc(hidden)]
+    pub fn is_same(&self, other: &Finding) -> bool {
+        self.code == other.code
+            && self.subject == other.subject
+            && (self.subject == Subject::File || same_name(&self.object, &other.object))
+    }
+
+    /// Returns the name of the affected thing, if it is of this kind.
+    #[doc(hidden)]
+    pub fn name_of(&self, subject: Subject) -> Option<&str> {
+        (self.subject == subject).then_some(&self.object)
     }
 
     /// Sets the advice on how to fix the problem.
@@ -219,6 +255,19 @@ impl<'a> Findings<'a> {
             place.into(),
             message.into(),
         ))
+    }
+
+    /// Reports a finding about another kind of thing than the `subject` of its rule.
+    pub(crate) fn report_about(
+        &mut self,
+        subject: Subject,
+        object: impl Into<String>,
+        place: impl Into<Option<Place>>,
+        message: impl Into<String>,
+    ) -> &mut Finding {
+        let finding = self.report(object, place, message);
+        finding.subject = subject;
+        finding
     }
 
     /// Returns the known name that is most similar to an unknown one, for a "did you mean" hint.

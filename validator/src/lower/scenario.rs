@@ -249,7 +249,9 @@ fn lower_property_assignment(
     model::Setting {
         of: match written.of {
             PropertyOwner::Cluster => model::SettingTarget::Cluster,
-            PropertyOwner::Node(node) => model::SettingTarget::Node(ids.nodes[node]),
+            PropertyOwner::Node(node) | PropertyOwner::Instance { node, .. } => {
+                model::SettingTarget::Node(ids.nodes[node])
+            }
             PropertyOwner::Group(group) => model::SettingTarget::Group(ids.groups[group]),
             PropertyOwner::Resource(resource) => model::SettingTarget::Resource(ids.resources[resource]),
         },

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU011",
     name: "ambiguous-name",
     severity: Severity::Error,
+    subject: Other,
     summary: "every node, role, resource and client must have a unique name",
     grade: Grade::Documented,
     sources: &["seed:054"],

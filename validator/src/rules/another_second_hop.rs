@@ -10,12 +10,14 @@ pub(super) static RULE: Rule = rule! {
     code: "DEL002",
     name: "another-second-hop",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the package folder should not be on another server (double hop)",
     grade: Grade::Derived,
     sources: &["seed:038", "ssis:S-16", "ssis:F-06", "delegation:D-51"],
     page: include_str!("another_second_hop.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/another-second-hop.toml"),
     checks: &[Check::Estate(check_remote_package_folders)],
+    implies: [ClientRefused],
 };
 
 fn check_remote_package_folders(survey: &Survey, findings: &mut Findings<'_>) {

@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU070",
     name: "backups-end-at-failover",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "each replica that can be preferred for backups should have the backup jobs",
     grade: Grade::Derived,
     sources: &["start:T-38"],

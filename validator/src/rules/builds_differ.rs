@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU069",
     name: "builds-differ",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "all nodes of an instance or group should have the same build of SQL Server",
     grade: Grade::Derived,
     sources: &["start:T-22"],

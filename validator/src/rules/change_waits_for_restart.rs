@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS025",
     name: "change-waits-for-restart",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "SSIS should be restarted right after its configuration changes",
     grade: Grade::Documented,
     sources: &["tension:T14", "ssis:S-15"],

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU061",
     name: "client-bypasses-listener",
     severity: Severity::Warning,
+    subject: Client,
     summary: "clients should reach the databases of a group through its listener",
     grade: Grade::Documented,
     sources: &["ag:AG-131"],

@@ -8,12 +8,14 @@ pub(super) static RULE: Rule = rule! {
     code: "DEL003",
     name: "client-on-server",
     severity: Severity::Info,
+    subject: Client,
     summary: "a client on a cluster node should expect a double hop after a failover",
     grade: Grade::Documented,
     sources: &["seed:041"],
     page: include_str!("client_on_server.md"),
     harm: HarmDemonstration::None("the finding is only information"),
     checks: &[Check::Estate(check_clients_on_nodes)],
+    implies: [ClientRefused],
 };
 
 fn check_clients_on_nodes(survey: &Survey, findings: &mut Findings<'_>) {

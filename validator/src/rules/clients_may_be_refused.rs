@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU068",
     name: "clients-may-be-refused",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "computer objects and TLS certificates should be valid",
     grade: Grade::Secondary,
     sources: &["start:T-24", "start:T-14"],

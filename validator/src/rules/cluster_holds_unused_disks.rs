@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU072",
     name: "cluster-holds-unused-disks",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a cluster of stand-alone replicas should have no disks in Available Storage",
     grade: Grade::Secondary,
     sources: &["start:T-40"],

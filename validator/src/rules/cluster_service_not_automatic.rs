@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU038",
     name: "cluster-service-not-automatic",
     severity: Severity::Warning,
+    subject: Node,
     summary: "the Cluster service should have the startup type Automatic on every node",
     grade: Grade::Derived,
     sources: &["wsfc:W-NODE-03"],

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU022",
     name: "clustered-service-starts-by-itself",
     severity: Severity::Warning,
+    subject: Node,
     summary: "a clustered service should have the startup type Manual",
     grade: Grade::Secondary,
     sources: &["wsfc:W-GS-07"],

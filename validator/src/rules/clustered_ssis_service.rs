@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS001",
     name: "clustered-ssis-service",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "SSIS should run outside the cluster, as Microsoft recommends",
     grade: Grade::Documented,
     sources: &["seed:005", "seed:006", "ssis:S-01"],

@@ -1,7 +1,7 @@
 //! SSIS012: the configuration file must be on a shared disk in the role of SSIS.
 
 use crate::finding::suggestion::Edit;
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::paths::{PathKind, canonical};
@@ -11,12 +11,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS012",
     name: "configuration-file-off-group-disk",
     severity: Severity::Error,
+    subject: Resource,
     summary: "the configuration file must be on a shared disk in the role of SSIS",
     grade: Grade::Documented,
     sources: &["seed:064", "seed:067", "seed:030", "ssis:S-11", "ssis:F-06"],
     page: include_str!("configuration_file_off_group_disk.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s12a-file-on-a-local-disk.toml"),
     checks: &[Check::Estate(check_configuration_location), Check::NeedsEstateForRegistry],
+    implies: [ConcernsSsis],
 };
 
 fn check_configuration_location(survey: &Survey, findings: &mut Findings<'_>) {
@@ -115,7 +117,7 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
             entry.data, disk.value
         );
         findings
-            .report(name, entry.place, message)
+            .report_about(Subject::Node, name, entry.place, message)
             .severity(Severity::Warning)
             .grade(Grade::Derived)
             .help("keep the same configuration file on a local disk of every node")

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS010",
     name: "configuration-key-not-replicated",
     severity: Severity::Error,
+    subject: Resource,
     summary: "SSIS must have a registry checkpoint for the path of its configuration file",
     grade: Grade::Documented,
     sources: &["seed:063", "ssis:S-10"],

@@ -15,12 +15,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS032",
     name: "configurations-differ",
     severity: Severity::Warning,
+    subject: File,
     summary: "outside the cluster, SSIS should list the same instances on every node",
     grade: Grade::Documented,
     sources: &["ssis:D-16"],
     page: include_str!("configurations_differ.md"),
     harm: HarmDemonstration::None("a service outside the cluster does not fail over"),
     checks: &[Check::Estate(check_node_configurations), Check::Together(check_files_without_estate)],
+    implies: [ConcernsSsis],
 };
 
 fn check_node_configurations(survey: &Survey, findings: &mut Findings<'_>) {

@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU066",
     name: "database-disk-may-be-absent",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the disks of a failover cluster instance should be online before it starts",
     grade: Grade::Derived,
     sources: &["start:T-17", "start:T-18"],

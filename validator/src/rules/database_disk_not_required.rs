@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU067",
     name: "database-disk-not-required",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "SQL Server should depend on each disk that has user databases",
     grade: Grade::Derived,
     sources: &["start:T-17", "start:T-18"],

@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU071",
     name: "database-settings-stay-behind",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "each replica should have the instance settings that its databases use",
     grade: Grade::Derived,
     sources: &["start:T-30", "start:T-33", "start:T-34"],

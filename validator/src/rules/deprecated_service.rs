@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS034",
     name: "deprecated-service",
     severity: Severity::Info,
+    subject: Resource,
     summary: "new designs should not need the SSIS service, which SQL Server 2025 deprecates",
     grade: Grade::Documented,
     sources: &["ssis:D-18"],

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU036",
     name: "disk-not-required",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "SQL Server or another service should depend on each disk of its role",
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-07", "wsfc:W-DEP-09"],

@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU027",
     name: "disks-outside-the-role",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "SQL Server should depend on the disks of its databases",
     grade: Grade::Derived,
     sources: &["wsfc:W-DISK-01"],

@@ -1,6 +1,6 @@
 //! DEL001: client computers should reach msdb through SSIS without a double hop.
 
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::server_names::split_server_name;
 use crate::survey::{ResourceType, Survey};
@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "DEL001",
     name: "double-hop",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "client computers should reach msdb through SSIS without a double hop",
     grade: Grade::Documented,
     sources: &["seed:016", "seed:038", "seed:039", "seed:040", "tension:T10", "ssis:S-21"],
@@ -18,6 +19,7 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/ssis/client-access/s03b-third-computer-different-group.toml",
     ),
     checks: &[Check::Estate(check_double_hop)],
+    implies: [ClientRefused],
 };
 
 fn check_double_hop(survey: &Survey, findings: &mut Findings<'_>) {
@@ -88,7 +90,12 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
             client.name.value, sql.value
         );
         findings
-            .report(&client.name.value, typed.map_or(client.name.place, |typed| typed.place), message)
+            .report_about(
+                Subject::Client,
+                &client.name.value,
+                typed.map_or(client.name.place, |typed| typed.place),
+                message,
+            )
             .help("run Management Studio on that node, or connect to an SSIS service on the client computer")
             .add_related(sql.place, "runs as a separate server");
     }

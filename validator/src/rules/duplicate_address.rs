@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU032",
     name: "duplicate-address",
     severity: Severity::Error,
+    subject: Resource,
     summary: "two resources must not have the same IP address",
     grade: Grade::Documented,
     sources: &["wsfc:W-IP-01"],

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU034",
     name: "duplicate-dns-name",
     severity: Severity::Error,
+    subject: Resource,
     summary: "a network name must differ from every other name, node and the cluster",
     grade: Grade::Documented,
     sources: &["wsfc:W-NN-01"],

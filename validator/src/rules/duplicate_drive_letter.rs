@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU033",
     name: "duplicate-drive-letter",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "disks that can be on one node should have different drive letters",
     grade: Grade::Derived,
     sources: &["wsfc:W-DISK-03"],

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU053",
     name: "duplicate-netbios-name",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "computer names should differ within their first 15 characters",
     grade: Grade::Documented,
     sources: &["ag:AG-89"],
@@ -33,7 +34,9 @@ fn check_names(survey: &Survey, findings: &mut Findings<'_>) {
                 "`{}` and `{other}` are both {netbios_name} to NetBIOS, which knows only the first {NETBIOS_LENGTH} characters",
                 one.name
             );
-            findings.report(object, one.place, message).help("choose names that differ earlier");
+            findings
+                .report_about(one.bearer.subject(), object, one.place, message)
+                .help("choose names that differ earlier");
         }
     }
 }

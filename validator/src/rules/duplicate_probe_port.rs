@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU055",
     name: "duplicate-probe-port",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "each address behind a load balancer should have a probe port of its own",
     grade: Grade::Documented,
     sources: &["cloud:SC-64"],

@@ -11,12 +11,14 @@ pub(super) static RULE: Rule = rule! {
     code: "DEL004",
     name: "duplicate-spn",
     severity: Severity::Warning,
+    subject: Other,
     summary: "an SPN must be registered on only one account",
     grade: Grade::Documented,
     sources: &["delegation:D-33"],
     page: include_str!("duplicate_spn.md"),
     harm: HarmDemonstration::None("`callboard hop` shows the connections that fall back to NTLM"),
     checks: &[Check::Estate(check_duplicate_spns)],
+    implies: [ClientRefused],
 };
 
 fn check_duplicate_spns(survey: &Survey, findings: &mut Findings<'_>) {

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU006",
     name: "failback-without-sense",
     severity: Severity::Warning,
+    subject: Role,
     summary: "a role that fails back should have a preferred owner and a valid failback window",
     grade: Grade::Documented,
     sources: &["wsfc:W-FB-01", "wsfc:W-FB-03", "wsfc:W-FB-05", "wsfc:W-FB-06"],

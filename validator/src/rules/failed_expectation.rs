@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "EXP001",
     name: "failed-expectation",
     severity: Severity::Error,
+    subject: Other,
     summary: "a run must meet the expectations of its scenario",
     grade: Grade::Documented,
     sources: &["format"],

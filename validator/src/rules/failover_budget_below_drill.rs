@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU005",
     name: "failover-budget-below-drill",
     severity: Severity::Warning,
+    subject: Role,
     summary: "the failover threshold should allow every failover of the scenario",
     grade: Grade::Documented,
     sources: &["wsfc:W-FO-04", "wsfc:W-FO-05", "wsfc:W-FO-11"],

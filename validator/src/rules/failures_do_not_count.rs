@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU023",
     name: "failures-do-not-count",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "FailureConditionLevel of SQL Server should be 0 only during maintenance",
     grade: Grade::Documented,
     sources: &["wsfc:W-SQL-02"],

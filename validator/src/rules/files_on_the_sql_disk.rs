@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS029",
     name: "files-on-the-sql-disk",
     severity: Severity::Info,
+    subject: Resource,
     summary: "the disks of SQL Server should not hold other files or shares",
     grade: Grade::Documented,
     sources: &["ssis:D-07"],

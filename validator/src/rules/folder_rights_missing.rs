@@ -10,12 +10,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS014",
     name: "folder-rights-missing",
     severity: Severity::Error,
+    subject: Other,
     summary: "users must have List Folders and Write on the package folder",
     grade: Grade::Documented,
     sources: &["seed:069", "seed:085", "tension:T9", "ssis:S-14"],
     page: include_str!("folder_rights_missing.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/package-folder/s13-folder-without-write.toml"),
     checks: &[Check::Estate(check_package_folder_rights)],
+    implies: [ConcernsSsis],
 };
 
 fn check_package_folder_rights(survey: &Survey, findings: &mut Findings<'_>) {

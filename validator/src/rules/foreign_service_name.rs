@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS009",
     name: "foreign-service-name",
     severity: Severity::Error,
+    subject: Resource,
     summary: "the SSIS resource must use the service name of the installed release",
     grade: Grade::Documented,
     sources: &["seed:062", "seed:076", "tension:T3", "ssis:S-05"],

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU003",
     name: "group-with-one-host",
     severity: Severity::Warning,
+    subject: Role,
     summary: "every role should have at least two possible owner nodes",
     grade: Grade::Documented,
     sources: &["seed:057", "wsfc:W-PLC-02"],

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU002",
     name: "group-without-host",
     severity: Severity::Error,
+    subject: Role,
     summary: "every role must have a node that is a possible owner of all its resources",
     grade: Grade::Documented,
     sources: &["seed:057", "wsfc:W-PLC-02"],

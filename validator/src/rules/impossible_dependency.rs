@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU001",
     name: "impossible-dependency",
     severity: Severity::Error,
+    subject: Resource,
     summary: "dependencies must name resources of the same role and form no cycle",
     grade: Grade::Documented,
     sources: &["seed:058", "wsfc:W-DEP-01", "wsfc:W-DEP-02"],

@@ -9,12 +9,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS030",
     name: "instance-in-the-connect-box",
     severity: Severity::Error,
+    subject: Client,
     summary: "clients must connect to SSIS by a server name without an instance",
     grade: Grade::Documented,
     sources: &["ssis:D-09"],
     page: include_str!("instance_in_the_connect_box.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/instance-in-the-connect-box.toml"),
     checks: &[Check::Estate(check_client_server_names)],
+    implies: [ConcernsSsis],
 };
 
 fn check_client_server_names(survey: &Survey, findings: &mut Findings<'_>) {

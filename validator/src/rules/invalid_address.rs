@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU031",
     name: "invalid-address",
     severity: Severity::Error,
+    subject: Resource,
     summary: "an IP address must be a host address of its network",
     grade: Grade::Documented,
     sources: &["wsfc:W-IP-01"],

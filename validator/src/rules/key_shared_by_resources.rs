@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU025",
     name: "key-shared-by-resources",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a registry key should be in the checkpoint of only one resource",
     grade: Grade::Documented,
     sources: &["wsfc:W-CHK-10"],

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN012.rule_code,
     name: "lapsed-acknowledgement",
     severity: SYN012.severity,
+    subject: Other,
     summary: "an acknowledgement should have a reason and should not have expired",
     grade: SYN012.evidence_grade,
     sources: SYN012.documentation_ids,

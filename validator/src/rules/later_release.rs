@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN011.rule_code,
     name: "later-release",
     severity: SYN011.severity,
+    subject: Other,
     summary: "a file should use only features of its Windows Server release",
     grade: SYN011.evidence_grade,
     sources: SYN011.documentation_ids,

@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU024",
     name: "lease-outlasts-heartbeats",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "half of an availability group's lease timeout should be shorter than the heartbeat timeout",
     grade: Grade::Documented,
     sources: &["wsfc:W-SQL-07", "ag:AG-26"],

@@ -8,12 +8,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS031",
     name: "local-account",
     severity: Severity::Warning,
+    subject: Client,
     summary: "users who connect from a client computer should have domain accounts",
     grade: Grade::Documented,
     sources: &["ssis:D-12"],
     page: include_str!("local_account.md"),
     harm: HarmDemonstration::None("callboard does not simulate local accounts on other computers"),
     checks: &[Check::Estate(check_local_accounts)],
+    implies: [ConcernsSsis],
 };
 
 fn check_local_accounts(survey: &Survey, findings: &mut Findings<'_>) {

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU054",
     name: "long-computer-name",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the name of a cluster or of a failover cluster instance should have at most 15 characters",
     grade: Grade::Derived,
     sources: &["ag:AG-89"],
@@ -40,7 +41,7 @@ fn check_names(survey: &Survey, findings: &mut Findings<'_>) {
             Severity::Info => "make sure that no other computer of the domain begins alike",
             Severity::Warning | Severity::Error => "choose a shorter name",
         };
-        findings.report(object, one.place, message).severity(severity).help(help);
+        findings.report_about(one.bearer.subject(), object, one.place, message).severity(severity).help(help);
     }
 }
 

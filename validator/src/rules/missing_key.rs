@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN005.rule_code,
     name: "missing-key",
     severity: SYN005.severity,
+    subject: Other,
     summary: "every required key must be present",
     grade: SYN005.evidence_grade,
     sources: SYN005.documentation_ids,

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS011",
     name: "misspelt-checkpoint-key",
     severity: Severity::Error,
+    subject: Resource,
     summary: "the registry checkpoint of SSIS must name the exact key, relative to HKEY_LOCAL_MACHINE",
     grade: Grade::Documented,
     sources: &["seed:065", "seed:081", "tension:T15", "ssis:S-10"],

@@ -1,6 +1,6 @@
 //! CLU049: an upgrade should not stay half done.
 
-use crate::finding::{Findings, Grade, Severity};
+use crate::finding::{Findings, Grade, Severity, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU049",
     name: "mixed-releases",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the nodes of a cluster, and the replicas of a group, should have one release",
     grade: Grade::Documented,
     sources: &["ag:AG-101", "upgrade:SC-42", "upgrade:SC-48"],
@@ -28,7 +29,7 @@ fn check_windows(survey: &Survey, findings: &mut Findings<'_>) {
         "{} runs Windows Server {release} in a cluster of {level}, and this mixed mode should last four weeks at most",
         node.value
     );
-    findings.report(&node.value, node.place, message).help(HELP);
+    findings.report_about(Subject::Node, &node.value, node.place, message).help(HELP);
 }
 
 fn check_replicas(survey: &Survey, findings: &mut Findings<'_>) {

@@ -14,6 +14,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU046",
     name: "modes-contradict-promise",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the modes of the replicas should allow what the estate promises",
     grade: Grade::Derived,
     sources: &["ag:AG-09", "ag:AG-10"],

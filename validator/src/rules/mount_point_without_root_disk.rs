@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU037",
     name: "mount-point-without-root-disk",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a mounted volume should depend on the disk that holds its folder",
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-03"],

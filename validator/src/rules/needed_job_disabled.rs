@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU059",
     name: "needed-job-disabled",
     severity: Severity::Warning,
+    subject: ServerObject,
     summary: "a job that a group needs should be enabled on each replica",
     grade: Grade::Documented,
     sources: &["ag:AG-130"],

@@ -10,12 +10,14 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU058",
     name: "needed-object-differs",
     severity: Severity::Warning,
+    subject: ServerObject,
     summary: "each replica should have the logins, jobs and other objects that its group needs",
     grade: Grade::Documented,
     sources: &["ag:AG-130"],
     page: include_str!("needed_object_differs.md"),
     harm: HarmDemonstration::None("the group comes Online, so only `what-if` and `report` show the harm"),
     checks: &[Check::Estate(check_needed_objects)],
+    implies: [NeededObjectDiffers],
 };
 
 fn check_needed_objects(survey: &Survey, findings: &mut Findings<'_>) {

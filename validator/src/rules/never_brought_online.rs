@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS019",
     name: "never-brought-online",
     severity: Severity::Error,
+    subject: Resource,
     summary: "the SSIS resource must be online after the last step",
     grade: Grade::Documented,
     sources: &["seed:034", "seed:035", "seed:066", "seed:073", "seed:074", "ssis:S-19"],

@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU042",
     name: "no-automatic-partner",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "an availability group should have a replica that can take over automatically",
     grade: Grade::Documented,
     sources: &["ag:AG-04", "ag:AG-10"],

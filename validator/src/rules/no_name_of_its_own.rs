@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS027",
     name: "no-name-of-its-own",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a resource in the SQL Server role should have its own network name and IP address",
     grade: Grade::Documented,
     sources: &["ssis:D-04", "tension:T16"],

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS026",
     name: "no-network-name-for-clients",
     severity: Severity::Error,
+    subject: Resource,
     summary: "SSIS in a separate role must have a network name for clients",
     grade: Grade::Documented,
     sources: &["seed:017", "seed:042", "ssis:S-21"],

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU062",
     name: "no-replica-for-backups",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "some replica of a group should be preferred for backups",
     grade: Grade::Documented,
     sources: &["ag:AG-133"],

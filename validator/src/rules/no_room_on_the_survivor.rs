@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU008",
     name: "no-room-on-the-survivor",
     severity: Severity::Warning,
+    subject: Node,
     summary: "every node should have the capacity for its roles, also after another node fails",
     grade: Grade::Derived,
     sources: &["seed:020", "seed:021", "tension:T5"],

@@ -8,12 +8,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS033",
     name: "node-needs-a-licence",
     severity: Severity::Info,
+    subject: Node,
     summary: "every node that runs SSIS must have a SQL Server license, even a passive node",
     grade: Grade::Documented,
     sources: &["ssis:D-17"],
     page: include_str!("node_needs_a_licence.md"),
     harm: HarmDemonstration::None("licenses do not affect a failover"),
     checks: &[Check::Estate(check_node_licenses)],
+    implies: [ConcernsSsis],
 };
 
 fn check_node_licenses(survey: &Survey, findings: &mut Findings<'_>) {

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU039",
     name: "node-not-up",
     severity: Severity::Warning,
+    subject: Node,
     summary: "every node should be Up",
     grade: Grade::Derived,
     sources: &["wsfc:W-NODE-01"],

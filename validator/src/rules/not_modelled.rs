@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU010",
     name: "not-modelled",
     severity: Severity::Info,
+    subject: Resource,
     summary: "a resource of a type that callboard does not simulate should have an `online-time`",
     grade: Grade::Assumed,
     sources: &["wsfc:W-DEP-08"],

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS024",
     name: "not-the-selected-group",
     severity: Severity::Error,
+    subject: Resource,
     summary: "the SSIS resource must be in the role that `[ssis] group` names",
     grade: Grade::Documented,
     sources: &["seed:029", "seed:050", "seed:056", "ssis:S-06"],

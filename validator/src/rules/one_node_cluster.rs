@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU009",
     name: "one-node-cluster",
     severity: Severity::Warning,
+    subject: Node,
     summary: "a cluster should have at least two nodes",
     grade: Grade::Documented,
     sources: &["seed:045", "ssis:S-03"],

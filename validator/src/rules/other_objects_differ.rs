@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU060",
     name: "other-objects-differ",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the instances of a group should have the same logins, jobs and other objects",
     grade: Grade::Documented,
     sources: &["ag:AG-130"],

@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN008.rule_code,
     name: "oversized-file",
     severity: SYN008.severity,
+    subject: Other,
     summary: "files must stay within callboard's size limits",
     grade: SYN008.evidence_grade,
     sources: SYN008.documentation_ids,

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU026",
     name: "own-resource-in-core-group",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the core group should hold only the cluster's name, addresses and witness",
     grade: Grade::Documented,
     sources: &["wsfc:W-GRP-05"],

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS005",
     name: "owner-cannot-run-ssis",
     severity: Severity::Error,
+    subject: Resource,
     summary: "every possible owner of SSIS must be a cluster node with SSIS installed",
     grade: Grade::Documented,
     sources: &["seed:057", "ssis:S-07"],

@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU044",
     name: "owners-set-by-hand",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the owners of an availability group should be those that SQL Server sets",
     grade: Grade::Documented,
     sources: &["ag:AG-40", "ag:AG-41"],

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS007",
     name: "package-disk-not-required",
     severity: Severity::Error,
+    subject: Resource,
     summary: "SSIS must depend on the disks that hold its packages and its configuration file",
     grade: Grade::Documented,
     sources: &["seed:060", "ssis:S-09"],

@@ -10,12 +10,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS013",
     name: "packages-folder-missing",
     severity: Severity::Error,
+    subject: Other,
     summary: "the package folder must exist on the shared disk",
     grade: Grade::Documented,
     sources: &["seed:068", "seed:080", "ssis:S-13"],
     page: include_str!("packages_folder_missing.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/package-folder/s13-folder-of-another-name.toml"),
     checks: &[Check::Estate(check_package_folders)],
+    implies: [ConcernsSsis],
 };
 
 /// The name of the package folder in Microsoft's procedure (`seed:080`).

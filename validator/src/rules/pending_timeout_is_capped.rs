@@ -13,6 +13,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU013",
     name: "pending-timeout-is-capped",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "PendingTimeout should not be longer than DeadlockTimeout",
     grade: Grade::Documented,
     sources: &["wsfc:W-RES-05", "wsfc:W-RES-04"],

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS003",
     name: "placement-contradicts-layout",
     severity: Severity::Error,
+    subject: Resource,
     summary: "`[ssis] placement` must match the role that SSIS is in",
     grade: Grade::Documented,
     sources: &["seed:011", "seed:012", "seed:029", "seed:050", "seed:051", "seed:052"],

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU015",
     name: "preferred-owner-cannot-own",
     severity: Severity::Warning,
+    subject: Role,
     summary: "every preferred owner of a role should be a possible owner of all its resources",
     grade: Grade::Documented,
     sources: &["wsfc:W-PLC-01", "wsfc:W-PLC-02"],

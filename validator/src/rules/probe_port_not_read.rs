@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU052",
     name: "probe-port-not-read",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "in Azure, the probe port of an address that several nodes share should be known",
     grade: Grade::Documented,
     sources: &["cloud:SC-60"],

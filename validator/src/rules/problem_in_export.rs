@@ -7,6 +7,7 @@ pub(crate) static RULE: Rule = rule! {
     code: "CLU041",
     name: "problem-in-export",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the exports of a cluster should be readable, agree, and show no fault",
     grade: Grade::Derived,
     sources: &["wsfc:W-NODE-02"],

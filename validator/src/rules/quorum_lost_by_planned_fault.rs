@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU007",
     name: "quorum-lost-by-planned-fault",
     severity: Severity::Warning,
+    subject: Cluster,
     summary: "the cluster should keep quorum in the scenario, and after losing any one node, subnet or witness",
     grade: Grade::Documented,
     sources: &["wsfc:W-Q-01", "wsfc:W-Q-09", "wsfc:W-Q-13"],

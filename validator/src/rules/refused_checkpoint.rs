@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU019",
     name: "refused-checkpoint",
     severity: Severity::Error,
+    subject: Resource,
     summary: "a checkpoint key must be relative to HKEY_LOCAL_MACHINE and added only once",
     grade: Grade::Documented,
     sources: &["wsfc:W-CHK-01"],

@@ -3,7 +3,7 @@
 use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
 use crate::finding::suggestion::Edit;
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, FilesWithoutEstate, HarmDemonstration, Rule};
 use crate::survey::paths::{PathKind, canonical};
 use crate::survey::registry::{RegistryValue, values};
@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS018",
     name: "registry-copies-disagree",
     severity: Severity::Error,
+    subject: Resource,
     summary: "the registry checkpoint and every node must have the same configuration path",
     grade: Grade::Derived,
     sources: &["seed:032", "seed:072", "tension:T4", "tension:T7", "ssis:S-18", "ssis:D-06", "wsfc:W-CHK-03"],
@@ -26,6 +27,7 @@ pub(super) static RULE: Rule = rule! {
         Check::Together(check_exports_without_estate),
         Check::NeedsEstateForRegistry,
     ],
+    implies: [ConcernsSsis],
 };
 
 fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
@@ -198,7 +200,7 @@ fn check_exports_without_estate(artefacts: &FilesWithoutEstate<'_>, findings: &m
                 value.data, first.data
             );
             findings
-                .report(*name, value.place, message)
+                .report_about(Subject::Node, *name, value.place, message)
                 .severity(Severity::Warning)
                 .help("set the same path on every node, unless a registry checkpoint restores it at failover")
                 .add_related(first.place, "the other one");

@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU029",
     name: "registry-differs-between-nodes",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the registry settings of a clustered service should be the same on every possible owner",
     grade: Grade::Derived,
     sources: &["wsfc:W-CHK-01", "wsfc:W-CHK-04"],

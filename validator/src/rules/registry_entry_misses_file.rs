@@ -5,7 +5,7 @@ use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
 use crate::artefact::registry_export::RegistryExport;
 use crate::finding::suggestion::Edit;
-use crate::finding::{Finding, Findings, Grade, Severity, SkipReason};
+use crate::finding::{Finding, Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::Survey;
@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS017",
     name: "registry-entry-misses-file",
     severity: Severity::Error,
+    subject: Resource,
     summary: "the registry entry must be the full path of the shared configuration file",
     grade: Grade::Documented,
     sources: &["seed:030", "seed:072", "seed:079", "seed:082", "ssis:S-17"],
@@ -28,6 +29,7 @@ pub(super) static RULE: Rule = rule! {
         Check::Registry(check_registry_export),
         Check::NeedsEstateForRegistry,
     ],
+    implies: [ConcernsSsis],
 };
 
 fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
@@ -149,13 +151,13 @@ fn check_configuration_path<'f>(
     } else if !file_name(path).eq_ignore_ascii_case("MsDtsSrvr.ini.xml") {
         let message =
             format!("the configuration file is named `{}`, not `MsDtsSrvr.ini.xml`", file_name(path));
-        let finding = findings.report(node, place, message);
+        let finding = findings.report_about(Subject::Node, node, place, message);
         finding.severity(Severity::Info).help("nothing to do, because any file name works");
         return None;
     } else {
         return None;
     };
-    Some(findings.report(node, place, message).help(help))
+    Some(findings.report_about(Subject::Node, node, place, message).help(help))
 }
 
 /// Returns whether a file is certainly missing. That is known only if the estate lists the files of its
@@ -189,7 +191,7 @@ fn check_registry_export(export: &RegistryExport, findings: &mut Findings<'_>) {
     let mut checked: Vec<Place> = Vec::new();
     if !values.iter().any(is_configuration_path_of_any_release) {
         let message = "the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)";
-        findings.report("ServiceConfigFile", export.keys.first().map(|key| key.path.place), message)
+        findings.report_about(Subject::Other, "ServiceConfigFile", export.keys.first().map(|key| key.path.place), message)
             .severity(Severity::Info)
             .help(r"check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`");
     }
@@ -202,7 +204,7 @@ fn check_registry_export(export: &RegistryExport, findings: &mut Findings<'_>) {
         for value in values.iter().filter(|value| value.has_key_and_name(&of_32_bit, "") && !is_there) {
             let message = "the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit service does not read";
             findings
-                .report(&*value.key, value.place, message)
+                .report_about(Subject::Other, &*value.key, value.place, message)
                 .severity(Severity::Warning)
                 .grade(Grade::Derived)
                 .help(format!("set the entry in `{}`", key.0));
@@ -239,7 +241,7 @@ fn check_exported_value(value: &RegistryValue, is_key: bool, findings: &mut Find
         Some(fault) => format!("{shape} is `{data}`: {fault}"),
         None => format!("{shape} is `{data}`"),
     };
-    let finding = findings.report(&*value.key, value.place, message);
+    let finding = findings.report_about(Subject::Other, &*value.key, value.place, message);
     match (fault, is_key) {
         (Some(_), _) => finding.help("set the entry to the full path of the file on the shared disk"),
         (None, true) => finding

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN010.rule_code,
     name: "registry-export-syntax",
     severity: SYN010.severity,
+    subject: Other,
     summary: "a registry export must have the format that `reg export` writes",
     grade: SYN010.evidence_grade,
     sources: SYN010.documentation_ids,

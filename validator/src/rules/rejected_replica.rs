@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU047",
     name: "rejected-replica",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "SQL Server should accept the replicas of an availability group",
     grade: Grade::Documented,
     sources: &["ag:AG-02", "ag:AG-93"],

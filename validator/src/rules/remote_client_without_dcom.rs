@@ -9,12 +9,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS020",
     name: "remote-client-without-dcom",
     severity: Severity::Warning,
+    subject: Node,
     summary: "remote users should have DCOM access to SSIS on every possible owner",
     grade: Grade::Derived,
     sources: &["seed:036", "seed:037", "ssis:S-20"],
     page: include_str!("remote_client_without_dcom.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/client-access/s25-dcom-granted-on-one-node.toml"),
     checks: &[Check::Estate(check_dcom_access)],
+    implies: [ConcernsSsis],
 };
 
 fn check_dcom_access(survey: &Survey, findings: &mut Findings<'_>) {

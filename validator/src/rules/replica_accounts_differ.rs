@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU045",
     name: "replica-accounts-differ",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the replicas of an availability group with a listener should run under one account",
     grade: Grade::Documented,
     sources: &["ag:AG-80"],

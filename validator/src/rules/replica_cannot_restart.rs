@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU065",
     name: "replica-cannot-restart",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the instance of a replica should be able to start again",
     grade: Grade::Derived,
     sources: &["start:T-07", "start:T-12", "start:T-15"],

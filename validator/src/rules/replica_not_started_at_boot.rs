@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU048",
     name: "replica-not-started-at-boot",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the stand-alone instance of a replica should have the startup type Automatic",
     grade: Grade::Derived,
     sources: &["ag:AG-31"],

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU016",
     name: "required-provider-missing",
     severity: Severity::Error,
+    subject: Resource,
     summary: "a resource must have the dependencies that its type requires",
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-08", "wsfc:W-NN-01"],

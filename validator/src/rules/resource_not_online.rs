@@ -3,7 +3,7 @@
 use callboard_sim::model::availability_group::SynchronizationState;
 
 use super::wording::quoted_list;
-use crate::finding::{Findings, Grade, Severity};
+use crate::finding::{Findings, Grade, Severity, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey};
@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU040",
     name: "resource-not-online",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "every resource that is meant to be online should be Online",
     grade: Grade::Derived,
     sources: &["wsfc:W-RES-01"],
@@ -105,6 +106,11 @@ fn check_owner_node(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
         quoted_list(barred.into_iter())
     );
     findings
-        .report(&facts.name.value, survey.document.group[role].value.owner_node.place(), message)
+        .report_about(
+            Subject::Role,
+            &facts.name.value,
+            survey.document.group[role].value.owner_node.place(),
+            message,
+        )
         .help("move the role to a node that can run it, or correct `owner-node`");
 }

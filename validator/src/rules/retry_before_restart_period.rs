@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU014",
     name: "retry-before-restart-period",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "RetryPeriodOnFailure should not be shorter than RestartPeriod",
     grade: Grade::Documented,
     sources: &["wsfc:W-RST-13", "wsfc:W-RST-09"],

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU028",
     name: "role-without-usable-address",
     severity: Severity::Error,
+    subject: Role,
     summary: "a role must have addresses that can come online on its possible owners",
     grade: Grade::Documented,
     sources: &["wsfc:W-IP-01", "wsfc:W-DEP-06"],

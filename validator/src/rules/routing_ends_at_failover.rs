@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU063",
     name: "routing-ends-at-failover",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "read-only routing should work on each replica that can take over by itself",
     grade: Grade::Documented,
     sources: &["ag:AG-134"],

@@ -11,7 +11,7 @@ use callboard_sim::world::World;
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::registry_export::RegistryExport;
 use crate::finding::codes::FindingRuleMetadata;
-use crate::finding::{Finding, Findings, Grade, Severity};
+use crate::finding::{Finding, Findings, Grade, Severity, Subject};
 use crate::source::Place;
 use crate::survey::Survey;
 use crate::survey::script::{Script, Step};
@@ -26,6 +26,9 @@ pub struct Rule {
     pub name: &'static str,
     /// The default severity of the rule's findings.
     pub severity: Severity,
+    /// The kind of thing that its findings name.
+    #[doc(hidden)]
+    pub subject: Subject,
     /// The requirement that the rule enforces, in one line.
     pub summary: &'static str,
     /// The strength of the evidence behind the rule.
@@ -45,13 +48,14 @@ pub struct Rule {
 /// Builds a [`Rule`]. Only `implies` may be left out, because most rules imply nothing.
 macro_rules! rule {
     (
-        code: $code:expr, name: $name:expr, severity: $severity:expr, summary: $summary:expr,
+        code: $code:expr, name: $name:expr, severity: $severity:expr, subject: $subject:ident, summary: $summary:expr,
         grade: $grade:expr, sources: $sources:expr, page: $page:expr, harm: $harm:expr, checks: $checks:expr,
         $(implies: [$($implied:ident),+],)?
     ) => {
         Rule {
             code: $code, name: $name, severity: $severity, summary: $summary,
             grade: $grade, sources: $sources, page: $page, harm: $harm, checks: $checks,
+            subject: $crate::finding::Subject::$subject,
             implies: &[$($($crate::rules::rule::Implication::$implied),+)?],
         }
     };
@@ -88,6 +92,15 @@ pub enum Implication {
     BreaksFailover,
     /// A node lacks something that no simulated outage shows, so a comparison of outages would miss it.
     UnreadyNode,
+    /// A replica lacks a server object that its group needs.
+    #[doc(hidden)]
+    NeededObjectDiffers,
+    /// The finding concerns the SSIS service, even if it names a file or a node.
+    #[doc(hidden)]
+    ConcernsSsis,
+    /// A client can be refused.
+    #[doc(hidden)]
+    ClientRefused,
 }
 
 impl Rule {
@@ -96,6 +109,7 @@ impl Rule {
         FindingRuleMetadata {
             rule_code: self.code,
             severity: self.severity,
+            subject: self.subject,
             evidence_grade: self.grade,
             documentation_ids: self.sources,
         }

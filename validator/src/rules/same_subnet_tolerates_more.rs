@@ -14,6 +14,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU012",
     name: "same-subnet-tolerates-more",
     severity: Severity::Warning,
+    subject: Cluster,
     summary: "heartbeat settings within a subnet should not be higher than those between subnets",
     grade: Grade::Documented,
     sources: &["wsfc:W-HB-06"],

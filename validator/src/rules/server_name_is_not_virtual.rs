@@ -3,7 +3,7 @@
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::finding::suggestion::Edit;
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::server_names::{Host, server_name_matches, split_server_name};
 use crate::survey::unknown::EstateTableRef;
@@ -13,6 +13,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS015",
     name: "server-name-is-not-virtual",
     severity: Severity::Error,
+    subject: Resource,
     summary: "`ServerName` must be the network name of the SQL Server instance",
     grade: Grade::Documented,
     sources: &["seed:031", "seed:070", "seed:083", "tension:T2", "ssis:S-15", "ssis:D-15"],
@@ -23,6 +24,7 @@ pub(super) static RULE: Rule = rule! {
         Check::Alone(check_file_without_estate),
         Check::NeedsEstateForConfiguration,
     ],
+    implies: [ConcernsSsis],
 };
 
 const LIST_INSTANCES_HELP: &str =
@@ -74,7 +76,7 @@ fn check_file_without_estate(file: &ConfigurationFile, findings: &mut Findings<'
         let (host, _) = split_server_name(&name.value);
         if LOCAL_HOST_NAMES.iter().any(|here| same_name(here, &host)) {
             let message = format!("`ServerName` `{}` means the computer that reads the file", name.value);
-            findings.report(&file.name, name.place, message).severity(Severity::Info).help(
+            findings.report_about(Subject::File, &file.name, name.place, message).severity(Severity::Info).help(
                 "for a failover cluster instance, write its network name; for a local instance, change nothing",
             );
         }
@@ -167,7 +169,7 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
                 name.value
             );
             findings
-                .report(&file.name, name.place, message)
+                .report_about(Subject::File, &file.name, name.place, message)
                 .help(match &wanted {
                     Some(wanted) => format!("set `ServerName` to `{wanted}`, then restart the SSIS service"),
                     None => LIST_INSTANCES_HELP.to_owned(),
@@ -212,7 +214,7 @@ fn check_configuration_file(
         }
         let (severity, fact) = describe_server_name_problem(survey, ssis, sql, &name.value, host);
         findings
-            .report(&file.name, name.place, format!("{fact}; expected `{wanted}`"))
+            .report_about(Subject::File, &file.name, name.place, format!("{fact}; expected `{wanted}`"))
             .severity(severity)
             .help(format!("set `ServerName` to `{wanted}`, then restart the SSIS resource"))
             .suggest((!blank).then(|| Edit::element_text(name.place, &wanted)));
@@ -221,7 +223,7 @@ fn check_configuration_file(
         let message =
             "the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS";
         findings
-            .report(&file.name, file.place(), message)
+            .report_about(Subject::File, &file.name, file.place(), message)
             .help(format!("add a folder whose `ServerName` is `{wanted}`"));
     }
 }

@@ -10,12 +10,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS036",
     name: "service-accounts-differ",
     severity: Severity::Warning,
+    subject: Node,
     summary: "SSIS should run under the same account on every possible owner",
     grade: Grade::Observed,
     sources: &["ssis:F-03"],
     page: include_str!("service_accounts_differ.md"),
     harm: HarmDemonstration::None("callboard does not simulate the permissions of a service account"),
     checks: &[Check::Estate(check_ssis_accounts)],
+    implies: [ConcernsSsis],
 };
 
 fn check_ssis_accounts(survey: &Survey, findings: &mut Findings<'_>) {

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU064",
     name: "service-cannot-start",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a clustered service should be able to start on every possible owner",
     grade: Grade::Documented,
     sources: &["start:T-06", "start:T-07", "start:T-12", "start:T-15", "start:T-17", "start:T-24"],

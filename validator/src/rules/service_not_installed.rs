@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU021",
     name: "service-not-installed",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a clustered service should be installed on every possible owner",
     grade: Grade::Documented,
     sources: &["wsfc:W-GS-02", "wsfc:W-GS-07"],

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS035",
     name: "service-starts-by-itself",
     severity: Severity::Warning,
+    subject: Node,
     summary: "a clustered SSIS service should have the startup type Manual on every node",
     grade: Grade::Derived,
     sources: &["ssis:F-01", "wsfc:W-GS-07"],
@@ -17,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/a-service-started-at-boot-keeps-its-defaults.toml",
     ),
     checks: &[Check::Estate(check_ssis_startup_type)],
+    implies: [ConcernsSsis],
 };
 
 fn check_ssis_startup_type(survey: &Survey, findings: &mut Findings<'_>) {

@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU030",
     name: "side-service-fails-the-role-over",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a failure of a side service should not fail over the main service of its role",
     grade: Grade::Documented,
     sources: &["wsfc:W-RST-06"],

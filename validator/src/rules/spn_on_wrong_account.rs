@@ -18,12 +18,14 @@ pub(super) static RULE: Rule = rule! {
     code: "DEL005",
     name: "spn-on-wrong-account",
     severity: Severity::Warning,
+    subject: Other,
     summary: "an SPN must be registered on the account that runs its service",
     grade: Grade::Documented,
     sources: &["delegation:D-32", "delegation:D-35"],
     page: include_str!("spn_on_wrong_account.md"),
     harm: HarmDemonstration::None("`callboard hop` shows the connections that are refused"),
     checks: &[Check::Estate(check_sql_server_spns), Check::Calls(check_service_spns)],
+    implies: [ClientRefused],
 };
 
 fn check_sql_server_spns(survey: &Survey, findings: &mut Findings<'_>) {

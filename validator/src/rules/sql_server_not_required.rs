@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS006",
     name: "sql-server-not-required",
     severity: Severity::Error,
+    subject: Resource,
     summary: "SSIS must depend on the SQL Server in its role",
     grade: Grade::Documented,
     sources: &["seed:059", "ssis:S-08", "ssis:D-05"],

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS028",
     name: "sql-server-rather-than-agent",
     severity: Severity::Info,
+    subject: Resource,
     summary: "SSIS should depend on SQL Server Agent, and Agent should not fail over the role",
     grade: Grade::Documented,
     sources: &["ssis:D-05", "tension:T16"],

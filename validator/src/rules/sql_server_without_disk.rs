@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU035",
     name: "sql-server-without-disk",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "SQL Server should depend on a disk, if its role has one",
     grade: Grade::Documented,
     sources: &["wsfc:W-DEP-09"],

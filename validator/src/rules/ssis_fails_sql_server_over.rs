@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU004",
     name: "ssis-fails-sql-server-over",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a failure of SSIS should not fail over SQL Server",
     grade: Grade::Documented,
     sources: &["tension:T6", "wsfc:W-RST-06", "ssis:D-03"],

@@ -13,12 +13,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS002",
     name: "ssis-not-installed-on-node",
     severity: Severity::Error,
+    subject: Node,
     summary: "SSIS must be installed on every node of the cluster",
     grade: Grade::Documented,
     sources: &["seed:008", "seed:009", "seed:047", "ssis:S-02", "wsfc:W-GS-07"],
     page: include_str!("ssis_not_installed_on_node.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
     checks: &[Check::Estate(check_ssis_installation)],
+    implies: [ConcernsSsis],
 };
 
 fn check_ssis_installation(survey: &Survey, findings: &mut Findings<'_>) {

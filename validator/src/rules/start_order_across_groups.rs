@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS008",
     name: "start-order-across-groups",
     severity: Severity::Error,
+    subject: Resource,
     summary: "SSIS must be in the role of SQL Server to depend on it",
     grade: Grade::Documented,
     sources: &["seed:012", "seed:059", "tension:T1", "ssis:S-08"],

@@ -3,7 +3,7 @@
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::finding::suggestion::Edit;
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::paths::{PathKind, Volumes, canonical, has_drive, kind};
@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS016",
     name: "store-path-is-not-shared",
     severity: Severity::Error,
+    subject: Resource,
     summary: "`StorePath` must be the full path of the package folder on a shared disk",
     grade: Grade::Documented,
     sources: &["seed:031", "seed:071", "ssis:S-16", "ssis:F-06"],
@@ -22,6 +23,7 @@ pub(super) static RULE: Rule = rule! {
         Check::Alone(check_file_without_estate),
         Check::NeedsEstateForConfiguration,
     ],
+    implies: [ConcernsSsis],
 };
 
 fn check_store_paths(survey: &Survey, findings: &mut Findings<'_>) {
@@ -61,7 +63,7 @@ fn check_file_without_estate(file: &ConfigurationFile, findings: &mut Findings<'
             let message =
                 format!("`StorePath` `{}` is relative, so each node has its own package folder", path.value);
             findings
-                .report(&file.name, path.place, message)
+                .report_about(Subject::File, &file.name, path.place, message)
                 .severity(Severity::Info)
                 .help("if SSIS is a cluster resource, write the full path of the folder on the shared disk");
         }
@@ -98,7 +100,7 @@ fn check_configuration_file(
             None => fault.help,
         };
         findings
-            .report(&file.name, place, fault.message)
+            .report_about(Subject::File, &file.name, place, fault.message)
             .severity(severity)
             .help(help)
             .suggest(correct_path.map(|correct_path| Edit::element_text(place, correct_path)));

@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU043",
     name: "system-lacks-permissions",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the local system account should have its three permissions on every replica",
     grade: Grade::Documented,
     sources: &["ag:AG-90"],

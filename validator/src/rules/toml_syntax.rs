@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN001.rule_code,
     name: "toml-syntax",
     severity: SYN001.severity,
+    subject: Other,
     summary: "the file must be valid TOML",
     grade: SYN001.evidence_grade,
     sources: SYN001.documentation_ids,

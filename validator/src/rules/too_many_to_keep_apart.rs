@@ -14,6 +14,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU018",
     name: "too-many-to-keep-apart",
     severity: Severity::Warning,
+    subject: Role,
     summary: "roles with enforced anti-affinity should each have a node, also after one node fails",
     grade: Grade::Documented,
     sources: &["wsfc:W-PLC-10"],

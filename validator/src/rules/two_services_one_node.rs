@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS023",
     name: "two-services-one-node",
     severity: Severity::Error,
+    subject: Resource,
     summary: "two resources for the same SSIS service must not share a possible owner",
     grade: Grade::Documented,
     sources: &["tension:T11", "ssis:D-03"],

@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN004.rule_code,
     name: "undecodable-bytes",
     severity: SYN004.severity,
+    subject: Other,
     summary: "a file must be text in UTF-8 or UTF-16",
     grade: SYN004.evidence_grade,
     sources: SYN004.documentation_ids,

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU051",
     name: "unfit-distributed-name",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a distributed network name of SQL Server should be one that SQL Server can use",
     grade: Grade::Documented,
     sources: &["cloud:SC-61", "cloud:SC-62"],

@@ -14,6 +14,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU017",
     name: "unfit-witness",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "the witness should be independent of the nodes and roles, and large enough",
     grade: Grade::Documented,
     sources: &["wsfc:W-Q-26"],

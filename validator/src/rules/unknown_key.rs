@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN002.rule_code,
     name: "unknown-key",
     severity: SYN002.severity,
+    subject: Other,
     summary: "a file must use only known keys",
     grade: SYN002.evidence_grade,
     sources: SYN002.documentation_ids,

@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN006.rule_code,
     name: "unknown-name",
     severity: SYN006.severity,
+    subject: Other,
     summary: "every name must refer to something that exists",
     grade: SYN006.evidence_grade,
     sources: SYN006.documentation_ids,

@@ -10,6 +10,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU050",
     name: "unreachable-in-the-cloud",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "in Azure and AWS, clients should reach a network name on every node that may own it",
     grade: Grade::Documented,
     sources: &["cloud:SC-60", "cloud:SC-63"],

@@ -10,13 +10,14 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS021",
     name: "unreadable-configuration",
     severity: Severity::Error,
+    subject: File,
     summary: "the configuration file must be valid XML with the elements that SSIS reads",
     grade: Grade::Documented,
     sources: &["seed:070", "seed:083", "tension:T13", "ssis:F-07"],
     page: include_str!("unreadable_configuration.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s27-one-bracket-short.toml"),
     checks: &[Check::Configuration(check_configuration_syntax)],
-    implies: [UnreadableConfiguration],
+    implies: [ConcernsSsis, UnreadableConfiguration],
 };
 
 fn check_configuration_syntax(file: &ConfigurationFile, findings: &mut Findings<'_>) {

@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN007.rule_code,
     name: "unreadable-file",
     severity: SYN007.severity,
+    subject: Other,
     summary: "every file that is referred to must be readable",
     grade: SYN007.evidence_grade,
     sources: SYN007.documentation_ids,

@@ -8,6 +8,7 @@ pub(super) static RULE: Rule = rule! {
     code: "CLU020",
     name: "use-network-name-without-name",
     severity: Severity::Warning,
+    subject: Resource,
     summary: "a service with UseNetworkName should depend on a network name",
     grade: Grade::Documented,
     sources: &["wsfc:W-GS-06", "ssis:D-08"],

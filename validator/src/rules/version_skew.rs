@@ -11,6 +11,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS022",
     name: "version-skew",
     severity: Severity::Error,
+    subject: Resource,
     summary: "registry keys, paths and service names must belong to the installed release",
     grade: Grade::Documented,
     sources: &["seed:002", "seed:067", "seed:077", "seed:078", "tension:T3"],

@@ -9,6 +9,7 @@ pub(super) static RULE: Rule = rule! {
     code: "SSIS004",
     name: "wrong-resource-type",
     severity: Severity::Error,
+    subject: Resource,
     summary: "the SSIS resource must have the type `Generic Service`",
     grade: Grade::Documented,
     sources: &["seed:055", "seed:075", "ssis:S-04"],

@@ -7,6 +7,7 @@ pub(super) static RULE: Rule = rule! {
     code: SYN003.rule_code,
     name: "wrong-value",
     severity: SYN003.severity,
+    subject: Other,
     summary: "every value must have the type and range that its key allows",
     grade: SYN003.evidence_grade,
     sources: SYN003.documentation_ids,

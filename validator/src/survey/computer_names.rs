@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::unknown::EstateTableRef;
 use super::{ResourceType, Survey, folded};
+use crate::finding::Subject;
 use crate::source::Place;
 use crate::words::names::short_computer_name;
 
@@ -23,6 +24,16 @@ pub(crate) enum NameBearer {
     Node,
     Cluster,
     Resource(usize),
+}
+
+impl NameBearer {
+    pub(crate) fn subject(self) -> Subject {
+        match self {
+            NameBearer::Node => Subject::Node,
+            NameBearer::Cluster => Subject::Cluster,
+            NameBearer::Resource(_) => Subject::Resource,
+        }
+    }
 }
 
 impl ComputerName<'_> {

@@ -236,7 +236,7 @@ impl Names<'_> {
             }
             Obstacle::ResourceFails(failure) => Some(self.resource_failure(failure)),
             Obstacle::WrongConfiguration(service) => Some(self.wrong_configuration(*service)),
-            Obstacle::InstanceDisabled(_) => None,
+            Obstacle::InstanceDisabled(_) | Obstacle::Objection(_) => None,
         }
     }
 

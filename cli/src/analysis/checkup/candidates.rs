@@ -108,7 +108,9 @@ fn for_unfit_target(estate: &Estate, target: &UnfitTarget) -> Vec<Edit> {
         }
         Obstacle::InstanceDisabled(service) => vec![Edit::StartType(target.node, service.clone(), "Manual")],
         Obstacle::ResourceFails(_) => for_target(estate, target.role, target.node).unwrap_or_default(),
-        Obstacle::Replica(_, Unfitness::NoListenerAddress) | Obstacle::WrongConfiguration(_) => Vec::new(),
+        Obstacle::Replica(_, Unfitness::NoListenerAddress)
+        | Obstacle::WrongConfiguration(_)
+        | Obstacle::Objection(_) => Vec::new(),
     }
 }
 

@@ -6,11 +6,13 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::Gap;
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::server_object::{Cost, ServerObjectKind};
-use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Defect, Obstacle};
+use callboard_sim::verdict::{HarmedObject, OfflineCause, ResourceFailure};
+use callboard_sim::world::reason::Reason;
 use callboard_validator::rule::Implication;
 use callboard_validator::words::names::folded;
 
@@ -18,6 +20,10 @@ use super::symptom::is_about_gap;
 use super::{Checkup, Exam, Problem, Symptom};
 
 const GAP_RULE: &str = "CLU058";
+/// The rule for an instance that cannot start on a node. Where that makes the node unfit, it has no key of its own.
+const START_RULE: &str = "CLU064";
+const OUTAGE: &str = "outage";
+const TAKEOVER: &str = "takeover";
 const QUORUM: &str = "quorum/cluster";
 const AUTHENTICATION: &str = "authentication/cluster";
 
@@ -43,6 +49,17 @@ impl Checkup {
                 let is_consequence = match symptom {
                     Symptom::Finding(finding) => gaps().any(|gap| is_about_gap(finding, gap)),
                     Symptom::BrokenPromise(_) => matches!(problem.lead(), Symptom::Harm(..)),
+                    Symptom::Harm(
+                        _,
+                        Consequence {
+                            damage:
+                                Damage::Outage(Some(
+                                    OfflineCause::ResourcesFailed { .. }
+                                    | OfflineCause::FailoverThresholdReached { .. },
+                                )),
+                            ..
+                        },
+                    ) => problem.symptoms.iter().any(is_failed_start),
                     _ => false,
                 };
                 if !is_consequence {
@@ -51,6 +68,15 @@ impl Checkup {
                 }
             }
         }
+        let unfit_roles: BTreeSet<_> = causes
+            .iter()
+            .filter(|cause| kind_of(&cause.key) == TAKEOVER)
+            .map(|cause| cause.symptom.victim(&self.exam.estate))
+            .collect();
+        causes.retain(|cause| {
+            kind_of(&cause.key) != START_RULE
+                || !unfit_roles.contains(&cause.symptom.victim(&self.exam.estate))
+        });
         let mut seen = BTreeSet::new();
         causes.retain(|cause| seen.insert(cause.key.clone()));
         causes
@@ -59,6 +85,32 @@ impl Checkup {
 
 fn key(kind: &str, object: &[&str]) -> String {
     format!("{kind}/{}", folded(&object.join("/")))
+}
+
+fn is_failed_start(symptom: &Symptom) -> bool {
+    let Symptom::UnfitTarget(target) = symptom else { return false };
+    matches!(
+        target.obstacle,
+        Obstacle::ResourceFails(ResourceFailure { reason: Reason::CannotStart { .. }, .. })
+    )
+}
+
+fn kind_of(key: &str) -> &str {
+    key.split('/').next().unwrap_or(key)
+}
+
+/// Returns whether a saved report has another key for the same cause, as those up to version 0.2.1 do.
+pub(crate) fn is_second_key<'a>(key: &str, mut saved: impl Iterator<Item = &'a str> + Clone) -> bool {
+    let mut unfit_roles =
+        saved.clone().filter(|other| kind_of(other) == TAKEOVER).map(|other| other.split('/').nth(1));
+    match kind_of(key) {
+        START_RULE => unfit_roles.next().is_some(),
+        OUTAGE => {
+            unfit_roles.any(|role| role == key.split('/').nth(1))
+                && saved.any(|other| kind_of(other) == START_RULE)
+        }
+        _ => false,
+    }
 }
 
 fn gap_key(kind: ServerObjectKind, name: &str, replica: &str) -> String {
@@ -79,8 +131,12 @@ fn keys_of(estate: &Estate, symptom: &Symptom) -> Vec<String> {
         Symptom::BrokenPromise(breach) => key("promise", &[&estate.promises[breach.promise].text]),
         Symptom::UnfitTarget(target) => match target.obstacle {
             Obstacle::WrongConfiguration(service) => key("configuration", &[&estate.resources[service].name]),
-            _ => {
-                key("takeover", &[&estate.groups[target.role].name, &estate.cluster.nodes[target.node].name])
+            Obstacle::Objection(Objection::ClientsRefused) => AUTHENTICATION.to_owned(),
+            Obstacle::Replica(..)
+            | Obstacle::ResourceFails(_)
+            | Obstacle::InstanceDisabled(_)
+            | Obstacle::Objection(_) => {
+                key(TAKEOVER, &[&estate.groups[target.role].name, &estate.cluster.nodes[target.node].name])
             }
         },
         Symptom::Finding(finding) if finding.implies(Implication::QuorumLoss) => QUORUM.to_owned(),
@@ -125,7 +181,7 @@ fn key_of_harm(estate: &Estate, harm: &Consequence) -> Option<String> {
             key("configuration", &[&estate.resources[*service].name])
         }
         (Damage::BrokenChain(_), _) => AUTHENTICATION.to_owned(),
-        (_, HarmedObject::Role(role)) => key("outage", &[&estate.groups[role].name]),
+        (_, HarmedObject::Role(role)) => key(OUTAGE, &[&estate.groups[role].name]),
         (_, HarmedObject::CommittedData(role)) => key("data-loss", &[&estate.groups[role].name]),
         (_, HarmedObject::Client(client)) => key("refusal", &[&estate.clients[client].name]),
         (_, HarmedObject::Cluster | HarmedObject::FailedCommand) => QUORUM.to_owned(),

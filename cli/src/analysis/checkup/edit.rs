@@ -12,8 +12,6 @@ use callboard_validator::change::{ClusterDescription, Key};
 use callboard_validator::finding::Finding;
 use serde_json::{Value as Json, json};
 
-use super::symptom::is_same_finding;
-
 /// The `RestartAction` that restarts a resource, and then fails its role over.
 const RESTART_AND_FAIL_OVER: u8 = 2;
 const MEDIUM_PRIORITY: u16 = 2000;
@@ -58,9 +56,9 @@ impl Edit {
             to.with_replica_value(resource(&replica.availability_group), &replica.server_name, key, value)
         };
         match self {
-            Edit::Suggestion(finding) => to.with_suggestions(|one| {
-                one.severity == finding.severity && is_same_finding(estate, one, finding)
-            }),
+            Edit::Suggestion(finding) => {
+                to.with_suggestions(|one| one.severity == finding.severity && one.is_same(finding))
+            }
             Edit::AllowOwner(id, owner) => {
                 let mut owners = to.text_values(resource(id), Key::PossibleOwners);
                 owners.push(node(owner).to_owned());

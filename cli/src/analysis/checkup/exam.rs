@@ -10,7 +10,7 @@ use callboard_sim::verdict::diagnosis::{Diagnosis, IncompleteReplica, Intent, Kn
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::symptom::{Symptom, is_about_gap, is_same_finding};
+use super::symptom::{Symptom, is_about_gap};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
 
 /// An estate with its findings and its diagnosis.
@@ -47,7 +47,7 @@ impl Exam {
 
     /// Returns whether this estate has a symptom of an estate with the same objects.
     pub(super) fn shows(&self, symptom: &Symptom) -> bool {
-        self.symptoms.iter().any(|own| own.is_same(symptom, &self.estate))
+        self.symptoms.iter().any(|own| own.is_same(symptom))
     }
 
     /// Returns whether any verdict is worse than in an estate with the same objects.
@@ -56,9 +56,8 @@ impl Exam {
             is_problem(finding)
                 || finding.severity == Severity::Warning && finding.implies(Implication::UnsimulatedFailure)
         };
-        let is_new = |finding: &Finding| {
-            !other.findings.iter().filter(is_serious).any(|old| is_same_finding(&self.estate, old, finding))
-        };
+        let is_new =
+            |finding: &Finding| !other.findings.iter().filter(is_serious).any(|old| old.is_same(finding));
         let is_simulated =
             |symptom: &&Symptom| matches!(symptom, Symptom::Harm(..) | Symptom::UnfitTarget(_));
         self.diagnosis.is_worse_than(&other.diagnosis)
@@ -131,6 +130,6 @@ fn read_intent(estate: &Estate, findings: &[Finding]) -> Intent {
             .filter_map(|finding| role_of_finding(estate, finding))
             .collect(),
         accepts_quorum_loss: accepted().any(|finding| finding.implies(Implication::QuorumLoss)),
-        accepts_refusals: accepted().any(|finding| finding.code.starts_with("DEL")),
+        accepts_refusals: accepted().any(|finding| finding.implies(Implication::ClientRefused)),
     }
 }

@@ -4,11 +4,11 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::availability::GroupOutageCause;
 use callboard_sim::verdict::diagnosis::{Damage, Defect, Obstacle};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
-use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::is_runtime_state_rule;
 
-use super::symptom::{is_about_gap, is_same_finding, victim_of_finding};
+use super::symptom::{is_about_gap, victim_of_finding};
 use super::{Exam, Remedy, Symptom};
 
 /// Symptoms that have one remedy.
@@ -53,7 +53,8 @@ fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
     let has_same_victim = victim.is_some() && victim == symptom.victim(estate);
     match symptom {
         Symptom::Defect(Defect::NodeDown(node) | Defect::NodePaused(node)) => {
-            is_runtime_state_rule(warning.code) && warning.object == estate.cluster.nodes[*node].name
+            is_runtime_state_rule(warning.code)
+                && warning.name_of(Subject::Node) == Some(&estate.cluster.nodes[*node].name)
         }
         Symptom::Defect(Defect::Offline(..)) => is_runtime_state_rule(warning.code) && has_same_victim,
         Symptom::Defect(_) | Symptom::Harm(..) | Symptom::UnfitTarget(_) => {
@@ -98,7 +99,7 @@ fn belongs_to(estate: &Estate, symptom: &Symptom, lead: &Symptom) -> bool {
         return false;
     }
     match (symptom, lead) {
-        (Symptom::Finding(one), Symptom::Finding(other)) if is_same_finding(estate, one, other) => {
+        (Symptom::Finding(one), Symptom::Finding(other)) if have_one_remedy(one, other) => {
             one.severity == Severity::Warning || has_same_victim
         }
         // Other warnings about a role, such as a threshold of 0, remain when its target is fixed.
@@ -121,6 +122,12 @@ fn belongs_to(estate: &Estate, symptom: &Symptom, lead: &Symptom) -> bool {
         },
         _ => has_same_victim,
     }
+}
+
+/// One mistake on several nodes or in several files is one problem. In several roles it is not.
+fn have_one_remedy(one: &Finding, other: &Finding) -> bool {
+    let is_in_role = [one, other].iter().any(|it| matches!(it.subject, Subject::Role | Subject::Resource));
+    one.is_same(other) || one.code == other.code && !is_in_role
 }
 
 /// Puts the problems that matter most first. Defects keep their order, which is already that.

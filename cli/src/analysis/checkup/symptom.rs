@@ -8,7 +8,7 @@ use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{
     Breach, Consequence, Damage, Defect, IncompleteReplica, UnfitTarget,
 };
-use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 
 use crate::analysis::findings::role_of_finding;
@@ -30,13 +30,13 @@ pub(crate) enum Symptom {
 }
 
 impl Symptom {
-    pub(super) fn is_same(&self, other: &Symptom, estate: &Estate) -> bool {
+    pub(super) fn is_same(&self, other: &Symptom) -> bool {
         match (self, other) {
             (Symptom::Defect(a), Symptom::Defect(b)) => a == b,
             (Symptom::Harm(a, of_a), Symptom::Harm(b, of_b)) => a == b && of_a.victim == of_b.victim,
             (Symptom::BrokenPromise(a), Symptom::BrokenPromise(b)) => a.promise == b.promise,
             (Symptom::UnfitTarget(a), Symptom::UnfitTarget(b)) => a.role == b.role && a.node == b.node,
-            (Symptom::Finding(a), Symptom::Finding(b)) => is_same_finding(estate, a, b),
+            (Symptom::Finding(a), Symptom::Finding(b)) => a.is_same(b),
             (Symptom::Unsupported(a, of_a), Symptom::Unsupported(b, of_b)) => a == b && of_a == of_b,
             (Symptom::Incomplete(a), Symptom::Incomplete(b)) => a.replica == b.replica,
             _ => false,
@@ -104,19 +104,12 @@ pub(super) fn victim_of_finding(estate: &Estate, finding: &Finding) -> Option<Ha
     if finding.implies(Implication::QuorumLoss) {
         return Some(HarmedObject::Cluster);
     }
-    // The rules of SSIS name a file or a node.
-    let ssis = estate.intended.first().filter(|_| finding.code.starts_with("SSIS"));
+    let ssis = estate.intended.first().filter(|_| finding.implies(Implication::ConcernsSsis));
     let role = role_of_finding(estate, finding);
     role.or(ssis.map(|ssis| estate.resources[ssis.resource].group)).map(HarmedObject::Role)
 }
 
 pub(super) fn is_about_gap(finding: &Finding, gap: &Gap) -> bool {
-    finding.code == "CLU058" && finding.object == gap.name
-}
-
-/// Compares findings by rule and object. The generated name of a file changes with its content, so only roles
-/// and resources count as objects.
-pub(super) fn is_same_finding(estate: &Estate, a: &Finding, b: &Finding) -> bool {
-    a.code == b.code
-        && (a.object == b.object || [a, b].iter().all(|one| role_of_finding(estate, one).is_none()))
+    finding.name_of(Subject::ServerObject) == Some(&gap.name)
+        && finding.implies(Implication::NeededObjectDiffers)
 }

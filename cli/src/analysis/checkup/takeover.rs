@@ -2,12 +2,11 @@
 
 use callboard_sim::impact::readiness::{ConditionState, Objection, Readiness};
 use callboard_sim::model::flaw::TakeoverCondition;
-use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::verb::Action;
 use callboard_sim::ssis;
 use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_sim::verdict::diagnosis::{Damage, Loss, Obstacle};
-use callboard_sim::world::World;
 
 use super::Exam;
 use crate::analysis::findings::roles_with_unsimulated_problems;
@@ -15,11 +14,12 @@ use crate::analysis::findings::roles_with_unsimulated_problems;
 impl Exam {
     pub(crate) fn readiness(&self) -> Vec<Readiness> {
         let Exam { estate, diagnosis, findings, .. } = self;
-        let world = World::new(&Scenario::without_script(estate.clone()));
+        let mut grid = Grid::new(estate);
         let suspects = roles_with_unsimulated_problems(estate, findings);
-        let mut all = Readiness::all(estate, &world);
+        let mut all = grid.rows();
         for one in &mut all {
             let Readiness { role, node, .. } = *one;
+            // No role can be moved to a node that is down, but the diagnosis has repaired it.
             for target in diagnosis.unfit_targets.iter().filter(|it| it.role == role && it.node == node) {
                 if let Obstacle::WrongConfiguration(service) = target.obstacle {
                     one.object_if(true, Objection::WrongConfiguration(service));
@@ -27,7 +27,7 @@ impl Exam {
             }
             for service in estate.intended.iter().filter(|it| estate.resources[it.resource].group == role) {
                 let is_read =
-                    ssis::missing_information_on_any_owner(estate, &world, service.resource).is_none();
+                    ssis::missing_information_on_any_owner(estate, grid.world(), service.resource).is_none();
                 one.cover(TakeoverCondition::Works, is_read);
             }
             if suspects.contains(&role) {
@@ -59,8 +59,8 @@ fn add_loss_of_owner(one: &mut Readiness, loss: &Loss) {
             Damage::WrongConfiguration(service, node, _) => {
                 one.object_if(node == one.node, Objection::WrongConfiguration(service));
             }
-            Damage::BrokenChain(_) | Damage::Refusal => one.object_if(true, Objection::ClientsRefused),
-            Damage::DataLoss | Damage::NotWorking(_) => {}
+            // The grid has these for each node, and a loss only for the one that takes over.
+            Damage::BrokenChain(_) | Damage::Refusal | Damage::DataLoss | Damage::NotWorking(_) => {}
         }
     }
 }

@@ -9,6 +9,7 @@ pub mod estates;
 pub(crate) mod knowledge;
 mod lasting_changes;
 mod outcomes;
+pub(crate) mod partners;
 pub mod runs;
 pub(crate) mod summary;
 pub(crate) mod takeover;

@@ -86,6 +86,8 @@ pub(crate) struct ComparisonSummary {
     /// The number of compared faults or runs in which the second input has a worse result for some object.
     pub(crate) worse_case_count: usize,
     pub(crate) rows: Vec<ChangeRow>,
+    /// The roles that have only moved to an equal partner, each with its new node. The rows leave that out.
+    pub(crate) failovers: Vec<(String, String)>,
     /// The faults, runs, resources and clients that exist in only one of two compared inputs: one list for
     /// each input.
     pub(crate) unmatched_items: [Vec<(UnmatchedItemKind, String)>; 2],

@@ -1,11 +1,13 @@
-//! Compares two estates by whether their nodes can take their roles over. A single fault tries only one target.
+//! Compares the takeover grids of two estates, cell by cell. A single fault tries only one target.
 
-use callboard_sim::impact::readiness::{ConditionState, Objection, Readiness};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::readiness::{ConditionState, Gravity, Objection, Readiness};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{GroupId, NodeId};
-use callboard_sim::model::scenario::Scenario;
-use callboard_sim::world::World;
+use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_validator::words::names::same_name;
 
 /// An objection that only one of two estates has. The ids are those of that estate.
@@ -13,61 +15,96 @@ pub(crate) struct ExclusiveObjection {
     pub(crate) role: GroupId,
     pub(crate) node: NodeId,
     pub(crate) objection: Objection,
+    pub(crate) gravity: Gravity,
     /// Whether the other estate lacks the facts that would show it.
     pub(crate) is_unknown_in_other: bool,
 }
 
-/// Lists the objections of `estate` that `other` does not have, the worst first. The owner node is judged too, so
-/// that a failover between two exports is no change.
+impl ExclusiveObjection {
+    /// Returns whether its end is an improvement. Another mode is a choice, and reading more changes nothing.
+    pub(crate) fn is_fault(&self) -> bool {
+        let is_unread = matches!(self.objection, Objection::Unread(..))
+            || self
+                .objection
+                .flaw()
+                .is_some_and(|flaw| matches!(flaw.kind, FlawKind::NeedUnknown | FlawKind::NodeNotRead));
+        !is_unread && self.objection.meaning().state != ConditionState::Limited
+    }
+}
+
+/// Lists the objections of `estate` that `other` does not have, the worst first.
 pub(super) fn only_in(estate: &Estate, other: &Estate) -> Vec<ExclusiveObjection> {
-    let [world, other_world] = [estate, other].map(|one| World::new(&Scenario::without_script(one.clone())));
-    let owners =
-        estate.groups.ids().map(|role| Readiness::of(estate, &world, role, world.groups[role].owner));
+    let mut grid = Grid::new(estate);
+    let mut other_grid = Grid::new(other);
     let mut all = Vec::new();
-    for Readiness { role, node, mut objections, .. } in
-        Readiness::all(estate, &world).into_iter().chain(owners)
-    {
-        objections.retain(is_compared);
+    for (role, node) in rows_to_compare((estate, &grid), (other, &other_grid)) {
+        let is_owner = grid.world().groups[role].owner == node;
+        let mut objections = grid.row(role, node).objections;
+        objections
+            .retain(|one| one.meaning().diff > Gravity::Irrelevant && !(is_owner && is_about_pair(one)));
         if objections.is_empty() {
             continue;
         }
-        let twin_role = other.groups.find(|one| same_name(&one.name, &estate.groups[role].name));
-        let twin_node =
-            other.cluster.nodes.find(|one| same_name(&one.name, &estate.cluster.nodes[node].name));
-        let twin =
-            twin_role.zip(twin_node).map(|(role, node)| Readiness::of(other, &other_world, role, node));
+        let twin = find_twin(estate, other, role, node).map(|(role, node)| other_grid.row(role, node));
         for objection in objections {
-            let (condition, _) = objection.judge();
-            let is_unknown_in_other =
-                twin.iter().any(|twin| twin.state(condition) == ConditionState::Unknown);
-            if !twin.iter().flat_map(|twin| &twin.objections).any(|known| is_same(known, &objection)) {
-                all.push(ExclusiveObjection { role, node, objection, is_unknown_in_other });
+            let meaning = objection.meaning();
+            let is_known = match &twin {
+                Some(twin) => twin.objections.iter().any(|known| known.covers(&objection)),
+                // A new node or role need not be meant for each other, and nothing about it was read before.
+                None => {
+                    matches!(
+                        objection,
+                        Objection::NotPossibleOwner | Objection::NoAddress | Objection::Unread(..)
+                    ) || is_about_pair(&objection)
+                }
+            };
+            // `knowledge` compares needed objects one by one, because the other estate may not have read them.
+            if !is_known && !matches!(objection, Objection::Gaps(_)) {
+                let is_unknown_in_other =
+                    twin.iter().any(|twin| twin.state(meaning.condition) == ConditionState::Unknown);
+                all.push(ExclusiveObjection {
+                    role,
+                    node,
+                    objection,
+                    gravity: meaning.diff,
+                    is_unknown_in_other,
+                });
             }
         }
     }
-    all.sort_by_key(|one| std::cmp::Reverse(one.objection.judge().1));
+    all.sort_by_key(|one| Reverse(one.gravity));
     all
 }
 
-/// Server objects are compared one by one, and the simulated faults show placement and modes.
-fn is_compared(objection: &Objection) -> bool {
-    use FlawKind::{NeedUnknown, NewerBuild, NodeNotRead, OlderBuild};
-    match objection {
-        // A fact that was not read is no change of the cluster, and builds differ during every rolling patch.
-        Objection::Flaw(_, flaw) => !matches!(flaw.kind, NeedUnknown | NodeNotRead | OlderBuild | NewerBuild),
-        Objection::NoService(_)
-        | Objection::LongRedo(_)
-        | Objection::NotSynchronized
-        | Objection::OutOfReach => true,
-        _ => false,
-    }
+/// Returns the rows of both grids, so that a node which is no longer a target shows. The owner node is among
+/// them, so that a failover between two exports is no change.
+fn rows_to_compare(
+    (estate, grid): (&Estate, &Grid<'_>),
+    (other, other_grid): (&Estate, &Grid<'_>),
+) -> BTreeSet<(GroupId, NodeId)> {
+    let mut rows: BTreeSet<_> =
+        Readiness::all(estate, grid.world()).iter().map(|row| (row.role, row.node)).collect();
+    let others = Readiness::all(other, other_grid.world());
+    rows.extend(others.iter().filter_map(|row| find_twin(other, estate, row.role, row.node)));
+    let roles = estate.groups.ids().filter(|role| !estate.groups[*role].is_available_storage);
+    rows.extend(roles.map(|role| (role, grid.world().groups[role].owner)));
+    rows
 }
 
-fn is_same(one: &Objection, other: &Objection) -> bool {
-    match (one, other) {
-        (Objection::Flaw(_, one), Objection::Flaw(_, other)) => {
-            one.kind == other.kind && same_name(&one.subject, &other.subject)
-        }
-        _ => std::mem::discriminant(one) == std::mem::discriminant(other),
-    }
+/// Returns whether an objection describes the way from the primary to a secondary, rather than one node.
+fn is_about_pair(objection: &Objection) -> bool {
+    objection.meaning().state == ConditionState::Limited
+        || matches!(objection, Objection::NoListener | Objection::DirectClients)
+}
+
+/// Finds a role and a node of one estate in another.
+pub(super) fn find_twin(
+    from: &Estate,
+    to: &Estate,
+    role: GroupId,
+    node: NodeId,
+) -> Option<(GroupId, NodeId)> {
+    let role = to.groups.find(|one| same_name(&one.name, &from.groups[role].name))?;
+    let node = to.cluster.nodes.find(|one| same_name(&one.name, &from.cluster.nodes[node].name))?;
+    Some((role, node))
 }

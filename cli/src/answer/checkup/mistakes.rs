@@ -21,6 +21,7 @@ use crate::answer::phrases::wording::{
 use crate::json::checkup::ProblemV1;
 use crate::text::phrases::{display_host, join_list, quoted_name};
 use crate::text::side_effects::describe_gaps;
+use crate::text::takeover::describe_objection;
 
 /// Fills in `summary`, `cause` and `breaks_promise`.
 pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
@@ -76,7 +77,10 @@ fn describe_unfit_targets(estate: &Estate, first: &UnfitTarget, symptoms: &[Symp
     let role = format_role(estate, first.role);
     match first.obstacle {
         Obstacle::Replica(..) => format!("{nodes} cannot take over {role}, even by a forced failover"),
-        Obstacle::ResourceFails(_) | Obstacle::InstanceDisabled(_) | Obstacle::WrongConfiguration(_) => {
+        Obstacle::ResourceFails(_)
+        | Obstacle::InstanceDisabled(_)
+        | Obstacle::WrongConfiguration(_)
+        | Obstacle::Objection(_) => {
             format!("{role} can move to {nodes}, but would not work there")
         }
     }
@@ -95,6 +99,7 @@ fn describe_unfitness(estate: &Estate, target: &UnfitTarget) -> String {
             format!("{node} is not a possible owner of {}", quoted_name(resource))
         }
         Obstacle::ResourceFails(failure) => describe_resource_failure(estate, failure),
+        Obstacle::Objection(objection) => describe_objection(estate, objection),
         Obstacle::InstanceDisabled(service) => {
             format!("the service {} is disabled on {node}", quoted_name(service))
         }

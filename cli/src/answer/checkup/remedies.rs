@@ -187,6 +187,7 @@ fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
                 Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
                     format!("add a listener IP address in the subnet of {node}")
                 }
+                Obstacle::Objection(_) => help.unwrap_or(format!("set {node} up like the role's owner node")),
                 Obstacle::Replica(..) => help.unwrap_or(format!("allow the role's resources on {node}")),
                 Obstacle::ResourceFails(_)
                 | Obstacle::InstanceDisabled(_)

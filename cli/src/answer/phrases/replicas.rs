@@ -73,7 +73,7 @@ fn describe_failover_obstacles(estate: &Estate, unfit: &[IneligibleReplica]) -> 
     let mut clauses: Vec<String> = unfit
         .iter()
         .map(|replica| match starts_without_data(estate, replica) {
-            true => format!("{} is NOT SYNCHRONIZING", format_node(estate, replica.node)),
+            true => estate.replicas[replica.replica].why_without_data(&format_node(estate, replica.node)),
             false => describe_failover_obstacle(estate, replica.obstacle, replica.node),
         })
         .collect();

@@ -1,42 +1,59 @@
 //! Statements on what a node lacks to take a role over, and on what was not checked.
 
-use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::{Flaw, FlawEffect, FlawKind};
-use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
-use callboard_sim::model::resource::ResourceKind;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
-use super::wording::format_nodes;
+use callboard_sim::impact::readiness::{Gravity, MetObjection, Objection};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::{FlawEffect, TakeoverCondition};
+use callboard_sim::model::ids::{GroupId, NodeSet};
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::verdict::{HarmKind, HarmedObject, RunEffects};
+
+use super::wording::{format_node, format_nodes, format_role};
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
-use crate::text::takeover::{describe_fix, describe_flaw};
+use crate::text::takeover::{describe_flaw, describe_objection_on, describe_remedy};
 
 const MAX_LISTED: usize = 4;
 
-/// Names the flaws that a run meets. One that fails a start is named as the cause of that failure instead.
-pub(crate) fn add_flaws(answer: &mut Answer, estate: &Estate, flaws: &[(ResourceId, Flaw)]) {
+/// Names the objections that a run meets.
+pub(crate) fn add_objections(answer: &mut Answer, estate: &Estate, effects: &RunEffects) {
+    let harms = effects.harms(estate);
+    let mut objections = Vec::from_iter(&effects.objections);
+    objections.sort_by_key(|one| Reverse(one.gravity));
     let mut all = Vec::new();
-    for (resource, flaw) in flaws {
-        let problem = describe_flaw(estate, flaw);
-        let statements = match flaw.kind.info().effect {
-            FlawEffect::Doubt => {
-                vec![Statement::new(LabelV1::Caution, problem), Statement::to_do(describe_fix(estate, flaw))]
+    for met @ MetObjection { role, node, objection, gravity } in objections {
+        let problem = describe_objection_on(estate, *node, objection);
+        let remedy = Statement::to_do(describe_remedy(estate, *node, objection));
+        let statements = match (gravity, objection) {
+            (Gravity::Harm, _) if is_cause_of_failure(met, &harms) => continue,
+            (Gravity::Harm, _) => {
+                let lead =
+                    format!("{} is not ready for {}", format_node(estate, *node), format_role(estate, *role));
+                vec![Statement::new(LabelV1::Problem, format!("{lead}: {problem}")), remedy]
             }
-            // Backups follow the preferred replica, not the primary, so they are a side effect.
-            FlawEffect::Warning if flaw.kind == FlawKind::NoBackupJob => continue,
-            FlawEffect::Warning => vec![Statement::new(LabelV1::Warning, problem)],
-            FlawEffect::StopsStart if estate.resources[*resource].is_availability_group() => {
-                vec![Statement::new(
-                    LabelV1::Warning,
-                    format!("the new primary would not restart: {problem}"),
-                )]
+            (Gravity::Doubt, _) => vec![Statement::new(LabelV1::Caution, problem), remedy],
+            (Gravity::Caution, Objection::NoRestart(flaw)) => {
+                let clause = format!("the new primary would not restart: {}", describe_flaw(estate, flaw));
+                vec![Statement::new(LabelV1::Warning, clause)]
             }
-            FlawEffect::StopsStart => continue,
+            (Gravity::Caution, _) => vec![Statement::new(LabelV1::Warning, problem)],
+            (Gravity::Irrelevant, _) => continue,
         };
         if !all.contains(&statements) {
             all.push(statements);
         }
     }
     answer.add_first(MAX_LISTED, all);
+}
+
+/// A start that fails a command or leaves the role offline is named as the cause of that instead.
+fn is_cause_of_failure(met: &MetObjection, harms: &BTreeSet<(HarmKind, HarmedObject)>) -> bool {
+    let victims = [HarmedObject::Role(met.role), HarmedObject::FailedCommand];
+    let mut own = harms.iter().filter(|(_, victim)| victims.contains(victim));
+    met.objection.meaning().condition == TakeoverCondition::Starts
+        && own.any(|(kind, _)| matches!(kind, HarmKind::RoleOffline | HarmKind::CommandFails))
 }
 
 /// Says on which of the `targets` of their roles nothing shows whether the clustered instances would start.

@@ -28,15 +28,12 @@ pub(super) fn headline(plan: &PlanV1, verdict: Verdict) -> Headline {
             .saying(clause);
     }
     let summary = summarize(plan);
-    match verdict {
-        Verdict::Yes | Verdict::YesIf if plan.gate.overridden.is_some() => {
-            Headline::new(ToneV1::Caution, "OVERRIDDEN").saying(summary)
-        }
-        Verdict::Yes | Verdict::YesIf => Headline::new(tone, "READY").saying(summary),
-        Verdict::Unknown => {
-            Headline::of_verdict(verdict).continued(format!("whether the plan is safe: {summary}"))
-        }
-        Verdict::No => Headline::of_verdict(verdict).saying(format!("do not run this plan yet: {summary}")),
+    if verdict == Verdict::Unknown {
+        Headline::of_verdict(verdict).continued(format!("whether the plan is safe: {summary}"))
+    } else if plan.gate.overridden.is_some() {
+        Headline::new(ToneV1::Caution, "OVERRIDDEN").saying(summary)
+    } else {
+        Headline::new(tone, "READY").saying(summary)
     }
 }
 

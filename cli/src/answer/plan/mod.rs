@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
-use super::phrases::wording::describe_promise;
 use super::phrases::{risks, unknown};
+use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Statement, Weight, checkup};
 use crate::answer::phrases::origin;
 use crate::json::answer::{AnswerV1, InterruptedRoleV1};
@@ -79,7 +79,7 @@ pub(crate) fn plan_answer(
         let or_accept = if may_be_accepted { ", or accept it with `--override REASON`" } else { "" };
         answer.add(Statement::next(Priority::Proceed, format!("fix the problem and plan again{or_accept}")));
     }
-    steps::add_tables(&mut answer, document);
+    steps::add_tables(&mut answer, plan, document);
     add_assumptions(&mut answer, plan);
     add_role_move_risks(&mut answer, plan);
     for step in document.steps.iter().filter(|step| !step.simulated) {
@@ -178,12 +178,14 @@ fn state_warning(warning: &PlanWarningV1) -> Statement {
 fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: Option<&Remaining>) {
     match (&document.origin.problems, remaining) {
         (Some(problems), _) => checkup::add_to_plan(answer, problems),
-        (None, Some(left)) if plan.changes_settings() => checkup::add_remaining(answer, &left.problems),
+        (None, Some(left)) if plan.changes_settings() && document.gate.open => {
+            checkup::add_remaining(answer, &left.problems)
+        }
         // A patch or a DR test changes no setting, so these are the problems of today, and can be fixed first.
         (None, Some(left)) if document.gate.open => {
             checkup::add_problems(answer, &left.path, &left.problems, checkup::Form::Full);
         }
-        (None, Some(left)) => add_problems_of_blocked_patch(answer, left),
+        (None, Some(left)) => add_problems_of_blocked_plan(answer, left),
         (None, None) if document.older_errors.is_empty() => {}
         (None, None) => {
             let codes: BTreeSet<String> =
@@ -197,7 +199,7 @@ fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: 
     }
 }
 
-fn add_problems_of_blocked_patch(answer: &mut Answer, remaining: &Remaining) {
+fn add_problems_of_blocked_plan(answer: &mut Answer, remaining: &Remaining) {
     let Remaining { problems, blocking, others, path } = remaining;
     checkup::add_problems(answer, path, blocking, checkup::Form::AsCause);
     for (lead, list) in [("broken now", &others.broken_now), ("existing problem", &others.mistakes)] {
@@ -294,7 +296,7 @@ fn add_assumptions(answer: &mut Answer, plan: &Plan) {
                 )
             }),
     );
-    let objectives = Objectives::of(plan, describe_promise);
+    let objectives = Objectives::of(plan, PLAN_WORDING);
     for promise in &plan.safety_gate.unproven_promises {
         let promise = objectives.describe(promise);
         answer.lacks(format!(

@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::model::time::Millis;
+use callboard_validator::change::Setting;
+
 use crate::answer::Answer;
 use crate::json::answer::TableV1;
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
@@ -9,16 +12,17 @@ use crate::plan::document::describe_steps;
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::HealthyState;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
+use crate::plan::planner::step::PlanStep;
 use crate::text::count_with_noun;
 use crate::text::phrases::truncate_chars;
 
 const MAX_LISTED_STEPS: usize = 50;
 
 /// Adds the table that is shown, and the one in JSON, whose columns programs rely on.
-pub(super) fn add_tables(answer: &mut Answer, plan: &PlanV1) {
+pub(super) fn add_tables(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let mut shown = Vec::new();
     let mut in_json = Vec::new();
-    for step in &plan.steps {
+    for step in &document.steps {
         let title = truncate_chars(&step.title, 70);
         let interrupts = describe_interruption(step);
         let undo = truncate_chars(&step.undo, 38);
@@ -28,11 +32,25 @@ pub(super) fn add_tables(answer: &mut Answer, plan: &PlanV1) {
             interrupts.clone(),
             undo.clone(),
         ]);
+        let interrupts = if is_followed_by_redo(&plan.steps[step.id - 1].step) {
+            interrupts + ", plus redo"
+        } else {
+            interrupts
+        };
         shown.push(vec![step.id.to_string(), title, step.describe_execution(), interrupts, undo]);
     }
     answer.table = TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], in_json, MAX_LISTED_STEPS);
     answer.tables =
         Some(vec![TableV1::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS)]);
+}
+
+fn is_followed_by_redo(step: &PlanStep) -> bool {
+    let change = step.last_change();
+    let Setting::Owner(role) = &change.setting else { return false };
+    let Some(group) = change.cluster_before.availability_group_in_role(role) else { return false };
+    let target =
+        change.cluster_before.node(&change.to.to_string()).ok().and_then(|node| group.replica_on_node(node));
+    target.is_some_and(|replica| group.estate.replicas[replica].redo_time > Some(Millis::ZERO))
 }
 
 fn describe_interruption(step: &SimulatedPlanStepV1) -> String {

@@ -1,6 +1,5 @@
 //! The first statements about a run: what was asked, and its effects with the worst first.
 
-use callboard_sim::clients::{Answer as ClientAnswer, RequestVerdict};
 use callboard_sim::impact::RoleImpact;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::{Millis, SimTime};
@@ -8,6 +7,7 @@ use callboard_sim::model::verb::Action;
 
 use callboard_sim::verdict::{ClusterStop, OfflineCause};
 
+use super::harms::{describe_reply, describe_wrong_start};
 use super::{AssessedRun, MAX_EFFECTS_PER_KIND, side_effects, uncertainty};
 use crate::analysis::checkup::attribution::is_quorum_loss;
 use crate::analysis::recovery::Workaround;
@@ -15,7 +15,7 @@ use crate::answer::phrases::wording::{self, format_resource, format_resources};
 use crate::answer::phrases::{actions, data_loss, failure_causes};
 use crate::answer::{Answer, Priority, Statement, Subject, broken_chains};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{display_duration, display_host, join_list, quote_argument, singular_or_plural};
+use crate::text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
 
 impl AssessedRun<'_> {
     /// Adds the headline, the effects, and the advice on each.
@@ -39,7 +39,7 @@ impl AssessedRun<'_> {
         broken_chains::report_chain_changes(answer, self.path, estate, &effects.regressed_call_chains);
         uncertainty::add_undetermined_results(self, answer);
         self.add_outages(answer);
-        let replies = effects.client_request_answers.iter().map(|reply| self.describe_reply(reply));
+        let replies = effects.client_request_answers.iter().map(|reply| describe_reply(self.estate(), reply));
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Result, replies);
         let results = [LabelV1::Problem, LabelV1::Data, LabelV1::Caution, LabelV1::Outage, LabelV1::Result];
         if !results.into_iter().any(|label| answer.has_label(label)) {
@@ -181,13 +181,9 @@ impl AssessedRun<'_> {
         let estate = self.estate();
         for (service, (on, effective)) in &self.effects().lasting_consequences.wrong_starts {
             let name = format_resource(estate, *service);
-            let node = wording::format_node(estate, *on);
             let validate = CommandV1::callboard(format!("validate {}", quote_argument(self.path)));
             let statements = [
-                Statement::new(
-                    LabelV1::Problem,
-                    format!("{name} starts on {node} with the wrong configuration, yet shows Online"),
-                ),
+                Statement::new(LabelV1::Problem, describe_wrong_start(estate, *service, *on)),
                 Statement::new(LabelV1::Cause, wording::describe_wrong_configuration(*effective)),
                 Statement::new(
                     LabelV1::Fix,
@@ -223,23 +219,13 @@ impl AssessedRun<'_> {
         }
     }
 
-    fn describe_reply(&self, reply: &ClientAnswer) -> String {
-        let client = display_host(&self.estate().clients[reply.client].name);
-        let request = actions::describe_request(self.estate(), reply.request);
-        match reply.verdict {
-            RequestVerdict::Allowed => format!("client {client} can {request}"),
-            RequestVerdict::Unknown => format!("it is unknown whether client {client} can {request}"),
-            refusal => format!("client {client} can't {request} ({})", wording::describe_refusal(refusal)),
-        }
-    }
-
     /// Reports the clients that lose access although every resource is online.
     fn add_lost_access(&self, answer: &mut Answer) {
         let refusals = &self.effects().new_client_refusals;
         if refusals.is_empty() {
             return;
         }
-        let replies = join_list(refusals.iter().map(|one| self.describe_reply(one)), "and");
+        let replies = join_list(refusals.iter().map(|one| describe_reply(self.estate(), one)), "and");
         answer.state(LabelV1::Problem, [format!("afterwards {replies}")]);
         let hop = CommandV1::callboard(format!("hop {}", quote_argument(self.path)));
         answer.add(Statement::to_do("see what would give the client access").with_commands([hop]));

@@ -3,6 +3,7 @@
 mod cloud;
 mod effects;
 mod events;
+pub(crate) mod harms;
 mod membership;
 mod notes;
 mod run_verdict;
@@ -85,7 +86,7 @@ impl AssessedRun<'_> {
         answer.state(LabelV1::Effect, self.address_change());
         notes::add_failover_side_effects(&mut answer, estate, effects);
         side_effects::add_side_effects(&mut answer, estate, effects);
-        takeover::add_flaws(&mut answer, estate, &effects.flaws);
+        takeover::add_objections(&mut answer, estate, effects);
         answer
             .add_all(takeover::unchecked_starts(estate, |role| effects.new_owners(self.initial_state, role)));
         answer.state(LabelV1::Effect, self.failbacks());

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::{self, RoleImpact};
+use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::{ClusterStop, Verdict};
 
@@ -21,7 +22,7 @@ impl AssessedRun<'_> {
     pub(super) fn headline(&self, causes: &[&Action], event: Option<&str>) -> Headline {
         let verdict = self.assessment.verdict;
         let order = actions::describe_order(self.estate(), causes);
-        let clause = match (verdict, order, event) {
+        let mut clause = match (verdict, order, event) {
             (Verdict::Yes, Some(order), _) => format!("you can {order}"),
             (Verdict::YesUnlessAnotherFailure, Some(order), _) => {
                 format!("nothing else fails: you can {order}")
@@ -48,11 +49,21 @@ impl AssessedRun<'_> {
             (Verdict::Unknown, None, None) => "whether it works as currently configured".to_owned(),
             (Verdict::No, None, None) => "it does not work as currently configured".to_owned(),
         };
+        if verdict < Verdict::Unknown {
+            clause.extend(self.downtime_with_long_redo().map(|time| format!(", after {time} of downtime")));
+        }
         let headline = Headline::of_verdict(verdict.into());
         match verdict {
             Verdict::Yes | Verdict::No => headline.saying(clause),
             Verdict::YesUnlessAnotherFailure | Verdict::Unknown => headline.continued(clause),
         }
+    }
+
+    /// A yes alone suggests the usual half minute.
+    fn downtime_with_long_redo(&self) -> Option<String> {
+        let limit = self.estate().assumptions.time(Assumption::TolerableRedo);
+        let slow = self.effects().interrupted_roles.iter().filter(|hit| hit.redo > limit);
+        slow.filter_map(RoleImpact::downtime).max().map(rough_duration)
     }
 
     fn loses_data(&self) -> bool {

@@ -1,10 +1,12 @@
 //! What a run costs availability groups besides their outages: what stays behind, readers, backups, the log.
 
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::impact::{Gap, GroupSideEffect, SideEffect};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::availability::LostDatabases;
 
+use crate::answer::phrases::recovery::fixes::advise_unfit_partner;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::wording::quoted_group_name;
 use crate::answer::{Answer, Priority, Statement, Subject};
@@ -54,6 +56,9 @@ pub(crate) fn add_side_effects(answer: &mut Answer, estate: &Estate, effects: &R
     }
     let is_said_elsewhere = |one: &&GroupSideEffect| match one.effect {
         SideEffect::NotWorking(_) => true,
+        SideEffect::Redo(time) => {
+            effects.objections.iter().any(|met| met.objection == Objection::LongRedo(time))
+        }
         SideEffect::LogHeld(_) => availability
             .suspended_replicas
             .iter()
@@ -163,6 +168,12 @@ fn cure(when: &str, gap: &Gap) -> Statement {
 fn advise_on_lost_databases(answer: &mut Answer, estate: &Estate, lost: &LostDatabases) {
     let group = &estate.resources[lost.availability_group].name;
     let Some(target) = lost.failover_target else {
+        if let Some((partner, why)) = &lost.unfit_partner {
+            return answer.add(
+                advise_unfit_partner(estate, *partner, why, LabelV1::Recover)
+                    .claiming_next(Priority::Recover),
+            );
+        }
         let files = singular_or_plural(lost.names.len(), "the database", "the databases");
         let repair = format!("repair the storage, or restore {files}: no replica is ready to take over");
         return answer.add(Statement::to_do(repair));

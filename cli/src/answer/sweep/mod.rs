@@ -4,6 +4,7 @@ pub(crate) mod availability;
 
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::time::Millis;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::Action;
 use callboard_sim::promise;
@@ -75,6 +76,12 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
         single_faults.rows.iter().map(|row| fault_table_row(estate, row, all_roles)).collect(),
         MAX_TABLE_ROWS,
     );
+    if longest_redo(estate).is_some() {
+        answer.add(Statement::new(
+            LabelV1::Note,
+            "the times in the table leave out the redo after a failover; `report` includes it",
+        ));
+    }
     advise_what_if(&mut answer, sweep, &single_faults);
     let unread = &sweep.evidence.unknown_settings;
     existing_problems::add_problems_and_missing_facts(&mut answer, &sweep.path, estate, report, unread);
@@ -206,7 +213,10 @@ fn fault_arguments(sweep: &SweepResult, fault: &Action) -> String {
 fn single_fault_headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'_>) -> String {
     let faults = count_with_noun(sweep.vocabulary.script.len() + sweep.skipped_path_faults, "single fault");
     let offline = single_faults.count_faults(FaultEffect::OfflineUntilRepaired);
-    let longest = single_faults.longest_outage().map(display_duration);
+    let redo = longest_redo(&sweep.vocabulary.estate)
+        .map(|time| format!(", plus up to {} of redo", display_duration(time)));
+    let longest =
+        single_faults.longest_outage().map(|time| display_duration(time) + &redo.unwrap_or_default());
     match (offline, longest) {
         (0, None) => format!("0 of {faults} would interrupt a role"),
         (0, Some(longest)) => {
@@ -218,6 +228,18 @@ fn single_fault_headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'
              {longest}"
         ),
     }
+}
+
+/// Returns the longest redo that can follow an automatic failover. A sweep measures only until a role is Online.
+fn longest_redo(estate: &Estate) -> Option<Millis> {
+    let groups = estate
+        .availability_groups
+        .iter()
+        .filter(|group| estate.replicas[group.initial_primary].modes.is_automatic());
+    let secondaries =
+        groups.flat_map(|group| group.replicas.iter().filter(|one| **one != group.initial_primary));
+    let partners = secondaries.map(|one| &estate.replicas[*one]).filter(|one| one.modes.is_automatic());
+    partners.filter_map(|one| one.redo_time).max().filter(|time| *time > Millis::ZERO)
 }
 
 fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -> Vec<String> {

@@ -10,8 +10,8 @@ use jiff::Timestamp;
 
 use super::stored;
 use crate::analysis::checkup::Checkup;
-use crate::answer::phrases::wording::describe_promise;
 use crate::answer::plan::{PlanPlace, Remaining};
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::output_name::save_result;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
@@ -212,8 +212,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     let progress = ProgressLine::start("rehearsing", io);
     let plan = origin.rebuild_plan()?;
-    let mut document = PlanV1::from_plan(&plan, origin, describe_promise);
-    let estate_name = args.change.map(|_| portable_file_name(&args.current));
+    let mut document = PlanV1::from_plan(&plan, origin, PLAN_WORDING);
+    let estate_name =
+        (args.change.is_some() || args.desired.is_some()).then(|| portable_file_name(&args.current));
     let remaining = list_remaining_problems(&plan, &document, estate_name, io);
     drop(progress);
     let stored_as = args.plan_output_file().map(|path| portable_file_name(path));
@@ -263,11 +264,13 @@ pub(in crate::commands) fn list_remaining_problems(
     io: &Io<'_>,
 ) -> Option<Remaining> {
     let gate = &plan.safety_gate;
-    // The reasons of a closed gate say what is wrong with a desired estate.
-    if document.origin.problems.is_some() || plan.changes_settings() && !document.gate.open {
+    // The harm of a move has its cause in the cluster of today. Other reasons of a closed gate say what is wrong
+    // with a desired estate.
+    let is_about_today = !plan.changes_settings() || !document.gate.open && plan.has_harmful_move();
+    if document.origin.problems.is_some() || !is_about_today && !document.gate.open {
         return None;
     }
-    let cluster = if plan.changes_settings() { &plan.final_cluster } else { &plan.initial_cluster };
+    let cluster = if is_about_today { &plan.initial_cluster } else { &plan.final_cluster };
     if !Checkup::is_affordable(cluster.estate()) {
         return None;
     }
@@ -277,7 +280,7 @@ pub(in crate::commands) fn list_remaining_problems(
         return None;
     }
     let report = cluster.description().report();
-    let describe = || (!plan.changes_settings()).then(|| cluster.description().clone());
+    let describe = || is_about_today.then(|| cluster.description().clone());
     let mut checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
     let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
     let problems = answer::checkup::describe_problems(&checkup);

@@ -5,9 +5,9 @@ use std::path::Path;
 use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Value};
 use callboard_validator::files::FileNameOrigin;
 
-use crate::answer::apply::{Applied, ApplyAnswer};
+use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
 use crate::answer::phrases::origin::new_import_warnings;
-use crate::answer::phrases::wording::describe_promise;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
 use crate::commands::read_editable_estate;
 use crate::error::Error;
@@ -17,6 +17,7 @@ use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::PlanV1;
 use crate::plan::document::RecheckTexts;
+use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
 use crate::plan::planner::position::{self, SettingMismatch};
 use crate::plan::planner::recheck::Recheck;
@@ -94,10 +95,8 @@ impl LoadedPlan {
         let (name, file) = read_plan_file(path, io)?;
         let file = file.map_err(|defect| plan_file_error(&name, defect))?;
         let plan = file.origin.rebuild_plan()?;
-        let mut document = PlanV1 {
-            hash: file.hash.clone(),
-            ..PlanV1::from_plan(&plan, file.origin.clone(), describe_promise)
-        };
+        let mut document =
+            PlanV1 { hash: file.hash.clone(), ..PlanV1::from_plan(&plan, file.origin.clone(), PLAN_WORDING) };
         let runs_statements =
             document.steps.iter().flat_map(|step| &step.changes).any(|one| !one.sql.is_empty());
         if let Some(sql) = &mut document.sql {
@@ -180,6 +179,17 @@ impl LoadedPlan {
         let export =
             export.with_relevant_registry_keys(&[start, self.rehearsed_plan.final_cluster.description()]);
         let export = LiveCluster::new(export, ClusterDescription::default())?;
+        let age = ExportAge::of(export.estate(), self.rehearsed_plan.initial_cluster.estate());
+        if age.is_older_than_plan() {
+            let statements = [
+                state_export_age(&age),
+                Statement::next(Priority::Proceed, "export again, into an empty folder"),
+            ];
+            return Ok(Err(Refusal::stale(
+                "the export is older than the one that the plan was made from",
+                statements,
+            )));
+        }
         let done = match position::completed_step_count(&self.rehearsed_plan, &export) {
             Ok(done) => done,
             Err(differences) => return Ok(Err(Self::refuse_stale_plan(&differences))),
@@ -193,12 +203,16 @@ impl LoadedPlan {
                 [next],
             )));
         }
-        self.rehearse_rest(done, &export)
+        let mut result = self.rehearse_rest(done, &export)?;
+        if let Ok(progress) = &mut result {
+            progress.remarks.push(state_export_age(&age));
+        }
+        Ok(result)
     }
 
     fn rehearse_rest(&self, done: usize, export: &LiveCluster) -> Result<Result<Progress, Refusal>, Error> {
         let recheck = Recheck::of(&self.rehearsed_plan, done, export)?;
-        let texts = RecheckTexts::of(&recheck, &self.rehearsed_plan, describe_promise);
+        let texts = RecheckTexts::of(&recheck, &self.rehearsed_plan, PLAN_WORDING);
         let mut remarks = Vec::from_iter(texts.blockers.iter().map(|one| one.to_statement(LabelV1::Problem)));
         remarks.extend(texts.warnings.iter().map(|one| one.to_statement(LabelV1::Warning)));
         remarks.extend(new_import_warnings(export.estate(), self.rehearsed_plan.initial_cluster.estate()));
@@ -265,7 +279,9 @@ impl LoadedPlan {
     fn refuse_blocked_plan(&self) -> Refusal {
         let answer = ApplyAnswer::new(Applied::GateClosed, "this plan is blocked by a safety check")
             .with(self.gate_reasons())
-            .with(self.regenerated_json.gate.open.then(|| self.replan_advice()));
+            .with(
+                (self.regenerated_json.gate.open != self.stored_plan.gate.open).then(|| self.replan_advice()),
+            );
         Refusal { answer, differences: Vec::new() }
     }
 

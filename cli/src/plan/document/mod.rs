@@ -25,8 +25,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 use callboard_validator::words::resource_types::ResourceType;
 
-use self::objectives::DescribeObjective;
-pub(crate) use self::objectives::Objectives;
+pub(crate) use self::objectives::{Objectives, Wording};
 pub(crate) use self::recheck::RecheckTexts;
 pub(crate) use self::summary::describe_steps;
 use super::commands;
@@ -51,8 +50,8 @@ fn setting_changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
 
 impl PlanV1 {
     /// Builds the JSON plan. Its hashes are empty until [`PlanV1::compute_hashes`] is called.
-    pub(crate) fn from_plan(plan: &Plan, origin: PlanInputsV1, describe: DescribeObjective) -> PlanV1 {
-        let objectives = Objectives::of(plan, describe);
+    pub(crate) fn from_plan(plan: &Plan, origin: PlanInputsV1, wording: Wording) -> PlanV1 {
+        let objectives = Objectives::of(plan, wording);
         let cluster =
             |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
         let mut steps = steps::steps_to_json(plan, &origin, &objectives);
@@ -70,7 +69,7 @@ impl PlanV1 {
             title: plan_title(plan),
             lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
             engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
-            gate: reasons::safety_gate_to_json(gate, origin.overridden.clone(), &objectives),
+            gate: reasons::safety_gate_to_json(gate, origin.overridden.clone(), &objectives, wording),
             interruptions: interruptions_to_json(plan, &steps),
             warnings,
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),

@@ -4,20 +4,29 @@ use std::collections::BTreeMap;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::promise::Promise;
+use callboard_sim::verdict::{HarmKind, RunEffects};
+use callboard_sim::world::World;
 
 use crate::plan::planner::Plan;
 
-/// The wording that all answers use for an objective. It belongs to a layer above this one.
-pub(crate) type DescribeObjective = fn(&Estate, &Promise) -> String;
+/// The wording that all answers use. It belongs to a layer above this one.
+#[derive(Clone, Copy)]
+pub(crate) struct Wording {
+    pub(crate) objective: fn(&Estate, &Promise) -> String,
+    /// Returns clauses for a harm of a run, and for its cause.
+    pub(crate) harm: fn(&Estate, &World, &RunEffects, HarmKind) -> Vec<String>,
+}
 
 /// The objectives of the current and the desired estate.
 pub(crate) struct Objectives(BTreeMap<String, String>);
 
 impl Objectives {
-    pub(crate) fn of(plan: &Plan, describe: DescribeObjective) -> Objectives {
+    pub(crate) fn of(plan: &Plan, wording: Wording) -> Objectives {
         let mut words = BTreeMap::new();
         for estate in [plan.initial_cluster.estate(), plan.final_cluster.estate()] {
-            words.extend(estate.promises.iter().map(|one| (one.text.clone(), describe(estate, one))));
+            words.extend(
+                estate.promises.iter().map(|one| (one.text.clone(), (wording.objective)(estate, one))),
+            );
         }
         Objectives(words)
     }

@@ -2,10 +2,10 @@
 
 use callboard_sim::model::flaw::TakeoverCondition;
 
-use super::objectives::DescribeObjective;
-use super::{Objectives, join_with_and, reasons};
+use super::{Objectives, Wording, join_with_and, reasons};
 use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::planner::Plan;
+use crate::plan::planner::gate::reasons::DecidingFact;
 use crate::plan::planner::recheck::{Recheck, UncheckedTarget};
 
 /// The results of a [`Recheck`] in words.
@@ -19,15 +19,22 @@ pub(crate) struct RecheckTexts {
 }
 
 impl RecheckTexts {
-    pub(crate) fn of(recheck: &Recheck, plan: &Plan, describe: DescribeObjective) -> RecheckTexts {
-        let objectives = Objectives::of(plan, describe);
+    pub(crate) fn of(recheck: &Recheck, plan: &Plan, wording: Wording) -> RecheckTexts {
+        let objectives = Objectives::of(plan, wording);
         let warnings = reasons::warnings_to_json(&recheck.news, &objectives);
         RecheckTexts {
-            blockers: reasons::safety_gate_to_json(&recheck.news, None, &objectives).reasons,
-            warnings: warnings.into_iter().map(|warning| warning.reason).collect(),
+            blockers: reasons::safety_gate_to_json(&recheck.news, None, &objectives, wording).reasons,
+            warnings: (recheck.news.deciding_facts.iter().map(describe_deciding_fact))
+                .chain(warnings.into_iter().map(|warning| warning.reason))
+                .collect(),
             unchecked: recheck.unchecked.iter().map(describe_unchecked).collect(),
         }
     }
+}
+
+fn describe_deciding_fact(DecidingFact { object, key }: &DecidingFact) -> SafetyCheckProblemV1 {
+    let text = format!("The export lacks `{key}` of {object}, which decides whether a move succeeds.");
+    reasons::plan_wide_safety_problem("missing-fact", &[object], text)
 }
 
 fn describe_unchecked(target: &UncheckedTarget) -> String {

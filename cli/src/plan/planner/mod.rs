@@ -31,6 +31,7 @@ mod tasks;
 mod verdict;
 pub(crate) mod workloads;
 
+use callboard_sim::verdict::Verdict;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
@@ -99,6 +100,11 @@ impl Plan {
     /// Returns true if the cluster ends with other settings than it began with.
     pub(crate) fn changes_settings(&self) -> bool {
         matches!(self.kind, PlanKind::Change)
+    }
+
+    /// Returns true if `what-if` says no to one of the plan's moves.
+    pub(crate) fn has_harmful_move(&self) -> bool {
+        self.assessed_moves.iter().any(|one| one.assessment.verdict == Verdict::No)
     }
 
     /// Returns true if the step with this number follows the pause of a DR test.

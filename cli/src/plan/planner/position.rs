@@ -225,6 +225,13 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
                 Setting::Property(_, property) if property.estate_key() == Key::ResiliencyPeriod => {
                     planned_state.role(name).is_ok_and(|id| planned_state.estate().groups[id].virtual_machine)
                 }
+                // A service that the plan's estate did not list is unknown, not absent.
+                Setting::StartType { .. } | Setting::ServiceAccount { .. }
+                    if planned_state.read(setting) == Value::None =>
+                {
+                    is_disabled_service(export, setting)
+                }
+                Setting::RegistryValue { node, .. } => planned_state.description().registry(node).is_some(),
                 Setting::Owner(role) => touched.contains(&role.to_lowercase()),
                 Setting::State(_) => {
                     planned_state.resource(name).is_ok_and(|id| !planned_state.estate().is_alternative(id))
@@ -239,6 +246,10 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
         .filter(|setting| is_compared(setting))
         .filter_map(|setting| find_setting_mismatch(planned_state, setting, export.read(setting)))
         .collect()
+}
+
+fn is_disabled_service(cluster: &LiveCluster, setting: &Setting) -> bool {
+    matches!(setting, Setting::StartType { .. }) && same_name(&cluster.read(setting).to_string(), "Disabled")
 }
 
 /// Finds the replicas that were added, removed or given other modes, in the groups whose replicas both

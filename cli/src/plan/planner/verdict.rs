@@ -1,4 +1,4 @@
-//! Derives a plan's verdict from its safety checks and the assessments of its role moves.
+//! Derives a plan's verdict from its safety checks alone: only a blocked plan is a `no`.
 
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::unknown::UnknownFact;
@@ -7,7 +7,6 @@ use callboard_validator::change::{Key, Kind, Setting};
 
 use super::Plan;
 use super::gate::reasons::PlanWarning;
-use super::rehearsal::moves::worst_verdict;
 use super::step::owning_object;
 
 impl Plan {
@@ -17,33 +16,28 @@ impl Plan {
         if !gate.allows_plan_to_run(is_overridden) {
             return if gate.settings_with_unknown_value.is_empty() { Verdict::No } else { Verdict::Unknown };
         }
-        // Every move succeeded in the rehearsal, so a worse assessment means that the result is uncertain.
-        let of_moves = worst_verdict(&self.assessed_moves);
-        let has_uncertain_move = of_moves >= Verdict::Unknown;
         let is_unknown = !self.steps.is_empty()
             && (self.steps.iter().any(|step| !step.step.is_simulated)
                 || !gate.uncertainties.is_empty()
                 || !gate.unproven_promises.is_empty()
                 || !self.relevant_missing_facts().is_empty()
-                || gate.overridable_blockers.is_empty() && has_uncertain_move);
+                || !gate.deciding_facts.is_empty());
         let has_conditions = !self.manual_preparations.is_empty()
             || !self.manual_follow_ups.is_empty()
             || self.outages.iter().any(|outage| outage.is_permanent)
             || !gate.overridable_blockers.is_empty();
         // A patch night is a question of `what-if` too, for which a person who installs updates is no condition.
-        let has_cautions = !self.is_patch_night()
-            && (has_manual_steps || gate.warnings.iter().any(PlanWarning::is_condition));
-        let verdict = if is_unknown {
+        let has_cautions = if self.is_patch_night() {
+            gate.warnings.iter().any(|one| matches!(one, PlanWarning::ReducedRedundancy { .. }))
+        } else {
+            has_manual_steps || gate.warnings.iter().any(PlanWarning::is_condition)
+        };
+        if is_unknown {
             Verdict::Unknown
         } else if has_conditions || has_cautions {
             Verdict::YesUnlessAnotherFailure
         } else {
             Verdict::Yes
-        };
-        if self.is_patch_night() && gate.overridable_blockers.is_empty() {
-            verdict.max(of_moves)
-        } else {
-            verdict
         }
     }
 

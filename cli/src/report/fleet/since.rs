@@ -8,6 +8,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::row::{Row, parse_time};
 use crate::analysis::checkup::causes::have_same_object;
+use crate::analysis::checkup::causes::is_second_key;
 use crate::answer::checkup;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
 use crate::cluster_exports::grouping::is_named_after;
@@ -188,6 +189,9 @@ fn compare_causes(row: &mut Row, before: &ClusterRowV1) {
     let present: BTreeSet<&str> = causes.iter().map(|cause| cause.key.as_str()).collect();
     let mut gone = Vec::new();
     for old in open().filter(|old| !present.contains(old.key.as_str())) {
+        if is_second_key(&old.key, by_key.keys().copied()) {
+            continue;
+        }
         // A replica that has stopped synchronizing reports no lag, but its lag is not fixed.
         let is_hidden =
             old.broken_now && causes.iter().any(|one| one.broken_now && have_same_object(&one.key, &old.key));

@@ -15,6 +15,14 @@ pub enum Unfitness {
 }
 
 impl AvailabilityGroupView<'_> {
+    /// Lists the running secondaries that have every commit and still cannot take over, each with the reason.
+    #[doc(hidden)]
+    pub fn unfit_partners(self) -> Vec<(ReplicaId, Unfitness)> {
+        let complete =
+            self.secondaries().filter(|one| self.is_instance_responding(*one) && self.has_all_commits(*one));
+        complete.filter_map(|one| Some((one, self.unfitness(one)?))).collect()
+    }
+
     /// Returns the reason why a replica cannot run its group, if there is one.
     pub fn unfitness(self, replica: ReplicaId) -> Option<Unfitness> {
         let estate = self.estate;

@@ -14,12 +14,12 @@ use super::unread::{self, SettingInfluence, UnknownSetting};
 use crate::chain::{
     self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
 };
+use crate::impact::readiness::MetObjection;
 use crate::impact::{Overload, Risk, RunConsequences};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
 use crate::model::decision::ChoicePoint;
 use crate::model::fault_class::FaultClass;
-use crate::model::flaw::Flaw;
-use crate::model::ids::{GroupId, ResourceId};
+use crate::model::ids::GroupId;
 use crate::model::network::LinkSelection;
 use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
@@ -231,7 +231,8 @@ impl Assessment {
             is_anything_offline: offline,
             has_wrong_configuration: wrong,
             may_lose_data: self.effects.loses_data(),
-            is_anything_at_risk: offline
+            is_anything_at_risk: self.verdict == Verdict::No
+                || offline
                 || wrong
                 || self.effects.loses_data()
                 || self.deciding_random_choice.is_some()
@@ -311,8 +312,8 @@ struct OutcomeComparison<'a> {
     missing_evidence: Vec<MissingEvidence>,
     promises_at_risk: BTreeSet<usize>,
     possible_overloads: Vec<Overload>,
-    /// The flaws that any random outcome meets.
-    flaws: BTreeSet<(ResourceId, Flaw)>,
+    /// The objections that any random outcome meets.
+    objections: Vec<MetObjection>,
 }
 
 impl<'a> OutcomeComparison<'a> {
@@ -338,7 +339,7 @@ impl<'a> OutcomeComparison<'a> {
             missing_evidence: reported.effects.missing_evidence.clone(),
             promises_at_risk: BTreeSet::new(),
             possible_overloads: Vec::new(),
-            flaws: reported.effects.flaws.iter().cloned().collect(),
+            objections: reported.effects.objections.clone(),
         }
     }
 
@@ -452,7 +453,10 @@ impl<'a> OutcomeComparison<'a> {
                 self.possible_overloads.push(overload.clone());
             }
         }
-        self.flaws.extend(other.flaws.iter().cloned());
+        if other.objections != self.objections {
+            let new = other.objections.iter().filter(|one| !self.objections.contains(one));
+            self.objections.extend(Vec::from_iter(new.cloned()));
+        }
         for missing in &other.missing_evidence {
             let is_alike =
                 |known: &MissingEvidence| std::mem::discriminant(known) == std::mem::discriminant(missing);
@@ -564,7 +568,7 @@ impl<'a> OutcomeComparison<'a> {
         };
         let mut effects = reported.effects.clone();
         effects.missing_evidence = self.missing_evidence;
-        effects.flaws = self.flaws.into_iter().collect();
+        effects.objections = self.objections;
         effects.lasting_consequences.risks = self.further_failure_risks;
         effects.lasting_consequences.by_coin_toss = self
             .deciding_random_choice

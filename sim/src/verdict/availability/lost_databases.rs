@@ -1,6 +1,7 @@
 //! The databases that a run leaves unusable in a group that stays Online (`ag:AG-17`).
 
 use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::availability::fitness::Unfitness;
 use crate::model::ids::{ReplicaId, ResourceId};
 use crate::model::time::SimTime;
 use crate::model::verb::Action;
@@ -17,6 +18,9 @@ pub struct LostDatabases {
     pub names: Vec<String>,
     /// The replica to which SQL Server would accept a planned failover.
     pub failover_target: Option<ReplicaId>,
+    /// A secondary that has all the data, and could take over after a fix.
+    #[doc(hidden)]
+    pub unfit_partner: Option<(ReplicaId, Unfitness)>,
 }
 
 impl LostDatabases {
@@ -28,10 +32,17 @@ impl LostDatabases {
             availability_group: view.group.resource,
             primary: view.primary(),
             names: names_in_script(run, view.group.resource),
-            failover_target: view.default_failover_target(),
+            failover_target: working_failover_target(view),
+            unfit_partner: view.unfit_partners().into_iter().next(),
         })
         .collect()
     }
+}
+
+/// SQL Server also accepts a failover that the cluster then cannot finish.
+fn working_failover_target(view: AvailabilityGroupView<'_>) -> Option<ReplicaId> {
+    let mut candidates = view.default_failover_target().into_iter().chain(view.secondaries());
+    candidates.find(|one| view.check_manual_failover(*one, false).is_ok() && view.unfitness(*one).is_none())
 }
 
 /// A world holds no text, so the names come from the steps: those since the last failover, or else all.

@@ -6,6 +6,8 @@
 
 mod defects;
 mod gaps;
+#[doc(hidden)]
+pub mod grid;
 mod intent;
 mod losses;
 mod promises;
@@ -21,6 +23,7 @@ pub use self::promises::{Breach, PromiseResults};
 pub use self::targets::{Obstacle, UnfitTarget};
 use super::survival::Swept;
 use super::trial::Trial;
+use crate::impact::readiness::Objection;
 use crate::model::estate::Estate;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
@@ -84,11 +87,19 @@ impl Diagnosis {
             (None, Some(swept)) => PromiseResults::from_sweep(swept),
             _ => PromiseResults::test(sound, &intent.suspects, known.is_quick, stop),
         };
-        let unfit_targets = targets::find(sound);
+        let mut unfit_targets = targets::find(sound);
         let (losses, losses_before_repair) = match repaired {
             Some(repaired) => (losses::try_each(&repaired, intent, &[]), Some(stated)),
             None => (stated, None),
         };
+        // Refused clients are one problem, on however many nodes.
+        let mut damage = losses.iter().flat_map(|loss| &loss.consequences).map(|one| &one.damage);
+        if intent.accepts_refusals
+            || damage.any(|one| matches!(one, Damage::BrokenChain(_) | Damage::Refusal))
+        {
+            unfit_targets
+                .retain(|one| !matches!(one.obstacle, Obstacle::Objection(Objection::ClientsRefused)));
+        }
         let unread_states = defects::unread_states(estate);
         Diagnosis { defects, unread_states, losses, losses_before_repair, promises, unfit_targets }
     }

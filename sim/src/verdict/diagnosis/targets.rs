@@ -3,19 +3,12 @@
 //! The loss of a node shows only the target that the cluster picks first. The others are needed when that
 //! one is away too, or when a person moves the role.
 
-use super::losses::{assess, without_helpers};
+use super::grid::{Grid, is_meant_for};
 use crate::decisions::availability::fitness::Unfitness;
-use crate::decisions::placement::possible_owners;
-use crate::impact::readiness::{Objection, Readiness};
+use crate::impact::readiness::{Listing, Objection, Readiness};
 use crate::model::estate::Estate;
-use crate::model::flaw::Flaw;
 use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
-use crate::model::resource::ResourceKind;
-use crate::model::scenario::Scenario;
-use crate::model::verb::Action;
-use crate::verdict::trial::Trial;
-use crate::verdict::{CommandFailureCause, ResourceFailure, Verdict};
-use crate::world::World;
+use crate::verdict::ResourceFailure;
 use crate::world::reason::Reason;
 
 /// A node that could not run a role, although it is a possible owner or has a replica.
@@ -41,65 +34,52 @@ pub enum Obstacle {
     InstanceDisabled(String),
     /// This service comes online there with a wrong configuration.
     WrongConfiguration(ResourceId),
+    /// Any other objection that makes a target unfit.
+    #[doc(hidden)]
+    Objection(Objection),
 }
 
 /// Lists the unfit targets of an estate in which nothing is broken.
 pub(super) fn find(estate: &Estate) -> Vec<UnfitTarget> {
-    let world = World::new(&Scenario::without_script(estate.clone()));
+    let mut grid = Grid::new(estate);
     let mut all = Vec::new();
-    let mut trial = None;
-    for Readiness { role, node, objections, .. } in Readiness::all(estate, &world) {
-        let is_replica = estate.availability_group_in_role(role).is_some();
-        if !is_replica && !possible_owners(estate, role).contains(node) {
-            continue;
+    for mut row in Readiness::all(estate, grid.world()) {
+        let Readiness { role, node, .. } = row;
+        if is_meant_for(estate, role, node) {
+            let failure = grid.complete(&mut row).failure.map(Obstacle::ResourceFails);
+            let mut decisive = row.objections.into_iter().filter(makes_target_unfit);
+            let obstacle = decisive.find_map(|objection| to_obstacle(estate, objection, failure.as_ref()));
+            all.extend(obstacle.or(failure).map(|obstacle| UnfitTarget { role, node, obstacle }));
         }
-        let mut obstacle = objections.into_iter().find_map(|objection| to_obstacle(estate, objection));
-        if obstacle.is_none() && !is_replica && may_differ_from_owner(estate, role, node) {
-            obstacle = try_move(trial.get_or_insert_with(|| Trial::new(without_helpers(estate))), role, node);
-        }
-        all.extend(obstacle.map(|obstacle| UnfitTarget { role, node, obstacle }));
     }
     all
 }
 
-fn to_obstacle(estate: &Estate, objection: Objection) -> Option<Obstacle> {
+fn makes_target_unfit(objection: &Objection) -> bool {
+    match objection.meaning().report {
+        Listing::UnfitTarget => true,
+        Listing::Defect | Listing::Finding | Listing::WhereFailureLeads => false,
+    }
+}
+
+/// Gives an objection its released form, if it has one. `failure` is what a move to the node has shown.
+fn to_obstacle(estate: &Estate, objection: Objection, failure: Option<&Obstacle>) -> Option<Obstacle> {
     match objection {
+        // A helper does not decide whether its role runs.
+        Objection::Flaw(resource, _) if estate.is_helper(resource) => None,
+        Objection::Flaw(resource, flaw) if flaw.kind.stops_start() => {
+            let reason = Reason::CannotStart { flaw: flaw.kind };
+            Some(Obstacle::ResourceFails(ResourceFailure {
+                resource,
+                node: flaw.node,
+                reason,
+                is_start_failure: true,
+            }))
+        }
+        // A service that is not meant to start does not fail.
+        Objection::NoService(_) => failure.cloned(),
         Objection::Unfit(replica, why) => Some(Obstacle::Replica(replica, why)),
-        Objection::Flaw(resource, Flaw { node, .. }) if !estate.is_helper(resource) => {
-            let reason = Reason::CannotStart { flaw: estate.resources[resource].start_blocker(node)?.kind };
-            Some(Obstacle::ResourceFails(ResourceFailure { resource, node, reason, is_start_failure: true }))
-        }
-        _ => None,
+        Objection::WrongConfiguration(service) => Some(Obstacle::WrongConfiguration(service)),
+        other => Some(Obstacle::Objection(other)),
     }
-}
-
-/// Returns whether a node has something that the role needs in another form than its owner node has. Trying
-/// every role on every node would take longer than all the rest of a diagnosis.
-fn may_differ_from_owner(estate: &Estate, role: GroupId, node: NodeId) -> bool {
-    let owner = estate.groups[role].owner_node;
-    let differs = |id: &ResourceId| match &estate.resources[*id].kind {
-        ResourceKind::GenericService { installed, .. } => {
-            let start_type = |node: NodeId| installed[node].map(|one| estate.services[one].start_type);
-            start_type(node) != start_type(owner) || estate.intended.iter().any(|ssis| ssis.resource == *id)
-        }
-        _ => false,
-    };
-    node != owner && estate.groups[role].resources.iter().any(differs)
-}
-
-/// Moves a role to a node. A move that the cluster refuses does no harm, and one that an unread fact decides
-/// proves none.
-fn try_move(trial: &mut Trial, role: GroupId, node: NodeId) -> Option<Obstacle> {
-    let assessment = assess(trial, &[Action::Move { group: role, to: Some(node) }], &[]);
-    if assessment.verdict != Verdict::No {
-        return None;
-    }
-    let effects = &assessment.effects;
-    let failure = effects.failed_commands.iter().find_map(|command| match &command.cause {
-        Some(CommandFailureCause::ResourceFailed(failure)) if failure.node == node => Some(*failure),
-        _ => None,
-    });
-    let mut wrong_starts = effects.lasting_consequences.wrong_starts.iter();
-    let wrong = wrong_starts.find(|(_, (on, _))| *on == node).map(|(service, _)| *service);
-    failure.map(Obstacle::ResourceFails).or(wrong.map(Obstacle::WrongConfiguration))
 }

@@ -5,9 +5,12 @@
 //! simulated, so a [`Way`] is its own proof.
 
 mod candidates;
+#[doc(hidden)]
+pub mod fixes;
 mod search;
 mod way_back;
 
+use self::fixes::TargetFix;
 use self::search::Search;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::model::ids::{GroupId, ResourceId};
@@ -65,6 +68,9 @@ pub struct Step {
     pub actions: Vec<Action>,
     /// The state in which the step begins.
     pub before: World,
+    /// The fix of a failover target that the step makes, if it is one.
+    #[doc(hidden)]
+    pub fix: Option<TargetFix>,
     loses_data: bool,
 }
 
@@ -116,11 +122,17 @@ impl Path {
     }
 
     /// Returns whether a step overrides a protection of the cluster or of SQL Server.
-    fn uses_force(&self) -> bool {
+    #[doc(hidden)]
+    pub fn uses_force(&self) -> bool {
         self.forces_quorum()
-            || (self.actions()).any(|action| {
-                matches!(action, Action::Failover { allow_data_loss: true, .. } | Action::Set(_))
-            })
+            || self.gives_up_secondaries()
+            || self.actions().any(|action| matches!(action, Action::Failover { allow_data_loss: true, .. }))
+    }
+
+    /// Returns whether a step lets a group commit without its secondaries.
+    #[doc(hidden)]
+    pub fn gives_up_secondaries(&self) -> bool {
+        self.steps.iter().any(|step| step.fix.is_none() && matches!(step.actions[0], Action::Set(_)))
     }
 
     fn loses_data(&self) -> bool {

@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::candidates::Candidates;
+use super::fixes::TargetFix;
 use super::{Path, Step, Way};
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::impact;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
@@ -24,6 +26,9 @@ const MAX_TARGETS_TO_THIN: usize = 16;
 /// steps that a what-if may have.
 const MAX_UNPROTECTED_GROUPS: usize = 4;
 
+/// The most fixes for the partners of one group: the permissions, and the owners of its few resources.
+const MAX_FIXES_PER_GROUP: usize = 4;
+
 /// The actions that should bring a role back, in order.
 type Attempt = (GroupId, Vec<Action>);
 
@@ -36,6 +41,8 @@ pub(super) struct Search<'a> {
     needed: Vec<ResourceId>,
     /// The amount of work at which the current phase stops trying.
     work_limit: usize,
+    /// The fixes that were tried, by their actions.
+    fixes: Vec<(Action, TargetFix)>,
 }
 
 impl<'a> Search<'a> {
@@ -44,7 +51,15 @@ impl<'a> Search<'a> {
         let serving =
             |one: &ResourceId| impact::is_needed_by_clients(estate, *one) && start.serving(estate, *one);
         let needed = estate.resources.ids().filter(serving).collect();
-        Search { scenario, estate, start, sequel: Sequel::new(scenario), needed, work_limit: 0 }
+        Search {
+            scenario,
+            estate,
+            start,
+            sequel: Sequel::new(scenario),
+            needed,
+            work_limit: 0,
+            fixes: Vec::new(),
+        }
     }
 
     pub(super) fn after(scenario: &'a Scenario, run: &'a Run, roles: &[GroupId]) -> Self {
@@ -95,11 +110,8 @@ impl<'a> Search<'a> {
         self.replay(Path::at(self.start.clone()), steps).is_some_and(|path| self.is_done(&path))
     }
 
-    pub(super) fn candidates<'b>(&self, path: &'b Path) -> Candidates<'b>
-    where
-        'a: 'b,
-    {
-        Candidates { estate: self.estate, world: &path.end }
+    pub(super) fn candidates<'b>(&'b self, path: &'b Path) -> Candidates<'b> {
+        Candidates { estate: self.sequel.estate_version(path.end.estate), world: &path.end }
     }
 
     pub(super) fn offline_roles(&self, world: &World) -> BTreeSet<GroupId> {
@@ -210,7 +222,11 @@ impl<'a> Search<'a> {
 
     fn force_groups(&mut self, path: &mut Path, allows_loss: bool) {
         let step_count = path.steps.len();
-        self.fail_over(path, true, allows_loss);
+        self.fail_over(path, true, false);
+        self.fail_over_after_fixes(path);
+        if allows_loss {
+            self.fail_over(path, true, true);
+        }
         if path.steps.len() > step_count {
             self.take(path, self.candidates(path).replica_resumes());
         }
@@ -222,6 +238,40 @@ impl<'a> Search<'a> {
             let groups: Vec<_> = groups.map(|group| group.resource).take(MAX_UNPROTECTED_GROUPS).collect();
             self.require_secondaries(path, &groups, 0);
         }
+    }
+
+    /// Fixes the partners that have all the data and fails over to them, if that brings a group back.
+    fn fail_over_after_fixes(&mut self, path: &mut Path) {
+        let mut fixed = path.clone();
+        let offline = self.roles_without_primary(path);
+        for &role in &offline {
+            for _ in 0..MAX_FIXES_PER_GROUP {
+                let Candidates { estate, world } = self.candidates(&fixed);
+                let group = estate.availability_group_in_role(role);
+                let Some(fix) =
+                    group.and_then(|group| TargetFix::find(AvailabilityGroupView { estate, world, group }))
+                else {
+                    break;
+                };
+                let next = self.sequel.add_version(fixed.end.estate, |estate| fix.apply(estate));
+                let action = fix.to_action(self.sequel.estate_version(next), (fixed.end.estate, next));
+                self.fixes.push((action.clone(), fix));
+                self.take(&mut fixed, vec![action]);
+            }
+        }
+        if fixed.steps.len() > path.steps.len() {
+            self.fail_over(&mut fixed, false, false);
+            self.fail_over(&mut fixed, true, false);
+            if self.roles_without_primary(&fixed).len() < offline.len() {
+                *path = fixed;
+            }
+        }
+    }
+
+    fn roles_without_primary(&self, path: &Path) -> BTreeSet<GroupId> {
+        let mut roles = self.offline_roles(&path.end);
+        roles.retain(|role| !self.candidates(path).waits_for_secondaries(*role));
+        roles
     }
 
     /// Sets the number of secondaries that must confirm a commit.
@@ -285,7 +335,7 @@ impl<'a> Search<'a> {
             (batch, actions) = actions.into_iter().partition(|action| is_same_command(action, &first));
             while !batch.is_empty() {
                 match self.sequel.perform(&path.end, &batch) {
-                    Ok(settled) => path.push(std::mem::take(&mut batch), settled),
+                    Ok(settled) => self.push(path, std::mem::take(&mut batch), settled),
                     Err(refused) => {
                         let is_refused = |action: &Action| refused.contains(&action.target().0);
                         let is_explained = batch.iter().any(is_refused);
@@ -300,7 +350,7 @@ impl<'a> Search<'a> {
     fn replay<'b>(&mut self, mut path: Path, steps: impl Iterator<Item = &'b [Action]>) -> Option<Path> {
         for actions in steps.filter(|actions| !actions.is_empty()) {
             let settled = self.sequel.perform(&path.end, actions).ok()?;
-            path.push(actions.to_vec(), settled);
+            self.push(&mut path, actions.to_vec(), settled);
         }
         Some(path)
     }
@@ -370,6 +420,11 @@ impl<'a> Search<'a> {
         if !self.has_budget() {
             return None;
         }
+        // Each setting builds on the version of the estate that the one before has made.
+        let mut settings = path.steps[at..].iter().map(|step| matches!(step.actions[0], Action::Set(_)));
+        if settings.next() == Some(true) && settings.any(|is_setting| is_setting) {
+            return None;
+        }
         let start = Path { steps: path.steps[..at].to_vec(), end: path.steps[at].before.clone() };
         let later = path.steps[at + 1..].iter().map(|step| &step.actions[..]);
         let other = self.replay(start, [actions].into_iter().chain(later))?;
@@ -379,11 +434,10 @@ impl<'a> Search<'a> {
             && wrong(&other) <= wrong(path);
         is_as_good.then_some(other)
     }
-}
 
-impl Path {
-    fn push(&mut self, actions: Vec<Action>, Settled { world, loses_data }: Settled) {
-        self.steps.push(Step { actions, before: std::mem::replace(&mut self.end, world), loses_data });
+    fn push(&self, path: &mut Path, actions: Vec<Action>, Settled { world, loses_data }: Settled) {
+        let fix = self.fixes.iter().find(|(action, _)| *action == actions[0]).map(|(_, fix)| *fix);
+        path.steps.push(Step { actions, before: std::mem::replace(&mut path.end, world), fix, loses_data });
     }
 }
 

@@ -75,7 +75,7 @@ impl Search<'_> {
     /// Restores the numbers of secondaries that must confirm a commit, where the recovery has lowered them and
     /// the secondaries are there again.
     fn protect_again(&mut self, path: &mut Path, recovery: &Path) {
-        for action in recovery.actions() {
+        for action in recovery.steps.iter().filter(|step| step.fix.is_none()).flat_map(|step| &step.actions) {
             let Action::Set(setting) = action else { continue };
             let SettingTarget::Resource(resource) = setting.of else { continue };
             let Some(group) = self.estate.availability_group(resource) else { continue };

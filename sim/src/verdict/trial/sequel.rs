@@ -51,6 +51,10 @@ impl Sequel {
         EstateId::from_index(scenario.later.len())
     }
 
+    pub(in crate::verdict) fn estate_version(&self, id: EstateId) -> &Estate {
+        self.what_if.scenario.estate_version(id)
+    }
+
     /// Performs actions at one moment, and waits until the cluster has settled. Fails with the objects of the
     /// commands that were refused, or with none if the cluster does not settle.
     pub(in crate::verdict) fn perform(

@@ -7,6 +7,8 @@ mod diff;
 mod diff_settings;
 mod explain_estate;
 mod implied_facts;
+mod objection_laws;
+mod one_verdict;
 mod other_side;
 mod recovery_laws;
 mod takeover;

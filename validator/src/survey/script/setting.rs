@@ -34,6 +34,12 @@ pub enum PropertyOwner {
     Node(usize),
     Group(usize),
     Resource(usize),
+    /// The instance of SQL Server that hosts the replica of this `[[replica]]` table, and a node that can run it.
+    #[doc(hidden)]
+    Instance {
+        replica: usize,
+        node: usize,
+    },
 }
 
 impl PropertyOwner {
@@ -45,6 +51,7 @@ impl PropertyOwner {
             PropertyOwner::Node(_) => TableKind::Node.key(name),
             PropertyOwner::Group(_) => TableKind::Role.key(name),
             PropertyOwner::Resource(_) => TableKind::Resource.key(name),
+            PropertyOwner::Instance { .. } => Some(Key::GrantedToSystem).filter(|key| key.name() == name),
         }
     }
 }
@@ -106,6 +113,14 @@ impl PropertyAssignment {
             PropertyOwner::Node(node) => list(estate, "node", node, &put),
             PropertyOwner::Group(group) => list(estate, "group", group, &put),
             PropertyOwner::Resource(resource) => list(estate, "resource", resource, &put),
+            PropertyOwner::Instance { replica, .. } => {
+                if let Some(Tree { node: Node::Array(tables), .. }) =
+                    estate.table_at(Key::Replicas.name(), place)
+                {
+                    let instance = tables.get(replica).and_then(server_name);
+                    tables.iter_mut().filter(|table| server_name(table) == instance).for_each(put);
+                }
+            }
             PropertyOwner::Cluster => {
                 let is_of_quorum = self.key().is_some_and(|key| key.row().table == TableKind::Quorum);
                 let table = if is_of_quorum { Key::Quorum } else { Key::Cluster }.name();
@@ -115,6 +130,10 @@ impl PropertyAssignment {
             }
         }
     }
+}
+
+fn server_name(replica: &Tree) -> Option<String> {
+    replica.get(Key::ReplicaServerName.name())?.text().map(folded)
 }
 
 impl StepParser<'_, '_> {
@@ -145,6 +164,15 @@ impl StepParser<'_, '_> {
         Some(Step::Set(PropertyAssignment { of, property, value, text, consequence }))
     }
 
+    fn find_instance(&self, name: &str) -> Option<PropertyOwner> {
+        if self.step_document.value.property.text() != Some(Key::GrantedToSystem.name()) {
+            return None;
+        }
+        let replica = self.survey.replicas.iter().find(|one| same_name(&one.name.value, name))?;
+        let node = self.survey.initial_replica_node(replica)?;
+        Some(PropertyOwner::Instance { replica: replica.document_index, node })
+    }
+
     fn resolve_set_target(&mut self, target: Located<&String>) -> Option<PropertyOwner> {
         let own_name = self.survey.document.cluster.name.text();
         let is_cluster =
@@ -154,6 +182,7 @@ impl StepParser<'_, '_> {
             is_cluster.then_some(PropertyOwner::Cluster),
             self.survey.node(target.value).map(PropertyOwner::Node),
             self.survey.resource(target.value).map(PropertyOwner::Resource),
+            self.find_instance(target.value),
         ]
         .into_iter()
         .flatten()

@@ -12,7 +12,7 @@ use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind
 use callboard_sim::verdict::recovery::{Path, Way, WayBack};
 use callboard_sim::world::{Machine, World};
 
-use super::phrases;
+use super::{fixes, phrases};
 use crate::answer::phrases::failure_causes::availability_group_of_role;
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_resources};
 use crate::json::advice::AdviceCommandV1;
@@ -96,6 +96,10 @@ fn of_path(
 ) -> Vec<Instruction> {
     let mut commands = Vec::new();
     for step in &path.steps {
+        if let Some(fix) = step.fix {
+            commands.push(simulated(&fixes::describe(estate, fix), Some(fixes::command(estate, fix))));
+            continue;
+        }
         for action in &step.actions {
             let text = phrases::describe(estate, &step.before, std::slice::from_ref(action));
             commands.extend(precaution(&step.before, action));

@@ -1,6 +1,7 @@
 //! Turns a simulated recovery into advice: its sentence, its commands, and the words that replay it.
 
 mod commands;
+pub(crate) mod fixes;
 mod phrases;
 mod words;
 
@@ -29,7 +30,10 @@ const MAX_NAMED_STEPS: usize = 5;
 
 /// Returns a statement for each way of a recovery, and one about the roles that none brings back.
 pub(crate) fn statements(estate: &Estate, recovery: &Recovery) -> Vec<Statement> {
-    let ways = (0..recovery.ways.len()).map(|at| describe_way(estate, recovery, at));
+    let ways = (0..recovery.ways.len()).flat_map(|at| {
+        let lossless = fixes::before_loss(estate, &recovery.ways[at], label_of_way(at));
+        lossless.into_iter().chain([describe_way(estate, recovery, at)])
+    });
     let dead_end = dead_end(estate, &recovery.unrestored).map(Statement::to_do);
     ways.chain(dead_end).map(|statement| statement.claiming_next(Priority::Recover)).collect()
 }
@@ -48,7 +52,7 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
         let more = steps.split_off(MAX_SHOWN_STEPS - 1).len();
         steps.push(StepV1::new(format!("{more} more steps (--show recovery)"), []));
     }
-    let label = if at == 0 { LabelV1::Recover } else { LabelV1::Or };
+    let label = label_of_way(at);
     let lead = if is_last_resort(recovery, at) { "as a last resort, " } else { "" };
     let outcome = describe_outcome(estate, recovery, way);
     let statement = if has_commands {
@@ -72,9 +76,15 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
     })
 }
 
-/// Returns true for a way without a repair that follows one with a repair.
+fn label_of_way(at: usize) -> LabelV1 {
+    if at == 0 { LabelV1::Recover } else { LabelV1::Or }
+}
+
+/// Returns true for a way without a repair that follows one with a repair, unless it only fixes a partner.
 fn is_last_resort(recovery: &Recovery, at: usize) -> bool {
-    recovery.ways[0].path.needs_repair() && !recovery.ways[at].path.needs_repair()
+    let path = &recovery.ways[at].path;
+    let is_harmless_fix = path.steps.iter().any(|step| step.fix.is_some()) && !path.uses_force();
+    recovery.ways[0].path.needs_repair() && !path.needs_repair() && !is_harmless_fix
 }
 
 /// Returns what to do as one clause, without results and commands.
@@ -91,8 +101,14 @@ pub(crate) fn summary(estate: &Estate, recovery: &Recovery) -> String {
 }
 
 fn describe_steps(estate: &Estate, path: &Path) -> String {
-    let mut steps: Vec<String> =
-        path.steps.iter().map(|step| phrases::describe(estate, &step.before, &step.actions)).collect();
+    let mut steps: Vec<String> = path
+        .steps
+        .iter()
+        .map(|step| match step.fix {
+            Some(fix) => fixes::describe(estate, fix),
+            None => phrases::describe(estate, &step.before, &step.actions),
+        })
+        .collect();
     if steps.len() > MAX_NAMED_STEPS {
         let more = steps.split_off(MAX_NAMED_STEPS - 1).len();
         steps.push(format!("take {}", count_with_noun(more, "more step")));
@@ -131,7 +147,7 @@ fn describe_data(estate: &Estate, way: &Way) -> &'static str {
     let does = |wanted: fn(&Action) -> bool| way.path.actions().any(wanted);
     if way.loses_data {
         ", but committed data can be lost"
-    } else if does(|action| matches!(action, Action::Set(_))) {
+    } else if way.path.gives_up_secondaries() {
         ", but a commit no longer waits for a second copy"
     } else if does(|action| matches!(action, Action::FaultEnds(Fault::DiskCorrupt(_)))) {
         ", but the corruption may have destroyed data"

@@ -6,16 +6,20 @@ use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::verb::{Action, StartKind};
 use callboard_sim::record_text::object_name;
-use callboard_sim::verdict::recovery::Path;
+use callboard_sim::verdict::recovery::fixes::TargetFix;
+use callboard_sim::verdict::recovery::{Path, Step};
 use callboard_validator::words::names::same_name;
 
 pub(super) fn of_path(estate: &Estate, path: &Path) -> Vec<Vec<String>> {
-    path.steps.iter().map(|step| of_step(estate, &step.actions)).collect()
+    path.steps.iter().map(|step| of_step(estate, step)).collect()
 }
 
-fn of_step(estate: &Estate, actions: &[Action]) -> Vec<String> {
+fn of_step(estate: &Estate, Step { actions, fix, .. }: &Step) -> Vec<String> {
     let first = &actions[0];
     let mut targets: Vec<String> = actions.iter().filter_map(|action| target(estate, action)).collect();
+    if let Some(TargetFix::GrantPermissions(replica, _)) = fix {
+        targets = vec![estate.replicas[*replica].server_name.clone()];
+    }
     let mut keys = keys(estate, first);
     if !targets.iter().all(|name| is_plain(name)) {
         targets.iter_mut().for_each(|name| name.insert_str(0, "target="));

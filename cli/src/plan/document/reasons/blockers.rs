@@ -10,10 +10,10 @@ use super::{
 use crate::json::parts::CommandV1;
 use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::commands::guide::{Guide, REPLICA_QUERY};
-use crate::plan::document::{Objectives, join_with_and, releases};
+use crate::plan::document::{Objectives, Wording, join_with_and, releases, takeover};
 use crate::plan::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker};
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
-use crate::text::phrases::quote_argument;
+use crate::text::phrases::{capitalize, quote_argument};
 
 pub(super) fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
     let subject =
@@ -29,8 +29,16 @@ pub(super) fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1
     plan_wide_safety_problem("unread", &[&setting.to_string()], text).with_command(command)
 }
 
-pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
+pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker, wording: Wording) -> SafetyCheckProblemV1 {
     match obstacle {
+        HardPlanBlocker::MoveRefused { title, harm } => plan_wide_safety_problem(
+            "step-refused",
+            &[],
+            format!(
+                "The step \"{title}\" cannot be done. {}",
+                capitalize(&takeover::describe_with_cause(harm, wording))
+            ),
+        ),
         HardPlanBlocker::StepRefused { title, why } => plan_wide_safety_problem(
             "step-refused",
             &[],
@@ -117,6 +125,7 @@ pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckPr
 pub(super) fn describe_overridable_blocker(
     objection: &OverridableBlocker,
     objectives: &Objectives,
+    wording: Wording,
 ) -> SafetyCheckProblemV1 {
     match objection {
         OverridableBlocker::ResourceCannotComeOnline { role, node, resource } => plan_wide_safety_problem(
@@ -127,8 +136,17 @@ pub(super) fn describe_overridable_blocker(
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
-        OverridableBlocker::CannotStart(target) => crate::plan::document::takeover::describe_flaw(target),
-        OverridableBlocker::LongRedo(target) => crate::plan::document::takeover::describe_redo(target),
+        OverridableBlocker::Unready(target) => takeover::describe_target(target),
+        OverridableBlocker::HarmfulMove(harm) => takeover::describe_harm(harm, wording),
+        OverridableBlocker::QuorumLeftToChance { step } => safety_problem_at_step(
+            *step,
+            "random-choice",
+            &[],
+            format!(
+                "From step {step} on, a coin toss for a vote decides whether the whole cluster stops. \
+                 Give it a witness first."
+            ),
+        ),
         OverridableBlocker::NotWorking(one) => crate::plan::document::side_effects::describe(one),
         OverridableBlocker::UnsupportedRelease { windows, sql } => {
             releases::describe_unsupported(*windows, *sql)

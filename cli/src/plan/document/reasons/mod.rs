@@ -11,7 +11,7 @@ use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::Objectives;
+use super::{Objectives, Wording};
 use crate::json::parts::CommandV1;
 use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::plan::planner::cloud::PortUse;
@@ -23,12 +23,17 @@ pub(super) fn safety_gate_to_json(
     gate: &SafetyGate,
     overridden: Option<String>,
     objectives: &Objectives,
+    wording: Wording,
 ) -> PlanSafetyGateV1 {
     let unread: Vec<SafetyCheckProblemV1> =
         gate.settings_with_unknown_value.iter().map(describe_unread_setting).collect();
-    let obstacles: Vec<SafetyCheckProblemV1> = gate.hard_blockers.iter().map(describe_hard_blocker).collect();
-    let objections: Vec<SafetyCheckProblemV1> =
-        gate.overridable_blockers.iter().map(|one| describe_overridable_blocker(one, objectives)).collect();
+    let obstacles: Vec<SafetyCheckProblemV1> =
+        gate.hard_blockers.iter().map(|one| describe_hard_blocker(one, wording)).collect();
+    let objections: Vec<SafetyCheckProblemV1> = gate
+        .overridable_blockers
+        .iter()
+        .map(|one| describe_overridable_blocker(one, objectives, wording))
+        .collect();
     let texts = |reasons: &[SafetyCheckProblemV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
     PlanSafetyGateV1 {
         open: gate.allows_plan_to_run(overridden.is_some()),

@@ -5,20 +5,11 @@ use callboard_validator::change::CloudNeed;
 use super::{plan_wide_safety_problem, safety_problem_at_step};
 use crate::json::parts::CommandV1;
 use crate::json::plan::SafetyCheckProblemV1;
-use crate::plan::document::{join_with_and, releases};
+use crate::plan::document::{join_with_and, releases, takeover};
 use crate::plan::planner::gate::reasons::PlanUncertainty;
 
 pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
     match uncertainty {
-        PlanUncertainty::RandomTieBreaker { step } => safety_problem_at_step(
-            *step,
-            "random-choice",
-            &[],
-            format!(
-                "From step {step} on, a coin toss for a vote decides whether the whole cluster stops. \
-                 Give it a witness first."
-            ),
-        ),
         PlanUncertainty::RandomPlacement { step, roles } => safety_problem_at_step(
             *step,
             "random-choice",
@@ -55,8 +46,8 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
             &[name],
             format!("The new address of {name} is not registered in DNS, so clients may not find it."),
         ),
-        PlanUncertainty::Flaw(target) => crate::plan::document::takeover::describe_flaw(target),
-PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
+        PlanUncertainty::Unready(target) => takeover::describe_target(target),
+        PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
             "suspect",
             &[role, node],
             format!(

@@ -26,7 +26,7 @@ pub(super) fn lasts(warning: &PlanWarning) -> bool {
         | NewSinglePointOfFailure { .. }
         | NewWeakSite { .. }
         | CoordinatorLost(_)
-        | Flaw(_)
+        | Unready(_)
         | InstanceRenamed { .. }
         | NewDistributedName(_)
         | SeveralAddressesInDns(_)
@@ -45,8 +45,7 @@ pub(super) fn lasts(warning: &PlanWarning) -> bool {
         | AddressInNewSubnet { .. }
         | RemoteCommitsMeanwhile { .. }
         | AddressUnreachable { .. }
-        | TemporaryDuplicate { .. }
-        | ClientAccessLost { .. } => false,
+        | TemporaryDuplicate { .. } => false,
     }
 }
 
@@ -54,13 +53,12 @@ pub(super) fn warning_weight(warning: &PlanWarning) -> WarningWeight {
     use PlanWarning::*;
     match warning {
         ClientRequestRefused(_)
-        | ClientAccessLost { .. }
         | InstanceRenamed { .. }
         | InstancePort { .. }
         | NewDistributedName(_)
         | AddressUnreachable { .. }
         | CoordinatorLost(_)
-        | Flaw(_)
+        | Unready(_)
         | CommitsWait { .. }
         | FailoverDetour { .. }
         | PossiblyRenamedDisk { .. }
@@ -146,7 +144,7 @@ fn describe_dns_wait(wait: DnsWait) -> String {
 
 pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> SafetyCheckProblemV1 {
     match caution {
-        PlanWarning::Flaw(target) => crate::plan::document::takeover::describe_flaw(target),
+        PlanWarning::Unready(target) => crate::plan::document::takeover::describe_target(target),
         PlanWarning::SideEffect(one) => crate::plan::document::side_effects::describe(one),
         PlanWarning::Group { group, warning } => {
             let (kind, _, text) = groups::describe_warning(group, warning);
@@ -308,12 +306,6 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
             "failback",
             &[role],
             format!("In the next failback window the cluster moves {role} back, with another outage."),
-        ),
-        PlanWarning::ClientAccessLost { step, client } => safety_problem_at_step(
-            *step,
-            "client-refused",
-            &[client],
-            format!("After step {step}, {client} loses access that it has today."),
         ),
         PlanWarning::SsisdbInAvailabilityGroup(group) => plan_wide_safety_problem(
             "ssisdb-in-group",

@@ -4,6 +4,7 @@ mod clients;
 mod cloud;
 mod core_resources;
 mod dr_test;
+mod harms;
 mod moves;
 mod names;
 mod ports;
@@ -22,7 +23,7 @@ use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::{blocks_change_plan, is_runtime_state_rule};
 
-use self::reasons::{HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
+use self::reasons::{DecidingFact, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
 use super::differences::{Differences, read_setting_even_offline};
 use super::order::Order;
 use super::rehearsal::Rehearsal;
@@ -43,6 +44,7 @@ pub(crate) struct SafetyGate {
     pub(crate) overridable_blockers: Vec<OverridableBlocker>,
     pub(crate) warnings: Vec<PlanWarning>,
     pub(crate) uncertainties: Vec<PlanUncertainty>,
+    pub(crate) deciding_facts: BTreeSet<DecidingFact>,
     /// The validation findings that the plan introduces, but that do not block it.
     pub(crate) non_blocking_findings: Vec<Finding>,
     /// The errors of the current estate that the plan does not fix.
@@ -70,10 +72,7 @@ impl SafetyGate {
         if let Some(blocker) = core_resources::refused_change(differences) {
             gate.hard_blockers.push(blocker);
         } else if let Some(blocked) = &order.blocked {
-            gate.hard_blockers.push(HardPlanBlocker::StepRefused {
-                title: blocked.title.clone(),
-                why: blocked.why.clone(),
-            });
+            gate.hard_blockers.push(harms::refusal(blocked, rehearsal.refused_move.as_ref()));
             // The cause is often an error in the desired estate, so report those too.
             let flaws = rehearsal.after.clone().without_preexisting_problems(&rehearsal.before).findings;
             gate.overridable_blockers.extend(
@@ -117,6 +116,7 @@ impl SafetyGate {
         gate.check_ports(differences);
         gate.check_names(differences);
         gate.check_clients(differences);
+        gate.check_harms_of_moves(start, &rehearsal.moves);
         gate
     }
 
@@ -124,6 +124,13 @@ impl SafetyGate {
         self.settings_with_unknown_value.is_empty()
             && self.hard_blockers.is_empty()
             && (self.overridable_blockers.is_empty() || is_overridden)
+    }
+
+    /// Returns whether the plan is blocked for what its steps do to the cluster, rather than for what a script
+    /// cannot do. `what-if` follows only the first kind.
+    pub(crate) fn blocks_for_harm(&self) -> bool {
+        !self.overridable_blockers.is_empty()
+            || self.hard_blockers.iter().any(HardPlanBlocker::depends_on_state)
     }
 
     /// Blocks the plan if two resources share an address, drive letter or name between steps, and warns if they

@@ -2,17 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::history::record_text::object_name;
 use callboard_sim::impact::Risk;
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
-use callboard_sim::verdict::MissingEvidence;
+use callboard_sim::verdict::{MissingEvidence, Verdict};
 use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 
 use super::SafetyGate;
-use super::reasons::{DnsWait, PlanUncertainty, PlanWarning};
+use super::reasons::{DecidingFact, DnsWait, PlanUncertainty, PlanWarning};
 use crate::plan::planner::rehearsal::moves::RoleMoveAssessment;
 
 impl SafetyGate {
@@ -30,6 +31,15 @@ impl SafetyGate {
             }
         }
         self.add_dns_waits(moves);
+        for RoleMoveAssessment { cluster, assessment, .. } in moves {
+            let facts = assessment.decisive_unknown_settings();
+            self.deciding_facts.extend(
+                facts.map(|fact| DecidingFact {
+                    object: object_name(cluster.estate(), fact.of),
+                    key: fact.key,
+                }),
+            );
+        }
         for uncertainty in moves.iter().flat_map(RoleMoveAssessment::uncertainties) {
             if !self.uncertainties.contains(&uncertainty) {
                 self.uncertainties.push(uncertainty);
@@ -103,15 +113,6 @@ impl RoleMoveAssessment {
         all.extend(
             effects.pending_failbacks.iter().map(|role| PlanWarning::PendingFailback(self.role_name(*role))),
         );
-        all.extend(effects.new_client_refusals.iter().map(|access| PlanWarning::ClientAccessLost {
-            step,
-            client: self.cluster.estate().clients[access.client].name.clone(),
-        }));
-        let clients: BTreeSet<&String> =
-            effects.broken_call_chains().map(|change| &change.route.client.name).collect();
-        all.extend(
-            clients.into_iter().map(|client| PlanWarning::ClientAccessLost { step, client: client.clone() }),
-        );
         all
     }
 
@@ -154,42 +155,60 @@ impl RoleMoveAssessment {
     /// the simulated ones.
     fn uncertainties(&self) -> Vec<PlanUncertainty> {
         let step = self.first_step;
-        let chance = self.assessment.deciding_random_choice.iter().map(|chance| match chance.choice_point {
-            ChoicePoint::TieBreakerVote => PlanUncertainty::RandomTieBreaker { step },
-            _ => PlanUncertainty::RandomPlacement {
-                step,
-                roles: chance.affected_roles.iter().map(|role| self.role_name(*role)).collect(),
-            },
-        });
-        let missing = self.assessment.effects.missing_evidence.iter();
-        // The check of takeovers names a flaw.
-        let missing = missing.filter(|one| !matches!(one, MissingEvidence::DoubtfulFlaw(..)));
-        let missing = missing.map(|missing| match *missing {
-            MissingEvidence::UnknownSsisConfiguration(service, _) => {
-                PlanUncertainty::UnknownSsisConfiguration(self.resource_name(service))
+        let assessment = &self.assessment;
+        let evidence = &assessment.effects.missing_evidence;
+        let mut all = Vec::new();
+        match &assessment.deciding_random_choice {
+            // Quorum that is left to chance blocks the plan.
+            Some(chance) if chance.choice_point == ChoicePoint::TieBreakerVote => {}
+            Some(chance) => {
+                let roles = chance.affected_roles.iter().map(|role| self.role_name(*role)).collect();
+                all.push(PlanUncertainty::RandomPlacement { step, roles });
             }
-            MissingEvidence::RoleResourcesNotImported(role) => {
-                PlanUncertainty::UnknownResources(self.role_name(role))
-            }
-            MissingEvidence::UnknownReplicaNodes(group) => {
-                PlanUncertainty::UnknownReplicas(self.resource_name(group))
-            }
-            MissingEvidence::AddressNotRegisteredInDns(name) => {
-                PlanUncertainty::AddressNotInDns(self.resource_name(name))
-            }
-            other => match other.doubted_role(self.cluster.estate()) {
-                Some((role, node)) => {
-                    let (role, node) = (self.role_name(role), self.node_name(node));
-                    match other {
-                        MissingEvidence::ListenerAccountChanges { .. } => {
-                            PlanUncertainty::ListenerAccountChanges { role, node }
-                        }
-                        _ => PlanUncertainty::RoleMayFailOnNode { role, node },
-                    }
+            None => {
+                let has_reason =
+                    !evidence.is_empty() || assessment.decisive_unknown_settings().next().is_some();
+                if assessment.verdict == Verdict::Unknown && !has_reason {
+                    all.push(PlanUncertainty::IncompleteSimulation { step });
                 }
-                None => PlanUncertainty::IncompleteSimulation { step },
-            },
-        });
-        chance.chain(missing).collect()
+            }
+        }
+        all.extend(evidence.iter().filter_map(|missing| self.to_uncertainty(*missing)));
+        all
+    }
+
+    fn to_uncertainty(&self, missing: MissingEvidence) -> Option<PlanUncertainty> {
+        use MissingEvidence::*;
+        let target = missing
+            .doubted_role(self.cluster.estate())
+            .map(|(role, node)| (self.role_name(role), self.node_name(node)));
+        match missing {
+            // The check of takeovers names a flaw.
+            DoubtfulFlaw(..) => None,
+            UnknownSsisConfiguration(service, _) => {
+                Some(PlanUncertainty::UnknownSsisConfiguration(self.resource_name(service)))
+            }
+            RoleResourcesNotImported(role) => Some(PlanUncertainty::UnknownResources(self.role_name(role))),
+            UnknownReplicaNodes(group) => Some(PlanUncertainty::UnknownReplicas(self.resource_name(group))),
+            AddressNotRegisteredInDns(name) => {
+                Some(PlanUncertainty::AddressNotInDns(self.resource_name(name)))
+            }
+            ListenerAccountChanges { .. } => {
+                target.map(|(role, node)| PlanUncertainty::ListenerAccountChanges { role, node })
+            }
+            RoleMayFailOnNode(..) | ReplicasShareNode(..) => {
+                target.map(|(role, node)| PlanUncertainty::RoleMayFailOnNode { role, node })
+            }
+            RunUnfinished
+            | TooManyRandomOutcomes
+            | UnknownWitnessShareSite
+            | UnknownRequestResult(_)
+            | UnknownDcomAccess(_)
+            | SettingChangeNotSimulated(_)
+            | NewValidationError
+            | UnknownCallChainResult(_) => {
+                Some(PlanUncertainty::IncompleteSimulation { step: self.first_step })
+            }
+        }
     }
 }

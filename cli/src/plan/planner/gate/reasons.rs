@@ -5,11 +5,13 @@ use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::LostCoordinator;
-use callboard_sim::model::flaw::Flaw;
+use callboard_sim::impact::readiness::MetObjection;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
-use callboard_validator::change::{CloudNeed, Property, Refusal, Setting, Value};
+use callboard_sim::verdict::{HarmKind, RunEffects};
+use callboard_validator::change::{CloudNeed, LiveCluster, Property, Refusal, Setting, Value};
 use callboard_validator::finding::Finding;
+use callboard_validator::words::names::same_name;
 
 use super::releases::ReleaseWarning;
 use crate::plan::planner::cloud::PortUse;
@@ -24,6 +26,11 @@ pub(crate) enum HardPlanBlocker {
     StepRefused {
         title: String,
         why: Refusal,
+    },
+    /// A refused step that `what-if` can explain, because it moves roles.
+    MoveRefused {
+        title: String,
+        harm: Box<MoveHarm>,
     },
     WitnessPathMissing,
     WitnessPathNotUnc(String),
@@ -61,6 +68,26 @@ pub(crate) enum HardPlanBlocker {
         role: String,
         node: String,
     },
+}
+
+impl HardPlanBlocker {
+    /// Returns whether it follows from the state of the cluster, rather than from the steps and the desired estate.
+    pub(crate) fn depends_on_state(&self) -> bool {
+        use HardPlanBlocker::*;
+        match self {
+            StepRefused { .. } | MoveRefused { .. } | NoFailback { .. } | ReplicaLost { .. } => true,
+            WitnessPathMissing
+            | WitnessPathNotUnc(_)
+            | WitnessDependency { .. }
+            | ClusterNameRemoved(_)
+            | ResourcePropertyMissing { .. }
+            | DesiredValueNotReached { .. }
+            | StepProgressUndetectable { .. }
+            | NoClusterCmdlets(_)
+            | ReleaseCannotFollow(_)
+            | NoStatement(_) => false,
+        }
+    }
 }
 
 /// A harmful effect that blocks a change plan, unless `--override` accepts it.
@@ -139,8 +166,12 @@ pub(crate) enum OverridableBlocker {
         event: FailureEvent,
         offline: BTreeSet<String>,
     },
-    CannotStart(UnreadyTarget<Flaw>),
-    LongRedo(UnreadyTarget<Millis>),
+    /// The node that keeps the last vote is drawn at random, and a step stops one of the two.
+    QuorumLeftToChance {
+        step: usize,
+    },
+    Unready(Box<UnreadyTarget>),
+    HarmfulMove(Box<MoveHarm>),
 }
 
 /// A risk that is reported, but does not block the change plan.
@@ -264,11 +295,7 @@ pub(crate) enum PlanWarning {
     },
     /// A role moves again in its next failback window.
     PendingFailback(String),
-    ClientAccessLost {
-        step: usize,
-        client: String,
-    },
-    Flaw(UnreadyTarget<Flaw>),
+    Unready(Box<UnreadyTarget>),
 }
 
 impl PlanWarning {
@@ -362,9 +389,6 @@ pub(crate) enum WhyNotReady {
 /// but makes the verdict unknown.
 #[derive(PartialEq)]
 pub(crate) enum PlanUncertainty {
-    RandomTieBreaker {
-        step: usize,
-    },
     /// Windows picks a node at random for these roles, and they may not work on it.
     RandomPlacement {
         step: usize,
@@ -404,14 +428,59 @@ pub(crate) enum PlanUncertainty {
     IncompleteSimulation {
         step: usize,
     },
-    Flaw(UnreadyTarget<Flaw>),
+    Unready(Box<UnreadyTarget>),
 }
 
 /// A node that is not ready for the role which a step takes there.
-#[derive(PartialEq)]
-pub(crate) struct UnreadyTarget<T> {
+pub(crate) struct UnreadyTarget {
     pub(crate) step: usize,
-    pub(crate) role: String,
-    pub(crate) node: String,
-    pub(crate) why: T,
+    /// The cluster before the step, for the ids in `met`.
+    pub(crate) cluster: LiveCluster,
+    pub(crate) met: MetObjection,
+}
+
+impl UnreadyTarget {
+    pub(crate) fn role(&self) -> &String {
+        &self.cluster.estate().groups[self.met.role].name
+    }
+
+    pub(crate) fn node(&self) -> &String {
+        &self.cluster.estate().cluster.nodes[self.met.node].name
+    }
+}
+
+/// The same objection to the same target is one reason, whichever step meets it.
+impl PartialEq for UnreadyTarget {
+    fn eq(&self, other: &UnreadyTarget) -> bool {
+        let [own, others] = [self, other].map(|one| &one.met.objection);
+        same_name(self.role(), other.role())
+            && same_name(self.node(), other.node())
+            && own.covers(others)
+            && others.covers(own)
+    }
+}
+
+/// A harm that `what-if` is certain of for the moves that begin with a step.
+pub(crate) struct MoveHarm {
+    pub(crate) step: usize,
+    pub(crate) kind: HarmKind,
+    /// The roles or clients that suffer.
+    pub(crate) victims: BTreeSet<String>,
+    /// The cluster before the step, for the ids in `effects`.
+    pub(crate) cluster: LiveCluster,
+    pub(crate) effects: RunEffects,
+}
+
+/// The same harm to the same victims is one reason, whichever step does it.
+impl PartialEq for MoveHarm {
+    fn eq(&self, other: &MoveHarm) -> bool {
+        self.kind == other.kind && self.victims == other.victims
+    }
+}
+
+/// A fact that was not read, and that decides how a move ends.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct DecidingFact {
+    pub(crate) object: String,
+    pub(crate) key: &'static str,
 }

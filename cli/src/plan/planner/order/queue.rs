@@ -6,15 +6,17 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::Refusal;
+use callboard_validator::change::{Refusal, Setting, Value};
 
 use crate::plan::planner::tasks::Task;
 
 /// The task at which a plan cannot go on.
-#[derive(Debug, PartialEq)]
+#[derive(Debug)]
 pub(crate) struct Blocked {
     pub(crate) title: String,
     pub(crate) why: Refusal,
+    /// The setting that the task is about, with its new value.
+    pub(crate) write: Option<Box<(Setting, Value)>>,
 }
 
 /// The tasks that are not done yet, in order of preference.
@@ -60,7 +62,9 @@ impl<'a> Queue<'a> {
         }
         let circle = || Refusal("it and other steps wait for each other; make two plans".to_owned());
         let (at, why) = refused.unwrap_or_else(|| (0, circle()));
-        Err(Blocked { title: self.0[at].task.title.clone(), why })
+        let task = &self.0[at].task;
+        let write = task.writes.last().map(|(setting, value, _)| Box::new((setting.clone(), value.clone())));
+        Err(Blocked { title: task.title.clone(), why, write })
     }
 
     /// Returns the positions of the tasks that wait for no other. Postponed ones come last, because an
@@ -87,21 +91,21 @@ mod tests {
     fn order(
         tasks: &[Task],
         mut cost: impl FnMut(&str, &[&str]) -> Result<usize, &'static str>,
-    ) -> Result<String, Blocked> {
+    ) -> Result<String, (String, Refusal)> {
         let (mut queue, mut done) = (Queue::new(tasks), Vec::new());
         while !queue.is_empty() {
             let attempt = |task: &Task| match cost(&task.title, &done) {
                 Ok(roles) => Ok((roles, ())),
                 Err(why) => Err(Refusal(why.to_owned())),
             };
-            let (task, ()) = queue.pop(attempt)?;
+            let (task, ()) = queue.pop(attempt).map_err(|blocked| (blocked.title, blocked.why))?;
             done.push(task.title.as_str());
         }
         Ok(done.join(" "))
     }
 
-    fn blocked(title: &str, why: &str) -> Result<String, Blocked> {
-        Err(Blocked { title: title.to_owned(), why: Refusal(why.to_owned()) })
+    fn blocked(title: &str, why: &str) -> Result<String, (String, Refusal)> {
+        Err((title.to_owned(), Refusal(why.to_owned())))
     }
 
     #[test]

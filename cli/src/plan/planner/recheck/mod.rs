@@ -19,7 +19,7 @@ use super::{Plan, SimulatedStep};
 /// What today's cluster means for a plan. Steps have their numbers in that plan.
 #[derive(Default)]
 pub(crate) struct Recheck {
-    /// The blockers and uncertainties that nobody has approved, and the new warnings about a takeover.
+    /// The blockers, uncertainties and warnings that nobody has approved.
     pub(crate) news: SafetyGate,
     pub(crate) unchecked: Vec<UncheckedTarget>,
 }
@@ -49,13 +49,14 @@ impl Recheck {
         if done > 0 && (recheck.stops_plan() || !recheck.news.warnings.is_empty()) {
             novelty::drop_approved(&mut recheck.news, &Replay::of(plan, remaining, planned.clone())?.gate);
         }
-        novelty::renumber(&mut recheck.news, done);
         Ok(recheck)
     }
 
     /// A doubt stops the plan too, because the approver has not seen it.
     pub(crate) fn stops_plan(&self) -> bool {
-        !self.news.allows_plan_to_run(false) || !self.news.uncertainties.is_empty()
+        !self.news.allows_plan_to_run(false)
+            || !self.news.uncertainties.is_empty()
+            || !self.news.deciding_facts.is_empty()
     }
 }
 

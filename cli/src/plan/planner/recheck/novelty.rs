@@ -1,75 +1,178 @@
-//! Decides which results of a rehearsal an approver has seen already. An override covers only those.
+//! Decides which results of a rehearsal are news on the day. An override covers only what its approver has seen.
 
+#![deny(clippy::wildcard_enum_match_arm, reason = "a kind that is dropped by default would get GO")]
+
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::impact::{Gap, SideEffect};
-use callboard_sim::model::flaw::Flaw;
-use callboard_validator::finding::Finding;
 use callboard_validator::words::names::same_name;
 
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::gate::reasons::{
     HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, UnreadyTarget,
 };
+use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
 
 /// An approved redo time also covers one that is up to this many times as long, because a queue is never the same twice.
 const REDO_TOLERANCE: u64 = 2;
 
-/// Removes from `today` what `approved` has too, and the warnings and doubts that are not about a takeover.
-pub(super) fn drop_approved(today: &mut SafetyGate, approved: &SafetyGate) {
-    // The other hard blockers are about the steps and the desired estate, and those have not changed.
-    today.hard_blockers.retain(|blocker| {
-        use HardPlanBlocker::{NoFailback, ReplicaLost, StepRefused};
-        matches!(blocker, StepRefused { .. } | NoFailback { .. } | ReplicaLost { .. })
-    });
-    today.overridable_blockers.retain_mut(|blocker| is_new_blocker(blocker, approved));
-    today.uncertainties.retain(|doubt| match doubt {
-        PlanUncertainty::Flaw(target) => !approved
-            .uncertainties
-            .iter()
-            .any(|known| matches!(known, PlanUncertainty::Flaw(known) if is_same_flaw(known, target))),
-        PlanUncertainty::RoleMayFailOnNode { .. } | PlanUncertainty::ListenerAccountChanges { .. } => {
-            !approved.uncertainties.contains(doubt)
-        }
-        _ => false,
-    });
-    today.warnings.retain(|warning| is_new_warning(warning, approved));
-    today.non_blocking_findings.clear();
+/// Whether a kind of result can tell the operator something that the plan did not.
+enum Novelty<'a> {
+    /// It depends on the cluster of the day. These are its step numbers.
+    News(Vec<&'a mut usize>),
+    /// It follows from the steps and the desired estate, which have not changed.
+    OfThePlan,
+    /// The export holds less than the plan's estate did, which is listed as not checked.
+    NotChecked,
 }
 
-fn is_new_blocker(blocker: &mut OverridableBlocker, approved: &SafetyGate) -> bool {
-    use OverridableBlocker::*;
-    let known = &approved.overridable_blockers;
-    match blocker {
-        // One blocker lists all objects that a replica lacks, and one more of them is a new problem.
-        NotWorking(one) => {
-            let SideEffect::NotWorking(gaps) = &mut one.effect else { return true };
-            for known in known {
-                if let NotWorking(known) = known
-                    && let SideEffect::NotWorking(accepted) = &known.effect
-                    && same_name(&known.group, &one.group)
-                {
-                    gaps.retain(|gap| !accepted.iter().any(|accepted| is_same_gap(accepted, gap)));
-                }
-            }
-            !gaps.is_empty()
-        }
-        NewValidationFinding(finding)
-            if approved.preexisting_errors.iter().any(|old| is_same_finding(old, finding)) =>
-        {
-            false
-        }
-        _ => !known.iter().any(|known| covers(known, blocker)),
+/// Keeps the kinds of result that can be news, and numbers their steps as in a plan of which `done` steps are done.
+pub(super) fn keep_news(gate: &mut SafetyGate, done: usize) {
+    gate.hard_blockers.retain(HardPlanBlocker::depends_on_state);
+    gate.overridable_blockers.retain_mut(|blocker| of_blocker(blocker).renumber_if_news(done));
+    gate.uncertainties.retain_mut(|doubt| of_doubt(doubt).renumber_if_news(done));
+    gate.warnings.retain_mut(|warning| of_warning(warning).renumber_if_news(done));
+    gate.non_blocking_findings.clear();
+}
+
+impl Novelty<'_> {
+    fn renumber_if_news(self, done: usize) -> bool {
+        let Novelty::News(steps) = self else { return false };
+        steps.into_iter().for_each(|step| *step += done);
+        true
     }
 }
 
-/// Compares two blockers without their step numbers and figures.
-fn covers(approved: &OverridableBlocker, today: &OverridableBlocker) -> bool {
+fn of_blocker(blocker: &mut OverridableBlocker) -> Novelty<'_> {
+    use OverridableBlocker::*;
+    Novelty::News(match blocker {
+        DuplicateIdentifier { step, .. }
+        | WrongConfiguration { step, .. }
+        | QuorumLost { step }
+        | QuorumLeftToChance { step }
+        | UnrecoverableStepFailure { step, .. } => vec![step],
+        Unready(target) => vec![&mut target.step],
+        HarmfulMove(harm) => vec![&mut harm.step],
+        NotWorking(effect) => steps_of(effect),
+        ResourceCannotComeOnline { .. }
+        | WorkloadsLeftOffline(_)
+        | PromiseBroken(_)
+        | NewValidationFinding(_)
+        | SubnetMaskDiffers { .. }
+        | ServiceDisabled { .. }
+        | BadOwner(_)
+        | UnsupportedRelease { .. }
+        | TooFewSecondaries { .. }
+        | ReplicaCannotTakeOver { .. }
+        | StandardEdition { .. }
+        | PortInUse { .. }
+        | EndpointNotMoved { .. } => Vec::new(),
+    })
+}
+
+fn of_doubt(doubt: &mut PlanUncertainty) -> Novelty<'_> {
+    use PlanUncertainty::*;
+    match doubt {
+        RandomPlacement { step, .. } | IncompleteSimulation { step } => Novelty::News(vec![step]),
+        Unready(target) => Novelty::News(vec![&mut target.step]),
+        UnknownSsisConfiguration(_)
+        | DistributedGroup { .. }
+        | AddressNotInDns(_)
+        | RoleMayFailOnNode { .. }
+        | ListenerAccountChanges { .. } => Novelty::News(Vec::new()),
+        UnknownResources(_) | UnknownReplicas(_) => Novelty::NotChecked,
+        UnknownSqlRelease(_) | CloudStep { .. } => Novelty::OfThePlan,
+    }
+}
+
+fn of_warning(warning: &mut PlanWarning) -> Novelty<'_> {
+    use PlanWarning::*;
+    match warning {
+        SideEffect(effect) => of_side_effect(effect),
+        Unready(target) => Novelty::News(vec![&mut target.step]),
+        NodeOverload { step, .. }
+        | PossibleNodeOverload { step, .. }
+        | ResourceStartFails { step, .. }
+        | FailoverDetour { step, .. }
+        | ReducedRedundancy { step, .. } => Novelty::News(vec![step]),
+        CommitsWait { steps, .. } => Novelty::News(steps.iter_mut().collect()),
+        PromiseNotKept(_)
+        | ClientRequestRefused(_)
+        | NewSinglePointOfFailure { .. }
+        | NewWeakSite { .. }
+        | CoordinatorLost(_)
+        | SsisdbInAvailabilityGroup(_)
+        | PendingFailback(_) => Novelty::News(Vec::new()),
+        PossiblyRenamedDisk { .. }
+        | Release(_)
+        | Group { .. }
+        | NoCheckpointCmdlets(_)
+        | NoAutomaticFailover { .. }
+        | AddressInNewSubnet { .. }
+        | RemoteCommitsMeanwhile { .. }
+        | TemporaryDuplicate { .. }
+        | AddressUnreachable { .. }
+        | InstanceRenamed { .. }
+        | NewDistributedName(_)
+        | OneAddressInDns(_)
+        | SeveralAddressesInDns(_)
+        | InstancePort { .. } => Novelty::OfThePlan,
+    }
+}
+
+fn of_side_effect(one: &mut StepSideEffect) -> Novelty<'_> {
+    if matches!(one.effect, SideEffect::NotCompared(_)) {
+        Novelty::NotChecked
+    } else if matches!(one.effect, SideEffect::Redo(_)) {
+        // Every failover has some redo. A long one is a blocker.
+        Novelty::OfThePlan
+    } else {
+        Novelty::News(steps_of(one))
+    }
+}
+
+fn steps_of(effect: &mut StepSideEffect) -> Vec<&mut usize> {
+    [&mut effect.step].into_iter().chain(&mut effect.until).collect()
+}
+
+/// Removes from `today` what `approved` has too.
+pub(super) fn drop_approved(today: &mut SafetyGate, approved: &SafetyGate) {
+    today.overridable_blockers.retain_mut(|blocker| is_new_blocker(blocker, approved));
+    today.uncertainties.retain(|doubt| !approved.uncertainties.contains(doubt));
+    today.deciding_facts.retain(|fact| !approved.deciding_facts.contains(fact));
+    today.warnings.retain(|warning| !approved.warnings.iter().any(|known| covers_warning(known, warning)));
+}
+
+fn is_new_blocker(blocker: &mut OverridableBlocker, approved: &SafetyGate) -> bool {
+    use OverridableBlocker::{NewValidationFinding, NotWorking};
+    // One blocker lists all objects that a replica lacks, and one more of them is a new problem.
+    if let NotWorking(StepSideEffect { group, effect: SideEffect::NotWorking(gaps), .. }) = blocker {
+        for known in &approved.overridable_blockers {
+            if let NotWorking(known) = known
+                && let SideEffect::NotWorking(accepted) = &known.effect
+                && same_name(&known.group, group)
+            {
+                *gaps = Gap::not_among(gaps, accepted);
+            }
+        }
+        return !gaps.is_empty();
+    }
+    if let NewValidationFinding(finding) = blocker
+        && approved.preexisting_errors.iter().any(|old| old.is_same(finding))
+    {
+        return false;
+    }
+    !approved.overridable_blockers.iter().any(|known| covers_blocker(known, blocker))
+}
+
+/// Compares two blockers without their step numbers and figures. Any other kind must be equal.
+fn covers_blocker(approved: &OverridableBlocker, today: &OverridableBlocker) -> bool {
     use OverridableBlocker::*;
     match (approved, today) {
-        (CannotStart(old), CannotStart(new)) => is_same_flaw(old, new),
-        (LongRedo(old), LongRedo(new)) => is_same_target(old, new) && new.why.0 <= old.why.0 * REDO_TOLERANCE,
+        (Unready(old), Unready(new)) => old == new && !has_much_more_redo(old, new),
+        (HarmfulMove(old), HarmfulMove(new)) => old.kind == new.kind && new.victims.is_subset(&old.victims),
         (NewValidationFinding(old), NewValidationFinding(new))
         | (DuplicateIdentifier { finding: old, .. }, DuplicateIdentifier { finding: new, .. }) => {
-            is_same_finding(old, new)
+            old.is_same(new)
         }
         (WorkloadsLeftOffline(old), WorkloadsLeftOffline(new))
         | (UnrecoverableStepFailure { offline: old, .. }, UnrecoverableStepFailure { offline: new, .. }) => {
@@ -78,74 +181,28 @@ fn covers(approved: &OverridableBlocker, today: &OverridableBlocker) -> bool {
         (WrongConfiguration { resource: old, .. }, WrongConfiguration { resource: new, .. }) => {
             same_name(old, new)
         }
-        (QuorumLost { .. }, QuorumLost { .. }) => true,
-        _ => approved == today,
-    }
-}
-
-fn is_new_warning(warning: &PlanWarning, approved: &SafetyGate) -> bool {
-    let mut known = approved.warnings.iter();
-    match warning {
-        PlanWarning::Flaw(new) => !known.any(|old| matches!(old, PlanWarning::Flaw(old) if is_same_flaw(old, new))),
-        // A short redo is a normal lag, and what the export lacks is listed as not checked.
-        PlanWarning::SideEffect(new) if matches!(new.effect, SideEffect::Redo(_) | SideEffect::NotCompared(_)) => false,
-        PlanWarning::SideEffect(new) => !known.any(|old| {
-            matches!(old, PlanWarning::SideEffect(old) if same_name(&old.group, &new.group) && old.effect == new.effect)
-        }),
-        _ => false,
-    }
-}
-
-fn is_same_target<T>(one: &UnreadyTarget<T>, other: &UnreadyTarget<T>) -> bool {
-    same_name(&one.role, &other.role) && same_name(&one.node, &other.node)
-}
-
-fn is_same_flaw(one: &UnreadyTarget<Flaw>, other: &UnreadyTarget<Flaw>) -> bool {
-    is_same_target(one, other)
-        && one.why.kind == other.why.kind
-        && same_name(&one.why.subject, &other.why.subject)
-}
-
-fn is_same_gap(one: &Gap, other: &Gap) -> bool {
-    one.kind == other.kind && same_name(&one.name, &other.name) && same_name(&one.replica, &other.replica)
-}
-
-fn is_same_finding(one: &Finding, other: &Finding) -> bool {
-    one.code == other.code && same_name(&one.object, &other.object)
-}
-
-/// Turns the numbers of the remaining steps into those of the whole plan, of which `done` steps are done.
-pub(super) fn renumber(news: &mut SafetyGate, done: usize) {
-    use OverridableBlocker::*;
-    let mut numbers: Vec<&mut usize> = Vec::new();
-    let mut side_effects = Vec::new();
-    for blocker in &mut news.overridable_blockers {
-        match blocker {
-            DuplicateIdentifier { step, .. }
-            | WrongConfiguration { step, .. }
-            | QuorumLost { step }
-            | UnrecoverableStepFailure { step, .. }
-            | CannotStart(UnreadyTarget { step, .. })
-            | LongRedo(UnreadyTarget { step, .. }) => numbers.push(step),
-            NotWorking(one) => side_effects.push(one),
-            _ => {}
+        // The last vote moves by itself, so the two turn into each other.
+        (QuorumLost { .. } | QuorumLeftToChance { .. }, QuorumLost { .. } | QuorumLeftToChance { .. }) => {
+            true
         }
+        (old, new) => old == new,
     }
-    for warning in &mut news.warnings {
-        match warning {
-            PlanWarning::Flaw(target) => numbers.push(&mut target.step),
-            PlanWarning::SideEffect(one) => side_effects.push(one),
-            _ => {}
-        }
+}
+
+fn has_much_more_redo(approved: &UnreadyTarget, today: &UnreadyTarget) -> bool {
+    let objections = (&approved.met.objection, &today.met.objection);
+    matches!(objections, (Objection::LongRedo(old), Objection::LongRedo(new)) if new.0 > old.0 * REDO_TOLERANCE)
+}
+
+fn covers_warning(approved: &PlanWarning, today: &PlanWarning) -> bool {
+    use PlanWarning::{ReducedRedundancy, SideEffect};
+    match (approved, today) {
+        (SideEffect(old), SideEffect(new)) => same_name(&old.group, &new.group) && old.effect == new.effect,
+        // The nodes and roles at risk vary with the placement of the day.
+        (
+            ReducedRedundancy { step: old, can_lose_data: could_lose, .. },
+            ReducedRedundancy { step: new, can_lose_data, .. },
+        ) => old == new && (*could_lose || !can_lose_data),
+        (old, new) => old == new,
     }
-    for doubt in &mut news.uncertainties {
-        if let PlanUncertainty::Flaw(target) = doubt {
-            numbers.push(&mut target.step);
-        }
-    }
-    for one in side_effects {
-        numbers.push(&mut one.step);
-        numbers.extend(&mut one.until);
-    }
-    numbers.into_iter().for_each(|number| *number += done);
 }

@@ -3,6 +3,7 @@
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::change::{LiveCluster, Refusal, ReplicaOperation, ReplicaTask, Setting};
 
+use super::novelty;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::order::{Blocked, Order};
@@ -10,9 +11,10 @@ use crate::plan::planner::rehearsal::Rehearsal;
 use crate::plan::planner::step::{PlanStep, SettingChange};
 use crate::plan::planner::{Plan, SimulatedStep};
 
-/// Some steps as they go on another cluster, numbered from 1. They end early if one is refused.
+/// The remaining steps as they go on another cluster. They end early if one is refused.
 pub(super) struct Replay {
     pub(super) steps: Vec<PlanStep>,
+    /// The results that depend on the cluster of the day, with the step numbers of the whole plan.
     pub(super) gate: SafetyGate,
 }
 
@@ -30,7 +32,9 @@ impl Replay {
             match repeat(step, cluster) {
                 Ok(step) => steps.push(step),
                 Err(why) => {
-                    blocked = Some(Blocked { title: step.title.clone(), why });
+                    let SettingChange { setting, to, .. } = step.last_change();
+                    let write = Some(Box::new((setting.clone(), to.clone())));
+                    blocked = Some(Blocked { title: step.title.clone(), why, write });
                     break;
                 }
             }
@@ -39,10 +43,15 @@ impl Replay {
         let renames = steps.iter().take_while(is_rename).cloned().collect();
         let differences = Differences::for_given_steps(start, renames, plan.final_cluster.clone());
         let order = Order::from_steps(steps, blocked, &differences);
-        let rehearsal = Rehearsal::of(&order, &differences, true)?;
+        let mut rehearsal = Rehearsal::of(&order, &differences, true)?;
+        let done = plan.steps.len() - approved.len();
+        if plan.is_patch_night() && done == 0 && order.blocked.is_none() {
+            rehearsal.add_patch_night(&differences.current);
+        }
         let mut gate = SafetyGate::evaluate(&differences, &order, &rehearsal);
         // The plan holds the old values, and the script reads them again before it changes anything.
         gate.settings_with_unknown_value.clear();
+        novelty::keep_news(&mut gate, done);
         Ok(Replay { steps: order.steps, gate })
     }
 }

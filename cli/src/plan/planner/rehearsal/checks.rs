@@ -191,7 +191,7 @@ impl Checks {
             self.findings.retain(|new| {
                 let is_same = |old: &&Finding| {
                     (old.code, old.severity) == (new.code, new.severity)
-                        && if by_message { old.message == new.message } else { old.object == new.object }
+                        && if by_message { old.message == new.message } else { old.is_same(new) }
                 };
                 earlier.iter().position(is_same).map(|at| earlier.swap_remove(at)).is_none()
             });

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::{services, wrong_configurations};
 use callboard_sim::model::cluster::FaultDomain;
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::SiteId;
 use callboard_sim::model::scenario::Action;
+use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_validator::change::{Kind, LiveCluster};
 
 use super::failures::offline_after_loss;
@@ -28,8 +29,7 @@ pub(crate) enum ProblemAfterMove {
     WrongConfiguration,
 }
 
-/// Moves each affected role to each of its possible owners, because being online on one node proves nothing
-/// about the others.
+/// Moves each affected role to each of its possible owners, and keeps the harm that the same move does not do today.
 pub(super) fn new_bad_owners(start: &LiveCluster, steps: &[PlanStep], end: &LiveCluster) -> Vec<BadOwner> {
     let estate = end.estate();
     let with_ssis =
@@ -40,32 +40,34 @@ pub(super) fn new_bad_owners(start: &LiveCluster, steps: &[PlanStep], end: &Live
         .filter_map(|change| change.role())
         .chain(with_ssis)
         .collect();
-    let moves =
-        roles.into_iter().flat_map(|role| estate.cluster.nodes.iter().map(move |node| (role, &node.name)));
-    moves
-        .filter_map(|(role, node)| try_owner(end, role, node))
-        .filter(|bad| try_owner(start, &bad.role, &bad.node).as_ref() != Some(bad))
-        .collect()
+    let mut found = find_bad_owners(end, &roles);
+    let today = find_bad_owners(start, &found.iter().map(|bad| bad.role.as_str()).collect());
+    found.retain(|bad| !today.contains(bad));
+    found
 }
 
-/// Moves a role to a node, and returns the first resource that fails or is wrongly configured there. A
-/// refused move counts as harmless.
-fn try_owner(cluster: &LiveCluster, role: &str, node: &str) -> Option<BadOwner> {
-    let (group, mut moved) = (cluster.role(role).ok()?, cluster.clone());
-    moved.start_action(&Action::Move { group, to: Some(cluster.node(node).ok()?) }).ok()?;
-    run_until_stable(&mut moved);
-    let (estate, before, after) =
-        (cluster.estate(), cluster.simulation().world(), moved.simulation().world());
-    let is_lost = |one: &_| before.serving(estate, *one) && !after.serving(estate, *one);
-    let (resource, problem) = match services(estate, group).into_iter().find(is_lost) {
-        Some(lost) => (lost, ProblemAfterMove::Offline),
-        None => {
-            let mut wrong = wrong_configurations(estate, after).into_iter().map(|(one, _)| one);
-            (wrong.find(|one| estate.resources[*one].group == group)?, ProblemAfterMove::WrongConfiguration)
+fn find_bad_owners(cluster: &LiveCluster, roles: &BTreeSet<&str>) -> Vec<BadOwner> {
+    if roles.is_empty() {
+        return Vec::new();
+    }
+    let snapshot = cluster.snapshot().report().estate;
+    let estate: &Estate = snapshot.as_deref().unwrap_or(cluster.estate());
+    let mut grid = Grid::new(estate);
+    let mut found = Vec::new();
+    for (role, group) in estate.groups.pairs().filter(|(_, group)| roles.contains(group.name.as_str())) {
+        for (id, node) in estate.cluster.nodes.pairs() {
+            let result = grid.try_move(role, id);
+            let offline = result.offline.map(|one| (one, ProblemAfterMove::Offline));
+            let misconfigured = result.misconfigured.map(|one| (one, ProblemAfterMove::WrongConfiguration));
+            found.extend(offline.or(misconfigured).map(|(resource, problem)| BadOwner {
+                role: group.name.clone(),
+                node: node.name.clone(),
+                resource: estate.resources[resource].name.clone(),
+                problem,
+            }));
         }
-    };
-    let resource = estate.resources[resource].name.clone();
-    Some(BadOwner { role: role.to_owned(), node: node.to_owned(), resource, problem })
+    }
+    found
 }
 
 /// Returns each node whose loss takes workloads down that survive it today, with those workloads.

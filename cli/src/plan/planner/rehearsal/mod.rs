@@ -33,6 +33,8 @@ pub(super) struct Rehearsal {
     pub(super) failures: Vec<StepFailures>,
     pub(super) conditions: Vec<StepConditions>,
     pub(super) moves: Vec<RoleMoveAssessment>,
+    /// The step at which the order is blocked, if it moves roles.
+    pub(super) refused_move: Option<RoleMoveAssessment>,
     /// The cluster after the last step, with the timings, loads and promises of the desired estate.
     pub(super) end: LiveCluster,
     /// The checks of the start. Its promises are tested in depth only if `after` breaks one.
@@ -107,6 +109,10 @@ impl Rehearsal {
             failures,
             conditions: conditions::conditions_per_step(steps, workloads),
             moves: moves.into_iter().flatten().collect(),
+            refused_move: order
+                .blocked
+                .as_ref()
+                .and_then(|blocked| moves::assess_refused(start, steps, blocked)),
             end,
             before,
             after,

@@ -13,6 +13,7 @@ use callboard_validator::words::names::same_name;
 
 use super::checks::Checker;
 use crate::analysis::findings::roles_with_unsimulated_problems;
+use crate::plan::planner::order::Blocked;
 use crate::plan::planner::step::{Lifecycle, PlanStep, planned_failover};
 
 /// The risk assessment for consecutive plan steps that move roles, or for the period in which one node is
@@ -53,20 +54,25 @@ fn restarted_node(setting: &Setting) -> Option<&str> {
 /// Converts a step to a simulator action; `None` if the step cannot move a role.
 fn step_to_move_action(cluster: &LiveCluster, step: &PlanStep) -> Option<Action> {
     let change = step.last_change();
-    if let Some(failover) = planned_failover(cluster, &change.setting, &change.to) {
+    match to_move_action(cluster, &change.setting, &change.to)? {
+        Action::Move { .. } if change.lifecycle != Lifecycle::Kept => None,
+        Action::Resume { .. } if change.from != Value::PAUSED => None,
+        action => Some(action),
+    }
+}
+
+fn to_move_action(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Option<Action> {
+    if let Some(failover) = planned_failover(cluster, setting, to) {
         return Some(failover);
     }
-    Some(match &change.setting {
-        Setting::Owner(role) if change.lifecycle == Lifecycle::Kept => Action::Move {
-            group: cluster.role(role).ok()?,
-            to: Some(cluster.node(&change.to.to_string()).ok()?),
-        },
-        Setting::Node(node) => match (cluster.node(node).ok()?, &change.to) {
+    Some(match setting {
+        Setting::Owner(role) => {
+            Action::Move { group: cluster.role(role).ok()?, to: Some(cluster.node(&to.to_string()).ok()?) }
+        }
+        Setting::Node(node) => match (cluster.node(node).ok()?, to) {
             (node, to) if *to == Value::PAUSED => Action::Drain { node, to: None, force: false },
             (node, to) if *to == Value::DOWN => Action::NodeStop { node, how: StopKind::ClusterService },
-            (node, _) if change.from == Value::PAUSED && change.to == Value::UP => {
-                Action::Resume { node, failback: Some(ResumeFailback::No) }
-            }
+            (node, to) if *to == Value::UP => Action::Resume { node, failback: Some(ResumeFailback::No) },
             _ => return None,
         },
         other => Action::NodeReboot(cluster.node(restarted_node(other)?).ok()?),
@@ -92,6 +98,22 @@ pub(super) fn assess(
     };
     let (_, assessment) = trial.assess(options);
     Some(RoleMoveAssessment { first_step: step, cluster: before.clone(), assessment })
+}
+
+/// Assesses the step that follows `steps` and was refused, if it moves roles.
+pub(super) fn assess_refused(
+    start: &LiveCluster,
+    steps: &[PlanStep],
+    blocked: &Blocked,
+) -> Option<RoleMoveAssessment> {
+    let before = steps.last().map_or(start, PlanStep::cluster_after);
+    let (setting, to) = blocked.write.as_deref()?;
+    let action = to_move_action(before, setting, to).filter(|one| !matches!(one, Action::Resume { .. }))?;
+    let mut trial = Trial::new(*before.snapshot().report().estate?);
+    trial.set_up([&action], Pace::WhenSettled);
+    let (_, assessment) =
+        trial.assess(AssessmentOptions { skips_further_failures: true, ..AssessmentOptions::default() });
+    Some(RoleMoveAssessment { first_step: steps.len() + 1, cluster: before.clone(), assessment })
 }
 
 /// Assesses the patching of all nodes in one run, as `what-if patch` does, and returns that if it ends worse
@@ -126,6 +148,6 @@ pub(super) fn assess_patch_night(
 }
 
 /// Returns the worst verdict of some assessments.
-pub(crate) fn worst_verdict(moves: &[RoleMoveAssessment]) -> Verdict {
+fn worst_verdict(moves: &[RoleMoveAssessment]) -> Verdict {
     moves.iter().map(|one| one.assessment.verdict).max().unwrap_or(Verdict::Yes)
 }

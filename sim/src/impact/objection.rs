@@ -1,0 +1,289 @@
+//! The reasons why a node is not ready for a role, and the one table of what each means to every command.
+
+use super::side_effects::Gap;
+use crate::decisions::availability::fitness::Unfitness;
+use crate::model::flaw::{Flaw, FlawEffect, FlawKind, TakeoverCondition};
+use crate::model::ids::{ReplicaId, ResourceId};
+use crate::model::time::Millis;
+
+/// The state of one condition, from the best to the worst.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ConditionState {
+    NotApplicable,
+    Passed,
+    /// The input never covered it.
+    NotChecked,
+    /// It holds only with a limit that is part of the design, such as a manual failover.
+    Limited,
+    /// It has failed in a way that changes no verdict.
+    Warning,
+    Unknown,
+    Failed,
+}
+
+/// The reason why a condition has not passed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Objection {
+    NodeDown,
+    NodePaused,
+    NotPossibleOwner,
+    NoAddress,
+    /// The estate lists this key, which decides the condition, as unknown.
+    Unread(TakeoverCondition, &'static str),
+    Unfit(ReplicaId, Unfitness),
+    ManualFailover,
+    Flaw(ResourceId, Flaw),
+    /// The instance of a replica runs, and this flaw would keep it from coming back after a restart.
+    NoRestart(Flaw),
+    /// The service of this Generic Service resource is missing or disabled.
+    NoService(ResourceId),
+    NotSynchronized,
+    Asynchronous,
+    /// The redo of a synchronous replica takes longer than the assumption `tolerable-redo`.
+    LongRedo(Millis),
+    Gaps(Vec<Gap>),
+    JobsDisabled(Vec<Gap>),
+    OtherDifferences(Vec<Gap>),
+    OutOfReach,
+    NoListener,
+    DirectClients,
+    OtherListenerAccount,
+    /// The databases are upgraded there, and cannot fail back.
+    NewerVersion,
+    // Only a simulated failover shows the rest.
+    NoQuorum,
+    StaysOffline,
+    WrongConfiguration(ResourceId),
+    ClientsRefused,
+}
+
+/// The effect of an objection on an answer, from the mildest to the worst.
+///
+/// | | `what-if` | `plan` | `gate`, if it is new | `report` | `diff` |
+/// |---|---|---|---|---|---|
+/// | `Harm` | not yes | blocked | no go | problem | worse |
+/// | `Doubt` | unknown | unknown | no go | unknown | unknown |
+/// | `Caution` | yes | ready | go | warning | named |
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Gravity {
+    /// The answer does not mention it.
+    Irrelevant,
+    Caution,
+    Doubt,
+    Harm,
+}
+
+/// The event in which a role meets an objection.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Occasion {
+    /// Somebody moves the role to the node, or drains or restarts its owner node.
+    PlannedMove,
+    /// A fault takes the role to the node.
+    Failure,
+    /// Somebody restarts the node, on which the role has a replica.
+    Restart,
+}
+
+/// The place of an objection in `report`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Listing {
+    /// A problem of its own: the node cannot take the role over.
+    UnfitTarget,
+    /// A problem among the things that are broken now.
+    Defect,
+    /// The finding of a rule, whose severity says whether it is a problem or a warning.
+    Finding,
+    /// It decides the verdict where a single failure leads to the node. Any other node gets the role only from a
+    /// person, whose move `what-if` and `plan` judge.
+    WhereFailureLeads,
+}
+
+/// One row of the table.
+#[derive(Debug, Clone, Copy)]
+pub struct Meaning {
+    /// The `kind` in the JSON of a plan.
+    pub keyword: &'static str,
+    /// The column of the takeover grid, and the state of its cell.
+    pub condition: TakeoverCondition,
+    pub state: ConditionState,
+    /// For `what-if`, `plan` and `gate`, by [`Occasion`].
+    pub planned_move: Gravity,
+    pub failure: Gravity,
+    pub restart: Gravity,
+    /// Whether a simulated move shows it by itself, as a refusal, a side effect or missing evidence. Every other
+    /// objection is added to the run from this table.
+    pub is_simulated: bool,
+    pub report: Listing,
+    /// For `diff`, if only the later estate has it.
+    pub diff: Gravity,
+}
+
+impl Meaning {
+    /// Returns a row in which every command follows the state of the cell.
+    fn new(keyword: &'static str, condition: TakeoverCondition, state: ConditionState) -> Meaning {
+        use ConditionState::{Failed, Limited, NotApplicable, NotChecked, Passed, Unknown, Warning};
+        let (gravity, report) = match state {
+            Failed => (Gravity::Harm, Listing::UnfitTarget),
+            Unknown => (Gravity::Doubt, Listing::WhereFailureLeads),
+            Warning => (Gravity::Caution, Listing::Finding),
+            Limited | NotChecked | Passed | NotApplicable => {
+                (Gravity::Irrelevant, Listing::WhereFailureLeads)
+            }
+        };
+        Meaning {
+            keyword,
+            condition,
+            state,
+            planned_move: gravity,
+            failure: gravity,
+            restart: Gravity::Irrelevant,
+            is_simulated: false,
+            report,
+            diff: gravity,
+        }
+    }
+
+    fn simulated(keyword: &'static str, condition: TakeoverCondition, state: ConditionState) -> Meaning {
+        Meaning { is_simulated: true, ..Meaning::new(keyword, condition, state) }
+    }
+
+    fn listed_as(self, report: Listing) -> Meaning {
+        Meaning { report, ..self }
+    }
+
+    pub fn on(self, occasion: Occasion) -> Gravity {
+        match occasion {
+            Occasion::PlannedMove => self.planned_move,
+            Occasion::Failure => self.failure,
+            Occasion::Restart => self.restart,
+        }
+    }
+}
+
+impl Objection {
+    /// The table. A row that sets a column itself is a deliberate difference between commands, and says why.
+    #[deny(clippy::wildcard_enum_match_arm, reason = "each kind must have its row")]
+    pub fn meaning(&self) -> Meaning {
+        use ConditionState::{Failed, Limited, Unknown, Warning};
+        use Gravity::{Caution, Harm, Irrelevant};
+        use Listing::{Defect, Finding, WhereFailureLeads};
+        use TakeoverCondition::{ClientsConnect, HasData, MayRun, Starts, StaysProtected, Works};
+        match self {
+            Objection::NodeDown => Meaning::simulated("node-down", MayRun, Failed).listed_as(Defect),
+            Objection::NodePaused => Meaning::simulated("node-paused", MayRun, Failed).listed_as(Defect),
+            Objection::NotSynchronized => {
+                Meaning::simulated("not-synchronized", HasData, Failed).listed_as(Defect)
+            }
+            Objection::Unfit(..) => Meaning::simulated("cannot-take-over", MayRun, Failed),
+            Objection::WrongConfiguration(_) => Meaning::simulated("wrong-configuration", Works, Failed),
+            Objection::ClientsRefused => Meaning::simulated("client-refused", ClientsConnect, Failed),
+            Objection::OutOfReach => {
+                Meaning::simulated("out-of-reach", ClientsConnect, Failed).listed_as(Finding)
+            }
+            Objection::OtherListenerAccount => Meaning::simulated("suspect", ClientsConnect, Unknown),
+            Objection::JobsDisabled(_) => Meaning::simulated("jobs-disabled", Works, Warning),
+            Objection::OtherDifferences(_) => Meaning::simulated("other-differences", Works, Warning),
+            Objection::NoListener => Meaning::simulated("no-listener", ClientsConnect, Warning),
+            Objection::DirectClients => Meaning::simulated("clients-left-behind", ClientsConnect, Warning),
+            Objection::Unread(condition, _) => Meaning::simulated("missing-fact", *condition, Unknown),
+            Objection::Flaw(_, flaw) => meaning_of_flaw(flaw.kind),
+            Objection::NoService(_) => failed_start(Meaning::new("service-missing", Starts, Failed)),
+            // Few roles are meant to run on every node, or in every subnet.
+            Objection::NotPossibleOwner => {
+                Meaning::simulated("no-possible-owner", MayRun, Failed).listed_as(WhereFailureLeads)
+            }
+            Objection::NoAddress => {
+                Meaning::simulated("no-address-in-subnet", MayRun, Failed).listed_as(WhereFailureLeads)
+            }
+            // Whoever fails over to a manual replica at the main site can copy the login first.
+            Objection::Gaps(_) => {
+                Meaning::simulated("not-working", Works, Failed).listed_as(WhereFailureLeads)
+            }
+            // The instance runs, so it can take the role. A patch restarts it.
+            Objection::NoRestart(flaw) => Meaning {
+                planned_move: Caution,
+                failure: Caution,
+                restart: Harm,
+                ..meaning_of_flaw(flaw.kind).listed_as(Finding)
+            },
+            // A failure is survived, and its downtime includes the redo. A planned move can wait.
+            Objection::LongRedo(_) => {
+                Meaning { failure: Irrelevant, ..Meaning::new("redo", HasData, Failed).listed_as(Defect) }
+            }
+            // The modes are a choice. The single faults show whether another one is worse.
+            Objection::ManualFailover => {
+                Meaning { diff: Caution, ..Meaning::simulated("manual-failover", MayRun, Limited) }
+            }
+            // SQL Server refuses the bare failover, so a plan makes the replica synchronous first.
+            Objection::Asynchronous => {
+                Meaning { diff: Caution, ..Meaning::simulated("asynchronous", HasData, Limited) }
+            }
+            // A rolling upgrade needs this move, but until it ends the group has one way back less.
+            Objection::NewerVersion => {
+                Meaning { diff: Harm, ..Meaning::simulated("no-failback", StaysProtected, Warning) }
+            }
+            // These two follow from the loss of the owner node, which a planned move leaves running.
+            Objection::NoQuorum => Meaning {
+                planned_move: Irrelevant,
+                ..Meaning::simulated("quorum-lost", MayRun, Failed).listed_as(WhereFailureLeads)
+            },
+            Objection::StaysOffline => Meaning {
+                planned_move: Irrelevant,
+                ..Meaning::simulated("left-offline", MayRun, Failed).listed_as(WhereFailureLeads)
+            },
+        }
+    }
+
+    /// Returns the cell of the takeover grid.
+    pub fn judge(&self) -> (TakeoverCondition, ConditionState) {
+        let Meaning { condition, state, .. } = self.meaning();
+        (condition, state)
+    }
+
+    pub fn flaw(&self) -> Option<&Flaw> {
+        if let Objection::Flaw(_, flaw) | Objection::NoRestart(flaw) = self { Some(flaw) } else { None }
+    }
+
+    /// Returns whether an objection to the same target, perhaps in another estate, says nothing beyond this one.
+    /// Ids and measured times are not compared.
+    pub fn covers(&self, other: &Objection) -> bool {
+        use Objection::{Gaps, JobsDisabled, NoRestart, OtherDifferences, Unfit, Unread};
+        use std::mem::discriminant;
+        match (self, other) {
+            (Objection::Flaw(_, own), Objection::Flaw(_, other)) | (NoRestart(own), NoRestart(other)) => {
+                own.kind == other.kind && own.subject.to_lowercase() == other.subject.to_lowercase()
+            }
+            (Gaps(own), Gaps(other))
+            | (JobsDisabled(own), JobsDisabled(other))
+            | (OtherDifferences(own), OtherDifferences(other)) => Gap::not_among(other, own).is_empty(),
+            (Unfit(_, own), Unfit(_, other)) => discriminant(own) == discriminant(other),
+            (Unread(..), Unread(..)) => self == other,
+            (own, other) => discriminant(own) == discriminant(other),
+        }
+    }
+}
+
+/// After a fault the cluster tries the next node, so the simulation decides what a failed start costs.
+fn failed_start(row: Meaning) -> Meaning {
+    Meaning { failure: Gravity::Irrelevant, ..row }
+}
+
+fn meaning_of_flaw(kind: FlawKind) -> Meaning {
+    let info = kind.info();
+    let mut row = match info.effect {
+        FlawEffect::StopsStart => {
+            failed_start(Meaning::new(info.keyword, info.condition, ConditionState::Failed))
+        }
+        FlawEffect::Doubt => Meaning::new(info.keyword, info.condition, ConditionState::Unknown),
+        FlawEffect::Warning => Meaning::new(info.keyword, info.condition, ConditionState::Warning),
+    };
+    // Backups follow the preferred replica, not the primary, so a run shows their end as a side effect.
+    if kind == FlawKind::NoBackupJob {
+        row.is_simulated = true;
+    }
+    // Builds differ during every rolling patch.
+    if matches!(kind, FlawKind::OlderBuild | FlawKind::NewerBuild) {
+        row.diff = Gravity::Irrelevant;
+    }
+    row
+}

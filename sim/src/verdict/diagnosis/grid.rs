@@ -1,0 +1,152 @@
+//! The takeover grid: the readiness of each target, completed by moving the role there.
+
+use super::losses::{assess, without_helpers};
+use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::placement::possible_owners;
+use crate::impact::readiness::{Objection, Readiness};
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, NodeId, ResourceId};
+use crate::model::resource::ResourceKind;
+use crate::model::scenario::Scenario;
+use crate::model::verb::Action;
+use crate::verdict::evaluated::EvaluatedOutcome;
+use crate::verdict::trial::{Pace, Trial};
+use crate::verdict::{CommandFailureCause, ResourceFailure, Verdict};
+use crate::world::World;
+use crate::world::choices::Nominal;
+
+/// The harm that a role comes to when it is moved to a node. A move that the cluster refuses does none.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct MoveResult {
+    /// The first resource that fails on the node, wherever the role ends.
+    pub failure: Option<ResourceFailure>,
+    /// The first service that is offline at the end.
+    pub offline: Option<ResourceId>,
+    /// The first service that comes online on the node with a wrong configuration.
+    pub misconfigured: Option<ResourceId>,
+    /// Whether a client or a chain of calls is refused although the role is online.
+    pub locks_clients_out: bool,
+}
+
+/// Judges the targets of one estate.
+pub struct Grid<'a> {
+    estate: &'a Estate,
+    world: World,
+    /// Most estates need no move, so this is made at its first use.
+    trial: Option<Trial>,
+}
+
+impl<'a> Grid<'a> {
+    pub fn new(estate: &'a Estate) -> Grid<'a> {
+        Grid { estate, world: World::new(&Scenario::without_script(estate.clone())), trial: None }
+    }
+
+    /// Returns the stated state of the cluster.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// Judges each role for clients on each other node that is meant to run it.
+    pub fn rows(&mut self) -> Vec<Readiness> {
+        let mut rows = Readiness::all(self.estate, &self.world);
+        for row in &mut rows {
+            self.complete(row);
+        }
+        rows
+    }
+
+    /// Judges one role on any node.
+    pub fn row(&mut self, role: GroupId, node: NodeId) -> Readiness {
+        let mut row = Readiness::of(self.estate, &self.world, role, node);
+        self.complete(&mut row);
+        row
+    }
+
+    /// Adds the objections that only a move shows, and returns its result. Harm that an unread fact decides is not
+    /// proved, and is left out.
+    pub(super) fn complete(&mut self, row: &mut Readiness) -> MoveResult {
+        let Readiness { role, node, .. } = *row;
+        if !self.may_differ_from_owner(role, node) {
+            return MoveResult::default();
+        }
+        let result = self.try_move(role, node);
+        let action = self.move_action(role, node);
+        if result == MoveResult::default() || assess(self.trial(), &[action], &[]).verdict != Verdict::No {
+            return MoveResult::default();
+        }
+        row.objections.extend(result.misconfigured.map(Objection::WrongConfiguration));
+        row.object_if(result.locks_clients_out, Objection::ClientsRefused);
+        result
+    }
+
+    /// Moves a role to a node, because being online on one node proves nothing about the others.
+    pub fn try_move(&mut self, role: GroupId, node: NodeId) -> MoveResult {
+        let action = self.move_action(role, node);
+        let trial = self.trial();
+        trial.set_up([&action], Pace::InTurn);
+        let outcome = trial
+            .simulate(&mut Nominal)
+            .and_then(|mut outcome| EvaluatedOutcome::of(&mut outcome, &[], false));
+        let Some(EvaluatedOutcome { effects, .. }) = outcome else { return MoveResult::default() };
+        let own = effects.for_role(self.estate, role);
+        let mut wrong_starts = own.lasting_consequences.wrong_starts.iter();
+        let mut result = MoveResult {
+            misconfigured: wrong_starts.find(|(_, (on, _))| *on == node).map(|(service, _)| *service),
+            locks_clients_out: own.failed_commands.is_empty()
+                && (own.broken_call_chains().next().is_some() || !effects.new_client_refusals.is_empty()),
+            ..MoveResult::default()
+        };
+        // A forced failover suspends the other replicas, which can stop commits on the fittest node.
+        if !matches!(action, Action::Failover { allow_data_loss: true, .. }) {
+            result.offline =
+                own.roles_left_offline.first().and_then(|lost| lost.impact.resources.first().copied());
+            result.failure = own.failed_commands.iter().find_map(|command| {
+                let Some(CommandFailureCause::ResourceFailed(failure)) = command.cause else { return None };
+                Some(failure).filter(|failure| failure.node == node)
+            });
+        }
+        result
+    }
+
+    fn trial(&mut self) -> &mut Trial {
+        self.trial.get_or_insert_with(|| Trial::new(without_helpers(self.estate)))
+    }
+
+    /// Returns the command that takes a role to a node, with force if it is no automatic failover target.
+    fn move_action(&self, role: GroupId, node: NodeId) -> Action {
+        let to = Some(node);
+        let Some(group) = self.estate.availability_group_in_role(role) else {
+            return Action::Move { group: role, to };
+        };
+        let view = AvailabilityGroupView { estate: self.estate, world: &self.world, group };
+        let is_partner = view.replica_on_node(node).is_some_and(|replica| {
+            view.has_all_commits(replica) && view.is_automatic_failover_partner(replica)
+        });
+        Action::Failover { availability_group: group.resource, to, allow_data_loss: !is_partner }
+    }
+
+    /// Returns whether a node may serve a role in another way than its owner node does. Trying every role on
+    /// every node would take longer than all the rest of a diagnosis.
+    fn may_differ_from_owner(&self, role: GroupId, node: NodeId) -> bool {
+        let estate = self.estate;
+        let owner = self.world.groups[role].owner;
+        let mut resources = estate.groups[role].resources.iter();
+        node != owner
+            && is_meant_for(estate, role, node)
+            && (estate.call_graph.service_roles().any(|called| called == role)
+                || resources.any(|one| may_service_differ(estate, *one, [owner, node])))
+    }
+}
+
+/// Returns whether the owner of the cluster counts on a node to run a role.
+pub(super) fn is_meant_for(estate: &Estate, role: GroupId, node: NodeId) -> bool {
+    estate.availability_group_in_role(role).is_some() || possible_owners(estate, role).contains(node)
+}
+
+fn may_service_differ(estate: &Estate, resource: ResourceId, nodes: [NodeId; 2]) -> bool {
+    let ResourceKind::GenericService { installed, .. } = &estate.resources[resource].kind else {
+        return false;
+    };
+    let [here, there] = nodes.map(|node| installed[node].map(|one| estate.services[one].start_type));
+    here != there || estate.intended_config(resource).is_some()
+}
