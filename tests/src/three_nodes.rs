@@ -60,6 +60,7 @@ fn group() -> Vec<String> {
         network = [{ name = 'Main network', nodes = ['N1', 'N2', 'N3'] }, { name = 'Recovery network', remove = true }]
         resource = [{ name = 'Orders IP Recovery', remove = true }, { name = 'ORDLSN', depends-on = ['Orders IP Main'] }]
         share = false
+        group = [{ name = 'Cluster Group', owner-node = 'N1' }]
         directory.domain = 'contoso.example'
         directory.account = [{ name = 'svc-sql', service-principal-name = ['MSSQLSvc/ORDLSN.contoso.example:1433'] }]";
     let replicas = [("N1", "AUTOMATIC"), ("N2", "AUTOMATIC"), ("N3", "MANUAL")].map(|(node, mode)| {
@@ -80,7 +81,7 @@ fn group() -> Vec<String> {
 fn instance() -> Vec<String> {
     let common = r"windows-server = '2016'
         client = false
-        group = [{ name = 'SQLG', preferred-owners = ['N1', 'N2', 'N3'] }]
+        group = [{ name = 'SQLG', preferred-owners = ['N1', 'N2', 'N3'] }, { name = 'Cluster Group', owner-node = 'N1' }]
         resource = [{ name = 'SQL Server', tempdb-folders = ['T:\TempDB'] }]";
     let nodes = ["N1", "N2", "N3"].map(|node| {
         format!(

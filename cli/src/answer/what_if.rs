@@ -124,7 +124,13 @@ pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
         // Where the run itself shows no harm, these are the reason for a no.
         let is_reason = answer.tone() == ToneV1::Bad && !answer.has_label(LabelV1::Problem);
         let label = if is_reason { LabelV1::Problem } else { LabelV1::Warning };
-        let blockers = plan.gate.reasons.iter().map(|reason| reason.to_statement(label));
+        // A reason in the words of `what-if` would repeat the problem above it.
+        let reasons = plan
+            .gate
+            .reasons
+            .iter()
+            .filter(|one| one.clauses.is_empty() || !answer.has_label(LabelV1::Problem));
+        let blockers = reasons.map(|reason| reason.to_statement(label));
         blockers.map(|one| one.introduced_by("the patch plan is blocked: ")).collect()
     };
     answer.add_first(MAX_REASONS, reasons.into_iter().map(|reason| vec![reason]).collect());

@@ -65,7 +65,13 @@ pub(crate) fn describe_objection(estate: &Estate, objection: &Objection) -> Stri
 /// Describes an objection as a clause that names its node.
 pub(crate) fn describe_objection_on(estate: &Estate, node: NodeId, objection: &Objection) -> String {
     let clause = describe_objection(estate, objection);
-    if objection.flaw().is_some() { clause } else { format!("{clause} on {}", node_name(estate, node)) }
+    match objection {
+        Objection::Flaw(..) | Objection::NoRestart(_) => clause,
+        Objection::NoAddress => {
+            format!("the role has no IP address in the subnet of {}", node_name(estate, node))
+        }
+        _ => format!("{clause} on {}", node_name(estate, node)),
+    }
 }
 
 /// Returns the imperative clause that removes an objection.
@@ -76,6 +82,9 @@ pub(crate) fn describe_remedy(estate: &Estate, node: NodeId, objection: &Objecti
         Objection::LongRedo(_) => format!("let the redo queue of {node} drain, and import again"),
         Objection::NoService(_) => {
             format!("install or enable the service on {node}, or remove {node} from the possible owners")
+        }
+        Objection::NoAddress => {
+            format!("give the role an address there, or remove {node} from the possible owners")
         }
         // A simulated move shows the others, with advice of its own.
         _ => format!("set {node} up like the role's owner node"),

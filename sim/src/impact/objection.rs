@@ -89,10 +89,12 @@ pub enum Occasion {
 pub enum Listing {
     /// A problem of its own: the node cannot take the role over.
     UnfitTarget,
-    /// A problem among the things that are broken now.
+    /// One of the things that are broken now, or may be.
     Defect,
-    /// The finding of a rule, whose severity says whether it is a problem or a warning.
-    Finding,
+    /// A problem that a rule reports.
+    Problem,
+    /// A warning or a note that a rule reports.
+    Warning,
     /// It decides the verdict where a single failure leads to the node. Any other node gets the role only from a
     /// person, whose move `what-if` and `plan` judge.
     WhereFailureLeads,
@@ -110,6 +112,8 @@ pub struct Meaning {
     pub planned_move: Gravity,
     pub failure: Gravity,
     pub restart: Gravity,
+    /// Whether `gate` refuses a move for which it is new, although it is only a caution.
+    pub needs_approval: bool,
     /// Whether a simulated move shows it by itself, as a refusal, a side effect or missing evidence. Every other
     /// objection is added to the run from this table.
     pub is_simulated: bool,
@@ -125,7 +129,7 @@ impl Meaning {
         let (gravity, report) = match state {
             Failed => (Gravity::Harm, Listing::UnfitTarget),
             Unknown => (Gravity::Doubt, Listing::WhereFailureLeads),
-            Warning => (Gravity::Caution, Listing::Finding),
+            Warning => (Gravity::Caution, Listing::Warning),
             Limited | NotChecked | Passed | NotApplicable => {
                 (Gravity::Irrelevant, Listing::WhereFailureLeads)
             }
@@ -137,6 +141,7 @@ impl Meaning {
             planned_move: gravity,
             failure: gravity,
             restart: Gravity::Irrelevant,
+            needs_approval: false,
             is_simulated: false,
             report,
             diff: gravity,
@@ -166,7 +171,7 @@ impl Objection {
     pub fn meaning(&self) -> Meaning {
         use ConditionState::{Failed, Limited, Unknown, Warning};
         use Gravity::{Caution, Harm, Irrelevant};
-        use Listing::{Defect, Finding, WhereFailureLeads};
+        use Listing::{Defect, Problem, WhereFailureLeads};
         use TakeoverCondition::{ClientsConnect, HasData, MayRun, Starts, StaysProtected, Works};
         match self {
             Objection::NodeDown => Meaning::simulated("node-down", MayRun, Failed).listed_as(Defect),
@@ -178,22 +183,25 @@ impl Objection {
             Objection::WrongConfiguration(_) => Meaning::simulated("wrong-configuration", Works, Failed),
             Objection::ClientsRefused => Meaning::simulated("client-refused", ClientsConnect, Failed),
             Objection::OutOfReach => {
-                Meaning::simulated("out-of-reach", ClientsConnect, Failed).listed_as(Finding)
+                Meaning::simulated("out-of-reach", ClientsConnect, Failed).listed_as(Problem)
             }
             Objection::OtherListenerAccount => Meaning::simulated("suspect", ClientsConnect, Unknown),
             Objection::JobsDisabled(_) => Meaning::simulated("jobs-disabled", Works, Warning),
             Objection::OtherDifferences(_) => Meaning::simulated("other-differences", Works, Warning),
             Objection::NoListener => Meaning::simulated("no-listener", ClientsConnect, Warning),
             Objection::DirectClients => Meaning::simulated("clients-left-behind", ClientsConnect, Warning),
+            Objection::Unread(HasData, _) => {
+                Meaning::simulated("missing-fact", HasData, Unknown).listed_as(Defect)
+            }
             Objection::Unread(condition, _) => Meaning::simulated("missing-fact", *condition, Unknown),
             Objection::Flaw(_, flaw) => meaning_of_flaw(flaw.kind),
             Objection::NoService(_) => failed_start(Meaning::new("service-missing", Starts, Failed)),
-            // Few roles are meant to run on every node, or in every subnet.
+            Objection::NoAddress => {
+                failed_start(Meaning::new("no-address-in-subnet", MayRun, Failed)).listed_as(Problem)
+            }
+            // Few roles are meant to run on every node.
             Objection::NotPossibleOwner => {
                 Meaning::simulated("no-possible-owner", MayRun, Failed).listed_as(WhereFailureLeads)
-            }
-            Objection::NoAddress => {
-                Meaning::simulated("no-address-in-subnet", MayRun, Failed).listed_as(WhereFailureLeads)
             }
             // Whoever fails over to a manual replica at the main site can copy the login first.
             Objection::Gaps(_) => {
@@ -204,7 +212,7 @@ impl Objection {
                 planned_move: Caution,
                 failure: Caution,
                 restart: Harm,
-                ..meaning_of_flaw(flaw.kind).listed_as(Finding)
+                ..meaning_of_flaw(flaw.kind).listed_as(Problem)
             },
             // A failure is survived, and its downtime includes the redo. A planned move can wait.
             Objection::LongRedo(_) => {
@@ -218,10 +226,12 @@ impl Objection {
             Objection::Asynchronous => {
                 Meaning { diff: Caution, ..Meaning::simulated("asynchronous", HasData, Limited) }
             }
-            // A rolling upgrade needs this move, but until it ends the group has one way back less.
-            Objection::NewerVersion => {
-                Meaning { diff: Harm, ..Meaning::simulated("no-failback", StaysProtected, Warning) }
-            }
+            // A rolling upgrade needs this move. But it cannot be reversed, so it must not come as a surprise.
+            Objection::NewerVersion => Meaning {
+                diff: Harm,
+                needs_approval: true,
+                ..Meaning::simulated("no-failback", StaysProtected, Warning).listed_as(Problem)
+            },
             // These two follow from the loss of the owner node, which a planned move leaves running.
             Objection::NoQuorum => Meaning {
                 planned_move: Irrelevant,
@@ -275,7 +285,11 @@ fn meaning_of_flaw(kind: FlawKind) -> Meaning {
             failed_start(Meaning::new(info.keyword, info.condition, ConditionState::Failed))
         }
         FlawEffect::Doubt => Meaning::new(info.keyword, info.condition, ConditionState::Unknown),
-        FlawEffect::Warning => Meaning::new(info.keyword, info.condition, ConditionState::Warning),
+        // No move depends on it. But unlike a mode it is nobody's choice, so a change that brings it is for the worse.
+        FlawEffect::Warning => Meaning {
+            diff: Gravity::Harm,
+            ..Meaning::new(info.keyword, info.condition, ConditionState::Warning)
+        },
     };
     // Backups follow the preferred replica, not the primary, so a run shows their end as a side effect.
     if kind == FlawKind::NoBackupJob {

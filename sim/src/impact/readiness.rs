@@ -18,6 +18,8 @@ use crate::model::service::StartType;
 use crate::model::time::Millis;
 use crate::world::World;
 
+const UNREAD_OWNERS: Objection = Objection::Unread(TakeoverCondition::MayRun, "possible-owners");
+
 /// An objection that a role meets on a node, and that the simulation does not show by itself.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MetObjection {
@@ -37,13 +39,16 @@ impl MetObjection {
         occasion: Occasion,
     ) -> Vec<MetObjection> {
         let mut all = Vec::new();
-        for objection in Readiness::of(estate, world, role, node).objections {
+        let objections = Readiness::of(estate, world, role, node).objections;
+        // No client needs the core group, and a node that lacks something may well be no possible owner.
+        let may_be_spared = estate.groups[role].core || objections.contains(&UNREAD_OWNERS);
+        for objection in objections {
             let meaning = objection.meaning();
             let gravity = meaning.on(occasion);
             // A move takes nothing from a service that is down already.
-            let is_down =
-                matches!(objection, Objection::NoService(service) if !world.serving(estate, service));
-            if !meaning.is_simulated && gravity > Gravity::Irrelevant && !is_down {
+            let is_harmless = matches!(objection, Objection::NoService(service) if !world.serving(estate, service))
+                || may_be_spared && matches!(objection, Objection::NoService(_) | Objection::NoAddress);
+            if !meaning.is_simulated && gravity > Gravity::Irrelevant && !is_harmless {
                 all.push(MetObjection { role, node, objection, gravity });
             }
         }
@@ -140,7 +145,7 @@ impl Readiness {
         self.object_if(!has_address_on(estate, role, node), Objection::NoAddress);
         let mut members = estate.groups[role].resources.iter();
         let is_unread = members.any(|one| estate.is_unknown(Object::Resource(*one), "possible-owners"));
-        self.object_if(is_unread, Objection::Unread(TakeoverCondition::MayRun, "possible-owners"));
+        self.object_if(is_unread, UNREAD_OWNERS);
     }
 
     fn check_resource(&mut self, estate: &Estate, id: ResourceId) {

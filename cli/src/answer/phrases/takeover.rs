@@ -52,7 +52,7 @@ pub(crate) fn add_objections(answer: &mut Answer, estate: &Estate, effects: &Run
 fn is_cause_of_failure(met: &MetObjection, harms: &BTreeSet<(HarmKind, HarmedObject)>) -> bool {
     let victims = [HarmedObject::Role(met.role), HarmedObject::FailedCommand];
     let mut own = harms.iter().filter(|(_, victim)| victims.contains(victim));
-    met.objection.meaning().condition == TakeoverCondition::Starts
+    met.objection.meaning().condition <= TakeoverCondition::Starts
         && own.any(|(kind, _)| matches!(kind, HarmKind::RoleOffline | HarmKind::CommandFails))
 }
 

@@ -17,7 +17,7 @@ use crate::json::answer::{AnswerV1, InterruptedRoleV1};
 use crate::json::availability::DataLossV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::json::plan::{PlanV1, PlanWarningV1, WarningWeight};
+use crate::json::plan::{PlanV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::document::Objectives;
 use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
@@ -62,7 +62,7 @@ pub(crate) fn plan_answer(
     answer.data_loss = worst_data_losses(plan);
     answer.roles = interrupted_roles(plan, document);
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
-    let reasons = document.gate.reasons.iter().map(|reason| vec![reason.to_statement(LabelV1::Problem)]);
+    let reasons = document.gate.reasons.iter().map(SafetyCheckProblemV1::to_problem);
     answer.add_first(MAX_LISTED, reasons.collect());
     add_outages(&mut answer, plan, document);
     add_warnings(&mut answer, plan, document);

@@ -122,6 +122,9 @@ pub(crate) struct SafetyCheckProblemV1 {
     /// The two parts of a `text` that ends in a command: the introduction and the command.
     #[serde(skip)]
     pub(crate) instruction: Option<(String, super::parts::CommandV1)>,
+    /// The parts of a `text` that has the words of `what-if`: the problem, and then its causes.
+    #[serde(skip)]
+    pub(crate) clauses: Vec<String>,
 }
 
 /// A resource or service that the plan takes offline.

@@ -3,9 +3,10 @@
 use callboard_sim::verdict::HarmKind;
 
 use super::Wording;
-use super::reasons::safety_problem_at_step;
+use super::reasons::{plan_wide_safety_problem, safety_problem_at_step};
 use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::planner::gate::reasons::{MoveHarm, UnreadyTarget};
+use crate::text::phrases::to_sentence;
 use crate::text::takeover::{describe_flaw, describe_objection_on, describe_remedy};
 
 pub(super) fn describe_target(target: &UnreadyTarget) -> SafetyCheckProblemV1 {
@@ -37,12 +38,33 @@ pub(super) fn describe_harm(harm: &MoveHarm, wording: Wording) -> SafetyCheckPro
         HarmKind::NotWorking => "not-working",
         HarmKind::ChainBreaks | HarmKind::ClientRefused => "client-refused",
     };
-    let text = format!("In step {}, {}", harm.step, describe_with_cause(harm, wording));
-    safety_problem_at_step(harm.step, keyword, &Vec::from_iter(&harm.victims), text)
+    let problem = safety_problem_at_step(harm.step, keyword, &Vec::from_iter(&harm.victims), String::new());
+    with_words_of_what_if(problem, &format!("in step {}, ", harm.step), harm, wording)
 }
 
-/// Returns the words of `what-if` for a harm, from a lower-case clause to the last period.
-pub(super) fn describe_with_cause(harm: &MoveHarm, wording: Wording) -> String {
+pub(super) fn describe_refusal(title: &str, harm: &MoveHarm, wording: Wording) -> SafetyCheckProblemV1 {
+    let mut problem = with_words_of_what_if(
+        plan_wide_safety_problem("step-refused", &[], String::new()),
+        "",
+        harm,
+        wording,
+    );
+    let refusal = format!("the step \"{title}\" cannot be done");
+    problem.text = format!("{} {}", to_sentence(&refusal), problem.text);
+    problem.clauses.insert(0, refusal);
+    problem
+}
+
+fn with_words_of_what_if(
+    problem: SafetyCheckProblemV1,
+    lead: &str,
+    harm: &MoveHarm,
+    wording: Wording,
+) -> SafetyCheckProblemV1 {
     let MoveHarm { cluster, effects, kind, .. } = harm;
-    (wording.harm)(cluster.estate(), cluster.simulation().world(), effects, *kind).join(". Cause: ") + "."
+    let mut clauses = (wording.harm)(cluster.estate(), cluster.simulation().world(), effects, *kind);
+    if let Some(first) = clauses.first_mut() {
+        first.insert_str(0, lead);
+    }
+    SafetyCheckProblemV1 { text: to_sentence(&clauses.join(". Cause: ")), clauses, ..problem }
 }

@@ -11,7 +11,7 @@ use crate::model::scenario::Scenario;
 use crate::model::verb::Action;
 use crate::verdict::evaluated::EvaluatedOutcome;
 use crate::verdict::trial::{Pace, Trial};
-use crate::verdict::{CommandFailureCause, ResourceFailure, Verdict};
+use crate::verdict::{CommandFailureCause, OfflineCause, ResourceFailure, Verdict};
 use crate::world::World;
 use crate::world::choices::Nominal;
 
@@ -98,8 +98,11 @@ impl<'a> Grid<'a> {
         };
         // A forced failover suspends the other replicas, which can stop commits on the fittest node.
         if !matches!(action, Action::Failover { allow_data_loss: true, .. }) {
-            result.offline =
-                own.roles_left_offline.first().and_then(|lost| lost.impact.resources.first().copied());
+            // An address that the cloud does not route is an objection already.
+            let mut offline = own.roles_left_offline.iter();
+            result.offline = offline
+                .find(|lost| !matches!(lost.cause, Some(OfflineCause::OutOfReach(_))))
+                .and_then(|lost| lost.impact.resources.first().copied());
             result.failure = own.failed_commands.iter().find_map(|command| {
                 let Some(CommandFailureCause::ResourceFailed(failure)) = command.cause else { return None };
                 Some(failure).filter(|failure| failure.node == node)

@@ -58,7 +58,7 @@ pub(super) fn find(estate: &Estate) -> Vec<UnfitTarget> {
 fn makes_target_unfit(objection: &Objection) -> bool {
     match objection.meaning().report {
         Listing::UnfitTarget => true,
-        Listing::Defect | Listing::Finding | Listing::WhereFailureLeads => false,
+        Listing::Defect | Listing::Problem | Listing::Warning | Listing::WhereFailureLeads => false,
     }
 }
 

@@ -120,7 +120,7 @@ fn a_role_that_cannot_go_is_named_and_left_out_unless_it_was_asked_for() {
 
 #[test]
 fn a_broken_dr_replica_blocks_the_test_and_does_not_turn_it_into_a_local_one() {
-    for (keys, words) in [(SUSPENDED, "suspended"), ("sql-server = '2022'", "no failback")] {
+    for (keys, words) in [(SUSPENDED, "N3 is NOT SYNCHRONIZING"), ("sql-server = '2022'", "no failback")] {
         let said =
             groups::between(&[&with_keys(["", "", keys])], &[]).plan("--change dr-test --override anyway").0;
         assert!(said.code == 1 && said.out.contains(words), "{}", said.out);
@@ -142,8 +142,8 @@ fn another_replica_makes_room_if_the_version_allows_no_more_synchronous_ones() {
 #[test]
 fn an_instance_that_would_not_start_blocks_the_test_with_the_cause() {
     let said = shipped("second-node").plan("--change dr-test").0;
-    let problem = said.out.lines().find(|line| line.starts_with("Problem")).unwrap();
-    assert!(said.code == 1 && problem.contains("tempdb folder"), "{}", said.out);
+    let cause = said.out.lines().find(|line| line.starts_with("Cause")).unwrap();
+    assert!(said.code == 1 && cause.contains("tempdb folder"), "{}", said.out);
 }
 
 #[test]

@@ -43,7 +43,7 @@ fn a_new_problem_of_the_target_stops_the_plan_and_is_named() {
     let change = failover("", "");
     let cases = [
         ("", missing_logins(&["shop"], "N2"), "login \"shop\" is missing"),
-        ("synchronization-state = 'NOT SYNCHRONIZING'", String::new(), "suspended"),
+        ("synchronization-state = 'NOT SYNCHRONIZING'", String::new(), "N2 is NOT SYNCHRONIZING"),
         ("sql-server = '2022'\nproduct-version = '16.0.1000.6'", String::new(), "no failback"),
         ("redo-time = 7200", String::new(), "of redo"),
         ("granted-to-system = []", String::new(), "SYSTEM"),

@@ -145,7 +145,7 @@ fn an_outage_that_lasts_as_long_as_an_update_has_no_figure() {
 #[test]
 fn a_failover_past_the_partner_says_why() {
     for (state, why) in [
-        ("NOT SYNCHRONIZING", Some("is suspended")),
+        ("NOT SYNCHRONIZING", Some("gets no data")),
         ("SYNCHRONIZING", Some("is not SYNCHRONIZED")),
         ("SYNCHRONIZED", None),
     ] {
@@ -215,12 +215,14 @@ fn the_cluster_moves_a_clustered_primary() {
 
 #[test]
 fn the_gate_closes_only_if_no_target_gets_ready() {
-    for state in ["SYNCHRONIZING", "NOT SYNCHRONIZING"] {
+    for (state, cause) in
+        [("SYNCHRONIZING", "N2 is not synchronized"), ("NOT SYNCHRONIZING", "N2 is NOT SYNCHRONIZING")]
+    {
         let behind = format!("{MANUAL}, synchronization-state = '{state}'");
         let (said, plan) =
             Change::between(&sales(&[MANUAL, &behind], ""), "").plan("--change patch --override now");
         assert_eq!((said.code, &plan["gate"]["open"]), (1, &Value::Bool(false)));
-        assert!(said.out.contains("SYNCHRONIZED"), "{}", said.out);
+        assert!(said.out.contains(cause), "{}", said.out);
     }
     for keys in ["unknown = ['synchronization-state']", "catch-up-time = 7200"] {
         let plan = patch(&sales(&[AUTOMATIC, &format!("{AUTOMATIC}, {keys}")], ""));

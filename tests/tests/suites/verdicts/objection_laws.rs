@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_sim::impact::readiness::{ConditionState, Gravity, Listing, Meaning, Objection};
+use callboard_sim::impact::readiness::{ConditionState, Gravity, Listing, Meaning, Objection, Occasion};
 use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_tests::Overlay;
 use callboard_tests::changes::Change;
@@ -48,7 +48,7 @@ cases! {
     Asynchronous => [(Group, ALL_AUTOMATIC, replica("failover-mode = 'MANUAL', availability-mode = 'ASYNCHRONOUS_COMMIT'"))],
     Flaw(..) => [
         (Instance, "", service("MSSQLSERVER", r"missing-folders = ['T:\TempDB']")),
-        (Instance, "", service("MSSQLSERVER", "product-version = '14.0.1000.169'")),
+        (Instance, "", r"resource = [{ name = 'SQL Server', data-folders = ['X:\Data'] }]"),
         (Instance, "", service("MSSQLSERVER", "certificate = 'expired'")),
         (Group, "", replica("lacks-clr = ['Orders']")),
     ],
@@ -147,15 +147,24 @@ impl Trial {
         said.code
     }
 
-    fn check_change(&mut self, question: &str, [sound, faulty]: [&str; 2], gravity: Gravity) {
+    fn check_change(
+        &mut self,
+        question: &str,
+        [sound, faulty]: [&str; 2],
+        meaning: Meaning,
+        occasion: Occasion,
+    ) {
+        let gravity = meaning.on(occasion);
         // Any changed setting makes a plan stale, however harmless it is.
         let (asked, planned, gated): (_, _, &[&str]) = match gravity {
             Gravity::Harm => ("NO ", "NOT READY", &["No go"]),
             Gravity::Doubt => ("UNKNOWN", "UNKNOWN", &["No go"]),
+            Gravity::Caution if meaning.needs_approval => ("YES", "READY", &["No go"]),
             Gravity::Caution | Gravity::Irrelevant => ("YES", "READY", &["GO", "The cluster has changed"]),
         };
         self.expect(&format!("what-if @faulty.toml {question}"), &[asked]);
-        let code = self.expect(&format!("plan @faulty.toml {faulty}"), &[planned]);
+        // A desired estate with a role on a node that is down is refused before it is planned.
+        let code = self.expect(&format!("plan @faulty.toml {faulty}"), &[planned, "which is down"]);
         if (code != 0) != (gravity == Gravity::Harm) {
             self.wrong.push(format!("{}: the plan exits with {code}", self.title));
         }
@@ -171,9 +180,10 @@ impl Trial {
         const PROBLEM: &[&str] = &["FIX NEEDED"];
         const NO_PROBLEM: &[&str] = &["NOTHING TO FIX"];
         let words = match (meaning.report, meaning.state) {
+            (Listing::UnfitTarget | Listing::Problem, _) => PROBLEM,
+            (Listing::Warning, _) => NO_PROBLEM,
+            (Listing::Defect, ConditionState::Unknown) => &["UNKNOWN"],
             (Listing::Defect, _) => &["BROKEN NOW"],
-            (Listing::UnfitTarget, _) | (Listing::Finding, ConditionState::Failed) => PROBLEM,
-            (Listing::Finding, _) => NO_PROBLEM,
             (Listing::WhereFailureLeads, _) => {
                 match ask(&self.files, "what-if @faulty.toml lose N1")["answer"]["verdict"].as_str() {
                     Some("no") => PROBLEM,
@@ -192,14 +202,19 @@ impl Trial {
             question.insert_str(
                 0,
                 &format!(
-                    "modify-replica Orders node={} property=availability-mode value=SYNCHRONOUS_COMMIT then ",
+                    "set Orders node={} property=availability-mode value=SYNCHRONOUS_COMMIT then ",
                     self.node
                 ),
             );
         }
-        self.check_change(&question, ["", "@faulty-moved.toml"], meaning.planned_move);
+        self.check_change(&question, ["", "@faulty-moved.toml"], meaning, Occasion::PlannedMove);
         if meaning.restart > Gravity::Irrelevant {
-            self.check_change(&format!("patch {}", self.node), ["--change patch"; 2], meaning.restart);
+            self.check_change(
+                &format!("patch {}", self.node),
+                ["--change patch"; 2],
+                meaning,
+                Occasion::Restart,
+            );
         }
         self.check_report(meaning);
         let compared: &[&str] = match meaning.diff {

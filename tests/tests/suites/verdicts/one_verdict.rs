@@ -126,7 +126,7 @@ fn a_long_redo_stops_planned_work_but_a_failure_is_survived() {
 #[test]
 fn a_failover_is_worse_only_between_unequal_partners() {
     let manual = "replica = [{ name = 'N1', failover-mode = 'MANUAL' }]";
-    let witness_moves = "group = [{ name = 'Cluster Group', owner-node = 'N1' }]";
+    let witness_moves = "group = [{ name = 'Cluster Group', owner-node = 'N3' }]";
     for (layout, node, also, is_worse) in [
         (Group, "N2", "", false),
         (Instance, "N2", witness_moves, false),
@@ -236,7 +236,7 @@ fn no_verdict_changes_if_an_object_has_the_name_of_another_kind_of_object() {
     let pinned = "group = [{ name = 'Archive', owner-node = 'N1' }]
         resource = [{ name = 'Tape', type = 'Physical Disk', group = 'Archive', possible-owners = ['N1'] },
             { name = 'Mover', type = 'Generic Application', group = 'Archive', depends-on = ['Tape'] }]
-        acknowledge = [{ code = 'CLU003', reason = 'the tape is attached to N1' }]
+        acknowledge = [{ rule = 'CLU003', reason = 'the tape is attached to N1' }]
         server-object = [{ name = 'app', kind = 'login', availability-group = 'Orders AG', missing-on = ['N3'] }]";
     let text = Group.with(&[pinned]);
     let answers = |text: &str| {

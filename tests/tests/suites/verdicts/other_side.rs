@@ -135,7 +135,8 @@ fn each_side_effect_is_said_only_where_it_applies() {
         let text = shown(&answer).to_lowercase();
         let said: Vec<&str> = WORDS.into_iter().filter(|words| text.contains(words)).collect();
         assert_eq!(said, *expected, "{question} with {patches:?}: {text}");
-        assert!(answer["verdict"].as_str().unwrap().starts_with("yes"), "{question}: {answer:#}");
+        let verdict = if expected.contains(&redo) { "no" } else { "yes" };
+        assert!(answer["verdict"].as_str().unwrap().starts_with(verdict), "{question}: {answer:#}");
     }
 }
 

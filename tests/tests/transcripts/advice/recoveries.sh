@@ -152,10 +152,14 @@ to_do what-if sites.toml restart AG1
 #> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica A2 of AG1:
 #>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
 #>          with this fix, AG1 is back within about 30 s (simulated)
+#> Recover  follow these steps; AG1 is then online with no data loss (simulated):
+#>          1 grant NT AUTHORITY\SYSTEM its permissions on A2; run on A2:
+#>              GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#>          2 fail over AG1 to A2; run on A2:
+#>              ALTER AVAILABILITY GROUP [AG1] FAILOVER
 #> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica DR1 of AG1:
 #>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
 #>          DR1 can then run AG1 (simulated)
-#> To do    fix the cause first: no simulated repair or restart brings AG1 back
 
 ## A repair takes only what its fault takes
 callboard what-if shipped:k2 repair N1 fault=node-power-off

@@ -115,4 +115,5 @@ volumes = ["L:"]
 END
 sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
 callboard diff a.toml b.toml | labelled Verdict Result
-#> WORSE  b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
+#> PARTLY WORSE  b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
+#> Result   only in a.toml, for Sales on N2: authentication through the role breaks at a failover

@@ -4,7 +4,7 @@
 answer() { { dba_replicas; cat; } > dba.txt && callboard what-if dba.txt --windows-server 2019 lose N1 | grep -e ^warning -e ^Cause -e ^Data; }
 { dba_database N1 Orders Audit; dba_database N2 orders; } | answer
 #> warning: dba.txt:29: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
-#> Cause    N1 is down, and no replica of Sales takes over: N2 is NOT SYNCHRONIZING
+#> Cause    N1 is down, and no replica of Sales takes over: N2 has not joined the database Audit
 #> Data     a failover to N2 can lose data in Sales: it has not joined Audit, so all of it would be missing
 { dba_database N1 Orders Audit; dba_database N2 Audit Orders; } | answer
 #> Data     no committed data is lost: N2 was synchronized
@@ -177,7 +177,7 @@ done
 #> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt/as-imported
-#> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 is NOT SYNCHRONIZING
+#> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 has not joined the database Old bills
 #> To do    join the missing databases on N2 and wait until it is synchronized (not simulated)
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt/as-imported

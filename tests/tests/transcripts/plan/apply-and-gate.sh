@@ -65,6 +65,7 @@ ls
 #> Change   Change the role Cluster Group and the role G
 #> Outage   Nothing is interrupted.
 #> Note     the export matches the plan; next is step 1 of 2: Set RestartDelay of App to 100
+#>          the age of the export is unknown: it records no time
 #>
 #> Next     write the script and the checklist:
 #>            callboard apply plan.json --backend script
@@ -102,6 +103,8 @@ sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
 hash=$(callboard plan m2w.toml new.toml -o plan.json | sed -n 's/^Approve  *//p' | tr a-f A-F)
 callboard gate plan.json --approved "$hash" --current new.toml
 #> GO  the export matches the end of the plan: nothing is left to do
+#>
+#> Note     the age of the export is unknown: it records no time
 #>
 #> Next     run the plan's script
 #> The plan was simulated again; your cluster was not touched.
@@ -174,6 +177,7 @@ callboard gate plan.json --approved "$hash" --current now.toml
 #> GO  the export matches the plan; next is step 1 of 1: Set the start type of ClusSvc on N1 to Disabled
 #>
 #> Caution  The safety checks are overridden: a drill
+#> Note     the age of the export is unknown: it records no time
 #>
 #> Next     run the plan's script
 #> The plan was simulated again; your cluster was not touched.

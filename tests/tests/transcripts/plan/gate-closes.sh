@@ -364,11 +364,11 @@ END
 callboard plan current.toml new.toml | grep SSIS021
 #> Problem  The plan introduces the error SSIS021: `C:\Store\a.xml` is not a configuration file of the SSIS service.
 
-## A step that breaks a chain of calls gets a warning that names the client
+## A step that breaks a chain of calls blocks the plan, with the client and the cause
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
-# Step 7 fails over to N2, whose account does not have the listener's SPN.
-callboard plan listener-with-two-accounts.toml --change patch | grep 'loses access'
-#> Warning  After step 6, Anna loses access that it has today.
+# Step 6 fails over to N2, whose account does not have the listener's SPN.
+callboard plan listener-with-two-accounts.toml --change patch | labelled Verdict Problem Cause
+#>
 sed 's/svc-sql2/svc-sql1/' listener-with-two-accounts.toml > one-account.toml
 callboard plan one-account.toml --change patch --format json | awk '/"client-refused"/ { n++ } END { print n + 0 }'
 #> 0

@@ -49,7 +49,8 @@ sed 's/owner-node = "N1"/owner-node = "N2"/' now.toml > moved.toml
 callboard plan now.toml moved.toml | labelled Verdict Problem Next
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Problem  From step 1 on, Sales is Online on N2, but not working: job "cdc.Orders_capture" is missing there, so its work is not done. That can be fixed only after the failover, on N2: USE [Orders]; EXEC sys.sp_cdc_add_job @job_type = N'capture'
-#> Next     fix the problem and plan again, or accept it with `--override REASON`
+#> Next     plan the fix:
+#>            callboard plan now.toml --change fix
 
 ## The rollback of a dropped contained AG reuses its system databases
 group_estate 2022 'contained = true, databases = ["Orders", "Sales_master", "Sales_msdb"]' 'seeding-mode = "MANUAL"' > now.toml

@@ -56,7 +56,7 @@ callboard plan e.toml --change patch | labelled Problem
 #> disk Disk is lost                  manual                 until you act   since last backup
 #> AG crashes                         forced failover to N2  until you act   possible
 #> one of 4 other components fails    automatic              about 35 s      none
-#> Problem  The step "Fail AG over to N2" cannot be done: N2 never becomes SYNCHRONIZED, because data movement to it is suspended.
+#> Problem  the step "Fail AG over to N2" cannot be done
 
 ## A node that is down does not hide the mistake behind it
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }/' 's/"IP Address"/&, possible-owners = ["N1"]/'

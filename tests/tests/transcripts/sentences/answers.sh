@@ -73,6 +73,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Wrote plan.json.
 callboard gate plan.json --approved "$(sed -n 's/^Hash to approve: //p' answer)" --current m2w.toml
 #> Go. The export matches the plan; next is step 1 of 6: Drain N2.
+#> The age of the export is unknown: it records no time.
 callboard apply plan.json --backend script
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> The script is apply.ps1, with checklist.md and ansible.yml beside it.

@@ -13,7 +13,7 @@ use crate::plan::commands::guide::{Guide, REPLICA_QUERY};
 use crate::plan::document::{Objectives, Wording, join_with_and, releases, takeover};
 use crate::plan::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker};
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
-use crate::text::phrases::{capitalize, quote_argument};
+use crate::text::phrases::quote_argument;
 
 pub(super) fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
     let subject =
@@ -31,14 +31,7 @@ pub(super) fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1
 
 pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker, wording: Wording) -> SafetyCheckProblemV1 {
     match obstacle {
-        HardPlanBlocker::MoveRefused { title, harm } => plan_wide_safety_problem(
-            "step-refused",
-            &[],
-            format!(
-                "The step \"{title}\" cannot be done. {}",
-                capitalize(&takeover::describe_with_cause(harm, wording))
-            ),
-        ),
+        HardPlanBlocker::MoveRefused { title, harm } => takeover::describe_refusal(title, harm, wording),
         HardPlanBlocker::StepRefused { title, why } => plan_wide_safety_problem(
             "step-refused",
             &[],

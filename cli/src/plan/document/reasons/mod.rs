@@ -106,6 +106,7 @@ pub(super) fn plan_wide_safety_problem(
         objects: objects.iter().map(|name| (*name).clone()).collect(),
         text,
         instruction: None,
+        clauses: Vec::new(),
     }
 }
 

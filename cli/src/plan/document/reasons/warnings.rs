@@ -336,7 +336,7 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
         PlanWarning::FailoverDetour { step, group, target, passed_over, why } => {
             let why = match why {
                 WhyNotReady::Stopped => "does not run",
-                WhyNotReady::Suspended => "is suspended",
+                WhyNotReady::Suspended => "gets no data",
                 WhyNotReady::Behind => "is not SYNCHRONIZED",
             };
             let text = format!(

@@ -10,7 +10,7 @@ use callboard_validator::words::names::same_name;
 
 use self::replay::Replay;
 use super::gate::SafetyGate;
-use super::gate::reasons::HardPlanBlocker;
+use super::gate::reasons::{HardPlanBlocker, PlanWarning};
 use super::health::healthy_replicas;
 use super::rehearsal::conditions::StepCondition;
 use super::step::PlanStep;
@@ -57,6 +57,7 @@ impl Recheck {
         !self.news.allows_plan_to_run(false)
             || !self.news.uncertainties.is_empty()
             || !self.news.deciding_facts.is_empty()
+|| self.news.warnings.iter().any(|one| matches!(one, PlanWarning::Unready(target) if target.met.objection.meaning().needs_approval))
     }
 }
 
