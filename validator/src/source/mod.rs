@@ -4,6 +4,8 @@ pub mod files;
 pub mod input;
 pub(crate) mod limits;
 pub mod text;
+#[doc(hidden)]
+pub mod xel;
 
 use std::ops::Range;
 
