@@ -8,6 +8,8 @@ import { Notice } from "./program.js";
 /** A browser gives the program 4 GB at most, and each run holds a copy of the files. */
 const MAX_MEGABYTES = 500;
 const MAX_FILES = 2000;
+/** Dumps and traces. No command reads them, and those of one LOG folder can exceed the limit. */
+const BULK = /\.(mdmp|dmp|trc|blg|etl)$/i;
 
 export class Workspace {
   /**
@@ -50,7 +52,9 @@ export class Workspace {
     };
     /** @type {Files} */
     const added = new Map();
+    const hasOthers = entries.some(([name]) => !BULK.test(name));
     for (const [name, blob] of entries) {
+      if (hasOthers && BULK.test(name)) continue;
       admit(name, blob.size);
       // A copy, because the browser refuses a file that has changed on the disk since it was chosen.
       const content = new Uint8Array(await blob.arrayBuffer());
@@ -105,7 +109,7 @@ export class Workspace {
  */
 function unpack(name, content, admit) {
   try {
-    return Object.entries(unzipSync(content, { filter: (file) => !/[\\/]$/.test(file.name) && admit(name, file.originalSize) }));
+    return Object.entries(unzipSync(content, { filter: (file) => !/[\\/]$/.test(file.name) && !BULK.test(file.name) && admit(name, file.originalSize) }));
   } catch (error) {
     throw error instanceof Notice ? error : new Notice(`Nothing was added: ${name} is damaged, or has a password. Unpack it first.`);
   }

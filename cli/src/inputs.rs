@@ -126,17 +126,27 @@ pub(crate) fn identify_foreign_file(name: &str, files: &dyn Files) -> Option<imp
 
 /// Lists the files below a folder that may be logs, such as those of SQL Server's LOG folder.
 pub(crate) fn list_possible_logs(folder: &Path) -> Vec<String> {
-    let extensions = FileCommand::Explain.extensions();
-    let may_be_log = |path: &Path| {
-        let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-        // The files beside a memory dump repeat the end of the error log, without saying whose it is. The others are
-        // the logs of full-text search and of external scripts.
-        let is_foreign = ["sqldump", "exception.log", "fdlaunch", "sqlft", "extlaunch"]
-            .iter()
-            .any(|start| name.starts_with(start));
-        (is_named_like_error_log(path) || has_extension(&name, &extensions)) && !is_foreign
-    };
     files_below_where(folder, &may_be_log).iter().map(|path| portable_file_name(path)).collect()
+}
+
+/// Whether a file in a folder or an archive is worth opening for its logs.
+pub(crate) fn may_be_log(path: &Path) -> bool {
+    let name = path.to_string_lossy();
+    let has_log_extension =
+        has_extension(&name, &FileCommand::Explain.extensions()) || has_extension(&name, &["zip"]);
+    (is_named_like_error_log(path) || has_log_extension) && !is_foreign_to_logs(path)
+}
+
+/// Whether a file is known to lie beside logs, and to say nothing about a failover. Those beside a memory dump
+/// repeat the end of the error log, without saying whose it is.
+pub(crate) fn is_foreign_to_logs(path: &Path) -> bool {
+    const STARTS: [&str; 8] =
+        ["sqldump", "sqldmpr", "exception.log", "fdlaunch", "sqlft", "extlaunch", "sqlagent.", "##"];
+    let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+    // SQL LogScout puts the server and the time before each name.
+    name.split('_').any(|part| STARTS.iter().any(|start| part.starts_with(start)))
+        || name.starts_with("._")
+        || has_extension(&name, &["mdmp", "dmp", "trc", "blg", "etl"])
 }
 
 pub(crate) fn is_named_like_error_log(path: &Path) -> bool {

@@ -43,13 +43,15 @@ pub enum Target {
     Tsql,
     /// Several logs, separated by form feeds, which are put on one clock.
     Logs,
+    /// An Extended Events file.
+    Xel,
     /// The result of the query of `import --query`, without any other export.
     QueryResult,
 }
 
 impl Target {
     /// Every one.
-    pub const ALL: [Target; 12] = [
+    pub const ALL: [Target; 13] = [
         Target::Estate,
         Target::Scenario,
         Target::IniXml,
@@ -61,6 +63,7 @@ impl Target {
         Target::ExportZip,
         Target::Tsql,
         Target::Logs,
+        Target::Xel,
         Target::QueryResult,
     ];
 
@@ -78,6 +81,7 @@ impl Target {
             Target::ExportZip => "export_zip",
             Target::Tsql => "tsql",
             Target::Logs => "logs",
+            Target::Xel => "xel",
             Target::QueryResult => "query_result",
         }
     }
@@ -104,6 +108,7 @@ impl Target {
             Target::ExportZip => hold_export(&[b"PK\x03\x04", bytes.get(4..).unwrap_or_default()].concat()),
             Target::Tsql => crate::tsql::hold(&String::from_utf8_lossy(bytes)),
             Target::Logs => hold_incidents(&Vec::from_iter(bytes.split(|byte| *byte == b'\x0c'))),
+            Target::Xel => hold_xel(bytes),
             Target::QueryResult => hold_query_result(bytes),
             Target::Commands => drop(crate::command_sequences::hold(bytes)),
         }
@@ -250,6 +255,18 @@ fn hold_log(bytes: &[u8]) {
     hold_incidents(&[bytes]);
     hold_explain(bytes, "-v");
     hold_explain(bytes, "--format=html");
+}
+
+/// For any bytes, the first half of a file has the first of its events, and `explain` prints only text.
+fn hold_xel(bytes: &[u8]) {
+    let times = |mut bytes: &[u8]| {
+        let mut times = Vec::new();
+        let read = callboard_validator::source::xel::read(&mut bytes, &mut |event| times.push(event.time()));
+        assert_eq!(read.unwrap_or_default().event_count, times.len());
+        times
+    };
+    assert!(times(bytes).starts_with(&times(&bytes[..bytes.len() / 2])));
+    hold_explain(bytes, "-v");
 }
 
 fn hold_explain(bytes: &[u8], option: &str) {

@@ -8,6 +8,7 @@ pub(crate) mod findings;
 pub mod lessons;
 pub mod outcome;
 pub(crate) mod recovery;
+pub(crate) mod replay;
 pub(crate) mod sampling;
 pub(crate) mod single_failures;
 pub(crate) mod store_access;

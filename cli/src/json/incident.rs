@@ -2,10 +2,12 @@
 
 use std::sync::Arc;
 
+use callboard_validator::logs::reasons::Load;
 use callboard_validator::logs::{Host, Intent};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::checkup::ProblemV1;
 use super::parts::StepV1;
 use crate::reference::messages::find::LoggedMessage;
 
@@ -70,6 +72,24 @@ pub(crate) struct IncidentV1 {
     pub(crate) role: Option<String>,
     /// The changes of a primary or an owner that belong to the incident.
     pub(crate) changes: Vec<ChangeV1>,
+    /// What probably led to the cause, the one that explains most first. Empty if the logs do not tell.
+    pub(crate) reasons: Vec<ReasonV1>,
+    /// The reasons that the node's samples speak against.
+    pub(crate) ruled_out: Vec<ReasonV1>,
+    /// The problem of the given estate that keeps the role from failing over.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) problem: Option<Box<ProblemV1>>,
+    /// `ruled_out` in one clause.
+    #[serde(skip)]
+    pub(crate) calm: Option<String>,
+    #[serde(skip)]
+    pub(crate) assumption: Option<String>,
+    /// Why the role had to move, if the summary begins with its failed takeover.
+    #[serde(skip)]
+    pub(crate) occasion: Option<String>,
+    /// The samples before the failure, each with the milliseconds until then.
+    #[serde(skip)]
+    pub(crate) trend: Vec<(i64, Load)>,
     /// The incident in a sentence or two.
     pub(crate) summary: String,
     /// The incident's log records, oldest first, without repetitions.
@@ -78,7 +98,7 @@ pub(crate) struct IncidentV1 {
     pub(crate) cannot_tell: Vec<String>,
     /// Advice on the next step of the investigation.
     pub(crate) to_do: String,
-    /// A command that simulates the same fault on a built-in example estate.
+    /// A command that simulates the same fault on the given estate, or else on a built-in example.
     pub(crate) rehearse: Option<String>,
     /// Where that simulation differs from the incident, for text output.
     #[serde(skip)]
@@ -114,6 +134,73 @@ pub(crate) struct IncidentV1 {
     pub(crate) late_report: Option<String>,
 }
 
+/// A reason behind the cause of an incident, with its figures.
+#[derive(Debug, Serialize, JsonSchema)]
+#[schemars(rename = "IncidentReasonV1")]
+pub(crate) struct ReasonV1 {
+    /// `high-cpu`, `low-memory`, `slow-storage`, `memory-dump`, `stuck-scheduler`, `paused`, `out-of-memory`,
+    /// `unresolved-deadlock`, `too-many-dumps`, `access-violation`, `orphaned-spinlock` or `component-error`.
+    pub(crate) kind: &'static str,
+    /// Always false: a log shows what came before a failure, not that it caused it.
+    pub(crate) certain: bool,
+    /// Its first record.
+    #[serde(flatten)]
+    pub(crate) place: LogPositionV1,
+    /// The evidence in words.
+    pub(crate) text: String,
+    /// The milliseconds from that record to the failure.
+    pub(crate) lead_ms: i64,
+    /// The use of the node's CPU.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) cpu_percent: Option<RangeV1>,
+    /// SQL Server's part of it, in percent of the whole CPU.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) sql_cpu_percent: Option<f32>,
+    /// The node's free memory.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) free_mb: Option<RangeV1>,
+    /// The time of a read or a write.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) disk_seconds: Option<RangeV1>,
+    /// The time for which the counters stopped.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) gap_ms: Option<i64>,
+    /// The component of sp_server_diagnostics that was in error.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) component: Option<&'static str>,
+}
+
+/// The range of some samples.
+#[derive(Debug, Clone, Copy, Serialize, JsonSchema)]
+#[schemars(rename = "SampleRangeV1")]
+pub(crate) struct RangeV1 {
+    /// The lowest.
+    pub(crate) min: f32,
+    /// The highest.
+    pub(crate) max: f32,
+}
+
+/// The replay of a change on the given estate.
+#[derive(Debug, Clone, Default, Serialize, JsonSchema)]
+pub(crate) struct SimulatedChangeV1 {
+    /// `agrees`, `other-outcome`, `other-target`, `other-time`, `open` if the logs end too early, or `not-simulated`.
+    pub(crate) agreement: &'static str,
+    /// Whether the simulation contradicts the logs.
+    pub(crate) differs: bool,
+    /// `moved`, `restarted`, `stayed` or `not-back`; null if it was not simulated.
+    pub(crate) outcome: Option<&'static str>,
+    /// The node that has the role at the end.
+    pub(crate) to: Option<String>,
+    /// The simulated downtime in milliseconds.
+    pub(crate) away_ms: Option<u64>,
+    /// The result in words, or why there is none.
+    pub(crate) text: String,
+    /// The command that repeats the simulation.
+    pub(crate) command: Option<String>,
+    #[serde(skip)]
+    pub(crate) cell: String,
+}
+
 /// A change of the primary of an availability group, or of the owner of another role.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "RoleChangeV1")]
@@ -127,10 +214,13 @@ pub(crate) struct ChangeV1 {
     pub(crate) role: String,
     /// The server or node that had the role; null if the logs do not name it.
     pub(crate) from: Option<String>,
-    /// The server or node that got the role; null if the logs do not name it.
+    /// The server or node that got the role, or failed to start it; null if the logs do not name it.
     pub(crate) to: Option<String>,
-    /// `moved`, `restarted` in the same place, or `not-back` in these logs.
+    /// `moved`, `restarted` in the same place, `failed` on its target, or `not-back` in these logs.
     pub(crate) outcome: &'static str,
+    /// Its replay, if an estate or an export was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) simulated: Option<Box<SimulatedChangeV1>>,
     /// The milliseconds for which nobody had the role; null if the logs do not tell.
     pub(crate) away_ms: Option<u64>,
     /// How `away_ms` relates to the true time: `exact`, `at-least` or `at-most`.
@@ -159,6 +249,9 @@ pub(crate) struct LogRecordV1 {
     /// Whether the log record is evidence of a failure or of its cause, rather than background information.
     #[serde(skip)]
     pub(crate) is_sign: bool,
+    /// Whether a reason rests on it.
+    #[serde(skip)]
+    pub(crate) is_decisive: bool,
     /// The beginning of the message as the log has it, for the page.
     #[serde(skip)]
     pub(crate) quote: Arc<str>,
@@ -175,16 +268,34 @@ pub(crate) struct LogPositionV1 {
     pub(crate) logged_time: Option<String>,
     /// The name of the log file; null for text on the command line.
     pub(crate) file: Option<String>,
-    /// The line number in the log, from 1.
+    /// The line number in the log, from 1. In an `.xel` file, the number of the event.
     pub(crate) line: usize,
+    #[serde(skip)]
+    pub(crate) is_event: bool,
     /// The record's time of day, which is available even if the log gives no date.
     #[serde(skip)]
     pub(crate) time_of_day: String,
 }
 
+impl ChangeV1 {
+    pub(crate) fn has_failed(&self) -> bool {
+        self.outcome == "failed"
+    }
+}
+
 impl IncidentV1 {
     pub(crate) fn failover_count(&self) -> usize {
-        self.changes.iter().filter(|change| change.outcome == "moved").count()
+        self.changes.iter().filter(|change| change.outcome == "moved" || change.has_failed()).count()
+    }
+
+    /// Returns the replay that says most: one that differs, or else the first that was simulated.
+    pub(crate) fn simulated(&self) -> Option<&SimulatedChangeV1> {
+        let all = self.changes.iter().filter_map(|change| change.simulated.as_deref());
+        all.min_by_key(|one| (!one.differs, one.command.is_none()))
+    }
+
+    pub(crate) fn is_rehearsed_on_own_cluster(&self) -> bool {
+        self.simulated().is_some_and(|one| one.command.is_some())
     }
 
     /// Returns the time by which tables know the incident. A server that stood still logs its cause later.

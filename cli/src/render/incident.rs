@@ -71,7 +71,14 @@ impl IncidentPrinter {
         layout.print_paragraph("", Style::new(), &incident.date)?;
         let timeline = self.tables.incident_timeline(incident, self.row_limit(MAX_LISTED_ROWS));
         layout.print_counted_table(&timeline)?;
-        if let Some(clause) = &incident.late_report {
+        let findings = incident
+            .reasons
+            .iter()
+            .map(|reason| &reason.text)
+            .chain(&incident.calm)
+            .chain(&incident.late_report);
+        let simulated = incident.changes.iter().flat_map(|change| &change.simulated).map(|one| &one.text);
+        for clause in findings.chain(simulated).chain(incident.problem.iter().map(|problem| &problem.text)) {
             layout.print_paragraph("", Style::new(), &to_sentence(clause))?;
         }
         let subject = if self.tables.has_several_log_files { "These logs" } else { "This log" };
@@ -80,7 +87,8 @@ impl IncidentPrinter {
         }
         layout.print_paragraph("To do: ", Style::new().bold(), &incident.to_do)?;
         if let Some(command) = &incident.rehearse {
-            writeln!(layout.out, "To rehearse it on an example:\n    {command}")?;
+            let cluster = if incident.is_rehearsed_on_own_cluster() { "your estate" } else { "an example" };
+            writeln!(layout.out, "To rehearse it on {cluster}:\n    {command}")?;
             if let Some(caveat) = incident.rehearsal_caveat {
                 layout.print_paragraph("", Style::new(), &to_sentence(caveat))?;
             }

@@ -21,7 +21,8 @@ const UNPACK_ADVICE: &str = "unpack the files that you need, and name their fold
 /// can't be read.
 pub(super) type EntryVisitor<'a> = &'a mut dyn FnMut(&str, Result<&dyn Files, String>);
 
-pub(super) fn has_zip_signature(bytes: &[u8]) -> bool {
+/// Whether some bytes begin like a ZIP archive.
+pub fn has_zip_signature(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06")
 }
 
@@ -40,7 +41,21 @@ pub(super) fn visit_entries(
     origin: FileNameOrigin,
     visitor: EntryVisitor<'_>,
 ) -> Result<(), String> {
-    let (file, mut bytes) = (files.open(name, origin)?, Vec::new());
+    if visit_archived_files(files.open(name, origin)?, name, &could_be_export, visitor)? == 0 {
+        let types = FileCommand::Import.extensions().join(", ");
+        return Err(format!("the ZIP archive has no file of these types: {types}"));
+    }
+    Ok(())
+}
+
+/// Calls `visitor` for each file in a ZIP archive whose path is wanted, and returns their number.
+pub fn visit_archived_files(
+    file: OpenFile<'_>,
+    name: &str,
+    is_wanted: &dyn Fn(&str) -> bool,
+    visitor: EntryVisitor<'_>,
+) -> Result<usize, String> {
+    let mut bytes = Vec::new();
     let size = file.size.unwrap_or_default();
     if size <= MAX_ARCHIVE_SIZE {
         file.bytes.take(MAX_ARCHIVE_SIZE + 1).read_to_end(&mut bytes).map_err(|why| why.to_string())?;
@@ -51,16 +66,11 @@ pub(super) fn visit_entries(
             MAX_ARCHIVE_SIZE / MIB
         ));
     }
-    let mut walk = ArchiveWalker { visitor, entry_count: 0, unpacked_size: 0, visited_file_count: 0 };
+    let mut walk =
+        ArchiveWalker { visitor, is_wanted, entry_count: 0, unpacked_size: 0, visited_file_count: 0 };
     walk.visit_archive(name, &bytes, 1)
         .map_err(|(ArchiveError::Unreadable(why) | ArchiveError::OverLimit(why))| why)?;
-    if walk.visited_file_count == 0 {
-        return Err(format!(
-            "the ZIP archive has no file of these types: {}",
-            FileCommand::Import.extensions().join(", ")
-        ));
-    }
-    Ok(())
+    Ok(walk.visited_file_count)
 }
 
 enum ArchiveError {
@@ -73,6 +83,7 @@ enum ArchiveError {
 /// Visits the files of a ZIP archive and of those nested in it, and keeps the totals for the limits.
 struct ArchiveWalker<'a> {
     visitor: EntryVisitor<'a>,
+    is_wanted: &'a dyn Fn(&str) -> bool,
     entry_count: usize,
     unpacked_size: u64,
     visited_file_count: usize,
@@ -88,7 +99,7 @@ impl ArchiveWalker<'_> {
         let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| {
             ArchiveError::Unreadable("the ZIP archive is damaged or cut off; copy it again".to_owned())
         })?;
-        for (path, index) in self.list_export_entries(&archive)? {
+        for (path, index) in self.list_wanted_entries(&archive)? {
             let name = format!("{name}/{path}");
             let result =
                 unpack_entry(&mut archive, index).map_err(ArchiveError::Unreadable).and_then(|bytes| {
@@ -110,9 +121,9 @@ impl ArchiveWalker<'_> {
         Ok(())
     }
 
-    /// Lists the path and index of each archive entry that could be an export. Checks the size limits before
+    /// Lists the path and index of each archive entry that is wanted. Checks the size limits before
     /// anything is unpacked.
-    fn list_export_entries(
+    fn list_wanted_entries(
         &mut self,
         archive: &ZipArchive<Cursor<&[u8]>>,
     ) -> Result<Vec<(String, usize)>, ArchiveError> {
@@ -132,7 +143,7 @@ impl ArchiveWalker<'_> {
                     "it is an Office document; save it as CSV or text".to_owned(),
                 ));
             }
-            if could_be_export(&path) {
+            if (self.is_wanted)(&path) {
                 self.unpacked_size += if entry.size() > MAX_ENTRY_SIZE { 0 } else { entry.size() };
                 candidates.push((path, index));
             }
@@ -255,6 +266,7 @@ mod tests {
         let after = |unpacked_size: u64| {
             let mut walker = ArchiveWalker {
                 visitor: &mut |_, _| {},
+                is_wanted: &could_be_export,
                 entry_count: 0,
                 unpacked_size,
                 visited_file_count: 0,

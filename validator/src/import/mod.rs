@@ -43,6 +43,8 @@ use std::collections::BTreeSet;
 use callboard_sim::model::version::WindowsVersion;
 
 #[doc(hidden)]
+pub use archive::{has_zip_signature, visit_archived_files};
+#[doc(hidden)]
 pub use chain::{ChainQuestion, shows_missing_login_mapping};
 pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 pub use estate::ESTATE_FILE_NAME;

@@ -1,7 +1,7 @@
 //! Reads one log: keeps the records that match a known message, and notes what it says about itself.
 
 use std::collections::BTreeSet;
-use std::io::{self, BufRead};
+use std::io::{self, BufRead, Read};
 
 use super::LogSummary;
 use super::cause::Cause;
@@ -14,11 +14,13 @@ use super::language::LanguageTally;
 use super::lines::for_each_line;
 use super::observation::Observation;
 use super::pattern::{MentionedNames, clean_name};
-use super::read::{EventProvider, LogKind, LogRecord, RecordReader};
+use super::read::{self, EventProvider, LogKind, LogRecord, RecordReader};
+use super::reasons::{Measurement, Measurements};
 use super::room::{Admission, Room};
 use super::servers::Series;
 use super::signs::{self, Sighting, StateChange};
 use super::timestamp::{DateFormat, Timestamp};
+use crate::source::xel;
 
 /// The limit on the pairs of replicas that are remembered from one log.
 const MAX_CONNECTIONS: usize = 256;
@@ -33,6 +35,9 @@ pub(super) struct LogFile {
     pub(super) time_zone_hints: TimeZoneHints,
     pub(super) setting: ClockSetting,
     pub(super) series: Series,
+    pub(super) path: String,
+    /// The node that the file names as its writer.
+    pub(super) node: Option<String>,
     /// The folder whose name may be that of the server.
     pub(super) folder: Option<String>,
     /// The heads of error logs in the file. The first stands for the lines before any head.
@@ -68,6 +73,41 @@ impl LogFile {
         room.finish_file(&mut file.observations);
         Ok(file)
     }
+
+    /// Reads an Extended Events file. The number of an event stands for its line.
+    pub(super) fn read_xel(
+        bytes: &mut dyn Read,
+        index: usize,
+        room: &mut Room,
+        errors: &mut ErrorSamples,
+        measurements: &mut Measurements,
+    ) -> io::Result<LogFile> {
+        let file = LogFile { heads: vec![Head::default()], ..LogFile::default() };
+        let mut reader = FileReader { file, index, ..FileReader::default() };
+        let summary = xel::read(bytes, &mut |event| {
+            if reader.file.node.is_none() {
+                reader.file.node = read::xel::node(event);
+            }
+            if let Some(record) = read::xel::record(event) {
+                reader.add_record(record, room, errors);
+            }
+            if let Some((utc_ms, measure)) = read::xel::measure(event) {
+                measurements.add(Measurement {
+                    utc_ms,
+                    file_index: index,
+                    event_number: event.number,
+                    measure,
+                });
+            }
+        })?;
+        reader.end_log(room);
+        let mut file = reader.finish();
+        // Events are written in the order of their buffers, of which each CPU can have its own.
+        file.observations.sort_by_key(|one| one.time.map(|time| time.date_time));
+        file.summary = LogSummary { line_count: summary.event_count, xel: Some(summary), ..file.summary };
+        room.finish_file(&mut file.observations);
+        Ok(file)
+    }
 }
 
 /// Names the group of the changes of state that a query has left without one, unless the logs know several.
@@ -87,7 +127,6 @@ pub(super) fn name_only_group(files: &mut [LogFile]) {
 struct FileReader {
     file: LogFile,
     index: usize,
-    local_node: Option<String>,
     /// The order of day and month in this log's dates, once an unambiguous date has shown it.
     date_format: Option<DateFormat>,
     last_log_kind: Option<LogKind>,
@@ -141,7 +180,7 @@ impl FileReader {
         }
         if matches!(record.kind, None | Some(LogKind::SqlErrorLog)) {
             self.file.time_zone_hints.scan_text(&record.text);
-            self.local_node = self.local_node.take().or_else(|| parse_logging_node_name(&record.text));
+            self.file.node = self.file.node.take().or_else(|| parse_logging_node_name(&record.text));
             self.file.heads.last_mut().into_iter().for_each(|head| head.scan(&record));
         }
         let is_of_sql_server = matches!(record.kind, None | Some(LogKind::SqlErrorLog))
@@ -246,7 +285,7 @@ impl FileReader {
             if observation.log_kind == LogKind::ClusterLog && observation.time_zone == LogTimeZone::Unknown {
                 observation.time_zone = self.file.time_zone_hints.time_zone_for(LogKind::ClusterLog);
             }
-            observation.logging_node = observation.logging_node.take().or_else(|| self.local_node.clone());
+            observation.logging_node = observation.logging_node.take().or_else(|| self.file.node.clone());
         }
         self.file
     }

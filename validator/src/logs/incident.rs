@@ -9,13 +9,15 @@ use super::clock::Timeline;
 use super::history::{self, Change, Doubt, Host, Step};
 use super::moves;
 use super::observation::Observation;
+use super::reasons::Health;
 use super::servers::ServerId;
 use super::signs::CauseEvidence::*;
+use super::takeover::FailedTakeover;
 
 /// The longest time between two log records of causes or failures that still belong to the same incident.
 pub(super) const MAX_RECORD_GAP_MS: i64 = 120_000;
 /// The time within which log records count as simultaneous, because their order is unreliable.
-const SIMULTANEITY_WINDOW_MS: i64 = 1_000;
+pub(super) const SIMULTANEITY_WINDOW_MS: i64 = 1_000;
 /// The longest time by which the log record of a cause may follow the failure that it explains.
 pub(super) const MAX_CAUSE_DELAY_MS: i64 = 5_000;
 
@@ -53,9 +55,37 @@ pub struct Incident {
     pub doubts: Vec<Doubt>,
     /// The milliseconds from the takeover until the old primary logged that it lost the role, if it stood still.
     pub report_delay_ms: Option<u64>,
+    #[doc(hidden)]
+    pub health: Health,
+    /// The first takeover that failed, or the first whose error is known.
+    #[doc(hidden)]
+    pub failed_takeover: Option<Box<FailedTakeover>>,
 }
 
 impl Incident {
+    pub(super) fn add_to_timeline(&mut self, record: &Observation) {
+        if !self.timeline.iter().any(|known| known.place() == record.place()) {
+            let follows = |one: &Observation| {
+                let is_below = one.file_index == record.file_index && one.line > record.line;
+                one.millis() > record.millis() || one.millis() == record.millis() && is_below
+            };
+            let position = self.timeline.iter().position(follows).unwrap_or(self.timeline.len());
+            self.timeline.insert(position, record.clone());
+        }
+    }
+
+    /// Takes in a later incident that only continues this one.
+    pub(super) fn absorb(&mut self, later: Incident) {
+        for cause in [later.cause].into_iter().chain(later.consequences) {
+            if ![Cause::Unknown, self.cause].contains(&cause) && !self.consequences.contains(&cause) {
+                self.consequences.push(cause);
+            }
+        }
+        self.timeline = without_repetitions(self.timeline.iter().chain(&later.timeline));
+        self.timeline.sort_by_key(Observation::millis);
+        self.changes.extend(later.changes);
+    }
+
     /// Returns the first error of a start of SQL Server that failed. Its own log says more than that of Windows.
     #[doc(hidden)]
     pub fn failed_start(&self) -> Option<&Observation> {
@@ -337,6 +367,8 @@ impl<'a> IncidentCandidate<'a> {
             steady_roles: Vec::new(),
             doubts: Vec::new(),
             report_delay_ms: None,
+            health: Health::default(),
+            failed_takeover: None,
         })
     }
 
@@ -428,10 +460,11 @@ mod tests {
                 server: None,
                 is_on_secondary: false,
                 start_errors: None,
+                mark: None,
             };
         let observations = records.iter().enumerate().map(record).collect();
         let mut diagnosis = LogDiagnosis::default();
-        add_incidents(&Timeline { observations, is_short_excerpt: false }, &mut diagnosis);
+        add_incidents(&Timeline { observations, ..Timeline::default() }, &mut diagnosis);
         diagnosis
     }
 

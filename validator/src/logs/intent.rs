@@ -20,7 +20,7 @@ pub enum Intent {
 impl Incident {
     #[doc(hidden)]
     pub fn intent(&self) -> Intent {
-        if self.failed_start().is_some() {
+        if self.failed_start().is_some() || self.failed_takeover.is_some() {
             return Intent::Fault;
         }
         if self.is_requested_stop() {
@@ -42,7 +42,7 @@ impl Incident {
         let is_unexpected_end = |one: &Observation| {
             one.cause() == Some(Cause::SqlStopped)
                 && !one.is_from_sql_server
-                && one.log_kind != LogKind::ClusterLog
+                && !matches!(one.log_kind, LogKind::ClusterLog | LogKind::ExtendedEvents)
         };
         let is_side_effect =
             |later: &Cause| later.is_planned() || matches!(later, Cause::LeaseExpired | Cause::QuorumLost);

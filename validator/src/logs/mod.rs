@@ -2,8 +2,8 @@
 //!
 //! `read` splits text into records, `signs` matches them against known messages, `servers` finds who wrote
 //! them, `clock` puts them on one clock, and `copies` keeps one record of each event. `history` makes an
-//! incident of each change of a primary, and `incident` groups the other records by time. Memory is bounded
-//! for logs of any length and number.
+//! incident of each change of a primary, and `incident` groups the other records by time. `takeover` finds the
+//! moves that failed, and `reasons` what lies behind a timeout. Memory is bounded for logs of any length and number.
 
 mod cause;
 mod clock;
@@ -23,12 +23,16 @@ mod overlaps;
 mod pattern;
 mod quotes;
 mod read;
+#[doc(hidden)]
+pub mod reasons;
 mod room;
 mod servers;
 mod signs;
+mod takeover;
 mod timestamp;
+mod writers;
 
-use std::io::{self, BufRead};
+use std::io::{self, BufRead, Read};
 
 pub use cause::Cause;
 pub use clock::{Clock, ClockDoubt, ClockSetting, ClockShift, LogTimeZone};
@@ -40,12 +44,17 @@ pub use observation::Observation;
 pub use pattern::MentionedNames;
 pub use read::LogKind;
 pub(crate) use signs::read_move;
+#[doc(hidden)]
+pub use takeover::FailedTakeover;
 pub use timestamp::{DateFormat, Timestamp, parse_utc_offset};
 
+use clock::UtcOffsets;
 use errors::ErrorSamples;
 use file::LogFile;
+use reasons::{Evidence, Measurements};
 use room::Room;
 use servers::Series;
+use writers::Writers;
 
 /// The limit on the incidents of a diagnosis. The latest are kept.
 const MAX_INCIDENTS: usize = 1_000;
@@ -56,6 +65,7 @@ pub struct LogSet {
     files: Vec<LogFile>,
     room: Room,
     errors: ErrorSamples,
+    measurements: Measurements,
 }
 
 /// Statistics about one log file that was read.
@@ -75,6 +85,9 @@ pub struct LogSummary {
     pub first_unread_line: Option<usize>,
     /// The number of entries that begin with a date and a time, but are in no known format.
     pub unknown_record_count: usize,
+    /// How much was read, if it is an Extended Events file.
+    #[doc(hidden)]
+    pub xel: Option<crate::source::xel::Summary>,
 }
 
 impl LogSummary {
@@ -86,7 +99,7 @@ impl LogSummary {
     /// Whether the file is a log or a piece of one: it has log records, or the section headings of
     /// cluster.log.
     pub fn is_log(self) -> bool {
-        self.record_count > 0 || self.has_section_headings
+        self.record_count > 0 || self.has_section_headings || self.xel.is_some()
     }
 }
 
@@ -117,6 +130,12 @@ pub struct LogDiagnosis {
     /// The indexes of the error logs that begin before the previous one ends, so that a clock was wrong.
     #[doc(hidden)]
     pub overlapping_files: Vec<usize>,
+    /// Whether the `.xel` files have so many samples that the oldest were dropped.
+    #[doc(hidden)]
+    pub has_dropped_samples: bool,
+    /// The indexes of the files with samples that could be of any server.
+    #[doc(hidden)]
+    pub unassigned_files: Vec<usize>,
 }
 
 impl LogDiagnosis {
@@ -155,12 +174,27 @@ impl LogSet {
     /// Reads a log like [`LogSet::read`]. Its path, with `/` between folders, shows which error logs are of
     /// one server: a log that was cycled does not name its own.
     pub fn read_named(&mut self, path: &str, text: &mut dyn BufRead) -> io::Result<LogSummary> {
-        let mut file = LogFile::read(text, self.files.len(), &mut self.room, &mut self.errors)?;
+        let file = LogFile::read(text, self.files.len(), &mut self.room, &mut self.errors)?;
+        Ok(self.add(path, file))
+    }
+
+    /// Reads an Extended Events file like [`LogSet::read_named`]. If it names no server, it is taken to be of
+    /// the one whose logs are in its folder.
+    #[doc(hidden)]
+    pub fn read_xel(&mut self, path: &str, bytes: &mut dyn Read) -> io::Result<LogSummary> {
+        let index = self.files.len();
+        let file = LogFile::read_xel(bytes, index, &mut self.room, &mut self.errors, &mut self.measurements)
+            .inspect_err(|_| self.measurements.forget(index))?;
+        Ok(self.add(path, file))
+    }
+
+    fn add(&mut self, path: &str, mut file: LogFile) -> LogSummary {
+        file.path = path.to_owned();
         file.series = Series::of(path, self.files.len());
         file.folder = servers::folder_of_server(path);
         let summary = file.summary;
         self.files.push(file);
-        Ok(summary)
+        summary
     }
 
     /// States how the times in a log that was read are meant.
@@ -178,16 +212,39 @@ impl LogSet {
         let mut diagnosis =
             LogDiagnosis { files_after_gaps, error_samples: self.errors.texts, ..LogDiagnosis::default() };
         let series = Vec::from_iter(self.files.iter().map(|file| file.series.clone()));
+        let writers = Writers::new(&self.files);
+        self.measurements.sort();
+        diagnosis.has_dropped_samples = self.measurements.has_dropped_oldest;
+        let measured_files = Vec::from_iter(self.measurements.files());
+        diagnosis.unassigned_files =
+            measured_files.iter().copied().filter(|file| writers.is_unknown(*file)).collect();
         let timelines = clock::build_timelines(self.files, &servers, &mut diagnosis);
         let mut reigns = Vec::new();
         for mut timeline in timelines {
+            let offsets = UtcOffsets::new(&timeline, &servers);
             diagnosis.overlapping_files.extend(overlaps::resolve(&mut timeline.observations, &series));
             copies::merge(&mut timeline.observations, &mut servers);
+            let marked =
+                Vec::from_iter(timeline.observations.iter().filter(|one| one.mark.is_some()).cloned());
+            let takeovers = takeover::find(&timeline.observations, &writers);
+            let on_other_clocks = std::mem::take(&mut diagnosis.incidents);
             reigns.extend(history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis));
             incident::add_incidents(&timeline, &mut diagnosis);
+            diagnosis.keep_latest();
+            takeover::add_to_incidents(takeovers, &mut diagnosis.incidents);
+            let evidence = Evidence {
+                records: &marked,
+                measurements: &self.measurements,
+                measured_files: &measured_files,
+                offsets: &offsets,
+                writers: &writers,
+                servers: &servers,
+            };
+            diagnosis.incidents.iter_mut().for_each(|incident| reasons::explain(incident, &evidence));
+            diagnosis.incidents.splice(..0, on_other_clocks);
+            diagnosis.keep_latest();
         }
         diagnosis.servers_named_by_folder = servers.into_iter().filter_map(|one| one.folder_name).collect();
-        diagnosis.keep_latest();
         history::name_steady_roles(&mut diagnosis.incidents, &reigns);
         history::suspect_quarantine(&mut diagnosis.incidents);
         diagnosis

@@ -1,5 +1,6 @@
 //! A record that matches a known message of Windows or SQL Server.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use super::cause::Cause;
@@ -7,9 +8,13 @@ use super::clock::LogTimeZone;
 use super::history::{Step, parse_silence};
 use super::pattern::MentionedNames;
 use super::read::{LogKind, LogRecord, first_bytes};
+use super::reasons::Measurement;
 use super::servers::ServerId;
-use super::signs::{CauseEvidence, STOP_REQUEST, Sighting};
-use super::timestamp::{self, Timestamp};
+use super::signs::{CauseEvidence, Mark, STOP_REQUEST, Sighting};
+use super::timestamp::{self, DateFormat, Timestamp};
+
+/// The limit on the records that are searched around one moment. It bounds the work for any input.
+pub(super) const MAX_NEARBY_RECORDS: usize = 1_000;
 
 /// The length of the text that is kept as proof. It reaches the reason of a change of state.
 const MAX_QUOTED_BYTES: usize = 260;
@@ -46,6 +51,7 @@ pub struct Observation {
     pub(super) sort_time_ms: Option<i64>,
     /// The part that the record has in the history of a role.
     pub(super) step: Option<Step>,
+    pub(super) mark: Option<Mark>,
     pub(super) is_from_sql_server: bool,
     /// The index of the head in its file that the record follows.
     pub(super) head: usize,
@@ -53,7 +59,7 @@ pub struct Observation {
     pub(super) server: Option<ServerId>,
     /// Whether that instance was last seen as a secondary.
     pub(super) is_on_secondary: bool,
-    /// The errors of a failed start, of which this record is the first.
+    /// The errors of a failed start, of which this record is the first, or the whole text of an ODBC error.
     pub(super) start_errors: Option<Arc<str>>,
 }
 
@@ -82,8 +88,30 @@ impl Observation {
             head: 0,
             server: None,
             is_on_secondary: false,
-            start_errors: None,
+            start_errors: (sighting.mark == Some(Mark::ConnectionError)).then(|| record.text.as_str().into()),
+            mark: sighting.mark,
         }
+    }
+
+    /// Makes the record of a measurement. It has no words of its own: the reason that rests on it has them.
+    pub(super) fn of_measurement(measurement: &Measurement) -> Observation {
+        let date_time = timestamp::from_millis(measurement.utc_ms);
+        let record = LogRecord {
+            line: measurement.event_number,
+            time: Some(Timestamp { date_time, date_format: DateFormat::YearFirst }),
+            ..LogRecord::default()
+        };
+        Observation {
+            file_index: measurement.file_index,
+            time_zone: LogTimeZone::Utc,
+            ..Observation::new(Sighting::of_sample(), &record, LogKind::ExtendedEvents)
+        }
+    }
+
+    /// Returns what tells the record from all others. An export can have many events in one line.
+    #[doc(hidden)]
+    pub fn place(&self) -> (usize, usize, Option<i64>) {
+        (self.file_index, self.line, self.sort_time_ms)
     }
 
     /// Returns the time of the record on the clock of its diagnosis.
@@ -98,7 +126,8 @@ impl Observation {
     }
 
     /// Returns the time for sorting and subtracting, which is 0 in a log without times.
-    pub(super) fn millis(&self) -> i64 {
+    #[doc(hidden)]
+    pub fn millis(&self) -> i64 {
         self.sort_time_ms.unwrap_or_default()
     }
 
@@ -115,6 +144,12 @@ impl Observation {
 
     pub(super) fn is_failed_start(&self) -> bool {
         self.cause() == Some(Cause::StartFailed)
+    }
+
+    /// Whether a user fails a group over to the replica that writes the record.
+    #[doc(hidden)]
+    pub fn is_ordered_failover(&self) -> bool {
+        self.step == Some(Step::Waits) && self.cause() == Some(Cause::AdminMove)
     }
 
     pub(super) fn is_stop_request(&self) -> bool {
@@ -161,4 +196,10 @@ impl Observation {
 fn quote(text: &str) -> Arc<str> {
     let start = first_bytes(text, MAX_QUOTED_BYTES);
     if start.len() < text.len() { format!("{start}...").into() } else { text.into() }
+}
+
+/// Returns the part of a list, which is sorted by time, that lies in a period.
+pub(super) fn between<T>(all: &[T], period: RangeInclusive<i64>, time: impl Fn(&T) -> i64) -> &[T] {
+    let later = &all[all.partition_point(|one| time(one) < *period.start())..];
+    &later[..later.partition_point(|one| time(one) <= *period.end()).min(MAX_NEARBY_RECORDS)]
 }

@@ -7,7 +7,7 @@ use super::history::Step;
 use super::incident::MAX_RECORD_GAP_MS;
 use super::observation::Observation;
 use super::read::LogKind;
-use super::signs::CauseEvidence;
+use super::signs::{CauseEvidence, Mark};
 use super::timestamp::Timestamp;
 
 /// The time within which a log that says the same again adds nothing.
@@ -42,7 +42,8 @@ fn class(record: &Observation) -> Class {
     match record.step {
         Some(Step::Online | Step::Settles) => Class::Background,
         Some(_) => Class::History,
-        None if record.evidence.begins_incident() => Class::Sign,
+        // Counters are logged only at a failure.
+        None if record.evidence.begins_incident() || record.mark == Some(Mark::Sample) => Class::Sign,
         None => Class::Background,
     }
 }
@@ -133,11 +134,12 @@ fn local_millis(record: &Observation) -> Option<i64> {
 fn is_repetition(record: &Observation, kept: &[Observation]) -> bool {
     let may_repeat = match record.log_kind {
         LogKind::SqlErrorLog => true,
+        LogKind::ExtendedEvents => record.is_from_sql_server,
         // The order of errors and failures shows which errors led to a failure.
         LogKind::ClusterLog => {
             !matches!(record.evidence, CauseEvidence::UnexplainedFailure | CauseEvidence::ErrorCode(_))
         }
-        LogKind::Events | LogKind::EventsXml | LogKind::ExtendedEvents => false,
+        LogKind::Events | LogKind::EventsXml => false,
     };
     let is_same = |earlier: &Observation| {
         let elapsed = local_millis(record).zip(local_millis(earlier)).map(|(now, then)| now - then);
@@ -147,5 +149,5 @@ fn is_repetition(record: &Observation, kept: &[Observation]) -> bool {
             && elapsed.is_some_and(|elapsed| (0..REPETITION_MS).contains(&elapsed))
     };
     let mut recent = kept.iter().rev().take(RECENT_RECORDS).take_while(|earlier| earlier.step.is_none());
-    may_repeat && record.step.is_none() && recent.any(is_same)
+    may_repeat && record.mark != Some(Mark::Sample) && record.step.is_none() && recent.any(is_same)
 }

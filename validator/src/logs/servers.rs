@@ -7,6 +7,7 @@ use super::file::LogFile;
 use super::head::{Head, StatedOffset};
 use super::history::{Host, Step};
 use super::read::LogKind;
+use super::writers::{folder_of, is_of_log_folder, named_in_path, only};
 
 /// Returns the innermost folder of a path that may be named after a server.
 pub(super) fn folder_of_server(path: &str) -> Option<String> {
@@ -166,7 +167,8 @@ impl Servers {
 
 /// Gives each record of SQL Server its server and its node, and returns the servers.
 pub(super) fn identify(files: &mut [LogFile]) -> Vec<Server> {
-    let names = names_by_series(files);
+    let mut names = names_by_series(files);
+    name_xel_files(files, &mut names);
     let folders = unshared_folders(files);
     let mut servers = Servers::default();
     for (file_index, file) in files.iter_mut().enumerate() {
@@ -241,6 +243,25 @@ fn names_by_series(files: &[LogFile]) -> BTreeMap<String, Option<String>> {
         }
     }
     names
+}
+
+/// Gives each `.xel` file that names no server the one of the logs beside it.
+fn name_xel_files(files: &[LogFile], names: &mut BTreeMap<String, Option<String>>) {
+    let mut by_folder: BTreeMap<&str, BTreeSet<&String>> = BTreeMap::new();
+    for file in files.iter().filter(|file| is_of_log_folder(file)) {
+        by_folder
+            .entry(folder_of(&file.path))
+            .or_default()
+            .extend(file.heads.iter().filter_map(Head::stated_name));
+    }
+    for file in files.iter().filter(|file| file.summary.xel.is_some()) {
+        let neighbors = || by_folder[folder_of(&file.path)].iter().copied();
+        let is_alone = only(neighbors().map(|name| name.to_uppercase())).is_some();
+        let name = if is_alone { neighbors().next() } else { named_in_path(&file.path, neighbors()) };
+        if let Some(name) = name {
+            names.entry(file.series.stem.clone()).or_insert_with(|| Some(name.clone()));
+        }
+    }
 }
 
 /// Marks the error logs whose predecessor is missing although an older one was read, and returns their

@@ -126,10 +126,17 @@ pub fn stream_utf8<'a>(
     name: &str,
     origin: FileNameOrigin,
 ) -> Result<impl BufRead + use<'a>, ReadError> {
-    let (start, file) = open_with_header(files, name, origin)?;
+    Ok(decode_stream(files.open(name, origin).map_err(ReadError::Unreadable)?.bytes)?)
+}
+
+/// Streams an open file like [`stream_utf8`].
+#[doc(hidden)]
+pub fn decode_stream<R: Read>(mut bytes: R) -> io::Result<impl BufRead + use<R>> {
+    let mut start = Vec::new();
+    bytes.by_ref().take(text::FORMAT_DETECTION_LEN as u64).read_to_end(&mut start)?;
     let mut decoder = DecodeReaderBytesBuilder::new();
     decoder.encoding(Some(text::detect_unicode_encoding(&start)));
-    Ok(BufReader::new(decoder.build(Cursor::new(start).chain(file.bytes))))
+    Ok(BufReader::new(decoder.build(Cursor::new(start).chain(bytes))))
 }
 
 renamed! { bytes => read_whole_file, pieces => stream_utf8 }

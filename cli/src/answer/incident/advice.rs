@@ -58,6 +58,9 @@ pub(super) const CHECK_NETWORK: &str = "the log of {node} continues, so it did n
 /// The next step where the error log of the old primary has the cause, and was not read.
 pub(super) const BRING_ERROR_LOGS: &str = "copy the ERRORLOG files of each replica into a folder of its own, and give these folders to `callboard explain`";
 
+const BRING_LOG_FOLDER: &str =
+    "for the reason, give the whole LOG folder and cluster.log of that node to `callboard explain`";
+
 #[rustfmt::skip]
 const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
     (Cause::AdminMove, IncidentAdvice {
@@ -127,21 +130,21 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         title: "health check timeout{on}",
         description: "SQL Server did not answer the cluster's health check in time",
         open_question: "why SQL Server froze",
-        recommended_action: "search SQL Server's error log for memory dumps, stuck schedulers (17883, 17884) and slow I/O (833) in the minute before",
+        recommended_action: BRING_LOG_FOLDER,
         simulation_arguments: Some("what-if shipped:replica-pair service-hang \"Sales AG\""),
     }),
     (Cause::SqlUnhealthy, IncidentAdvice {
         title: "failed health check{on}",
         description: "SQL Server reported an internal error to the cluster{on}",
         open_question: "what went wrong inside SQL Server",
-        recommended_action: "open the SQLDIAG .xel file and any memory dump in SQL Server's LOG folder; FailureConditionLevel decides which errors count",
+        recommended_action: "read the errors just before it in the error log of that node; FailureConditionLevel and DB_FAILOVER decide which errors count",
         simulation_arguments: Some("what-if shipped:k2d set \"SQL Server\" property=system-state value=error"),
     }),
     (Cause::LeaseExpired, IncidentAdvice {
         title: "lease timeout{on}",
         description: "the lease between SQL Server and the cluster expired{on}",
         open_question: "why SQL Server, the Cluster service or the whole node was frozen",
-        recommended_action: "check that node for 100% CPU, paging, a memory dump or a snapshot; cluster.log shows the performance counters after \"Lease timeout detected\"",
+        recommended_action: BRING_LOG_FOLDER,
         simulation_arguments: Some("what-if shipped:replica-pair node-hang N1 lasts=15s"),
     }),
     (Cause::AddressConflict, IncidentAdvice {

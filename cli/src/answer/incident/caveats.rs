@@ -70,6 +70,8 @@ impl Caveats {
         let assumed = diagnosis.clock_doubts.iter().filter(|(_, doubt)| matches!(doubt, ClockDoubt::Zone(_)));
         let assumed = BTreeSet::from_iter(assumed.map(|(index, _)| *index));
         let shifts = diagnosis.clock_shifts.iter().filter(|shift| !assumed.contains(&shift.file_index));
+        // Extended Events files are always in UTC.
+        let shifts = shifts.filter(|shift| shift.is_inferred || files[shift.file_index].1.xel.is_none());
         for (shift, indexes) in
             group(shifts.map(|shift| (shift.file_index, ClockShift { file_index: 0, ..*shift })))
         {
@@ -91,6 +93,12 @@ impl Caveats {
             names(|file| file.first_unread_line.is_some()).zip(first_line(|file| file.first_unread_line))
         {
             self.unread.push(format!("some replica states in {names} are cut off or have no time, first in line {line}; use the ERRORLOG files themselves, or `Export-Csv`"));
+        }
+        if let Some(names) = names(|file| file.xel.is_some_and(|read| read.is_damaged)) {
+            self.unread.push(format!("some events in {names} are damaged, and were left out"));
+        }
+        if let Some(names) = names(|file| file.xel.is_some_and(|read| read.is_cut)) {
+            self.unread.push(format!("the end of {names} is cut off, so the last events are missing"));
         }
         if let Some(names) = names(LogSummary::has_unknown_format) {
             self.unread.push(format!("most lines of {names} are in a format that callboard does not know"));
@@ -116,6 +124,13 @@ impl Caveats {
         if !diagnosis.overlapping_files.is_empty() {
             let names = name_files(&diagnosis.overlapping_files, files);
             self.open_times.push(format!("the start in {names} is logged before the end of the previous log, so a clock was wrong; the downtime can be longer than shown"));
+        }
+        if !diagnosis.unassigned_files.is_empty() {
+            let names = name_files(&diagnosis.unassigned_files, files);
+            self.unread.push(format!("no server is named in {names}, so those samples were not used; keep each server's .xel files in one folder with its ERRORLOG"));
+        }
+        if diagnosis.has_dropped_samples {
+            self.remarks.push("the oldest samples of the .xel files were left out; name fewer files for the reasons of old incidents".to_owned());
         }
         if diagnosis.omitted_incident_count > 0 {
             let count = count_with_noun(diagnosis.omitted_incident_count, "older incident");

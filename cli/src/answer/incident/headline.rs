@@ -28,7 +28,15 @@ pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
         ToneV1::Caution
     };
     let (counted, noun) = if failovers.is_empty() { (&others, "incident") } else { (&failovers, "failover") };
-    let headline = Headline::new(tone, count_with_noun(counted.len(), noun).to_uppercase());
+    let failed = logs.history.iter().filter(|change| change.has_failed()).count();
+    let word = match failed {
+        0 => count_with_noun(counted.len(), noun),
+        _ if failed == counted.len() || logs.incidents.len() == 1 => {
+            count_with_noun(failed, "failed failover")
+        }
+        _ => format!("{}, {failed} failed", count_with_noun(counted.len(), noun)),
+    };
+    let headline = Headline::new(tone, word.to_uppercase());
     if logs.incidents.len() == 1 {
         return headline.saying(&shown.cause_text);
     }

@@ -7,6 +7,12 @@ use super::{LogFiles, clock, log_location};
 use crate::json::incident::ChangeV1;
 use crate::text::phrases::{display_duration, display_host, join_list, quoted_name};
 
+const WHY_NO_START: &str = "why the role did not come online there";
+const WHY_NO_TAKEOVER: &str =
+    "why no other replica took over; it may have been down, not synchronized or set to manual failover";
+/// The questions that a problem of the user's cluster answers.
+pub(super) const TAKEOVER_QUESTIONS: [&str; 2] = [WHY_NO_START, WHY_NO_TAKEOVER];
+
 pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogFiles) -> ChangeV1 {
     let name = |host: &Option<Host>| match host {
         Some(Host::Named(name)) => Some(name.clone()),
@@ -35,7 +41,9 @@ pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogF
             Outcome::Moved => "moved",
             Outcome::Restarted => "restarted",
             Outcome::NotBack => "not-back",
+            Outcome::Failed => "failed",
         },
+        simulated: None,
         away_ms,
         away_is,
         cause: incident.cause.name(),
@@ -44,7 +52,8 @@ pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogF
             cell(&change.from),
             cell(&change.to),
             change.downtime.map_or("unknown".to_owned(), describe_downtime),
-            describe_reason(incident),
+            describe_reason(incident)
+                + if change.outcome == Outcome::Failed { "; the takeover failed" } else { "" },
         ],
     }
 }
@@ -56,7 +65,10 @@ fn describe_reason(incident: &Incident) -> String {
     let then = consequences.iter().rfind(is_telling).map(|later| format!(", then {}", later.name()));
     let doubt = if incident.is_cause_certain || *cause == Cause::Unknown { "" } else { " (probable)" };
     let late = if may_be_dated_late(incident) { "; the takeover can be earlier" } else { "" };
-    format!("{}{doubt}{}{late}", cause.name(), then.unwrap_or_default())
+    let reason = incident.health.reasons.first().map_or_else(String::new, |one| {
+        format!(", {} {}", if one.clue.is_weak() { "possibly" } else { "probably" }, one.clue.kind())
+    });
+    format!("{}{doubt}{reason}{}{late}", cause.name(), then.unwrap_or_default())
 }
 
 /// Whether the only time of a change is from a server that may have stood still, and so have logged it late.
@@ -109,7 +121,7 @@ fn describe_host(host: Option<&Host>, files: &LogFiles) -> String {
 
 /// Returns a clause about the roles that went the same way as the first, with the longest downtime.
 pub(super) fn change_clause(changes: &[Change], files: &LogFiles) -> Option<String> {
-    let first = changes.first()?;
+    let first = changes.iter().find(|one| one.outcome == Outcome::Failed).or(changes.first())?;
     let is_alike =
         |other: &&Change| (&other.from, &other.to, other.outcome) == (&first.from, &first.to, first.outcome);
     let alike: Vec<&Change> = changes.iter().filter(is_alike).collect();
@@ -124,7 +136,33 @@ pub(super) fn change_clause(changes: &[Change], files: &LogFiles) -> Option<Stri
         Outcome::Moved => format!("{roles} {names} failed over from {from} to {to}{away}"),
         Outcome::Restarted => format!("{roles} {names} came back on {to}{away}"),
         Outcome::NotBack => format!("{roles} {names} went offline on {from}"),
+        Outcome::Failed => match final_change(changes, &first.role) {
+            Some(last) => {
+                let away =
+                    last.downtime.map(|time| format!(", after {} of downtime", describe_downtime(time)));
+                let holder = describe_host(last.to.as_ref(), files);
+                format!(
+                    "{roles} {names} left {from}, failed on {to}, and then went to {holder}{}",
+                    away.unwrap_or_default()
+                )
+            }
+            None => format!("{roles} {names} left {from}, and stayed offline"),
+        },
     })
+}
+
+/// Returns the change with which a role found an owner in the end.
+fn final_change<'a>(changes: &'a [Change], role: &str) -> Option<&'a Change> {
+    let last = changes.iter().rfind(|one| one.role.eq_ignore_ascii_case(role));
+    last.filter(|one| matches!(one.outcome, Outcome::Moved | Outcome::Restarted))
+}
+
+pub(super) fn questions_after_failed_takeover(incident: &Incident, is_explained: bool) -> Vec<String> {
+    let is_back =
+        incident.failed_takeover.iter().all(|one| final_change(&incident.changes, &one.role).is_some());
+    let questions =
+        [(!is_explained).then_some(WHY_NO_START), (!is_back).then_some("how long the role stayed offline")];
+    questions.into_iter().flatten().map(str::to_owned).collect()
 }
 
 /// Returns the gaps in the history of an incident, worded to complete the sentence "This log can't tell ...".
@@ -158,11 +196,11 @@ pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<Strin
     };
     let has_ended = matches!(incident.cause, Cause::SqlStopped | Cause::Crashed | Cause::NodeStopped);
     let about_outcome = change.and_then(|change| match (change.outcome, change.kind) {
-        (Outcome::NotBack, _) if incident.cause == Cause::StartFailed => Some("whether SQL Server has started since"),
-        (Outcome::NotBack, _) => Some("whether another server took over, or the role is still offline"),
-        (Outcome::Restarted, RoleKind::AvailabilityGroup) if has_ended => {
-            Some("why no other replica took over; it may have been down, not synchronized or set to manual failover")
+        (Outcome::NotBack, _) if incident.cause == Cause::StartFailed => {
+            Some("whether SQL Server has started since")
         }
+        (Outcome::NotBack, _) => Some("whether another server took over, or the role is still offline"),
+        (Outcome::Restarted, RoleKind::AvailabilityGroup) if has_ended => Some(WHY_NO_TAKEOVER),
         _ => None,
     });
     incident.doubts.iter().map(describe).chain(about_outcome.map(str::to_owned)).collect()

@@ -132,12 +132,29 @@ fn add_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: b
         answer.add(Statement::new(LabelV1::Cause, &incident.cause_text));
     }
     answer.add_all(incident.error.iter().flat_map(|error| known_message::cause_and_fix(&error.found)));
+    if let Some(problem) = &incident.problem {
+        answer.add(Statement::new(LabelV1::Problem, &problem.text));
+        answer.add(Statement::verbatim(LabelV1::Fix, &problem.advice));
+    }
+    answer.state(LabelV1::Cause, incident.occasion.clone());
+    answer.state(LabelV1::Cause, incident.reasons.iter().map(|reason| reason.text.clone()));
+    answer.state(
+        if incident.reasons.is_empty() { LabelV1::Note } else { LabelV1::Cause },
+        incident.calm.clone(),
+    );
     answer.state(LabelV1::Effect, incident.effects.clone());
+    answer.state(LabelV1::Assumed, incident.assumption.clone());
     answer.state(LabelV1::Unknown, incident.cannot_tell.clone());
     answer.state(LabelV1::Note, incident.late_report.clone());
     answer.add(Statement::new(LabelV1::Time, &incident.date));
     answer.add(next(&incident.next));
-    if let Some(command) = &incident.rehearse {
+    if let Some(simulated) = incident.simulated() {
+        let label = if simulated.differs { LabelV1::Warning } else { LabelV1::Note };
+        answer.add(
+            Statement::new(label, &simulated.text)
+                .with_commands(simulated.command.as_deref().map(CommandV1::whole)),
+        );
+    } else if let Some(command) = &incident.rehearse {
         answer.add(
             rehearsal(CommandV1::whole(command)).with_remarks(incident.rehearsal_caveat.map(str::to_owned)),
         );
@@ -165,7 +182,7 @@ fn add_tables(
     }
     let list = is_several.then(|| tables.incident_list(&others, limit));
     answer.tables = Some([timeline].into_iter().chain(list).collect());
-    if logs.history.len() > usize::from(!is_several) {
+    if logs.history.len() > usize::from(!is_several) || shown.simulated().is_some() {
         answer.overview = Some(tables.history(&logs.history, limits.history));
     }
 }

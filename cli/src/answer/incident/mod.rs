@@ -6,9 +6,12 @@ mod clock;
 mod headline;
 mod history;
 pub(crate) mod lines;
+mod reasons;
 mod rehearsal;
+mod replay;
 mod resource_error;
 pub(crate) mod tables;
+mod takeover;
 
 use std::collections::BTreeSet;
 
@@ -19,6 +22,7 @@ use callboard_validator::logs::{
 use super::Statement;
 use super::model::fetch::Source;
 use super::phrases::known_message::GET_CLUSTER_LOGS;
+use crate::analysis::replay::Replays;
 use crate::json::incident::{ClockV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
 use crate::json::parts::{CommandV1, StepV1};
 use crate::reference::messages::find::{LoggedMessage, search_log_errors};
@@ -26,6 +30,7 @@ use crate::text::phrases::{display_host, quoted_name, to_sentence};
 use advice::IncidentAdvice;
 use caveats::{Caveats, SkippedFile};
 use resource_error::ResourceError;
+use takeover::TakeoverFailure;
 
 /// The file name and summary of each log that was read.
 type LogFiles = [(String, LogSummary)];
@@ -35,23 +40,26 @@ pub(crate) fn describe_diagnosis(
     diagnosis: &LogDiagnosis,
     files: &LogFiles,
     skipped: &[SkippedFile],
+    replays: Option<&Replays>,
 ) -> LogAnalysisV1 {
     let clock = diagnosis.clock.as_ref().map(|one| clock::describe(one, files));
-    let Caveats { unread, open_times, remarks } = Caveats::of(diagnosis, files, skipped);
+    let Caveats { unread, open_times, mut remarks } = Caveats::of(diagnosis, files, skipped);
     let understood = unread.is_empty();
     let open_questions = [unread, open_times].concat();
     let mut seen = BTreeSet::new();
     let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.summary_template));
-    let history = diagnosis.history().into_iter();
+    let mut incidents =
+        Vec::from_iter(diagnosis.incidents.iter().map(|one| describe_incident(one, clock.as_ref(), files)));
+    if let Some(replays) = replays {
+        replay::add(&mut incidents, &diagnosis.incidents, replays);
+        remarks.splice(..0, replay::remarks(&diagnosis.incidents, replays));
+    }
+    let changes = diagnosis.incidents.iter().flat_map(|one| &one.changes);
+    let mut history = Vec::from_iter(changes.zip(incidents.iter().flat_map(|one| &one.changes)));
+    history.sort_by_key(|(change, _)| change.observation.millis());
     LogAnalysisV1 {
-        incidents: diagnosis
-            .incidents
-            .iter()
-            .map(|one| describe_incident(one, clock.as_ref(), files))
-            .collect(),
-        history: history
-            .map(|(change, incident)| history::describe_change(change, incident, files))
-            .collect(),
+        history: history.into_iter().map(|(_, described)| described.clone()).collect(),
+        incidents,
         warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
         notes: to_sentences(open_questions.iter().chain(&remarks)),
         clock,
@@ -70,15 +78,36 @@ fn to_sentences<'a>(clauses: impl IntoIterator<Item = &'a String>) -> Vec<String
 fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFiles) -> IncidentV1 {
     let error = ResourceError::find_in_incident(incident);
     let start_error = incident.failed_start().and_then(|first| search_log_errors([first.error_text()]));
-    let mut clauses = summary(incident, error.as_ref(), files);
+    let takeover = TakeoverFailure::of(incident, error.as_ref());
+    let mut clauses = summary(incident, error.as_ref().filter(|_| takeover.is_none()), files);
     if let Some(first) = incident.failed_start() {
         let reason = start_error.as_ref().map_or(&*first.text, |known| known.found.matches[0].title);
         clauses[0] += &format!(": {reason}");
     }
-    let known_error = start_error.or_else(|| error.as_ref()?.known_message());
-    let next = error.as_ref().map_or_else(|| next_step(incident), ResourceError::next_step);
-    let names = MentionedNames { node: incident.node.clone(), ..MentionedNames::default() };
+    let mut known_error = start_error.or_else(|| error.as_ref()?.known_message());
+    let mut next = error.as_ref().map_or_else(|| next_step(incident), ResourceError::next_step);
+    let mut cannot_tell = open_questions(incident, error.is_some(), files);
+    let mut title = title(incident);
+    let mut occasion = None;
+    // A start of SQL Server that failed says best why the takeover did.
+    if let Some(takeover) = takeover.filter(|_| incident.failed_start().is_none()) {
+        let is_occasion = incident.cause != Cause::Unknown && !incident.cause.prevents_failover();
+        occasion = is_occasion.then(|| format!("before that: {}", first_cause_clause(incident)));
+        clauses =
+            [takeover.clause()].into_iter().chain(history::change_clause(&incident.changes, files)).collect();
+        cannot_tell = history::questions_after_failed_takeover(incident, takeover.why.is_some());
+        TakeoverFailure { title, known: known_error, next, .. } = takeover;
+    }
+    let health = &incident.health;
+    let ruled_out =
+        Vec::from_iter(health.ruled_out.iter().map(|one| reasons::describe_ruled_out(one, files)));
     IncidentV1 {
+        reasons: health.reasons.iter().map(|one| reasons::describe(one, incident, files)).collect(),
+        calm: reasons::calm_clause(&ruled_out),
+        ruled_out,
+        assumption: reasons::assumption(incident),
+        trend: health.trend.clone(),
+        problem: None,
         cause: incident.cause.name(),
         certain: incident.is_cause_certain,
         consequences: incident.consequences.iter().map(|cause| cause.name()).collect(),
@@ -87,17 +116,14 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
         node: incident.node.clone(),
         role: incident.role.clone(),
         changes: incident.changes.iter().map(|one| history::describe_change(one, incident, files)).collect(),
-        summary: to_sentences(&clauses).join(" "),
+        summary: to_sentences(clauses[..1].iter().chain(&occasion).chain(&clauses[1..])).join(" "),
+        occasion,
         effects: clauses.split_off(1),
         cause_text: clauses.concat(),
         intent: incident.intent(),
-        title: fill_placeholders(
-            IncidentAdvice::for_cause(incident.cause).title,
-            &names,
-            incident.node.as_ref(),
-        ),
-        timeline: incident.timeline.iter().map(|entry| describe_observation(entry, files)).collect(),
-        cannot_tell: open_questions(incident, error.is_some(), files),
+        title,
+        timeline: incident.timeline.iter().map(|entry| describe_evidence(entry, incident, files)).collect(),
+        cannot_tell,
         to_do: advice_in_sentences(known_error.as_ref(), &next),
         next,
         rehearsal_caveat: rehearsal::caveat(incident),
@@ -108,6 +134,11 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
         has_failed_start: incident.failed_start().is_some(),
         error: known_error,
     }
+}
+
+fn title(incident: &Incident) -> String {
+    let names = MentionedNames { node: incident.node.clone(), ..MentionedNames::default() };
+    fill_placeholders(IncidentAdvice::for_cause(incident.cause).title, &names, incident.node.as_ref())
 }
 
 fn advice_in_sentences(error: Option<&LoggedMessage>, next: &StepV1) -> String {
@@ -182,9 +213,17 @@ fn cause_clause(incident: &Incident) -> String {
     };
     let then =
         then.map(|later| format!(", and then {}", describe_cause(incident, *later))).unwrap_or_default();
-    let is_plain = incident.is_cause_certain || *cause == Cause::Unknown;
+    first_cause_clause(incident) + &then
+}
+
+/// Returns a clause that names an incident's cause, with the reason behind it if the logs have one.
+fn first_cause_clause(incident: &Incident) -> String {
+    if let Some(because) = reasons::because(incident) {
+        return format!("{}, {because}", title(incident));
+    }
+    let is_plain = incident.is_cause_certain || incident.cause == Cause::Unknown;
     let qualifier = if is_plain { "" } else { "probable cause: " };
-    format!("{qualifier}{}{then}", describe_cause(incident, *cause))
+    format!("{qualifier}{}", describe_cause(incident, incident.cause))
 }
 
 fn next_step(incident: &Incident) -> StepV1 {
@@ -199,6 +238,8 @@ fn next_step(incident: &Incident) -> StepV1 {
         advice::FIND_REQUESTER.to_owned()
     } else if incident.consequences.contains(&Cause::Quarantined) {
         format!("{}; {}", action(incident.cause), action(Cause::Quarantined))
+    } else if let Some(step) = reasons::next_step(incident) {
+        step
     } else if incident.has_lost_node_survived() {
         let names = MentionedNames { node: incident.node.clone(), ..MentionedNames::default() };
         fill_placeholders(advice::CHECK_NETWORK, &names, None)
@@ -249,7 +290,9 @@ fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -
     };
     // The logs of the cluster show whether the node went down with SQL Server.
     let is_settled = |later: &Cause| matches!(later, Cause::HeartbeatsLost | Cause::SqlStopped);
-    if incident.fatal_exception().is_some() {
+    if let Some(question) = reasons::open_question(incident) {
+        questions = vec![question];
+    } else if incident.fatal_exception().is_some() {
         questions = vec!["what raised the exception; the memory dump shows that"];
     } else if cause == Cause::Crashed && incident.consequences.iter().any(is_settled) {
         questions = vec!["why it ended"];
@@ -297,6 +340,19 @@ fn fill_placeholders(template: &str, names: &MentionedNames, local: Option<&Stri
     template.split('}').map(part).collect()
 }
 
+/// Describes a record of an incident. One that a reason rests on stays when the timeline is shortened.
+fn describe_evidence(record: &Observation, incident: &Incident, files: &LogFiles) -> LogRecordV1 {
+    let described = describe_observation(record, files);
+    let reason = reasons::resting_on(record, incident);
+    let mut of_takeover =
+        incident.failed_takeover.iter().flat_map(|one| one.error.iter().chain([&one.failure]));
+    LogRecordV1 {
+        is_decisive: reason.is_some() || of_takeover.any(|one| one.place() == record.place()),
+        text: reason.and_then(reasons::timeline_text).unwrap_or(described.text),
+        ..described
+    }
+}
+
 fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecordV1 {
     let text = ResourceError::from_observation(observation).map_or_else(
         || {
@@ -312,6 +368,7 @@ fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecor
         place: log_location(observation, files),
         text,
         is_sign: observation.shows_cause_or_failure(),
+        is_decisive: false,
         quote: observation.text.clone(),
     }
 }
@@ -326,6 +383,7 @@ fn log_location(observation: &Observation, files: &LogFiles) -> LogPositionV1 {
         logged_time: if time == observation.time { None } else { format(observation.time) },
         file: Some(files[observation.file_index].0.clone()).filter(|name| !name.is_empty()),
         line: observation.line,
+        is_event: files[observation.file_index].1.xel.is_some(),
         time_of_day: time.map(|time| format!("{:.0}", time.date_time.time())).unwrap_or_default(),
     }
 }

@@ -15,6 +15,7 @@ pub(super) fn command(incident: &Incident) -> Option<String> {
     let is_decisive = |later: &&Cause| **later == Quarantined || later.prevents_failover() && !has_moved;
     let arguments = match (incident.consequences.iter().rfind(is_decisive), change) {
         (Some(decisive), _) => general(*decisive),
+        _ if incident.failed_takeover.is_some() && !incident.cause.prevents_failover() => None,
         (_, None) if incident.is_on_secondary => on("replica-pair", on_secondary(incident)),
         (_, Some((RoleKind::Instance, outcome))) => on("k2d", on_instance(incident.cause, outcome)),
         // The general rehearsals of these causes are on a shared disk, which a replica does not have.
@@ -51,7 +52,7 @@ fn failure_of_group(outcome: Outcome) -> Option<&'static str> {
     match outcome {
         Outcome::Moved => Some("fail \"Sales AG\" --then fail \"Sales AG\""),
         Outcome::Restarted => Some("fail \"Sales AG\""),
-        Outcome::NotBack => None,
+        Outcome::NotBack | Outcome::Failed => None,
     }
 }
 

@@ -27,8 +27,12 @@ impl<'a> ResourceError<'a> {
     /// Finds the first error code that a resource logged during an incident, if the incident's diagnosed
     /// cause does not already say why the resource failed. Prefers a code that callboard can explain.
     pub(super) fn find_in_incident(incident: &'a Incident) -> Option<ResourceError<'a>> {
-        let is_open = matches!(incident.cause, Cause::Unknown | Cause::FailoverThresholdReached);
-        let errors = incident.timeline.iter().filter_map(ResourceError::from_observation);
+        let is_open = matches!(incident.cause, Cause::Unknown | Cause::FailoverThresholdReached)
+            || incident.failed_takeover.is_some();
+        let is_of_attempt =
+            |one: &&Observation| incident.failed_takeover.as_ref().is_none_or(|failed| failed.spans(one));
+        let errors =
+            incident.timeline.iter().filter(is_of_attempt).filter_map(ResourceError::from_observation);
         errors.min_by_key(|error| error.known_explanation.is_none()).filter(|_| is_open)
     }
 

@@ -49,10 +49,14 @@ impl LogTables {
     pub(crate) fn history(self, history: &[ChangeV1], limit: usize) -> TableV1 {
         let more = history.len().saturating_sub(limit);
         let row = |change: &ChangeV1| {
-            let start = [change.place.date_and_time(), change.role.clone()];
-            start.into_iter().chain(change.cells.clone()).collect()
+            let [from, to, downtime, cause] = change.cells.clone();
+            let logged = [change.place.date_and_time(), change.role.clone(), from, to, downtime];
+            let simulated = change.simulated.as_ref().map(|one| one.cell.clone());
+            logged.into_iter().chain(simulated).chain([cause]).collect()
         };
-        let columns = ["WHEN", "ROLE", "FROM", "TO", "DOWNTIME", "CAUSE"];
+        let mut columns = vec!["WHEN", "ROLE", "FROM", "TO", "DOWNTIME"];
+        columns.extend(history.iter().any(|change| change.simulated.is_some()).then_some("SIMULATED"));
+        columns.push("CAUSE");
         TableV1 { more, ..TableV1::of(&columns, history[more..].iter().map(row).collect(), limit) }
     }
 
@@ -72,11 +76,12 @@ impl LogTables {
     }
 
     pub(crate) fn format_position(self, place: &LogPositionV1) -> String {
+        let unit = if place.is_event { "event" } else { "line" };
         match &place.file {
             Some(file) if self.has_several_log_files => {
-                format!("{} line {}", &file[self.common_folder_len..], place.line)
+                format!("{} {unit} {}", &file[self.common_folder_len..], place.line)
             }
-            _ => format!("line {}", place.line),
+            _ => format!("{unit} {}", place.line),
         }
     }
 }
@@ -84,7 +89,9 @@ impl LogTables {
 /// Returns some records in their order. If they are too many, those that are only background are dropped first.
 pub(crate) fn most_telling(records: &[LogRecordV1], limit: usize) -> Vec<&LogRecordV1> {
     let mut kept: Vec<usize> = (0..records.len()).collect();
-    kept.sort_by_key(|position| !records[*position].is_sign && *position > 0);
+    kept.sort_by_key(|position| {
+        (!records[*position].is_decisive, !records[*position].is_sign && *position > 0)
+    });
     kept.truncate(limit);
     kept.sort_unstable();
     kept.into_iter().map(|position| &records[position]).collect()
@@ -99,7 +106,10 @@ pub(crate) fn incidents_in_full(logs: &LogAnalysisV1, only_first: bool) -> Vec<&
             || one.intent == Intent::Fault && !one.is_in_error_logs_only
     };
     let first = if !logs.history.is_empty() {
-        shown.iter().rposition(touches_primary)
+        // Whoever moves a role back after a failed takeover still wants to know why that failed.
+        let latest_fault = shown.iter().rposition(|one| touches_primary(one) && one.intent == Intent::Fault);
+        let failed = latest_fault.filter(|at| shown[*at].changes.iter().any(ChangeV1::has_failed));
+        failed.or_else(|| shown.iter().rposition(touches_primary))
     } else if only_first {
         shown.iter().rposition(|one| one.intent == Intent::Fault).or(shown.len().checked_sub(1))
     } else {

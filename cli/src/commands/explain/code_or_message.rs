@@ -3,20 +3,23 @@
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::Severity;
 use callboard_validator::import::describe_check;
-use callboard_validator::logs::{Cause, LogSummary};
+use callboard_validator::logs::{Cause, LogDiagnosis, LogSummary};
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::{RULES, by_code, by_name};
 use callboard_validator::syntax::nearest::nearest;
 
 use super::clocks::ClockOptions;
+use super::cluster::{self, Arguments};
 use super::input::{self, ExplainInput};
 use crate::analysis::lessons;
+use crate::analysis::replay::Replays;
 use crate::answer;
 use crate::answer::incident::lines::{RowLimits, describe_cause, describe_logs};
 use crate::answer::incident::tables::{LogTables, incidents_in_full};
 use crate::commands::Format;
 use crate::error::Error;
 use crate::exit::Exit;
+use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::explain::ExplainV1;
@@ -38,8 +41,8 @@ use crate::report;
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Args {
-    /// A message, an event, an error number, a rule's code or the id of a source; log files or their folder;
-    /// `-` for standard input
+    /// A message, an event, an error number, a rule's code or the id of a source; log files or their folder,
+    /// and optionally your estate or export; `-` for standard input
     #[arg(value_name = "CODE-OR-MESSAGE", required_unless_present = "list", allow_negative_numbers = true)]
     pub(super) words: Vec<String>,
     /// Print every message and code that is known, a line each
@@ -89,9 +92,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
         return Ok(Exit::Ok);
     }
-    let words = args.words.join(" ");
+    let Arguments { subject, cluster } = cluster::split(&args.words, io);
+    let words = subject.join(" ");
     let is_reserved = words.starts_with(BUILT_IN_FILE_PREFIX) || looks_like_rule_code(&words);
-    let names = if is_reserved { input::shipped_logs(&words) } else { input::existing_files(&args.words) };
+    let names = if is_reserved { input::shipped_logs(&words) } else { input::existing_files(&subject) };
     let input = match names {
         Some(names) => Some(ExplainInput::from_files(&names, io)?),
         None => None,
@@ -110,7 +114,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     }
     args.clocks.apply(&mut input)?;
-    print_messages_and_incidents(input, args, io)
+    print_messages_and_incidents(input, cluster, args, io)
 }
 
 /// Prints the built-in example file, validation rule or cited source that a query names. Returns false if it
@@ -156,7 +160,12 @@ fn print_built_in_example(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
     Ok(io.out.write_all(&copy)?)
 }
 
-fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+fn print_messages_and_incidents(
+    input: ExplainInput,
+    cluster: Option<&str>,
+    args: &Args,
+    io: &mut Io<'_>,
+) -> Result<Exit, Error> {
     let is_log = input.is_log();
     let foreign_file = (!is_log).then(|| input.foreign_file_error()).flatten();
     let ExplainInput { query_text: text, logs, file_summaries: files, skipped, .. } = input;
@@ -171,7 +180,8 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
         search_messages(&text)
     };
     let diagnosis = logs.diagnose();
-    let logs = answer::incident::describe_diagnosis(&diagnosis, &files, &skipped);
+    let replays = cluster.filter(|_| is_log).map(|path| replay_on(path, &diagnosis, io));
+    let logs = answer::incident::describe_diagnosis(&diagnosis, &files, &skipped, replays.as_ref());
     let has_incidents = !logs.incidents.is_empty();
     if is_log || (has_incidents && matches!(found.quality, MatchQuality::None | MatchQuality::Topic)) {
         let has_cause = diagnosis.incidents.iter().any(|incident| incident.cause != Cause::Unknown);
@@ -220,6 +230,14 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
         }
     }
     if is_answered { Ok(Exit::Ok) } else { Err(about_file.unwrap_or(Error::NothingKnown { asked: text })) }
+}
+
+/// Replays the incidents on the user's cluster. The logs are explained even if that cluster can't be read.
+fn replay_on(path: &str, diagnosis: &LogDiagnosis, io: &mut Io<'_>) -> Replays {
+    match inputs::resolve_estate(path.as_ref(), io) {
+        Ok(name) => Replays::new(path, &name, io.files.as_ref(), &diagnosis.incidents, &io.stop),
+        Err(error) => Replays::refused(path, error.to_string()),
+    }
 }
 
 /// All that was found in some logs.

@@ -3,10 +3,11 @@
 use std::io::{BufReader, Cursor, Read};
 use std::path::{Path, PathBuf};
 
-use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile};
 use callboard_validator::import::{self, FileCommand};
 use callboard_validator::logs::{LogSet, LogSummary};
 use callboard_validator::source::input;
+use callboard_validator::source::xel;
 
 use crate::answer::incident::caveats::SkippedFile;
 use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name};
@@ -35,6 +36,7 @@ pub(super) struct ExplainInput {
     pub(super) skipped: Vec<SkippedFile>,
     /// Whether a folder has a file that only looks like a log.
     has_unread_notes: bool,
+    has_archive: bool,
 }
 
 impl ExplainInput {
@@ -53,17 +55,21 @@ impl ExplainInput {
     /// Creates the input from files and folders. Each file is read once, as a stream.
     pub(super) fn from_files(names: &[String], io: &Io<'_>) -> Result<ExplainInput, Error> {
         let mut input = ExplainInput::default();
-        for name in names {
+        // A wildcard names the dumps and traces of a LOG folder too.
+        let is_foreign = |name: &String| inputs::is_foreign_to_logs(Path::new(name)) && !is_folder(name);
+        let are_all_foreign = names.iter().all(is_foreign);
+        for name in names.iter().filter(|name| are_all_foreign || !is_foreign(name)) {
             if is_folder(name) {
                 input.append_folder(name, io);
             } else {
                 input
-                    .append_file(name, FileNameOrigin::Typed, io)
+                    .append_file(name, FileNameOrigin::Typed, io.files.as_ref())
                     .map_err(|why| Error::Unreadable { name: name.clone(), why: why.to_string() })?;
             }
         }
         // Without any log beside them, such files are what the user means.
-        if input.has_unread_notes && !input.is_log() && !names.iter().any(|name| name == STANDARD_INPUT) {
+        let can_read_again = !input.has_archive && !names.iter().any(|name| name == STANDARD_INPUT);
+        if input.has_unread_notes && !input.is_log() && can_read_again {
             let files = Vec::from_iter(input.file_summaries.into_iter().map(|(name, _)| name));
             return Ok(ExplainInput { skipped: input.skipped, ..ExplainInput::from_files(&files, io)? });
         }
@@ -77,9 +83,17 @@ impl ExplainInput {
 
     fn append_folder(&mut self, folder: &str, io: &Io<'_>) {
         for name in inputs::list_possible_logs(&path_from_portable_name(folder)) {
-            if let Err(why) = self.append_file(&name, FileNameOrigin::Named, io) {
-                self.skipped.push(SkippedFile { name, why: why.to_string(), is_expected: false });
-            }
+            self.append_member(&name, Ok(io.files.as_ref()));
+        }
+    }
+
+    /// Reads a file of a folder or an archive. One that can't be read does not hold up the others.
+    fn append_member(&mut self, name: &str, files: Result<&dyn Files, String>) {
+        let read = files.and_then(|files| {
+            self.append_file(name, FileNameOrigin::Named, files).map_err(|why| why.to_string())
+        });
+        if let Err(why) = read {
+            self.skipped.push(SkippedFile { name: name.to_owned(), why, is_expected: false });
         }
     }
 
@@ -87,9 +101,41 @@ impl ExplainInput {
         &mut self,
         name: &str,
         origin: FileNameOrigin,
-        io: &Io<'_>,
+        files: &dyn Files,
     ) -> Result<(), Box<dyn std::error::Error>> {
-        let mut rest = input::stream_utf8(io.files.as_ref(), name, origin)?;
+        let OpenFile { mut bytes, size } = files.open(name, origin)?;
+        let mut signature = Vec::new();
+        bytes.by_ref().take(xel::SIGNATURE.len() as u64).read_to_end(&mut signature)?;
+        let mut whole = signature.as_slice().chain(bytes);
+        if signature == xel::SIGNATURE {
+            let summary = self.logs.read_xel(name, &mut BufReader::new(whole))?;
+            self.file_summaries.push((name.to_owned(), summary));
+        } else if import::has_zip_signature(&signature) {
+            self.has_archive = true;
+            let known_count = self.file_summaries.len() + self.skipped.len();
+            let archive = OpenFile { bytes: Box::new(whole), size };
+            let is_wanted = |path: &str| inputs::may_be_log(Path::new(path));
+            import::visit_archived_files(archive, name, &is_wanted, &mut |name, files| {
+                self.append_member(name, files);
+            })?;
+            if origin == FileNameOrigin::Typed
+                && self.file_summaries.len() + self.skipped.len() == known_count
+            {
+                return Err("it is a ZIP archive without logs".into());
+            }
+        } else {
+            self.append_text(name, origin, &mut whole)?;
+        }
+        Ok(())
+    }
+
+    fn append_text(
+        &mut self,
+        name: &str,
+        origin: FileNameOrigin,
+        bytes: &mut dyn Read,
+    ) -> Result<(), Box<dyn std::error::Error>> {
+        let mut rest = input::decode_stream(bytes)?;
         let mut start = Vec::new();
         rest.by_ref().take(MAX_MESSAGE_BYTES as u64).read_to_end(&mut start)?;
         let text = String::from_utf8_lossy(&start);
@@ -114,7 +160,8 @@ impl ExplainInput {
             LogSummary::default()
         };
         // A file that only looks like a log is read too, so that the answer can say that it was not understood.
-        let is_log = preview.is_log() || preview.has_unknown_format() || preview.first_unread_line.is_some();
+        let looks_like_log = preview.has_unknown_format() || preview.first_unread_line.is_some();
+        let is_log = preview.is_log() || looks_like_log && !is_listing_of_logscout(name);
         if is_in_folder && !is_log && !inputs::is_named_like_error_log(Path::new(name)) {
             return Ok(());
         }
@@ -155,6 +202,18 @@ impl ExplainInput {
             _ => summary.is_log(),
         })
     }
+}
+
+/// Whether a file is one of the lists, such as those of drivers and hotfixes, that SQL LogScout writes beside the
+/// logs. It names them `SERVER_20260512T0930001234_WHAT`.
+fn is_listing_of_logscout(path: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or(path).to_lowercase();
+    let is_number = |text: &str| text.len() >= 6 && text.bytes().all(|byte| byte.is_ascii_digit());
+    let has_time = name
+        .split('_')
+        .filter_map(|part| part.split_once('t'))
+        .any(|(day, time)| is_number(day) && is_number(time));
+    has_time && !["eventlog", "errorlog", "cluster.log"].iter().any(|word| name.contains(word))
 }
 
 /// Returns the files of `shipped:logs`, or of a folder in it; `None` for any other word.

@@ -2,6 +2,7 @@
 
 mod checks;
 mod clocks;
+mod cluster;
 pub mod code_or_message;
 mod input;
 pub mod moment;
@@ -22,8 +23,8 @@ pub use code_or_message::rule;
 /// Explain a message, a code or a rule, or find the first cause of a failover in logs
 ///
 /// A message may be a part of it or a whole pasted dialog; numbers may be events, Win32 errors, HRESULT or
-/// NTSTATUS values, decimal or hexadecimal. A log may be cluster.log, SQL Server's error log, or an event log
-/// or AlwaysOn_health as text. A folder with the logs of all servers gives every change of the primary.
+/// NTSTATUS values, decimal or hexadecimal. A log may be cluster.log, SQL Server's error log, an .xel file, or an
+/// event log as text. A folder or ZIP with the logs of all servers gives every change of the primary.
 /// `explain placement` and `explain state` explain an estate instead.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
@@ -31,6 +32,7 @@ pub use code_or_message::rule;
   callboard explain \"event 1069\"
   callboard explain SSIS010
   callboard explain logs                    # every failover in the logs of this folder
+  callboard explain logs prod               # and what the simulation of your cluster does in each case
   callboard explain logs -o history.html    # the same as a page; try it with shipped:logs")]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {
@@ -43,7 +45,7 @@ pub struct Args {
 impl Args {
     /// Returns true for `explain shipped:NAME`, whose result has only one format.
     pub(crate) fn prints_shipped_file(&self) -> bool {
-        self.words.words.first().is_some_and(|word| {
+        self.words.words.first().filter(|_| self.words.words.len() == 1).is_some_and(|word| {
             word.trim().starts_with(BUILT_IN_FILE_PREFIX) && input::shipped_logs(word).is_none()
         })
     }

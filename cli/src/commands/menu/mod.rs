@@ -153,7 +153,14 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     if let texts @ [_, ..] = sorted.to_explain().as_slice() {
         let explain = if texts.iter().any(|name| sorted.is_log(name)) {
-            action(Goal::History.question(), &[&[&["explain"], texts, &["-o", "history.html"]].concat()])
+            // An estate that was made only of the logs has too few facts to be compared with them.
+            let is_of_logs = !inputs.is_empty() && inputs.iter().all(|name| sorted.is_log(name));
+            let has_cluster = model.as_ref().is_some_and(|model| !model.cluster.nodes.is_empty());
+            let cluster = estate.as_deref().filter(|_| has_cluster && !is_of_logs);
+            action(
+                Goal::History.question(),
+                &[&[&["explain"], texts, cluster.as_slice(), &["-o", "history.html"]].concat()],
+            )
         } else {
             action("Explain the message", &[&[&["explain"], texts].concat()])
         };

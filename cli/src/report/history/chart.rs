@@ -114,9 +114,11 @@ impl Hold {
     /// If the role went to one server and then left another, a change in between is missing from the logs.
     fn between(previous: Option<&Outage<'_>>, next: Option<&Outage<'_>>, server: &Host) -> Hold {
         let is_it = |host: &Option<Host>| host.as_ref().is_some_and(|host| is_same(host, server));
-        let got_it = previous.map(|outage| is_it(&outage.change.hosts[1]));
+        let got_it = previous.map(|outage| is_it(&outage.change.hosts[1]) && !outage.change.has_failed());
         let lost_it = next.map(|outage| is_it(&outage.change.hosts[0]));
+        let is_same_incident = previous.zip(next).is_some_and(|(one, other)| one.number == other.number);
         match (got_it, lost_it) {
+            (Some(false), _) if is_same_incident => Hold::No,
             (Some(got), Some(lost)) if got != lost => Hold::Unknown,
             (Some(true), _) | (_, Some(true)) => Hold::Yes,
             _ => Hold::No,

@@ -1,8 +1,9 @@
 //! The page of `explain` about logs: who was the primary, each outage with its cause, and the lines that prove it.
 
 mod chart;
+mod cpu;
 
-use callboard_validator::logs::{Intent, LogSummary};
+use callboard_validator::logs::{Cause, Intent, LogSummary};
 use serde::Serialize;
 
 use super::html::PageTemplate;
@@ -35,7 +36,8 @@ struct Page<'a> {
     warnings: Vec<Proof<'a>>,
     unsettled: &'a [String],
     remarks: &'a [String],
-    files: Vec<(&'a str, usize)>,
+    /// The name of each, with its size and the unit of that.
+    files: Vec<(&'a str, usize, &'static str)>,
     file_count: usize,
 }
 
@@ -49,6 +51,13 @@ struct Entry<'a> {
     /// The date and the clock of the proof.
     heading: &'a str,
     cause: String,
+    node: Option<&'a str>,
+    reasons: Vec<String>,
+    assumption: Option<String>,
+    cpu: Option<cpu::CpuChart>,
+    simulated: Option<String>,
+    is_own_cluster: bool,
+    is_timeout: bool,
     effects: Vec<String>,
     moves: Vec<Move<'a>>,
     more_moves: usize,
@@ -67,6 +76,7 @@ struct Move<'a> {
     to: &'a str,
     outcome: &'a str,
     away: &'a str,
+    simulated: Option<&'a str>,
 }
 
 /// One line of a log.
@@ -103,7 +113,13 @@ pub(crate) fn render_page(
         files: files
             .iter()
             .take(MAX_FILES)
-            .map(|(name, file)| (&name[tables.common_folder_len..], file.line_count))
+            .map(|(name, file)| {
+                (
+                    &name[tables.common_folder_len..],
+                    file.line_count,
+                    if file.xel.is_some() { "event" } else { "line" },
+                )
+            })
             .collect(),
         file_count: files.len(),
     })
@@ -112,8 +128,20 @@ pub(crate) fn render_page(
 impl<'a> Entry<'a> {
     fn new(number: usize, incident: &'a IncidentV1, tables: LogTables) -> Entry<'a> {
         let proof = most_telling(&incident.timeline, MAX_ROWS);
+        let problem = incident.problem.iter().map(|problem| &problem.text);
+        let reasons =
+            problem.chain(&incident.occasion).chain(incident.reasons.iter().map(|reason| &reason.text));
         Entry {
             number,
+            node: incident.node.as_deref(),
+            reasons: reasons.chain(&incident.calm).map(|clause| to_sentence(clause)).collect(),
+            assumption: incident.assumption.as_deref().map(to_sentence),
+            cpu: cpu::draw(&incident.trend),
+            simulated: incident.simulated().map(|one| to_sentence(&one.text)),
+            is_timeout: [Cause::LeaseExpired, Cause::HealthCheckTimeout]
+                .map(Cause::name)
+                .contains(&incident.cause),
+            is_own_cluster: incident.is_rehearsed_on_own_cluster(),
             intent: incident.intent,
             day: incident.position().date(),
             time: &incident.position().time_of_day,
@@ -135,7 +163,14 @@ impl<'a> Entry<'a> {
 impl<'a> Move<'a> {
     fn new(change: &'a ChangeV1) -> Move<'a> {
         let [from, to, away, _] = &change.cells;
-        Move { role: &change.role, from, to, outcome: change.outcome, away }
+        Move {
+            role: &change.role,
+            from,
+            to,
+            outcome: change.outcome,
+            away,
+            simulated: change.simulated.as_ref().map(|one| one.cell.as_str()),
+        }
     }
 }
 

@@ -4,9 +4,15 @@ mod clock_laws;
 mod day;
 mod explain;
 mod explain_answers;
+mod folder;
 mod history;
 mod logs;
 mod message_laws;
+mod reasons;
+mod replay_laws;
+mod takeovers;
+mod xel;
+mod xel_writer;
 
 /// Splits a printed command into its arguments. Double quotes keep blanks together.
 fn arguments(command: &str) -> Vec<&str> {

@@ -31,7 +31,7 @@ first linked-server.toml alma.collected.json --newest 1
 #> "explain","pasted.txt"]]
 #> "report","estate/estate.toml","-o","report.html"]]
 #> "report","estate/estate.toml","-o","report.html"]]
-#> "explain","ALMA1_cluster.log","-o","history.html"]]
+#> "explain","ALMA1_cluster.log","estate/estate.toml","-o","history.html"]]
 #> "hop","linked-server.toml","-o","hop.html"]]
 #> "report","estate/estate.toml","-o","report.html"]]
 

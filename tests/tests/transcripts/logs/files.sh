@@ -7,7 +7,7 @@ take scenarios/estates/ag2.toml
 for name in LOG/ERRORLOG LOG/*.xel patch.ps1 sizes.sql report.htm; do callboard report $name -o page.html; done
 #> error: cannot read `LOG/ERRORLOG`: it is an error log or event log; give it to `callboard explain`
 #> [exit 2]
-#> error: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
+#> error: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; give it to `callboard explain`
 #> [exit 2]
 #> error: cannot read `patch.ps1`: it is a PowerShell script; callboard reads what a script prints: save that, and give it to `callboard import`
 #> [exit 2]
@@ -38,9 +38,9 @@ callboard import System.evtx -o out; callboard import LOG -o out; callboard impo
 #> [exit 4]
 #> Warning  LOG/ERRORLOG:1: nothing was taken from it: it is an error log or event log; give it to `callboard explain`
 #>          ag2.toml:1: nothing was taken from it: it is an estate; give it to `callboard validate`
-callboard explain LOG/*.xel; callboard explain - < System.evtx; callboard explain ag2.toml
-#> error: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
-#> [exit 2]
+callboard explain LOG/*.xel | labelled Verdict Unknown; callboard explain - < System.evtx; callboard explain ag2.toml
+#> UNKNOWN  whether a role failed over: not all of these logs were understood
+#> Unknown  the end of "LOG/AlwaysOn_health_0_1.xel" is cut off, so the last events are missing
 #> error: cannot read `-`: it is a binary event log; make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`
 #> [exit 2]
 #> error: nothing to explain in `ag2.toml`: it is an estate; give it to `callboard validate`
@@ -48,7 +48,7 @@ callboard explain LOG/*.xel; callboard explain - < System.evtx; callboard explai
 
 ## A folder of logs may have other files too
 file LOG/ERRORLOG; start 01:00:00 N1; stop 02:00:00; cp LOG/ERRORLOG LOG/SQLDump0001.log; cp LOG/ERRORLOG 'LOG/ERRORLOG - Copy'
-for number in 1 2 3; do printf 'Z7\253\357\n\0\0\2' > LOG/system_health_$number.xel; done; echo 'Ask Anna' > LOG/notes.txt
+for number in 1 2 3; do { printf 'Z7\253\357\n\0\0\2'; head -c 504 /dev/zero; } > LOG/system_health_$number.xel; done; echo 'Ask Anna' > LOG/notes.txt
 echo '2026-03-10 01:00:00.10 The full-text daemon has started.' > LOG/FDLAUNCHERRORLOG
 callboard explain LOG | without_next
 #> 1 INCIDENT  the SQL Server service was stopped on request on N1
@@ -56,7 +56,6 @@ callboard explain LOG | without_next
 #> Note     to simulate it on a sample cluster:
 #>            callboard what-if shipped:replica-pair service-kill "Sales AG"
 #>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
-#>          "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 #> TIME      EVIDENCE         WHAT THE LOG SHOWS
 #> 02:00:00  ERRORLOG line 5  SQL Server is told to stop on N1

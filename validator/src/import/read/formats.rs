@@ -145,7 +145,7 @@ static FORMATS: &[InputFormat] = &[
     // Its first bytes are 5A 37 AB EF. The last two are no UTF-8.
     InputFormat { name: "Extended Events file", extensions: &["xel"], commands: &[Explain],
         detect: |file| file.text.starts_with("Z7\u{fffd}\u{fffd}"), is_export: |_| false,
-        reader: Reader::Binary { advice: "make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q \"SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)\"`" } },
+        reader: Reader::Binary { advice: "give it to `callboard explain`" } },
     InputFormat { name: "memory dump", extensions: &[], commands: &[],
         detect: |file| ["MDMP\u{fffd}", "PAGEDU"].iter().any(|start| file.text.starts_with(start)), is_export: |_| false,
         reader: Reader::Binary { advice: "give the error log or the event log of that time to `callboard explain`" } },

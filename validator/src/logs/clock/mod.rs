@@ -10,6 +10,7 @@ mod landmark;
 mod reading;
 mod seasons;
 mod source;
+mod utc;
 
 use std::collections::VecDeque;
 
@@ -22,6 +23,7 @@ use super::servers::Server;
 use super::timestamp::DateFormat;
 use frame::Frame;
 use reading::Choice;
+pub(super) use utc::UtcOffsets;
 
 /// The largest number of records with which a log counts as a hand-picked excerpt, in which every line is
 /// taken to matter.
@@ -136,6 +138,8 @@ pub(super) struct Timeline {
     pub(super) observations: Vec<Observation>,
     /// Whether all analyzed logs are short excerpts, whose lines somebody chose because they matter.
     pub(super) is_short_excerpt: bool,
+    /// The minutes by which its clock is ahead of UTC, if that is known for the whole time.
+    pub(super) utc_offset_minutes: Option<i64>,
 }
 
 /// Merges the records of several logs into time order, and notes in `diagnosis` how their times were read. Logs
@@ -185,7 +189,11 @@ pub(super) fn build_timelines(
     diagnosis.has_unknown_clock_offsets = frames.len() > 1;
     frames
         .into_iter()
-        .map(|frame| Timeline { observations: frame.into_records(), is_short_excerpt })
+        .map(|frame| Timeline {
+            utc_offset_minutes: frame.clock().utc_offset_minutes,
+            observations: frame.into_records(),
+            is_short_excerpt,
+        })
         .collect()
 }
 

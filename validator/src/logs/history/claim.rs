@@ -13,6 +13,7 @@ use crate::logs::cause::Cause;
 use crate::logs::incident::{Incident, MAX_CAUSE_DELAY_MS, MAX_RECORD_GAP_MS, without_repetitions};
 use crate::logs::moves;
 use crate::logs::observation::Observation;
+use crate::logs::reasons::Health;
 use crate::logs::servers::ServerId;
 use crate::logs::signs::CauseEvidence::{Bookkeeping, LikelyCause, ProvenCause};
 
@@ -130,7 +131,22 @@ impl Episode<'_> {
             );
         }
         found.extend(self.return_of_old_server(records, last).map(|id| (id, MAX_RECORD_GAP_MS)));
+        found.extend(self.late_reports(records, last).map(|id| (id, MAX_RECORD_GAP_MS)));
         found
+    }
+
+    /// Returns the failures that a frozen node logs after the takeover, until its replica gives up the role.
+    fn late_reports(&self, records: &Records, takeover_ms: i64) -> impl Iterator<Item = RecordId> {
+        let end = self.handover().report_delay_ms(records).and(self.handover().end());
+        end.into_iter().flat_map(move |end| {
+            let node = &records[end].logging_node;
+            let reports = records.between(takeover_ms, records.time(end)).filter(move |(id, one)| {
+                let is_timeout =
+                    matches!(one.cause(), None | Some(Cause::LeaseExpired | Cause::HealthCheckTimeout));
+                is_timeout && node.is_some() && one.logging_node == *node && self.is_related(records, *id)
+            });
+            reports.map(|(id, _)| id)
+        })
     }
 
     /// Whether a record near the episode has a part in it. What another server says about itself has none.
@@ -283,6 +299,8 @@ impl Episode<'_> {
             changes: Vec::new(),
             is_on_secondary: false,
             steady_roles: Vec::new(),
+            health: Health::default(),
+            failed_takeover: None,
             report_delay_ms: handover.report_delay_ms(records),
             doubts: finding
                 .doubt
@@ -290,8 +308,12 @@ impl Episode<'_> {
                 .chain(lacks_successor.then_some(Doubt::NewLogMissing))
                 .collect(),
         };
-        let of_cluster: Vec<&Observation> =
-            members.iter().copied().filter(|one| one.server.is_none()).collect();
+        // SQLDIAG shows the same orderly end of a role for a shutdown as for a move.
+        let may_be_move = matches!(finding.cause, Cause::AdminMove | Cause::Unknown);
+        let is_of_cluster = |one: &&Observation| {
+            one.server.is_none() && (may_be_move || one.evidence != LikelyCause(Cause::AdminMove))
+        };
+        let of_cluster: Vec<&Observation> = members.iter().copied().filter(is_of_cluster).collect();
         let latest_ms =
             records.time(handover.pivot).max(incident.first_cause_observation.millis()) + MAX_CAUSE_DELAY_MS;
         if let Some(other) = Incident::of(&of_cluster) {

@@ -2,13 +2,13 @@
 
 use super::judge::{self, Finding};
 use super::presence::Presence;
-use super::records::{MAX_NEARBY_RECORDS, RecordId, Records};
+use super::records::{RecordId, Records};
 use super::starts::last_sign_of_life;
 use super::tenure::{MAX_STALL_MS, RoleHistory, Tenure};
 use super::{Change, Doubt, Downtime, Host, Outcome, RoleKind, Step};
 use crate::logs::cause::Cause;
 use crate::logs::incident::MAX_RECORD_GAP_MS;
-use crate::logs::observation::Observation;
+use crate::logs::observation::{MAX_NEARBY_RECORDS, Observation};
 use crate::logs::servers::{Server, ServerId};
 
 /// The time by which one server may log a change later than another, without having stood still.

@@ -31,6 +31,7 @@ pub(super) use presence::name_steady_roles;
 use presence::{Presence, Reign};
 use records::{RecordId, Records};
 pub(super) use starts::parse_silence;
+pub(super) use tenure::MAX_STALL_MS;
 
 /// The cluster quarantines a node that leaves this often within [`QUARANTINE_PERIOD_MS`].
 const QUARANTINE_THRESHOLD: usize = 3;
@@ -45,7 +46,7 @@ pub struct Change {
     pub kind: RoleKind,
     /// The server or node that had the role, if the logs tell.
     pub from: Option<Host>,
-    /// The server or node that got the role, if the logs tell.
+    /// The server or node that got the role or failed to start it, if the logs tell.
     pub to: Option<Host>,
     /// The result for the role.
     pub outcome: Outcome,
@@ -91,6 +92,8 @@ pub enum Outcome {
     Restarted,
     /// The logs do not show that it came back.
     NotBack,
+    /// It was to move, and did not come online on its target.
+    Failed,
 }
 
 /// The time in milliseconds for which nobody had a role.

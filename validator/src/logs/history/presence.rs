@@ -1,11 +1,12 @@
 //! Asks the logs of a server where it was at a moment in which it logged nothing.
 
 use super::handover::MAX_LAG_MS;
-use super::records::{MAX_NEARBY_RECORDS, RecordId, Records};
+use super::records::{RecordId, Records};
 use super::starts::{MAX_START_MS, last_sign_of_life};
 use super::tenure::{RoleHistory, Tenure};
 use super::{Host, Step, may_concern};
 use crate::logs::incident::Incident;
+use crate::logs::observation::MAX_NEARBY_RECORDS;
 use crate::logs::observation::Observation;
 use crate::logs::servers::{self, PerServer, Server, ServerId};
 use crate::logs::signs::CauseEvidence::{Bookkeeping, UnexplainedFailure};

@@ -2,10 +2,7 @@
 
 use std::ops::{Index, IndexMut};
 
-use crate::logs::observation::Observation;
-
-/// The limit on the records that are searched around one moment. It bounds the work for any input.
-pub(super) const MAX_NEARBY_RECORDS: usize = 1_000;
+use crate::logs::observation::{MAX_NEARBY_RECORDS, Observation};
 
 /// The place of a record in [`Records`]. A later record has a greater id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

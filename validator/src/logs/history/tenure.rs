@@ -9,7 +9,7 @@ use crate::logs::observation::Observation;
 use crate::logs::servers::{PerServer, Server, ServerId};
 
 /// The longest time after a takeover at which the old primary's own report still belongs to it.
-pub(super) const MAX_STALL_MS: i64 = 3_600_000;
+pub(in crate::logs) const MAX_STALL_MS: i64 = 3_600_000;
 
 /// One period in which a server had a role.
 #[derive(Debug, Clone)]

@@ -4,6 +4,7 @@ mod csv;
 mod fields;
 mod list;
 mod prefix;
+pub(super) mod xel;
 mod xml;
 
 use super::clock::LogTimeZone;
@@ -26,7 +27,7 @@ pub enum LogKind {
     Events,
     /// An event log as XML, with times in UTC.
     EventsXml,
-    /// Extended events as text, from AlwaysOn_health or SQLDIAG.
+    /// Extended events, such as those from AlwaysOn_health or SQLDIAG.
     ExtendedEvents,
 }
 

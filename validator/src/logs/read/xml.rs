@@ -119,7 +119,7 @@ fn parse_extended_event(text: &str, line: usize) -> Option<LogRecord> {
 }
 
 /// Returns the value after `name=`; empty if there is none. In a cell of a CSV file, its quotes are doubled.
-fn attribute<'a>(xml: &'a str, name: &str) -> &'a str {
+pub(super) fn attribute<'a>(xml: &'a str, name: &str) -> &'a str {
     const QUOTES: [char; 4] = ['"', '\'', '“', '”'];
     xml.split_once(name)
         .and_then(|(_, rest)| rest.trim_start_matches(QUOTES).split(QUOTES).next())

@@ -1,9 +1,10 @@
 //! The known messages in the trace of cluster.log, from Windows Server 2008 on.
 
 use super::CauseEvidence::*;
-use super::{LogSignature, log_signature};
+use super::{LogSignature, Mark, log_signature};
 use crate::logs::cause::Cause::*;
 use crate::logs::history::Step;
+use crate::logs::reasons::Clue;
 
 /// The line in which the cluster moves a role, for any reason.
 pub(super) const MOVE: &str = "move of group {role} from {node} to {peer} of type";
@@ -60,12 +61,24 @@ pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
         &["SQL Server service is not alive", "[hadrag] {} service is not alive", "[sqsrvres] {} service is not alive",
           "[sqsrvres] CheckServiceAlive: Service is dead", "QueryServiceStatusEx returned a process id 0"]),
     log_signature(ProvenCause(HealthCheckTimeout), "SQL Server sends no health data within HealthCheckTimeout", &["diagnostics heartbeat is lost"]),
+    log_signature(ProvenCause(SqlUnhealthy), "SQL Server reports an error in its system component", &["the state of system component is error"]).with_clue(Clue::SystemError),
+    log_signature(ProvenCause(SqlUnhealthy), "SQL Server reports an error in its resource component", &["the state of resource component is error"]).with_clue(Clue::ResourceError),
+    log_signature(ProvenCause(SqlUnhealthy), "SQL Server reports an error in its query_processing component", &["the state of query_processing component is error"])
+        .with_clue(Clue::QueryProcessingError),
     log_signature(ProvenCause(SqlUnhealthy), "SQL Server reports an error in one of its components", &["the state of {} component is error"]),
-    log_signature(EarlyWarning(SqlUnhealthy), "a component of SQL Server reports trouble",
-        &["health state has been changed from 'clean' to", "health state has been changed from 'warning' to 'error'"]),
+    // Healthy servers change to 'warning' all day.
+    log_signature(EarlyWarning(SqlUnhealthy), "a component of SQL Server reports an error", &["health state has been changed from {} to 'error'"]),
     log_signature(ProvenCause(LeaseExpired), "the lease expires", &["lease is no longer valid", "Lease timeout detected", "Lease renewal failed"]),
+    // A server that is stopping or starting refuses every login.
+    log_signature(Bookkeeping, "SQL Server accepts no logins{on}", &["ODBC Error {} Only administrator", "ODBC Error {} Only one administrator"]).with_mark(Mark::ConnectionError),
     log_signature(ProvenCause(SystemPermissionsMissing), "SQL Server refuses the health check of the cluster",
         &["[hadrag] {} not have permission", "[hadrag] {} Login failed", "[sqsrvres] {} not have permission", "[sqsrvres] {} Login failed"]),
+    // These follow another error, or the end of a role, when its health check is stopped.
+    log_signature(HarmlessMessage, "", &["ODBC Error: [HY008]", "ODBC Error: [01", "ODBC Error: [08003]", "ODBC Error: [24000]"]),
+    log_signature(Bookkeeping, "the cluster's login to SQL Server times out{on}", &["ODBC Error: [HYT00] {} Login timeout"]).with_mark(Mark::LoginTimeout),
+    log_signature(HarmlessMessage, "", &["ODBC Error: [HYT00]"]),
+    log_signature(Bookkeeping, "the cluster can't connect to SQL Server{on}",
+        &["[hadrag] ODBC Error", "[sqsrvres] ODBC Error", "[sqsrvres] checkODBCConnectError"]).with_mark(Mark::ConnectionError),
 
     log_signature(ProvenCause(AddressConflict), "another computer has the address of {resource}",
         &["duplicate", "already in use", "status 5057"]).with_required_pattern("[RES] IP Address").requiring_error_level(),
@@ -80,7 +93,11 @@ pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
 
     log_signature(UnexplainedFailure, "{resource} fails",
         &["[RHS] Resource {resource} IsAlive has indicated failure", "IsAlive has indicated failure", "FAILURENOTIFICATION for {resource}, gen(",
-          "RcmResource::HandleFailure: {resource}", "Online for resource {resource} failed"]),
+          "RcmResource::HandleFailure: {resource}"]),
+    log_signature(UnexplainedFailure, "{resource} fails", &["Online for resource {resource} failed"]).with_mark(Mark::OnlineFailure),
+    log_signature(Bookkeeping, "{resource} does not come online",
+        &["TransitionToState({resource}) OnlinePending-->ProcessingFailure", "TransitionToState({resource}) OnlineCallIssued-->ProcessingFailure"]).with_mark(Mark::OnlineFailure),
+    log_signature(Bookkeeping, "{role} does not come online", &["UpdateStateIfChanged: ({role}, Pending --> Failed"]).with_mark(Mark::OnlineFailure),
     log_signature(UnexplainedFailure, "the availability group fails its health check", &["not healthy with given HealthCheckTimeout", "[hadrag] Resource Alive result 0"]),
     log_signature(TimelineContext, "somebody simulates a failure", &["RcmApi::FailResource"]),
     log_signature(TimelineContext, "somebody takes a role or a resource offline", &["RcmApi::OfflineResource", "RcmApi::OfflineGroup"]),

@@ -3,9 +3,10 @@
 //! The number of an error is its event id too. `replica_state` has the changes of a replica's state.
 
 use super::CauseEvidence::*;
-use super::{LogSignature, log_signature};
+use super::{LogSignature, Mark, log_signature};
 use crate::logs::cause::Cause::*;
 use crate::logs::history::Step;
+use crate::logs::reasons::Clue;
 
 pub(in crate::logs) const STOP_REQUEST: &str = "SQL Server is told to stop{on}";
 pub(super) const FAILED_START: &str = "SQL Server fails to start{on}";
@@ -44,23 +45,29 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
           "availability_group_lease_expired availability_group_name={role}", "availability_group_lease_expired"]).with_event_ids(&[19407, 19419, 19421, 19422, 41091]),
 
     log_signature(ProvenCause(ReplicaNotSynchronized), "{local} is not synchronized and can't become the primary of {role}",
-        &["availability replica for availability group {role} on this instance of SQL Server cannot become the primary"]).with_event_ids(&[41142]),
+        &["availability replica for availability group {role} on this instance of SQL Server cannot become the primary"]).with_event_ids(&[41142]).with_mark(Mark::OnlineFailure),
 
     log_signature(ProvenCause(SqlUnhealthy), "an error of a database{on} fails {role}", &["encountered an error {} causing failure of the availability group {role}"])
         .with_event_ids(&[41653]),
     log_signature(PossibleCause(StorageLost), "SQL Server can't read or write a database file{on}",
         &["The operating system returned error {} to SQL Server during a", "LogWriter: Operating system error"]).with_event_ids(&[823]),
-    log_signature(EarlyWarning(StorageLost), "SQL Server reports I/O that takes longer than 15 s{on}", &["I/O requests taking longer than"]).with_event_ids(&[833]),
+    log_signature(EarlyWarning(StorageLost), "SQL Server reports I/O that takes longer than 15 s{on}", &["I/O requests taking longer than"]).with_event_ids(&[833]).with_clue(Clue::LongIo),
     log_signature(EarlyWarning(Unknown), "a scheduler of SQL Server is stuck{on}",
-        &["appears to be non-yielding on Scheduler", "have not been picked up by a worker thread", "appear deadlocked due to a large number"]).with_event_ids(&[17883, 17884, 17888]),
-    log_signature(EarlyWarning(Unknown), "SQL Server writes a memory dump{on}", &["BEGIN STACK DUMP", "Stack Dump being sent to"]),
-    log_signature(EarlyWarning(Unknown), "Windows has paged out memory of SQL Server{on}", &["process memory has been paged out"]).with_event_ids(&[17890]),
+        &["appears to be non-yielding", "appear deadlocked due to a large number"]).with_event_ids(&[17883, 17887, 17888]).with_clue(Clue::StuckScheduler),
+    log_signature(EarlyWarning(Unknown), "SQL Server has no free worker thread{on}", &["have not been picked up by a worker thread"]).with_event_ids(&[17884]).with_clue(Clue::NoFreeWorker),
+    log_signature(EarlyWarning(Unknown), "SQL Server writes a memory dump{on}", &["BEGIN STACK DUMP", "Stack Dump being sent to"]).with_clue(Clue::Dump),
+    log_signature(Bookkeeping, "a memory dump states its reason",
+        &["* Deadlocked Schedulers", "* Non-yielding", "* Stalled Dispatcher", "* Stalled IOCP", "* Latch timeout", "* Access Violation occurred", "* DBCC database corruption"])
+        .with_mark(Mark::DumpTitle),
+    log_signature(TimelineContext, "SQL Server runs out of memory{on}", &["There is insufficient system memory", "insufficient memory available in the buffer pool"])
+        .with_event_ids(&[701, 802]).with_clue(Clue::FailedAllocation),
+    log_signature(EarlyWarning(Unknown), "Windows has paged out memory of SQL Server{on}", &["process memory has been paged out"]).with_event_ids(&[17890]).with_clue(Clue::PagedOut),
     log_signature(EarlyWarning(Unknown), "the connection from {local} to {peer} times out",
         &["previously established connection to availability replica {peer}"]).with_event_ids(&[35206]),
-    log_signature(TimelineContext, "a snapshot backup freezes I/O{on}", &["I/O is frozen on database"]),
+    log_signature(TimelineContext, "a snapshot backup freezes I/O{on}", &["I/O is frozen on database"]).with_clue(Clue::Snapshot),
 
     log_signature(UnexplainedFailure, "databases change their role{on}", &["is changing roles from PRIMARY to RESOLVING", "is changing roles from SECONDARY to RESOLVING"]),
-    log_signature(UnexplainedFailure, "{role} can't be brought online{on}", &["Failed to bring availability group {role} online"]).with_event_ids(&[41131]),
+    log_signature(UnexplainedFailure, "{role} can't be brought online{on}", &["Failed to bring availability group {role} online"]).with_event_ids(&[41131]).with_mark(Mark::OnlineFailure),
 
     log_signature(Bookkeeping, "{local} connects to {peer}",
         &["A connection for availability group {role} from availability replica {node} with id {} to {peer}"]).with_step(Step::Connects),

@@ -2,9 +2,10 @@
 //! `[Operational]`.
 
 use super::CauseEvidence::*;
-use super::{LogSignature, log_signature};
+use super::{LogSignature, Mark, log_signature};
 use crate::logs::cause::Cause::*;
 use crate::logs::history::Step;
+use crate::logs::reasons::Clue;
 
 #[rustfmt::skip]
 pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
@@ -37,7 +38,8 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
     log_signature(PossibleCause(StorageLost), "a Cluster Shared Volume pauses its I/O",
         &["Cluster Shared Volume {} has entered a paused state", "Cluster Shared Volume {} is no longer available on this node"]).with_event_ids(&[5120]),
     log_signature(EarlyWarning(StorageLost), "Windows reports a storage error",
-        &["Reset to device {} was issued", "The IO operation at logical block address", "has been surprise removed", "All paths have failed"]),
+        &["Reset to device {} was issued", "The IO operation at logical block address"]).with_clue(Clue::StorageReset),
+    log_signature(EarlyWarning(StorageLost), "Windows reports a storage error", &["has been surprise removed", "All paths have failed"]),
 
     log_signature(ProvenCause(WitnessLost), "the witness fails its health check",
         &["File share witness resource {resource} failed a periodic"]).with_event_ids(&[1562]),
@@ -85,7 +87,7 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
         &["Cluster resource {resource} of type {} in clustered role {role} failed", "Cluster resource {resource} in clustered role {role} failed",
           "Cluster resource {resource} in clustered service or application {role} failed"]).with_event_ids(&[1069]),
     log_signature(UnexplainedFailure, "{role} does not come online completely",
-        &["failed to bring clustered role {role} completely", "failed to bring clustered service or application {role} completely"]).with_event_ids(&[1205]),
+        &["failed to bring clustered role {role} completely", "failed to bring clustered service or application {role} completely"]).with_event_ids(&[1205]).with_mark(Mark::OnlineFailure),
     log_signature(UnexplainedFailure, "the Cluster service ends unexpectedly{on}",
         &["The Cluster Service service terminated", "Cluster service suffered an unexpected fatal error", "was halted to prevent an inconsistency"])
         .with_event_ids(&[1000, 1073]),
@@ -107,7 +109,10 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
     log_signature(LikelyCause(AdminMove), "the cluster takes {role} offline without a failure",
         &["availability_group_state_change availability_group_name={role} target_state=OfflinePending"]),
     log_signature(UnexplainedFailure, "{role} fails{on}",
-        &["availability_group_state_change availability_group_name={role} target_state=Failed", "availability_group_is_alive_failure availability_group_name={role}"]),
+        &["availability_group_state_change availability_group_name={role} target_state=Failed"]).with_mark(Mark::OnlineFailure),
+    log_signature(ProvenCause(LeaseExpired), "the lease of {role} expires{on}", &["availability_group_is_alive_failure availability_group_name={role} reason=LEASEEXPIRED"]),
+    log_signature(ProvenCause(SqlStopped), "the SQL Server service is not running", &["availability_group_is_alive_failure {} reason=SERVERDIED"]),
+    log_signature(UnexplainedFailure, "{role} fails{on}", &["availability_group_is_alive_failure availability_group_name={role}"]),
     log_signature(HarmlessMessage, "", &["availability_group_state_change {} target_state=OnlinePending"]),
     log_signature(TimelineContext, "{role} is online{on}",
         &["availability_group_state_change availability_group_name={role} target_state=Online"]).with_step(Step::Online),

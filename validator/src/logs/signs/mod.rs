@@ -16,6 +16,7 @@ use super::history::Step;
 use super::pattern::{MentionedNames, MessagePattern, NormalizedText, clean_name};
 use super::quotes::{leading_quoted_text, quoted_names};
 use super::read::{EventProvider, LogKind, LogRecord};
+use super::reasons::{Clue, Load};
 pub(super) use error_log::STOP_REQUEST;
 pub(super) use replica_state::{StateChange, is_cut_state_change};
 
@@ -77,11 +78,28 @@ impl CauseEvidence {
     }
 }
 
+/// The part that a record has in the reason for a failure, or for a failed takeover.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Mark {
+    Clue(Clue),
+    /// A sample of the load, such as a row of performance counters.
+    Sample,
+    /// The line of a dump that says why it is written.
+    DumpTitle,
+    /// A role or a resource did not come online.
+    OnlineFailure,
+    /// The cluster could not connect to SQL Server.
+    ConnectionError,
+    /// The error with which any failed connection can end.
+    LoginTimeout,
+}
+
 /// A known log message: the patterns and event ids that identify it, and what it indicates.
 #[derive(Debug)]
 pub(super) struct LogSignature {
     evidence: CauseEvidence,
     step: Option<Step>,
+    mark: Option<Mark>,
     /// The summary of the message in an incident's timeline, with the same placeholders as the patterns.
     summary_template: &'static str,
     /// The text patterns of the message. One must match, unless the record has one of the event ids.
@@ -103,6 +121,7 @@ const fn log_signature(
     LogSignature {
         evidence,
         step: None,
+        mark: None,
         summary_template: description,
         patterns,
         event_ids: &[],
@@ -115,6 +134,14 @@ const fn log_signature(
 impl LogSignature {
     const fn with_step(self, step: Step) -> LogSignature {
         LogSignature { step: Some(step), ..self }
+    }
+
+    const fn with_mark(self, mark: Mark) -> LogSignature {
+        LogSignature { mark: Some(mark), ..self }
+    }
+
+    const fn with_clue(self, clue: Clue) -> LogSignature {
+        self.with_mark(Mark::Clue(clue))
     }
 
     const fn with_event_ids(self, events: &'static [u32]) -> LogSignature {
@@ -182,6 +209,20 @@ pub(super) struct Sighting {
     pub(super) summary_template: &'static str,
     pub(super) names: MentionedNames,
     pub(super) is_from_sql_server: bool,
+    pub(super) mark: Option<Mark>,
+}
+
+impl Sighting {
+    pub(super) fn of_sample() -> Sighting {
+        Sighting {
+            evidence: CauseEvidence::Bookkeeping,
+            step: None,
+            summary_template: "a sample of the server's health",
+            names: MentionedNames::default(),
+            is_from_sql_server: false,
+            mark: Some(Mark::Sample),
+        }
+    }
 }
 
 /// Returns the meaning of a record, if it is a known message or the error of a resource.
@@ -191,6 +232,9 @@ pub(super) fn recognize(record: &LogRecord) -> Option<Sighting> {
     {
         return change.to_sighting();
     }
+    if Load::parse_counters(&record.text).is_some() {
+        return Some(Sighting::of_sample());
+    }
     find_signature(record).or_else(|| resource_error::recognize_resource_error(record))
 }
 
@@ -199,6 +243,7 @@ pub(super) fn failed_start() -> Sighting {
     Sighting {
         evidence: CauseEvidence::ProvenCause(Cause::StartFailed),
         step: Some(Step::Stops),
+        mark: None,
         summary_template: error_log::FAILED_START,
         names: MentionedNames::default(),
         is_from_sql_server: true,
@@ -244,6 +289,7 @@ fn find_signature(record: &LogRecord) -> Option<Sighting> {
     (sign.evidence != CauseEvidence::HarmlessMessage).then_some(Sighting {
         evidence: sign.evidence,
         step: sign.step,
+        mark: sign.mark,
         summary_template: sign.summary_template,
         names,
         is_from_sql_server: of_sql_server.contains(&index) && record.kind != Some(LogKind::ClusterLog),

@@ -120,6 +120,13 @@ impl<'a> StateChange<'a> {
             _ => return None,
         };
         let names = MentionedNames { role: self.group(), ..MentionedNames::default() };
-        Some(Sighting { evidence, step: Some(step), summary_template, names, is_from_sql_server: true })
+        Some(Sighting {
+            evidence,
+            step: Some(step),
+            mark: None,
+            summary_template,
+            names,
+            is_from_sql_server: true,
+        })
     }
 }

@@ -24,6 +24,7 @@ pub(super) fn recognize_resource_error(record: &LogRecord) -> Option<Sighting> {
     Some(Sighting {
         evidence,
         step: None,
+        mark: None,
         summary_template: ERROR_DESCRIPTION,
         names,
         is_from_sql_server: false,

@@ -1,0 +1,117 @@
+//! Finds the reason behind a timeout or a failed health check, such as a busy CPU.
+//!
+//! A false reason is worse than none. So `evidence` has only what the failed node showed shortly before the
+//! earliest sign of its failure, and each `clue` explains only some causes. `load` judges the samples.
+
+mod clue;
+mod evidence;
+mod load;
+mod measurements;
+
+use super::cause::Cause;
+use super::incident::Incident;
+use super::observation::Observation;
+pub use clue::{Clue, Component};
+pub(super) use evidence::Evidence;
+pub use load::{BUSY_CPU_PERCENT, Load, MAX_GAP_MS, Meter, SLOW_DISK_SECONDS, Sample};
+pub(super) use measurements::{Measure, Measurement, Measurements};
+
+/// The time before a failure from which evidence counts. It is assumed.
+pub const MAX_LEAD_MS: i64 = 120_000;
+
+/// A probable reason for an incident, or one that its logs rule out.
+#[derive(Debug, Clone)]
+pub struct Reason {
+    pub clue: Clue,
+    /// Its first record.
+    pub observation: Observation,
+    /// The time from that record to the failure.
+    pub lead_ms: i64,
+    /// The samples that it rests on.
+    pub loads: Vec<Load>,
+    /// SQL Server's part of a busy CPU.
+    pub sql_cpu_percent: Option<f32>,
+    pub gap_ms: Option<i64>,
+    /// The reason that a dump states.
+    pub dump_title: Option<String>,
+}
+
+/// The state of a node before it failed.
+#[derive(Debug, Clone, Default)]
+pub struct Health {
+    /// The one that explains most comes first.
+    pub reasons: Vec<Reason>,
+    pub ruled_out: Vec<Reason>,
+    /// The samples of the last minutes, oldest first, each with the milliseconds until the failure.
+    pub trend: Vec<(i64, Load)>,
+    pub has_counters: bool,
+    pub has_error_log: bool,
+    /// Whether samples of the node were read, for whatever time.
+    pub has_xel_files: bool,
+}
+
+impl Reason {
+    fn new(clue: Clue, observation: Observation, lead_ms: i64) -> Reason {
+        Reason {
+            clue,
+            observation,
+            lead_ms,
+            loads: Vec::new(),
+            sql_cpu_percent: None,
+            gap_ms: None,
+            dump_title: None,
+        }
+    }
+
+    /// Whether it says nothing beyond a reason that ranks higher.
+    fn repeats(&self, better: &Reason) -> bool {
+        self.clue.kind() == better.clue.kind()
+            || self.clue.is_bare_error() && self.clue.component() == better.clue.component()
+    }
+}
+
+/// Gives an incident its reasons, and adds their records to its timeline.
+pub(super) fn explain(incident: &mut Incident, evidence: &Evidence<'_>) {
+    let cause = match incident.cause {
+        // A node that stood still finds on waking that the others have missed its heartbeats.
+        Cause::QuorumLost if incident.report_delay_ms.is_some() => Cause::HeartbeatsLost,
+        cause => cause,
+    };
+    let may_be_load = Clue::BusyCpu.can_explain(cause);
+    if !may_be_load && !Clue::SystemError.can_explain(cause) {
+        return;
+    }
+    let Some(failure) = evidence.failure_of(incident) else { return };
+    let mut samples = if may_be_load { failure.samples() } else { Vec::new() };
+    let mut health = Health {
+        trend: samples.iter().map(|one| (one.lead_ms, one.load)).collect(),
+        has_counters: samples.iter().any(|one| one.load.meter == Meter::Counters),
+        has_error_log: failure.has_error_log(),
+        has_xel_files: failure.has_xel_files(),
+        ..Health::default()
+    };
+    health.trend.sort_by_key(|(lead_ms, _)| -lead_ms);
+    samples.retain(|one| one.lead_ms <= MAX_LEAD_MS);
+
+    let mut found = failure.logged_reasons();
+    found.extend(load::find_reasons(&samples));
+    found.sort_by_key(|one| one.clue);
+    let is_undisputed =
+        |calm: &Reason| calm.clue.can_explain(cause) && !found.iter().any(|one| calm.repeats(one));
+    health.ruled_out = load::rule_out(&samples).filter(is_undisputed).collect();
+    for reason in found.into_iter().filter(|one| one.clue.can_explain(cause)) {
+        if !health.reasons.iter().any(|better| reason.repeats(better)) {
+            incident.add_to_timeline(&reason.observation);
+            health.reasons.push(reason);
+        }
+    }
+    if let Some(calm) = health.ruled_out.first().filter(|_| health.reasons.is_empty()) {
+        incident.add_to_timeline(&calm.observation);
+    }
+    if cause == Cause::Unknown && !health.reasons.is_empty() {
+        incident.cause = Cause::SqlUnhealthy;
+        incident.consequences.retain(|later| *later != Cause::SqlUnhealthy);
+    }
+    incident.node = incident.node.take().or(failure.victim.node.filter(|_| !health.reasons.is_empty()));
+    incident.health = health;
+}
