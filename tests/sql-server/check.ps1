@@ -70,7 +70,7 @@ function Test-ImportQuery([string]$Server, [string]$Query) {
     # Its CATCH blocks turn any error into NOT_READ, also one in the text of the query.
     $rows = @(Invoke-Query $Server $Query)
     if (-not ($rows | Where-Object { $_.fact -eq 'WAS_READ' })) { 'the import query has read nothing' }
-    $rows | Where-Object { $_.fact -eq 'NOT_READ' -and $_.fact_name -notin $AllowNotRead } | ForEach-Object { "the import query reports NOT_READ for the part $($_.fact_name)" }
+    $rows | Where-Object { $_.fact -eq 'NOT_READ' -and ($_.fact_name -replace ':.*') -notin $AllowNotRead } | ForEach-Object { "the import query reports NOT_READ for the part $($_.fact_name)" }
 }
 
 function Set-RealName([string]$Server, [string[]]$Queries) {

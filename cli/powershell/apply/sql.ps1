@@ -247,7 +247,24 @@ function Read-SeedingFailure([string]$Name, [string]$Replica) {
     }
 }
 
+function Show-LongTransaction([string]$Group) {
+    # A failover rolls it back, and can leave the old primary REVERTING for a long time.
+    $query = 'SELECT DISTINCT g.name AS group_name, d.name FROM sys.dm_tran_active_transactions a
+        JOIN sys.dm_tran_database_transactions t ON t.transaction_id = a.transaction_id
+        JOIN sys.databases d ON d.database_id = t.database_id JOIN sys.availability_replicas r ON r.replica_id = d.replica_id
+        JOIN sys.availability_groups g ON g.group_id = r.group_id
+        WHERE t.database_transaction_state = 4 AND DATEDIFF(minute, a.transaction_begin_time, GETDATE()) >= 10'
+    $primary = Get-ReplicaRow $Group | Where-Object { $_.role_desc -eq 'PRIMARY' } | Select-Object -First 1
+    if (-not $primary) { return }
+    $rows = Get-SqlRow $primary.replica_server_name $query
+    foreach ($row in $rows | Where-Object { Test-Same $_.group_name $Group }) {
+        $note = "A transaction in $($row.name) has been open for 10 min or more. A failover rolls it back, and delays the way back."
+        if ($Run.Notes -notcontains $note) { Say "          $note"; $Run.Notes += $note }
+    }
+}
+
 function Read-RedoQueue([string]$Group, [string]$Replica, [long]$MaxSeconds) {
+    Show-LongTransaction $Group
     foreach ($row in Get-ReplicaRow $Group | Where-Object { Test-Same $_.replica_server_name $Replica }) {
         # Both are in kilobytes, and may be NULL. The rate is 0 until something has been redone.
         $seconds = [long]"0$($row.redo_queue_size)" / [Math]::Max(1024, [long]"0$($row.redo_rate)")

@@ -211,6 +211,8 @@ fn name_fact(fact: ReplicaFact) -> String {
         ReplicaFact::State => "the synchronization state",
         ReplicaFact::Objects(kind) => kind.info().plural,
         ReplicaFact::LogBackups => "log backups",
+        ReplicaFact::Lag => "the lag",
+        ReplicaFact::Check(check) => check.noun(),
         ReplicaFact::Account => "the service account",
     }
     .to_owned()

@@ -141,7 +141,10 @@ impl EstateReportV1 {
                 estate,
                 &diagnosis,
                 &findings,
-                unknown.first().filter(|_| diagnosis.problems.undecided.len() > estate.import_warnings.len()),
+                unknown.first().filter(|_| {
+                    diagnosis.problems.undecided.len()
+                        > estate.import_warnings.iter().filter(|warning| warning.could_decide).count()
+                }),
                 &parts,
             ),
             diagnosis,

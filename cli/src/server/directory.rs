@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::delegation::account::{Account, AccountKind, UserAccountControl};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::service::NetworkIdentity;
 use callboard_sim::second_hop::domain::directory;
 use callboard_validator::words::accounts;
 use callboard_validator::words::names::folded;
@@ -30,7 +31,15 @@ pub(super) fn accounts_to_json(estate: &Estate) -> Json {
         all["accountExpires"] = json!(u8::from(has(FlawKind::AccountExpired)));
         (!DELETIONS.into_iter().any(has)).then_some(all)
     };
-    directory(estate).accounts.iter().filter_map(attributes).collect()
+    let mut all = directory(estate).accounts.clone();
+    // The account that only a replica names exists too.
+    for written in estate.replicas.iter().filter_map(|replica| replica.account.as_deref()) {
+        let is_known = all.iter().any(|known| plain_name(&known.name) == plain_name(written));
+        if !is_known && NetworkIdentity::of(written) != NetworkIdentity::Machine {
+            all.push(Account::new(accounts::Account::of(written).name.to_owned(), AccountKind::User));
+        }
+    }
+    all.iter().filter_map(attributes).collect()
 }
 
 fn plain_name(account: &str) -> String {

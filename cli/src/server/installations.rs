@@ -38,16 +38,26 @@ impl<'a> Installation<'a> {
         let estate = cluster.estate();
         let instances =
             estate.services_on(node).filter_map(|id| instance_of_engine_service(&estate.services[id].name));
-        instances
-            .map(|instance| Installation { cluster, node, instance })
-            .filter(|one| one.is_stated())
-            .collect()
+        let mut all: Vec<_> = instances.map(|instance| Installation { cluster, node, instance }).collect();
+        // The service of a clustered instance is implied by its resource.
+        for resource in estate.resources.iter().filter(|one| one.possible_owners.contains(node)) {
+            if let ResourceKind::SqlServer { instance_name, .. } = &resource.kind
+                && all.iter().all(|known| !same_name(known.instance, instance_name))
+            {
+                all.push(Installation { cluster, node, instance: instance_name });
+            }
+        }
+        all.retain(|one| one.is_stated());
+        all
     }
 
     fn is_stated(self) -> bool {
         [Key::ServiceBuild, Key::Certificate, Key::MissingFolders]
             .iter()
             .any(|key| !self.value(*key).is_null())
+            || [Key::SystemFolders, Key::TempdbFolders, Key::DataFolders]
+                .iter()
+                .any(|key| !self.folders(*key).is_empty())
     }
 
     fn host(self) -> &'a str {

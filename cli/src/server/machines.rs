@@ -2,20 +2,23 @@
 //! event log.
 
 use callboard_sim::live::LoggedEvent;
+use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::model::platform::Platform;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::CLUSTER_SERVICE;
+use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_sim::world::{ClusterService, ResourceState};
 use callboard_validator::change::{
-    Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, format_icacls_rights,
+    Key, Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, format_icacls_rights,
 };
+use callboard_validator::words::accounts::built_in_sid;
 use callboard_validator::words::accounts::normalize_account;
 use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
 use serde_json::{Value as Json, json};
 
-use super::installations::Installation;
+use super::installations::{Installation, find_table};
 use super::instances;
 use super::language::{WindowsLanguage, service_start_name};
 use super::requests::CmdletRequest;
@@ -49,15 +52,20 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
         |(key, name, data)| json!({ "Key": key, "Name": name, "Type": data.type_name(), "Text": data.text }),
     );
     let installations = Installation::all(cluster, id);
-    let of_instances: Vec<Json> = installations.iter().flat_map(|one| one.registry_values()).collect();
+    let mut of_instances: Vec<Json> = installations.iter().flat_map(|one| one.registry_values()).collect();
+    if registry.is_none() {
+        of_instances.extend(default_ssis_entries(cluster, id));
+    }
     let keys = registry.into_iter().flat_map(|all| all.keys()).map(|key| json!(key));
     let contents = contents.flat_map(|setting| file_system_entries(cluster, &setting));
+    let is_restart_stated = extras.last_restart_time.is_none()
+        && Key::RestartPending.to_windows_number(described.value(name, Key::RestartPending)) == Some(1);
     let mut machine = json!({
         "Name": name,
         "IsOn": cluster.require_powered_on(name).is_ok(),
         "Platform": Platform::NAMED.iter().find(|(_, one)| *one == estate.cluster.platform).map(|(name, _)| name),
         "Restarted": extras.last_restart_time,
-        "RestartPending": extras.is_restart_pending,
+        "RestartPending": extras.is_restart_pending || is_restart_stated,
         "Updates": extras.installed_updates,
         "Services": node_services(cluster, id),
         "Processes": processes.map(process).collect::<Json>(),
@@ -70,6 +78,23 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
         machine["Certificates"] = installations.iter().filter_map(|one| one.certificate()).collect();
     }
     machine
+}
+
+/// Returns the registry entries with which Setup names the default configuration files that a node has.
+fn default_ssis_entries(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
+    let estate = cluster.estate();
+    let volume = Volume::Local(estate.cluster.nodes[node].name.clone());
+    let mut entries = Vec::new();
+    for release in
+        estate.services_on(node).filter_map(|id| ssis_versions_of_service(&estate.services[id].name).next())
+    {
+        let path = release.default_configuration_file();
+        if matches!(cluster.read(&Setting::File(volume.clone(), path.clone())), Value::File(_)) {
+            let key = release.ssis_names().configuration_key;
+            entries.push(json!({ "Key": key, "Name": "", "Type": "String", "Text": path }));
+        }
+    }
+    entries
 }
 
 fn file_system_entries(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
@@ -114,6 +139,14 @@ fn node_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
         if at == entries.len() {
             entries.push(json!({ "Name": service.name, "Runs": world.services[id].is_some() }));
         }
+        let stated = find_table(
+            cluster.description().value(host, Key::Services),
+            Key::InstalledService,
+            &service.name,
+        );
+        if Key::Stopped.to_windows_number(&stated[Key::Stopped]) == Some(1) {
+            entries[at]["Runs"] = json!(false);
+        }
         entries[at]["StartType"] = json!(
             cluster
                 .read(&Setting::StartType { node: host.clone(), service: service.name.clone() })
@@ -126,9 +159,25 @@ fn node_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
         {
             entries[at]["Account"] = json!(service_start_name(&service.account));
         }
+        let mut replicas =
+            estate.replicas.iter().filter(|one| one.instance == ReplicaInstance::StandAlone(id));
+        if let Some(account) = replicas.find_map(|one| one.account.as_deref())
+            && stated["account"].is_null()
+        {
+            entries[at]["Account"] = json!(with_domain(cluster, service_start_name(account)));
+        }
     }
     super::releases::add_program_paths(cluster, node, &mut entries);
     entries
+}
+
+/// Windows keeps the account of a service with its domain, which an estate may leave out.
+fn with_domain(cluster: &LiveCluster, account: &str) -> String {
+    if account.contains(['\\', '@']) || built_in_sid(account).is_some() {
+        return account.to_owned();
+    }
+    let domain = cluster.description().value("", Key::Directory)[Key::Domain].as_str().unwrap_or("DOMAIN");
+    format!(r"{domain}\{account}")
 }
 
 /// Returns a node's event log entries, newest first.

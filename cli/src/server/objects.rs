@@ -10,6 +10,7 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::keys::TableKind;
 use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::{RESOURCE_TYPES, ResourceType, ResourceTypeInfo};
+use callboard_validator::words::subnets::Subnet;
 use serde_json::{Map, Value as Json, json};
 
 use super::language::{WindowsLanguage, localized_role};
@@ -52,7 +53,8 @@ pub(super) fn windows_build(windows: WindowsVersion) -> [u32; 4] {
 
 /// Returns every cluster object, keyed by `TYPE/ID`.
 pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
-    let (estate, world, mut objects) = (cluster.estate(), cluster.simulation().world(), Map::new());
+    let estate = cluster.estate();
+    let mut objects = Map::new();
     let mut add = |of_type: &str, mut object: Json| {
         if object["Id"].is_null() {
             object["Id"] = object["Name"].clone();
@@ -84,13 +86,23 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
     for (id, network) in estate.cluster.networks.pairs() {
         add("ClusterNetwork", named(Kind::Network, &network.name, network_object(cluster, id)));
         for (node, name) in network.nodes.iter().map(|node| (node, &estate.cluster.nodes[node].name)) {
+            let mut network = network.name.clone();
+            if let Some(subnet) = separate_subnet(cluster, node) {
+                network = format!("Cluster Network {}", subnet.network_address);
+                let mut object = network_object(cluster, id);
+                object["Address"] = json!(subnet.network_address.to_string());
+                object["AddressMask"] = json!(subnet.mask().to_string());
+                object["Name"] = json!(network);
+                object["Id"] = json!(guid_from_text(&network));
+                add("ClusterNetwork", named(Kind::Network, &estate.cluster.networks[id].name, object));
+            }
             add(
                 "ClusterNetworkInterface",
                 json!({
-                    "Name": format!("{name} - {}", network.name),
+                    "Name": format!("{name} - {network}"),
                     "Node": name,
-                    "Network": network.name,
-                    "State": if world.view.contains(node) { "Up" } else { "Unavailable" },
+                    "Network": network,
+                    "State": adapter_state(cluster, id, node),
                 }),
             );
         }
@@ -121,6 +133,31 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
         }
     }
     objects
+}
+
+/// An estate can have one network for all addresses. Returns the subnet of a node that none of them fits, for
+/// which Windows has another network.
+fn separate_subnet(cluster: &LiveCluster, node: NodeId) -> Option<Subnet> {
+    let estate = cluster.estate();
+    let subnet = Subnet::parse(
+        cluster.description().text_value(&estate.cluster.nodes[node].name, Key::Subnet)?,
+        None,
+    )?;
+    let mut addresses =
+        estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::IpAddress { .. })).peekable();
+    let is_apart =
+        addresses.peek().is_some() && addresses.all(|one| one.nodes_in_other_subnets.contains(node));
+    (is_apart && estate.cluster.networks.len() == 1).then_some(subnet)
+}
+
+fn adapter_state(cluster: &LiveCluster, network: NetworkId, node: NodeId) -> &'static str {
+    if cluster.estate().cluster.networks[network].failed_adapters.contains(node) {
+        "Failed"
+    } else if cluster.simulation().world().view.contains(node) {
+        "Up"
+    } else {
+        "Unavailable"
+    }
 }
 
 fn network_object(cluster: &LiveCluster, id: NetworkId) -> Json {
@@ -225,12 +262,22 @@ fn resource_object(cluster: &LiveCluster, id: ResourceId) -> Json {
         "IsCoreResource": is_witness || is_cluster_name,
         "IsStorageClassResource": resource.is_disk(),
         "IsNetworkClassResource": matches!(resource.kind, ResourceKind::IpAddress { .. }),
-        "Owners": cluster.read(&Setting::PossibleOwners(resource.name.clone())).names(),
+        "Owners": possible_owners(cluster, &resource.name),
         "Dependencies": cluster.description().dependencies(&resource.name),
         "Checkpoints": checkpoints,
         "Parameters": resource_parameters(cluster, id),
         "Partitions": disk_partitions(cluster, &resource.name),
     })
+}
+
+/// Owners that were set by hand on an availability group hold until SQL Server sets them again.
+fn possible_owners(cluster: &LiveCluster, resource: &str) -> Vec<String> {
+    match cluster.availability_group(resource).filter(|view| view.group.initial_possible_owners.is_some()) {
+        Some(view) => {
+            view.possible_owners().iter().map(|node| view.estate.cluster.nodes[node].name.clone()).collect()
+        }
+        None => cluster.read(&Setting::PossibleOwners(resource.to_owned())).names(),
+    }
 }
 
 /// Returns one partition object for each drive letter or mount point of a disk.
@@ -267,8 +314,8 @@ fn resource_parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
             json!({
                 "Name": dns_name.to_uppercase(),
                 "PublishPTRRecords": 0,
-                "StatusDNS": 0,
-                "StatusKerberos": 0,
+                "StatusDNS": Key::StatusDns.to_windows_number(&stated[Key::StatusDns]),
+                "StatusKerberos": Key::StatusKerberos.to_windows_number(&stated[Key::StatusKerberos]),
                 "StatusNetBIOS": 0,
             })
         }

@@ -1,6 +1,8 @@
 //! Builds T-SQL statements for an administrator to run. All names are escaped.
 
+use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::availability_group::SystemPermission;
+use callboard_sim::model::replica_health::LoginFault;
 
 pub(crate) use callboard_validator::tsql::{LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID};
 
@@ -47,6 +49,25 @@ pub(crate) fn resume_data_movement_statement(database: &str) -> String {
 pub(crate) fn grant_to_local_system_statement(permissions: impl Iterator<Item = SystemPermission>) -> String {
     let names: Vec<&str> = permissions.map(SystemPermission::name).collect();
     format!("GRANT {} TO [{LOCAL_SYSTEM_LOGIN}]", names.join(", "))
+}
+
+pub(crate) fn repair_local_system_login_statement(fault: LoginFault) -> String {
+    match fault {
+        LoginFault::Missing => format!("CREATE LOGIN [{LOCAL_SYSTEM_LOGIN}] FROM WINDOWS"),
+        LoginFault::Disabled => format!("ALTER LOGIN [{LOCAL_SYSTEM_LOGIN}] ENABLE"),
+    }
+}
+
+/// Returns all statements that let the cluster in on a replica.
+pub(crate) fn admit_local_system_statements(
+    replica: &Replica,
+    permissions: impl Iterator<Item = SystemPermission>,
+) -> String {
+    let grant = grant_to_local_system_statement(permissions);
+    match replica.system_login_fault() {
+        Some(fault) => format!("{}; {grant}", repair_local_system_login_statement(fault)),
+        None => grant,
+    }
 }
 
 /// Returns the sentence that goes with a statement about that account.

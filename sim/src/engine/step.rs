@@ -133,6 +133,7 @@ fn dispatch_event(cx: &mut StepContext<'_>, event: Event) {
         Event::ScenarioStarted => {
             votes::on_scenario_started(cx);
             failback::on_scenario_started(cx);
+            network::cut_failed_adapters(cx);
         }
         Event::ScriptStepDue(line) => script::on_script_step_due(cx, line),
         Event::HeartbeatsMissed(observer, node) => heartbeats::on_heartbeats_missed(cx, observer, node),

@@ -281,7 +281,7 @@ fn failed_start(row: Meaning) -> Meaning {
 fn meaning_of_flaw(kind: FlawKind) -> Meaning {
     let info = kind.info();
     let mut row = match info.effect {
-        FlawEffect::StopsStart => {
+        FlawEffect::StopsStart | FlawEffect::BarsNode => {
             failed_start(Meaning::new(info.keyword, info.condition, ConditionState::Failed))
         }
         FlawEffect::Doubt => Meaning::new(info.keyword, info.condition, ConditionState::Unknown),
@@ -294,6 +294,18 @@ fn meaning_of_flaw(kind: FlawKind) -> Meaning {
     // Backups follow the preferred replica, not the primary, so a run shows their end as a side effect.
     if kind == FlawKind::NoBackupJob {
         row.is_simulated = true;
+    }
+    // The role moves and runs all the same. But these are problems of `report`, which an approver must have seen.
+    if matches!(kind, FlawKind::AgentStopped | FlawKind::NoLogBackup | FlawKind::DatabaseSuspect) {
+        row.needs_approval = true;
+        row.diff = Gravity::Harm;
+    }
+    // These pass by themselves, and only a planned move can wait for that.
+    if matches!(kind, FlawKind::LongTransaction | FlawKind::RestartPending) {
+        row.failure = Gravity::Irrelevant;
+    }
+    if kind == FlawKind::LongTransaction {
+        row.diff = Gravity::Irrelevant;
     }
     // Builds differ during every rolling patch.
     if matches!(kind, FlawKind::OlderBuild | FlawKind::NewerBuild) {

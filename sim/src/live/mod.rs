@@ -12,6 +12,7 @@ use std::sync::Arc;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::decisions::start_failures;
 use crate::engine::context::StepContext;
+use crate::engine::membership::network::cut_failed_adapters;
 use crate::engine::membership::votes;
 use crate::engine::operator::{script, settings};
 use crate::engine::resources::loops;
@@ -91,6 +92,9 @@ impl Simulation {
             surroundings: surroundings::Applied::default(),
         };
         simulation.run_engine_command(&votes::on_scenario_started);
+        if simulation.estate().cluster.networks.iter().any(|network| !network.failed_adapters.is_empty()) {
+            simulation.run_engine_command(&cut_failed_adapters);
+        }
         simulation
     }
 

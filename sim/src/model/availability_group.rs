@@ -138,6 +138,9 @@ pub struct Replica {
     pub has_backup_job: bool,
     /// Whether trace flag 1448 lets replication go on without asynchronous secondaries while it is the primary.
     pub has_trace_flag_1448: bool,
+    /// What else was measured on its instance.
+    #[doc(hidden)]
+    pub health: super::replica_health::ReplicaHealth,
 }
 
 impl Replica {
@@ -152,6 +155,12 @@ impl Replica {
     /// as well be disconnected or lack a database, and resuming it would not help.
     #[doc(hidden)]
     pub fn why_without_data(&self, name: &str) -> String {
+        if let Some((database, state)) = self.health.unusable_databases.first() {
+            return format!(
+                "database {database} is {} on {name}, and would not start after a forced failover",
+                state.name()
+            );
+        }
         let has_no_stated_cause = self.synchronization_state == SynchronizationState::NotSynchronizing
             && self.suspended_databases.is_empty();
         match &self.missing_databases[..] {

@@ -130,7 +130,7 @@ impl Estate {
         earlier: &'a Estate,
     ) -> impl Iterator<Item = &'a super::unknown::ImportWarning> {
         let is_known = |text: &String| earlier.import_warnings.iter().any(|known| known.text == *text);
-        self.import_warnings.iter().filter(move |warning| !is_known(&warning.text))
+        self.import_warnings.iter().filter(move |warning| warning.could_decide && !is_known(&warning.text))
     }
 
     /// Returns the core group `Cluster Group`, if the estate has one.

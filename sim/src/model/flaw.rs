@@ -30,6 +30,8 @@ pub enum FlawEffect {
     Doubt,
     /// The verdict stays, and the flaw is named.
     Warning,
+    /// The role cannot run there, because of a state that the simulation has by itself.
+    BarsNode,
 }
 
 /// The row of one [`FlawKind`].
@@ -191,9 +193,62 @@ flaws! { |subject, node|
     NoBackupJob "no-backup-job" StaysProtected Warning "start:T-38", "no job takes log backups",
         "log backups may stop while {node} is the preferred backup replica: it has no enabled job like {subject}",
         "create and enable the job {subject} on {node}";
+    AdapterFailed "adapter-failed" MayRun BarsNode "wsfc:W-IP-02", "its network adapter has failed",
+        "the adapter of {node} in the network {subject} has failed, so the IP address cannot come online there",
+        "repair the connection of {node} to the network {subject}";
+    RestartPending "restart-pending" StaysProtected Warning "start:T-50", "the node waits for a restart",
+        "{node} was waiting for a restart, which stops SQL Server Setup and may come unplanned",
+        "drain and restart {node}";
+    AgentStopped "agent-stopped" Works Warning "start:T-06", "SQL Server Agent is stopped",
+        "SQL Server Agent is stopped on {node}, so no job runs there, not even a backup",
+        "start the service {subject} on {node}, and look in SQLAGENT.OUT for why it stopped";
+    NoLogBackup "no-log-backup" StaysProtected Warning "start:T-38", "nobody backs up the log",
+        "no replica has backed up the log of {subject} in the last 24 hours",
+        "run a log backup job that honors the backup preference on every replica";
+    DatabaseSuspect "database-suspect" HasData Warning "start:T-51", "a database is suspect",
+        "database {subject} is suspect or awaits recovery on {node}",
+        "find the cause in the error log of {node}, then repair the storage or restore {subject}";
+    LongTransaction "long-transaction" HasData Warning "start:T-51", "a long transaction is open",
+        "a long transaction was open in {subject}: a failover rolls it back, and can leave the old primary REVERTING",
+        "let the transaction in {subject} end before a planned failover; DBCC OPENTRAN shows it";
+    EndpointStopped "endpoint-stopped" StaysProtected StopsStart "start:T-52", "its endpoint is not started",
+        "the endpoint of {subject} is not started, so no replica can connect to it",
+        "run ALTER ENDPOINT with STATE = STARTED on {subject}";
+    EndpointCertificateExpired "endpoint-certificate-expired" StaysProtected StopsStart "start:T-53", "an endpoint certificate has expired",
+        "the endpoint certificate of {subject} has expired, so the replicas cannot reconnect",
+        "create a new certificate on {subject}, import it on the other replicas, and then set it with ALTER ENDPOINT";
+    EndpointCertificateExpiring "endpoint-certificate-expiring" StaysProtected Warning "start:T-53", "an endpoint certificate expires soon",
+        "the endpoint certificate of {subject} expires within 30 days of the export, and then the replicas cannot reconnect",
+        "create a new certificate on {subject}, import it on the other replicas, and then set it with ALTER ENDPOINT";
+    ConnectMissing "connect-missing" StaysProtected StopsStart "start:T-52", "a replica may not connect to an endpoint",
+        "the service account of {node} lacks CONNECT on the endpoint of {subject}, so they cannot reconnect",
+        "on {subject}, give the service account of {node} a login, and GRANT CONNECT ON ENDPOINT to it";
+    PartnerLacksConnect "partner-lacks-connect" StaysProtected StopsStart "start:T-52", "a replica may not connect to its endpoint",
+        "the service account of {subject} lacks CONNECT on the endpoint of {node}, so they cannot reconnect",
+        "on {node}, give the service account of {subject} a login, and GRANT CONNECT ON ENDPOINT to it";
+    DnsFailed "dns-failed" ClientsConnect Warning "start:T-24", "its name is not registered in DNS",
+        "the name failed to register in DNS with {subject}, so clients may not find it after a failover",
+        "let the cluster's computer object update the DNS record, and run Update-ClusterNetworkNameResource";
+    KerberosFailed "kerberos-failed" ClientsConnect Warning "start:T-24", "its name failed in Kerberos",
+        "the name failed to update its computer object with {subject}, so Kerberos logons to it may fail",
+        "give the cluster's computer object full control of that of the name, and repair the name";
+    ListenerWithoutSpn "listener-without-spn" ClientsConnect Warning "ag:AG-80", "its listener has no SPN",
+        "the listener {subject} has no SPN although its instances have one, so clients fall back to NTLM",
+        "register an MSSQLSvc SPN with the full name and port of {subject} on the service account, with setspn -S";
 }
 
 impl FlawKind {
+    /// Returns whether the instance starts, but its replica then stays disconnected.
+    pub fn stops_reconnect(self) -> bool {
+        matches!(
+            self,
+            Self::EndpointStopped
+                | Self::EndpointCertificateExpired
+                | Self::ConnectMissing
+                | Self::PartnerLacksConnect
+        )
+    }
+
     pub fn stops_start(self) -> bool {
         self.info().effect == FlawEffect::StopsStart
     }

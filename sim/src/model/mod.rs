@@ -28,6 +28,8 @@ pub mod promise;
 pub mod rates;
 pub mod registry;
 mod releases;
+#[doc(hidden)]
+pub mod replica_health;
 pub mod resource;
 pub mod scenario;
 pub mod server_object;

@@ -12,6 +12,9 @@ pub struct Network {
     pub role: NetworkRole,
     /// The nodes that have an adapter in the network.
     pub nodes: NodeSet,
+    /// The nodes whose adapter has failed when a scenario starts.
+    #[doc(hidden)]
+    pub failed_adapters: NodeSet,
 }
 
 /// The `Role` of a cluster network: the traffic that it carries.

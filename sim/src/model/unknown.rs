@@ -12,6 +12,8 @@ pub struct ImportWarning {
     /// The file and line that it is about.
     pub source: String,
     pub text: String,
+    /// Whether what it leaves open could change a verdict on this cluster.
+    pub could_decide: bool,
 }
 
 /// A setting whose real value is unknown because it was not imported.

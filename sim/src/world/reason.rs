@@ -376,6 +376,7 @@ reasons! {
     NoOtherNodeUp ("no other node is Up to take its roles (error 5050)") &["wsfc:W-DRAIN-01"];
     DrainTargetNotUp ("the target of a drain must be another node that is Up") &["wsfc:W-DRAIN-01"];
     DrainInProgress ("the node is already being drained (error 5962)") &["wsfc:W-DRAIN-01"];
+    DatabaseWouldNotStart ("a database there is reverting, initializing or suspect, and would not start") &["ag:AG-51"];
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.

@@ -46,9 +46,25 @@ impl ClusterDescription {
                 dependencies.push(vec![subject.to_owned()]);
                 next.set_value(resource, Key::DependsOn, json!(dependencies));
             }
+            FlawKind::AdapterFailed => {
+                remove_item(&mut next.table_mut(Kind::Network, subject)[Key::FailedAdapters], node);
+            }
+            FlawKind::EndpointStopped => next.set_on_instance(subject, Key::EndpointStopped, &json!(false)),
+            FlawKind::EndpointCertificateExpired => {
+                next.set_on_instance(subject, Key::EndpointCertificate, &json!("valid"));
+            }
             _ => return None,
         }
         Some(next)
+    }
+
+    /// Sets a key for the replicas of all groups on an instance, which share its endpoint.
+    fn set_on_instance(&mut self, server: &str, key: Key, value: &Json) {
+        for table in list_items_mut(&mut self.table_mut(Kind::Estate, "")[Key::Replicas]) {
+            if same_name(text_or_empty(&table[Key::ReplicaServerName]), server) {
+                table[key] = value.clone();
+            }
+        }
     }
 
     fn service_table(&mut self, node: &str, service: &str) -> &mut Json {

@@ -113,7 +113,7 @@ pub struct EstateDocument {
     /// 1 if the estate rests on the answers and defaults of `callboard new`. Results then say so, and an
     /// import replaces them. Default 0.
     pub from_answers: Field<super::values::Flag>,
-    /// The warnings of `callboard import`. While there is one, `report` does not say that nothing needs fixing.
+    /// The warnings of `callboard import`. While one could decide, `report` does not say that nothing needs fixing.
     pub import_warning: Vec<Located<ImportWarningDocument>>,
 }
 
@@ -125,6 +125,8 @@ pub struct ImportWarningDocument {
     pub source: Field<String>,
     /// The text of the warning. Default: none.
     pub text: Field<String>,
+    /// 0 if no verdict on this cluster needs what was not read. It is then listed as not checked. Default 1.
+    pub could_decide: Field<super::values::Flag>,
 }
 
 /// A validation warning that you know and accept.

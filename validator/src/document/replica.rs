@@ -1,6 +1,7 @@
 //! The keys of `[[replica]]`, `[[server-object]]` and `[[direct-client]]` in an estate file. The doc comments
 //! become the descriptions in the JSON Schema.
 
+use callboard_sim::model::replica_health::UnusableState;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -105,6 +106,56 @@ pub struct ReplicaDocument {
     pub trace_flag_1448: Field<Flag>,
     /// The server collation. `import` states it only where the replicas differ. Default: the same on all.
     pub collation: Field<String>,
+    /// The facts that were read on this instance, so that the lack of a fault is a measurement: any of
+    /// "setting", "redo", "permission", "endpoint", "connect", "health" and "transaction". Default: none.
+    pub checked: Vec<Located<String>>,
+    /// Whether the login of SYSTEM is "missing" or "disabled". It explains an empty `granted-to-system`, which
+    /// is then the default. Default: neither.
+    pub system_login: Field<String>,
+    /// The databases that are REVERTING here. With any, a secondary is "NOT SYNCHRONIZING", and no target even
+    /// of a forced failover. Default: none.
+    pub reverting_databases: Vec<Located<String>>,
+    /// The databases that are INITIALIZING here, with the effect of `reverting-databases`. Default: none.
+    pub initializing_databases: Vec<Located<String>>,
+    /// The databases that are SUSPECT, RECOVERY_PENDING or in EMERGENCY mode here, with the effect of
+    /// `reverting-databases`. Default: none.
+    pub suspect_databases: Vec<Located<String>>,
+    /// The databases of this instance that are in no group. A plan cannot seed one of the same name. Default:
+    /// none.
+    pub other_databases: Vec<Located<String>>,
+    /// Why data movement is suspended: "SUSPEND_FROM_USER", "SUSPEND_FROM_PARTNER", "SUSPEND_FROM_REDO" or
+    /// another value of `suspend_reason_desc`. Default: not read.
+    pub suspend_reason: Field<String>,
+    /// The last connection error of a disconnected replica. Default: not read.
+    pub connect_error: Field<String>,
+    /// The log that has not been sent to this replica, in KB. Default: not read.
+    pub send_queue: Field<u32>,
+    /// Why the primary keeps the log of its databases: "LOG_BACKUP", "AVAILABILITY_REPLICA",
+    /// "ACTIVE_TRANSACTION", "REPLICATION" or other values of `log_reuse_wait_desc`. Alone it is no fault.
+    /// Default: not read.
+    pub log_reuse_waits: Vec<Located<String>>,
+    /// The databases of the primary in which a transaction had been open for 10 minutes or more (assumed
+    /// limit). Default: none.
+    pub long_transactions: Vec<Located<String>>,
+    /// 1 if the database mirroring endpoint is not started. Default 0.
+    pub endpoint_stopped: Field<Flag>,
+    /// The certificate of the endpoint when it was read: "valid", "expiring" within 30 days (assumed limit), or
+    /// "expired". Default: it uses none.
+    pub endpoint_certificate: Field<String>,
+    /// The replicas whose service accounts lack CONNECT on the endpoint of this one. Default: none.
+    pub lacks_connect: Vec<Located<String>>,
+}
+
+impl ReplicaDocument {
+    /// Iterates over the databases that would not start here.
+    pub(crate) fn unusable_databases(&self) -> impl Iterator<Item = (&Located<String>, UnusableState)> {
+        let lists = [
+            (&self.suspect_databases, UnusableState::Suspect),
+            (&self.reverting_databases, UnusableState::Reverting),
+            (&self.initializing_databases, UnusableState::Initializing),
+        ];
+        lists.into_iter().flat_map(|(names, state)| names.iter().map(move |name| (name, state)))
+    }
 }
 
 /// An object of a SQL Server instance that is not the same on all replicas of an availability group.

@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::{AvailabilityMode, SynchronizationState};
+use callboard_sim::model::replica_health::UnusableState;
 
 use super::inventory::{Fact, FactValue};
 use super::keys::parse_number;
-use super::record::{ExportRecord, lowercase_alphanumerics};
+use super::record::{ExportRecord, PropertyValue, lowercase_alphanumerics};
 use super::replicas::parse_keyword;
 use crate::words::names::folded;
 
@@ -50,6 +51,8 @@ pub(super) struct ReplicaHealth<'a> {
     troubles: BTreeMap<String, (Trouble, &'a str, &'a str)>,
     /// The place that says that the replica is not connected.
     disconnected_at: Option<&'a str>,
+    /// The databases that would not start.
+    unusable: BTreeSet<(UnusableState, &'a str)>,
 }
 
 fn flag(record: &ExportRecord, columns: &[&str]) -> Option<bool> {
@@ -75,6 +78,19 @@ fn state_by_readiness(record: &ExportRecord) -> Option<SynchronizationState> {
         (_, true) => Some(SynchronizationState::Synchronized),
         (_, false) => Some(SynchronizationState::Synchronizing),
     }
+}
+
+/// Returns the state of a replica whose group has no database yet, so that nothing can be behind.
+fn state_without_databases(replica: &ReplicaRows<'_>, record: &ExportRecord) -> Option<SynchronizationState> {
+    let is_empty = record.get("databasename").is_some_and(|cell| *cell != PropertyValue::Unreadable)
+        && record.sql_value(&["databasename"]).is_none();
+    if !is_empty || !replica.is_from_primary || replica.is_partial {
+        return None;
+    }
+    Some(match parse_keyword(record.sql_value(&["availabilitymodedesc"])?, AvailabilityMode::NAMED)?.1 {
+        AvailabilityMode::SynchronousCommit => SynchronizationState::Synchronized,
+        AvailabilityMode::AsynchronousCommit => SynchronizationState::Synchronizing,
+    })
 }
 
 impl<'a> ReplicaHealth<'a> {
@@ -104,6 +120,9 @@ impl<'a> ReplicaHealth<'a> {
         database: Option<&'a str>,
     ) -> Option<SynchronizationState> {
         let reported = reported_state(record);
+        let words = ["databasestatedesc", "synchronizationstatedesc", "synchronizationstate"]
+            .map(|column| record.sql_value(&[column]));
+        self.unusable.extend(words.into_iter().flatten().find_map(UnusableState::named).zip(database));
         let is_joined = flag(record, &["isdatabasejoined", "isjoined"]);
         let has_no_state = replica.is_from_primary
             && database.is_some()
@@ -120,7 +139,9 @@ impl<'a> ReplicaHealth<'a> {
         };
         let trouble = trouble.zip(database).map(|(trouble, database)| self.note(trouble, database, at));
         if replica.is_primary {
-            return reported.or_else(|| state_by_readiness(record));
+            return reported
+                .or_else(|| state_by_readiness(record))
+                .or_else(|| state_without_databases(replica, record));
         }
         let connection = record.sql_value(&["connectedstatedesc", "connectionstate"]);
         let is_disconnected = connection.is_some_and(|state| state.eq_ignore_ascii_case("disconnected"));
@@ -128,7 +149,7 @@ impl<'a> ReplicaHealth<'a> {
         if trouble.is_some() || is_disconnected || has_no_state {
             return Some(SynchronizationState::NotSynchronizing);
         }
-        reported.max(state_by_readiness(record))
+        reported.max(state_by_readiness(record)).or_else(|| state_without_databases(replica, record))
     }
 
     fn note(&mut self, trouble: Trouble, database: &'a str, at: &'a str) {
@@ -155,6 +176,18 @@ impl<'a> ReplicaHealth<'a> {
             fact(self.databases_with(&[Trouble::NotJoined, Trouble::Missing]), place),
         );
         facts.insert("suspended-databases", fact(self.databases_with(&[Trouble::Suspended]), place));
+        for state in UnusableState::ALL {
+            let names: Vec<String> = self
+                .unusable
+                .iter()
+                .filter(|(own, _)| *own == state)
+                .map(|(_, name)| (*name).to_owned())
+                .collect();
+            facts.insert(
+                state.key(),
+                fact(if names.is_empty() { FactValue::LeftOut } else { FactValue::List(names) }, place),
+            );
+        }
         let replica = format!("replica `{replica}` of `{group}`");
         if let Some(at) = self.disconnected_at {
             let [.., key] = WARNING_PROPERTIES;

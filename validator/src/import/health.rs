@@ -1,5 +1,4 @@
-//! Reports the states that were unhealthy at export time. An estate can't record most of them, so simulations
-//! start healthier.
+//! Reports the states that were unhealthy at export time. One that has no key in an estate becomes an import warning.
 
 use std::collections::BTreeSet;
 
@@ -33,6 +32,7 @@ fn roles_with_failed_resource(inventory: &Inventory) -> BTreeSet<String> {
 
 /// Whether the generated estate records an object's unhealthy state, or a failed resource that explains it.
 fn estate_records_unhealthy_state(
+    inventory: &Inventory,
     explained_roles: &BTreeSet<String>,
     object: &InventoryObject,
     key: &str,
@@ -40,6 +40,11 @@ fn estate_records_unhealthy_state(
 ) -> bool {
     match (object.kind, key, state) {
         (ObjectKind::Node, "State", "Down" | "Paused") => true,
+        (ObjectKind::Interface, ..) => has_adapter_failed(inventory, object.parent_name(), object.name()),
+        (ObjectKind::Network, ..) => inventory
+            .objects_of_kind(ObjectKind::Node)
+            .iter()
+            .any(|node| has_adapter_failed(inventory, node.name(), object.name())),
         (ObjectKind::Resource, _, "Failed") => object.has_fact("group") || object.is_shared_volume(),
         (ObjectKind::Group, _, "Failed") => explained_roles.contains(&folded(object.name())),
         _ => false,
@@ -60,16 +65,18 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
                     &object.facts[key].at,
                     format!("{noun} `{}` is {state_text}", object.names.join("` in `")),
                 );
-                if reason.is_none() && estate_records_unhealthy_state(&explained_roles, object, key, state) {
+                if reason.is_none()
+                    && estate_records_unhealthy_state(inventory, &explained_roles, object, key, state)
+                {
                     notes.findings_also_in_estate.extend(notes.findings.last().cloned());
                 }
             }
         }
     }
     for node in inventory.objects_of_kind(ObjectKind::Node) {
-        if node.list_fact("RestartPending").is_some_and(|reasons| !reasons.is_empty()) {
+        if awaits_restart(node) {
             notes.nodes_awaiting_restart.push(node.name().to_owned());
-            notes.push_finding(
+            notes.push_stated_fault(
                 &node.facts["RestartPending"].at,
                 format!("node `{}` waits for a restart", node.name()),
             );
@@ -84,7 +91,7 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
     for agent in
         inventory.objects_of_kind(ObjectKind::Service).into_iter().filter(|one| is_stopped_agent(one))
     {
-        notes.push_finding(
+        notes.push_stated_fault(
             &agent.facts["State"].at,
             format!(
                 "SQL Server Agent is stopped on `{}`, so no job runs there, not even a backup",
@@ -96,9 +103,25 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
 }
 
 /// The estate shows an Agent that is not set to start by itself, and the cluster starts that of its instances.
-fn is_stopped_agent(service: &InventoryObject) -> bool {
+pub(super) fn is_stopped_agent(service: &InventoryObject) -> bool {
     let name = folded(service.name());
     (name == "sqlserveragent" || name.starts_with("sqlagent$"))
         && service.text_fact("start-type") == Some("Automatic")
         && service.text_fact("State").is_some_and(|state| state.eq_ignore_ascii_case("Stopped"))
+}
+
+pub(super) fn awaits_restart(node: &InventoryObject) -> bool {
+    node.list_fact("RestartPending").is_some_and(|reasons| !reasons.is_empty())
+}
+
+/// Returns whether a node that runs cannot use a network. An Unreachable adapter may still reach clients, so it counts
+/// only in a network without any.
+pub(super) fn has_adapter_failed(inventory: &Inventory, node: &str, network: &str) -> bool {
+    let state_of = |kind, names: &[&str]| inventory.get(kind, names)?.text_fact("State");
+    let Some(state) = state_of(ObjectKind::Interface, &[node, network]) else { return false };
+    let role = inventory.get(ObjectKind::Network, &[network]).and_then(|one| one.number_fact("role"));
+    let is_cut = state == "Failed"
+        || state == "Unreachable" && matches!(role, Some(0 | 1))
+        || state_of(ObjectKind::Network, &[network]) == Some("Down");
+    is_cut && state_of(ObjectKind::Node, &[node]) != Some("Down")
 }

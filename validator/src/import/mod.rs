@@ -7,6 +7,7 @@ mod answers;
 mod archive;
 mod chain;
 mod clusters;
+mod collector_parts;
 mod databases;
 mod estate;
 mod failovers;
@@ -47,6 +48,8 @@ pub use archive::{has_zip_signature, visit_archived_files};
 #[doc(hidden)]
 pub use chain::{ChainQuestion, shows_missing_login_mapping};
 pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
+#[doc(hidden)]
+pub use collector_parts::{COLLECTOR_PARTS, CollectorPart, Relevance};
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
@@ -285,6 +288,8 @@ fn import_cluster(
     last.require_same_cluster(&inventory, read_output_file).map_err(ImportError::Refused)?;
     last.add_previous_facts(&mut inventory, &mut notes);
     last.warnings = warnings::carry_over(std::mem::take(&mut last.warnings), &exports, &mut notes);
+    let unread = last.warnings.iter().filter_map(|warning| warning.unread_part.as_ref());
+    notes.harmless_gaps.extend(collector_parts::harmless(unread, &inventory));
     health::report_unhealthy_states(&inventory, &mut notes);
     replica_states::complete(&mut inventory, &mut notes);
     last.listings.extend(new_listings);

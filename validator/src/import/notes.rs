@@ -29,6 +29,9 @@ pub struct Notes {
     pub not_understood: Vec<Note>,
     /// The nodes that wait for a restart.
     pub nodes_awaiting_restart: Vec<String>,
+    /// The texts of the findings about something unread that no verdict on this cluster needs.
+    #[doc(hidden)]
+    pub harmless_gaps: BTreeSet<String>,
 }
 
 impl Notes {
@@ -41,6 +44,12 @@ impl Notes {
         if self.findings.iter().all(|known| known.text != text) {
             self.push_finding(place, text);
         }
+    }
+
+    /// Names a fault that has a key in the estate, and so is no import warning.
+    pub(super) fn push_stated_fault(&mut self, place: &str, text: String) {
+        self.push_finding(place, text);
+        self.findings_also_in_estate.extend(self.findings.last().cloned());
     }
 
     pub(super) fn push_remark(&mut self, text: String) {

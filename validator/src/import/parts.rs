@@ -213,6 +213,7 @@ fn without_rows(export: &ParsedExport) -> ParsedExport {
         unreadable_row_lines: Vec::new(),
         truncated_listing: export.truncated_listing,
         has_failed_query: false,
+        unread_parts: export.unread_parts.clone(),
         other_nodes: Vec::new(),
     }
 }

@@ -356,6 +356,8 @@ pub(super) struct ParsedExport {
     pub(super) has_failed_query: bool,
     /// The settings that `collect.ps1 -All` has read from other nodes, each as if it were a file of its own.
     pub(super) other_nodes: Vec<ParsedExport>,
+    /// The parts of the collector that failed. Each has a finding too.
+    pub(super) unread_parts: Vec<super::collector_parts::UnreadPart>,
 }
 
 impl ParsedExport {

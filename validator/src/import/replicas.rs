@@ -3,6 +3,7 @@
 //! A row is one database of one replica. The primary sees the state of every replica, a secondary only its
 //! own.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, SynchronizationState};
@@ -94,6 +95,7 @@ struct InstanceQueryResult<'a> {
     seen_replica_databases: BTreeSet<(String, String)>,
     /// Whether the file has lost rows.
     is_partial: bool,
+    export_time: Option<jiff::Timestamp>,
 }
 
 /// Parses a keyword in its T-SQL or PowerShell spelling.
@@ -267,7 +269,19 @@ pub(super) fn add_availability_groups(
         if !views.iter().all(InstanceQueryResult::is_scripted) {
             views.retain(|view| !view.is_scripted());
         }
-        views.sort_by_key(|view| view.primary_rows().is_none());
+        // The content breaks a tie, so that the names of the files decide nothing.
+        views.sort_by_cached_key(|view| {
+            let modes: Vec<_> = view
+                .rows_by_replica
+                .values()
+                .map(|rows| (!rows[0].is_primary(), rows[0].availability_and_failover_mode()))
+                .collect();
+            (
+                view.primary_rows().is_none(),
+                Reverse(view.export_time),
+                (!view.is_scripted()).then_some((Reverse(modes.len()), modes)),
+            )
+        });
         if !views.is_empty() {
             let name = views[0].availability_group;
             if !has_cluster && views.iter().all(|view| !view.is_scripted() && view.kind(&kinds).is_none()) {
@@ -331,6 +345,7 @@ fn results_by_availability_group<'a>(
                     rows_by_replica: BTreeMap::new(),
                     seen_replica_databases: BTreeSet::new(),
                     is_partial: export.has_lost_rows(),
+                    export_time: export.export_time,
                 });
             }
             let view = views.last_mut().expect("the first row of a file begins a view");

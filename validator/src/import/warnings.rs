@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use super::collector_parts::UnreadPart;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport};
 use super::results;
@@ -22,6 +23,9 @@ pub(super) struct FileWarning {
     text: String,
     /// The warning holds until another import has covered all of this, or has read its file again.
     scope: Scope,
+    /// The part of the collector that it is about. Whether that matters can change with each import.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) unread_part: Option<UnreadPart>,
 }
 
 impl Scope {
@@ -57,7 +61,10 @@ pub(super) fn carry_over(
         let is_covered = scope.kinds.is_empty() && scope.servers.is_empty();
         !is_covered && !scopes.contains_key(file_of(place))
     });
+    let unread: BTreeMap<String, &UnreadPart> =
+        exports.iter().flat_map(|export| &export.unread_parts).map(|part| (part.to_string(), part)).collect();
     let new = notes.findings.iter().map(|note| FileWarning {
+        unread_part: unread.get(&note.text).copied().cloned(),
         place: note.place.clone(),
         text: note.text.clone(),
         scope: scopes.get(file_of(&note.place)).cloned().unwrap_or_default(),

@@ -15,6 +15,7 @@ use super::registry::InternedRegistry;
 use super::rows::default_duration;
 use super::{Lowering, indexes_in_id_order};
 use crate::document::keys::Key;
+use crate::reader::names::report_unknown_name;
 use crate::survey::paths::canonical;
 use crate::survey::witness::{ShareServer, unc_server_name};
 use crate::survey::{ResourceType, same_name};
@@ -166,7 +167,21 @@ impl Lowering<'_, '_> {
             let facts = &self.survey.networks[index];
             let stated = self.survey.document.network.get(index);
             let written = stated.map(|network| network.value.role.clone()).unwrap_or_default();
+            let mut failed_adapters = NodeSet::EMPTY;
+            for name in stated.iter().flat_map(|network| &network.value.failed_adapters) {
+                match self.survey.node(&name.value).filter(|node| facts.nodes.contains(node)) {
+                    Some(node) => {
+                        failed_adapters.insert(self.ids.nodes[node]);
+                    }
+                    None => {
+                        let members =
+                            facts.nodes.iter().map(|node| self.survey.nodes[*node].name.value.as_str());
+                        report_unknown_name(self.reader, "node of this network", name.as_ref(), members);
+                    }
+                }
+            }
             networks.push(Network {
+                failed_adapters,
                 name: facts.name.value.clone(),
                 role: self.variant_or_default(Key::NetworkRole, &written, &NETWORK_ROLES),
                 nodes: facts.nodes.iter().map(|node| self.ids.nodes[*node]).collect(),
@@ -229,7 +244,7 @@ impl Lowering<'_, '_> {
         let written = self.survey.document.quorum.quorum_resource.located()?;
         let Some(resource) = self.survey.resource(written.value) else {
             let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
-            crate::reader::names::report_unknown_name(self.reader, "resource", written, names);
+            report_unknown_name(self.reader, "resource", written, names);
             return None;
         };
         let kind = match self.survey.resources[resource].kind {

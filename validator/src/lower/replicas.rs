@@ -3,12 +3,14 @@
 use callboard_sim::model::availability_group::{AvailabilityGroup, Listener, Replica, ReplicaInstance};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
+use callboard_sim::model::replica_health::{LoginFault, ReplicaCheck, ReplicaHealth};
 use callboard_sim::model::resource::SqlHealth;
 use callboard_sim::model::server_object::{DirectClient, ServerObject};
 use callboard_sim::model::time::Millis;
 
 use super::Lowering;
 use crate::document::keys::{Key, ValueType};
+use crate::document::replica::ReplicaDocument;
 use crate::source::Located;
 use crate::survey::ResourceType;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts, parse_sql_keyword};
@@ -207,6 +209,28 @@ impl Lowering<'_, '_> {
             suspended_databases: names(&document.suspended_databases),
             readers: names(&document.readers),
             read_at: document.read_at.text().map(str::to_owned),
+            health: self.lower_replica_health(document),
+        }
+    }
+
+    fn lower_replica_health(&mut self, document: &ReplicaDocument) -> ReplicaHealth {
+        self.check_keyword(Key::EndpointCertificate, &document.endpoint_certificate);
+        let checked = document.checked.iter().map(|word| Field::of(word.clone()));
+        ReplicaHealth {
+            checked: checked
+                .filter_map(|word| parse_sql_keyword(self.reader, &word, ReplicaCheck::NAMED))
+                .collect(),
+            unusable_databases: document
+                .unusable_databases()
+                .map(|(name, state)| (name.value.clone(), state))
+                .collect(),
+            other_databases: names(&document.other_databases),
+            system_login: parse_sql_keyword(self.reader, &document.system_login, LoginFault::NAMED),
+            is_endpoint_stopped: self.is_flag_key_enabled(Key::EndpointStopped, &document.endpoint_stopped),
+            suspend_reason: document.suspend_reason.text().map(str::to_owned),
+            connect_error: document.connect_error.text().map(str::to_owned),
+            send_queue: document.send_queue.value().copied(),
+            log_reuse_waits: names(&document.log_reuse_waits),
         }
     }
 }

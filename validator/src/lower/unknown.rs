@@ -31,6 +31,7 @@ impl Lowering<'_, '_> {
         let warnings = self.survey.document.import_warning.iter().map(|table| ImportWarning {
             source: table.value.source.text().unwrap_or_default().to_owned(),
             text: table.value.text.text().unwrap_or_default().to_owned(),
+            could_decide: table.value.could_decide.value().is_none_or(|flag| flag.0),
         });
         warnings.collect()
     }

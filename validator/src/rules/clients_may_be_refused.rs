@@ -28,6 +28,9 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             FlawKind::ComputerObjectDeleted
                 | FlawKind::ComputerObjectDisabled
                 | FlawKind::CertificateExpired
+                | FlawKind::DnsFailed
+                | FlawKind::KerberosFailed
+                | FlawKind::ListenerWithoutSpn
                 | FlawKind::CertificateNotFound
                 | FlawKind::OtherAccount
         )

@@ -3,6 +3,8 @@
 #[macro_use]
 pub mod rule;
 
+mod adapter_failed;
+mod agent_stopped;
 mod ambiguous_name;
 mod another_second_hop;
 mod backups_end_at_failover;
@@ -21,6 +23,7 @@ mod configurations_differ;
 mod database_disk_may_be_absent;
 mod database_disk_not_required;
 mod database_settings_stay_behind;
+mod database_suspect;
 mod deprecated_service;
 mod disk_not_required;
 mod disks_outside_the_role;
@@ -31,6 +34,7 @@ mod duplicate_drive_letter;
 mod duplicate_netbios_name;
 mod duplicate_probe_port;
 mod duplicate_spn;
+mod endpoint_certificate_expiring;
 mod failback_without_sense;
 mod failed_expectation;
 mod failover_budget_below_drill;
@@ -48,7 +52,9 @@ mod lapsed_acknowledgement;
 mod later_release;
 mod lease_outlasts_heartbeats;
 mod local_account;
+mod log_not_backed_up;
 mod long_computer_name;
+mod long_transaction;
 mod missing_key;
 mod misspelt_checkpoint_key;
 mod mixed_releases;
@@ -88,10 +94,12 @@ mod registry_export_syntax;
 mod rejected_replica;
 mod remote_client_without_dcom;
 mod replica_accounts_differ;
+mod replica_cannot_reconnect;
 mod replica_cannot_restart;
 mod replica_not_started_at_boot;
 mod required_provider_missing;
 mod resource_not_online;
+mod restart_pending;
 mod retry_before_restart_period;
 mod role_without_usable_address;
 mod routing_ends_at_failover;
@@ -246,6 +254,14 @@ pub static RULES: &[&Rule] = &[
     &backups_end_at_failover::RULE,
     &database_settings_stay_behind::RULE,
     &cluster_holds_unused_disks::RULE,
+    &adapter_failed::RULE,
+    &restart_pending::RULE,
+    &agent_stopped::RULE,
+    &log_not_backed_up::RULE,
+    &replica_cannot_reconnect::RULE,
+    &endpoint_certificate_expiring::RULE,
+    &database_suspect::RULE,
+    &long_transaction::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,

@@ -21,6 +21,6 @@ pub(super) static RULE: Rule = rule! {
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {
     report_flaws(survey, findings, "would lose a replica at the next restart", |kind, of| {
-        kind.stops_start() && of == ResourceType::AvailabilityGroup
+        kind.stops_start() && !kind.stops_reconnect() && of == ResourceType::AvailabilityGroup
     });
 }

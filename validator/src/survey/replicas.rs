@@ -4,6 +4,7 @@ use callboard_sim::model::availability_group::{
     AvailabilityMode, BackupPreference, FailoverMode, PrimaryConnections, ReplicaModes, SecondaryConnections,
     SynchronizationState, SystemPermission,
 };
+use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::service::engine_service_name;
 use callboard_sim::model::version::SqlVersion;
@@ -243,11 +244,12 @@ impl Survey {
         let availability = parse_sql_keyword(reader, &document.availability_mode, AvailabilityMode::NAMED);
         let failover = parse_sql_keyword(reader, &document.failover_mode, FailoverMode::NAMED);
         let stated = parse_sql_keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
-        let stated = if document.missing_databases.is_empty() {
-            stated
-        } else {
-            Some(SynchronizationState::NotSynchronizing)
-        };
+        let stated =
+            if document.missing_databases.is_empty() && document.unusable_databases().next().is_none() {
+                stated
+            } else {
+                Some(SynchronizationState::NotSynchronizing)
+            };
         let modes = ReplicaModes { availability_mode: availability?, failover_mode: failover? };
         let default_state = match modes.is_synchronous() {
             true => SynchronizationState::Synchronized,
@@ -441,7 +443,13 @@ fn find_missing_permissions(
     document: &ReplicaDocument,
     reader: &mut Reader<'_>,
 ) -> Option<Vec<SystemPermission>> {
-    let written = document.granted_to_system.value()?.iter();
+    let is_checked =
+        document.checked.iter().any(|word| same_name(&word.value, ReplicaCheck::Permissions.name()));
+    let written = match document.granted_to_system.value() {
+        Some(written) => written.iter(),
+        None if document.system_login.value().is_some() => [].iter(),
+        None => return is_checked.then(Vec::new),
+    };
     let granted: Vec<SystemPermission> = written
         .filter_map(|one| parse_sql_keyword(reader, &Field::of(one.clone()), SystemPermission::NAMED))
         .collect();

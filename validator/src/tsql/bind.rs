@@ -121,6 +121,7 @@ impl Binder<'_> {
                     table
                 }
             },
+            Rows::Applied(query) => return self.query(query),
             Rows::Query(query) => {
                 // A derived table does not see the tables beside it.
                 let beside = self.scopes.pop();

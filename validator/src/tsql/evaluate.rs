@@ -123,12 +123,23 @@ impl Evaluator<'_> {
     }
 
     fn select(&self, select: &Select, outer: Option<&Scope<'_>>) -> Evaluated<Vec<Row>> {
-        let tables = select.sources.iter().map(|source| match &source.rows {
-            Rows::Table(table) => Ok(Cow::Borrowed(&table.rows[..])),
-            Rows::Query(query) => self.query(query, outer).map(Cow::Owned),
-            Rows::View(_) => unreachable!("binding replaces each view by its rows"),
-        });
-        let tables: Vec<Cow<'_, [Row]>> = tables.collect::<Evaluated<_>>()?;
+        let mut tables: Vec<Cow<'_, [Row]>> = Vec::new();
+        for source in &select.sources {
+            let table = match &source.rows {
+                Rows::Table(table) => Cow::Borrowed(&table.rows[..]),
+                Rows::Query(query) => Cow::Owned(self.query(query, outer)?),
+                Rows::Applied(query) => {
+                    let [only] = &tables[0][..] else {
+                        return Err(ServerError::not_simulated("CROSS APPLY to other than one row"));
+                    };
+                    Cow::Owned(
+                        self.query(query, Some(&Scope { row: &[only.as_slice()], group: &[], outer }))?,
+                    )
+                }
+                Rows::View(_) => unreachable!("binding replaces each view by its rows"),
+            };
+            tables.push(table);
+        }
         let mut joined = vec![Vec::new()];
         for (source, table) in select.sources.iter().zip(&tables) {
             joined = self.join(joined, source, table, outer)?;

@@ -123,6 +123,8 @@ pub(super) struct Source {
 pub(super) enum Rows {
     View(String),
     Query(Query),
+    /// The subquery of `CROSS APPLY`, which sees the first table.
+    Applied(Query),
     /// A view after binding.
     Table(Arc<Table>),
 }

@@ -2,6 +2,7 @@
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::Gap;
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawEffect, FlawKind};
@@ -106,6 +107,7 @@ fn for_unfit_target(estate: &Estate, target: &UnfitTarget) -> Vec<Edit> {
             });
             barred.map(|id| Edit::AllowOwner(id, target.node)).collect()
         }
+        Obstacle::Objection(Objection::Flaw(..)) => for_flaws(estate, target.role),
         Obstacle::InstanceDisabled(service) => vec![Edit::StartType(target.node, service.clone(), "Manual")],
         Obstacle::ResourceFails(_) => for_target(estate, target.role, target.node).unwrap_or_default(),
         Obstacle::Replica(_, Unfitness::NoListenerAddress)
@@ -161,7 +163,11 @@ fn for_policy(estate: &Estate, role: GroupId, cause: Option<&OfflineCause>) -> V
 fn for_flaws(estate: &Estate, role: GroupId) -> Vec<Edit> {
     let fix = |(resource, flaw): (ResourceId, &Flaw)| match flaw.kind {
         FlawKind::ServiceDisabled => Some(Edit::StartType(flaw.node, flaw.subject.clone(), "Manual")),
-        FlawKind::NodeNotRead | FlawKind::NeedUnknown | FlawKind::NewerVersion => None,
+        FlawKind::NodeNotRead
+        | FlawKind::NeedUnknown
+        | FlawKind::NewerVersion
+        | FlawKind::ConnectMissing
+        | FlawKind::PartnerLacksConnect => None,
         kind => (kind.info().effect != FlawEffect::Warning).then(|| Edit::FixFlaw(resource, flaw.clone())),
     };
     estate.flaws_of(role).filter_map(fix).collect()

@@ -9,6 +9,7 @@ use callboard_sim::impact::Gap;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::server_object::{Cost, ServerObjectKind};
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Defect, Obstacle};
 use callboard_sim::verdict::{HarmedObject, OfflineCause, ResourceFailure};
@@ -196,6 +197,8 @@ pub(crate) struct Evidence {
     has_states: bool,
     has_failovers: bool,
     has_objects: bool,
+    /// The keys of the causes whose own facts were not read.
+    unmeasured: BTreeSet<String>,
 }
 
 impl Evidence {
@@ -218,12 +221,16 @@ impl Evidence {
             }
         }
         let runs = !diagnosis.defects.contains(&Defect::NoQuorum);
+        // What an import could not read may be just what showed a cause.
+        let is_whole = estate.import_warnings.iter().all(|warning| !warning.could_decide);
         Evidence {
             differences,
+            unmeasured: unmeasured_keys(estate),
             has_states: runs
                 && diagnosis.unread_states.is_empty()
                 && estate.replicas.iter().all(|replica| !replica.synchronization_state_is_unknown),
             has_failovers: runs
+                && is_whole
                 && diagnosis.promises.open.is_empty()
                 && diagnosis.losses.iter().all(|loss| loss.doubt.is_none()),
             has_objects: true,
@@ -231,7 +238,9 @@ impl Evidence {
     }
 
     pub(crate) fn rules_out(&self, key: &str, was_broken_now: bool) -> bool {
-        if key.starts_with(GAP_RULE) {
+        if self.unmeasured.contains(key) {
+            false
+        } else if key.starts_with(GAP_RULE) {
             self.has_objects && !self.differences.contains(key)
         } else if was_broken_now {
             self.has_states
@@ -239,4 +248,30 @@ impl Evidence {
             self.has_failovers
         }
     }
+}
+
+fn unmeasured_keys(estate: &Estate) -> BTreeSet<String> {
+    let mut keys = BTreeSet::new();
+    for (id, replica) in estate.replicas.pairs() {
+        let group = &estate.resources[replica.availability_group];
+        let is_secondary = estate
+            .availability_group(replica.availability_group)
+            .is_some_and(|one| one.initial_primary != id);
+        if is_secondary && !replica.has_measured_lag() {
+            keys.extend(keys_of_defect(estate, &Defect::ReplicaFarBehind(id)));
+        }
+        if replica.is_unchecked(ReplicaCheck::Redo) {
+            keys.extend(keys_of_defect(estate, &Defect::LongRedo(id)));
+        }
+        let rules = [
+            ("CLU043", replica.is_unchecked(ReplicaCheck::Permissions)),
+            ("CLU076", replica.log_backups.is_none()),
+            ("CLU077", replica.is_unchecked(ReplicaCheck::Endpoint)),
+            ("CLU079", replica.is_unchecked(ReplicaCheck::DatabaseStates)),
+        ];
+        keys.extend(
+            rules.iter().filter(|(_, is_unread)| *is_unread).map(|(code, _)| key(code, &[&group.name])),
+        );
+    }
+    keys
 }

@@ -6,6 +6,7 @@ use callboard_sim::impact::Gap;
 use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::object::Object;
+use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::server_object::{Cost, ServerObjectKind};
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::{SettingInfluence, list_unknown_settings};
@@ -21,6 +22,8 @@ pub(crate) enum ReplicaFact {
     Objects(ServerObjectKind),
     LogBackups,
     Account,
+    Lag,
+    Check(ReplicaCheck),
 }
 
 /// The needed objects that one replica lacks.
@@ -76,6 +79,17 @@ fn known_facts(replica: &Replica) -> BTreeSet<ReplicaFact> {
     facts
 }
 
+/// Returns the facts of a replica that its twin in the other estate lacks.
+fn lost_facts(replica: &Replica, twin: &Replica) -> BTreeSet<ReplicaFact> {
+    let mut lost = &known_facts(replica) - &known_facts(twin);
+    let unchecked = replica.health.checked.iter().copied().filter(|check| twin.is_unchecked(*check));
+    lost.extend(unchecked.map(ReplicaFact::Check));
+    if replica.estimated_data_loss.is_some_and(|lag| lag.0 > 0) && !twin.has_measured_lag() {
+        lost.insert(ReplicaFact::Lag);
+    }
+    lost
+}
+
 impl Exclusive {
     pub(crate) fn to(estate: &Estate, other: &Estate) -> Exclusive {
         let unknown: BTreeSet<_> = estate.unknown.iter().map(|fact| identify(estate, *fact)).collect();
@@ -107,7 +121,7 @@ impl Exclusive {
             };
             for replica in group.replicas.iter().map(|id| &estate.replicas[*id]) {
                 let lost = match twin_of(replica) {
-                    Some(twin) => &known_facts(replica) - &known_facts(&other.replicas[twin]),
+                    Some(twin) => lost_facts(replica, &other.replicas[twin]),
                     None if lacks_replicas => known_facts(replica),
                     None => continue,
                 };

@@ -24,6 +24,10 @@ pub(super) fn describe(estate: &Estate, defect: &Defect, problem: &mut ProblemV1
         return;
     }
     problem.fix = vec![advise(estate, defect)];
+    if let Some(cause) = super::replica_causes::find(estate, defect) {
+        problem.cause = Some(cause.clause);
+        problem.fix = vec![cause.fix];
+    }
     problem.command = match defect {
         Defect::Offline(..) => Some("Get-ClusterLog -TimeSpan 60".to_owned()),
         Defect::NodePaused(_) => Some("Resume-ClusterNode".to_owned()),

@@ -6,6 +6,7 @@ mod doubts;
 mod mistakes;
 mod other_side;
 mod remedies;
+mod replica_causes;
 mod run;
 mod statements;
 
@@ -63,6 +64,9 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
     answer.add_all(other_side::describe_unread(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unread_backups(&checkup.exam.estate));
     let estate = &checkup.exam.estate;
+    answer.state(LabelV1::NotChecked, origin::describe_unchecked(estate));
+    answer.state_first(MAX_LISTED, LabelV1::NotChecked, origin::harmless_gaps(estate));
+    answer.state_first(MAX_LISTED, LabelV1::NotChecked, origin::describe_uncollectable(estate));
     let passive =
         |role| possible_owners(estate, role).difference(NodeSet::of(estate.groups[role].owner_node));
     answer.add_all(takeover::unchecked_starts(estate, passive));

@@ -38,8 +38,9 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
             described.price.dedup();
             if let [Edit::GrantPermissions(replica)] = cure.edits[..] {
                 let missing = estate.replicas[replica].missing_permissions.as_ref();
-                described.command =
-                    missing.map(|missing| tsql::grant_to_local_system_statement(missing.iter().copied()));
+                described.command = missing.map(|missing| {
+                    tsql::admit_local_system_statements(&estate.replicas[replica], missing.iter().copied())
+                });
             }
             other_side::add_command_and_price(estate, &cure.edits, described);
         }

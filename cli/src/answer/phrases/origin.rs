@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeId;
+use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::unknown::ImportWarning;
+use callboard_validator::words::resource_types::ResourceType;
 
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
@@ -12,7 +14,56 @@ use crate::text::phrases::{display_host, join_list};
 use crate::text::printable;
 
 pub(crate) fn import_warnings(estate: &Estate) -> impl Iterator<Item = Statement> {
-    estate.import_warnings.iter().map(state_import_warning)
+    estate.import_warnings.iter().filter(|warning| warning.could_decide).map(state_import_warning)
+}
+
+/// Names what an import could not read, and no verdict needs.
+pub(crate) fn harmless_gaps(estate: &Estate) -> impl Iterator<Item = String> {
+    let gaps = estate.import_warnings.iter().filter(|warning| !warning.could_decide);
+    gaps.map(|gap| format!("{}; correct that, and collect again", printable(gap.text.trim_end_matches('.'))))
+}
+
+/// Names what a collected cluster needs, and the collector never reads.
+pub(crate) fn describe_uncollectable(estate: &Estate) -> Vec<String> {
+    let mut clauses = Vec::new();
+    if estate.cluster.nodes.iter().all(|node| node.read_at.is_none()) {
+        return clauses;
+    }
+    if estate.resources.iter().any(|one| one.type_name == ResourceType::GenericApplication.name()) {
+        clauses.push(
+            "what a Generic Application runs; no command line is collected, so see Get-ClusterParameter"
+                .to_owned(),
+        );
+    }
+    if !estate.intended.is_empty() && estate.clients.is_empty() {
+        clauses.push("whether users can connect to SSIS; add each to the estate as a [[client]]".to_owned());
+    }
+    clauses
+}
+
+/// Names the facts that the results of the query lack.
+pub(crate) fn describe_unchecked(estate: &Estate) -> Option<String> {
+    let mut checks = BTreeSet::new();
+    let mut servers = BTreeSet::new();
+    for replica in estate.replicas.iter() {
+        for (_, check) in ReplicaCheck::NAMED.iter().filter(|(_, check)| replica.is_unchecked(*check)) {
+            checks.insert(*check);
+            servers.insert(display_host(&replica.server_name));
+        }
+    }
+    if checks.contains(&ReplicaCheck::Endpoint) {
+        checks.remove(&ReplicaCheck::Connect);
+    }
+    let are_all_read = estate.replicas.iter().all(|replica| !replica.compared.is_empty());
+    let advice = if are_all_read
+        && checks.iter().all(|check| matches!(check, ReplicaCheck::Connect | ReplicaCheck::Permissions))
+    {
+        "a Windows group or a certificate may give them, so see sys.server_permissions"
+    } else {
+        "`callboard import --query` reads them"
+    };
+    let facts = join_list(checks.iter().map(|check| check.noun().to_owned()), "and");
+    (!checks.is_empty()).then(|| format!("{facts} on {}; {advice}", join_list(servers, "and")))
 }
 
 pub(crate) fn new_import_warnings<'a>(

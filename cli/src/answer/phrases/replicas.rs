@@ -139,7 +139,7 @@ fn repair_command(estate: &Estate, unfit: &IneligibleReplica) -> Option<CommandV
         FailoverObstacle::SystemAccountLacksPermissions => {
             let all = || SystemPermission::NAMED.iter().map(|(_, permission)| *permission).collect();
             let missing: Vec<SystemPermission> = replica.missing_permissions.clone().unwrap_or_else(all);
-            Some(CommandV1::on_server(tsql::grant_to_local_system_statement(missing.into_iter())))
+            Some(CommandV1::on_server(tsql::admit_local_system_statements(replica, missing.into_iter())))
         }
         FailoverObstacle::NotAPossibleOwner
         | FailoverObstacle::ManualFailoverMode

@@ -34,7 +34,7 @@ pub(crate) fn add_objections(answer: &mut Answer, estate: &Estate, effects: &Run
                 vec![Statement::new(LabelV1::Problem, format!("{lead}: {problem}")), remedy]
             }
             (Gravity::Doubt, _) => vec![Statement::new(LabelV1::Caution, problem), remedy],
-            (Gravity::Caution, Objection::NoRestart(flaw)) => {
+            (Gravity::Caution, Objection::NoRestart(flaw)) if !flaw.kind.stops_reconnect() => {
                 let clause = format!("the new primary would not restart: {}", describe_flaw(estate, flaw));
                 vec![Statement::new(LabelV1::Warning, clause)]
             }

@@ -72,6 +72,24 @@ pub(super) fn system_login(server: &str) -> SqlFactV1 {
     SqlFactV1::new(format!("Login of SYSTEM on {server}"), vec![server.to_owned()], query, LOCAL_SYSTEM_LOGIN)
 }
 
+/// Returns the name that Windows has for SYSTEM, which needs no login.
+pub(super) fn system_account(server: &str) -> SqlFactV1 {
+    let query = format!("SELECT SUSER_SNAME({LOCAL_SYSTEM_SID}) AS name");
+    SqlFactV1::new(format!("Name of SYSTEM on {server}"), vec![server.to_owned()], query, LOCAL_SYSTEM_LOGIN)
+}
+
+pub(super) fn system_login_is_enabled(server: &str) -> SqlFactV1 {
+    let query = format!(
+        "SELECT type_desc FROM sys.server_principals WHERE sid = {LOCAL_SYSTEM_SID} AND is_disabled = 0"
+    );
+    SqlFactV1::new(
+        format!("Enabled login of SYSTEM on {server}"),
+        vec![server.to_owned()],
+        query,
+        "WINDOWS_LOGIN",
+    )
+}
+
 /// Returns whether `NT AUTHORITY\SYSTEM` has a permission on an instance.
 pub(super) fn system_permission(server: &str, permission: SystemPermission, is_granted: bool) -> SqlFactV1 {
     let name = permission.name();

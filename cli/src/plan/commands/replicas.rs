@@ -19,7 +19,7 @@ pub(super) fn failover_work(role: &str, transition: &SettingTransition<'_>) -> O
     let statement = tsql::failover_statement(&view.estate.resources[view.group.resource].name);
     let mut work = SqlWork::default();
     work.note(
-        "Never force the failover: if SQL Server refuses it, wait until the replica is SYNCHRONIZED."
+        "Let long transactions end first (DBCC OPENTRAN). Never force the failover: if SQL Server refuses it, wait until the replica is SYNCHRONIZED."
             .to_owned(),
     );
     work.run(&view.estate.replicas[target].server_name, statement, None);
@@ -115,7 +115,20 @@ impl GroupWork<'_> {
         }
     }
 
+    /// A GRANT needs the login. An undo leaves it, without any permission.
+    fn repair_system_login(&mut self, replica: &str) {
+        let Ok((view, id)) = self.before.find_replica(self.group, replica) else { return };
+        if let Some(fault) = view.estate.replicas[id].system_login_fault() {
+            self.work.push(SqlActionV1 {
+                effect: Some(reads::system_login_is_enabled(replica)),
+                login: Some(reads::system_account(replica)),
+                ..SqlActionV1::run(replica, tsql::repair_local_system_login_statement(fault))
+            });
+        }
+    }
+
     fn set_permissions(&mut self, replica: &str) {
+        self.repair_system_login(replica);
         let is_granted = |cluster: &LiveCluster, permission: SystemPermission| {
             cluster.find_replica(self.group, replica).is_ok_and(|(view, id)| {
                 !view.estate.replicas[id].missing_permissions.iter().flatten().any(|one| *one == permission)

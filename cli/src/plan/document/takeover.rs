@@ -15,6 +15,12 @@ pub(super) fn describe_target(target: &UnreadyTarget) -> SafetyCheckProblemV1 {
     let role = target.role();
     let node = target.node();
     let problem = match met.objection.flaw().filter(|flaw| flaw.kind.stops_start()) {
+        Some(flaw) if flaw.kind.stops_reconnect() => {
+            format!(
+                "{role} would stay disconnected after a restart of {node} (step {step}): {}",
+                describe_flaw(estate, flaw)
+            )
+        }
         Some(flaw) => {
             format!("{role} would not start again on {node} (step {step}): {}", describe_flaw(estate, flaw))
         }

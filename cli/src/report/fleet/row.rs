@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::model::cluster::WitnessKind;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::object::Object;
+use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::model::verb::Action;
 use callboard_validator::words::names::{folded, same_name, short_computer_name};
@@ -122,6 +123,15 @@ impl Row {
             }
             for kind in &replica.compared {
                 self.add_reading(&replica.server_name, kind.info().name, None);
+            }
+            // A missing permission shows in causes of many kinds, so none is fixed while it goes unread.
+            for check in replica
+                .health
+                .checked
+                .iter()
+                .filter(|check| matches!(check, ReplicaCheck::Permissions | ReplicaCheck::Connect))
+            {
+                self.add_reading(&replica.server_name, check.name(), None);
             }
             if replica.log_backups.is_some() {
                 self.add_reading(&replica.server_name, "log-backup", None);

@@ -8,10 +8,17 @@ use super::{Answer, Batch, Session, refuse};
 
 pub(super) const OBJECT_DENIED: i32 = 229;
 pub(super) const STATE_DENIED: i32 = 300;
+const MAX_NESTING: usize = 2;
 const UNDECLARED_VARIABLE: i32 = 137;
 
 /// The variables of a batch, by their names in capitals.
 pub(super) type Variables = BTreeMap<String, Value>;
+
+/// An error with its line, for the functions of a CATCH block.
+pub(super) struct Caught {
+    pub(super) error: ServerError,
+    pub(super) line: usize,
+}
 
 /// The place of a batch among its TRY and CATCH blocks, which may not be nested.
 #[derive(Default)]
@@ -69,6 +76,10 @@ impl Flow {
         Ok(())
     }
 
+    pub(super) fn is_handling_error(&self) -> bool {
+        matches!(self.block, Block::FailedTry | Block::Catch)
+    }
+
     pub(super) fn finish(self) -> Answer {
         self.refusal.map_or(Ok(()), Err)
     }
@@ -109,16 +120,36 @@ impl Session<'_> {
             }
             Control::Execute(text) => {
                 let text = self.values(text)?.pop().unwrap_or(Value::Null);
-                for item in Batch::parse(text.as_text().unwrap_or_default(), Origin::Batch).0? {
-                    let Ok(Statement::Select(query)) = item.statement else {
-                        return Err(ServerError::not_simulated("dynamic SQL other than SELECT"));
-                    };
-                    tables.push(query.run(&self.viewer())?);
-                }
+                self.execute(text.as_text().unwrap_or_default(), tables)?;
             }
             Control::BeginTry | Control::EndTry | Control::BeginCatch | Control::EndCatch => {}
         }
         Ok(())
+    }
+
+    /// Runs dynamic SQL, which has variables of its own.
+    fn execute(&mut self, text: &str, tables: &mut Vec<Table>) -> Answer {
+        if self.nesting == MAX_NESTING {
+            return Err(ServerError::not_simulated("dynamic SQL that is nested so deeply"));
+        }
+        let items = Batch::parse(text, Origin::Batch).0?;
+        let outer = std::mem::take(&mut self.variables);
+        self.nesting += 1;
+        let result = items.iter().try_for_each(|item| {
+            self.line = item.line;
+            match &item.statement {
+                Ok(
+                    statement @ (Statement::Select(_)
+                    | Statement::Control(
+                        Control::Declare(..) | Control::DeclareJoined(..) | Control::Execute(_),
+                    )),
+                ) => self.run_statement(statement, tables),
+                _ => Err(ServerError::not_simulated("dynamic SQL other than SELECT")),
+            }
+        });
+        self.nesting -= 1;
+        self.variables = outer;
+        result
     }
 
     fn values(&self, query: &Query) -> Answer<Vec<Value>> {

@@ -50,6 +50,9 @@ impl Viewer<'_> {
                 format!("{}\\administrator", self.request.str_field("on")).into()
             }
             ("HOST_NAME", []) => self.request.str_field("on").into(),
+            ("ERROR_NUMBER", []) => self.caught.map(|caught| i64::from(caught.error.number)).into(),
+            ("ERROR_LINE", []) => self.caught.map(|caught| caught.line).into(),
+            ("ERROR_MESSAGE", []) => self.caught.map(|caught| caught.error.message.as_str()).into(),
             ("@@SPID", []) => OWN_SESSION_ID.into(),
             ("IS_SRVROLEMEMBER", [_, login]) => number(login.as_text() == Some(ADMINISTRATOR)),
             ("HAS_DBACCESS", [name]) => {

@@ -24,7 +24,7 @@ use callboard_validator::tsql::{self, Origin, ServerError, Statement, Table, Val
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
-use self::control::{Flow, Variables};
+use self::control::{Caught, Flow, Variables};
 use self::instance::Instance;
 use self::privileges::Privilege;
 use self::settings::Fault;
@@ -97,6 +97,11 @@ struct Session<'a> {
     instance: Instance,
     database: String,
     variables: Variables,
+    /// The line of the statement that runs, in its own batch.
+    line: usize,
+    /// The depth of dynamic SQL.
+    nesting: usize,
+    caught: Option<Caught>,
 }
 
 /// Runs a batch. The result has its tables, and its first error. A missing right ends only its statement.
@@ -118,6 +123,9 @@ pub(super) fn execute(
             instance,
             database: MASTER.to_owned(),
             variables: Variables::new(),
+            line: 0,
+            nesting: 0,
+            caught: None,
         };
         session.run(batch, &mut tables).map(|()| session.database)
     });
@@ -161,7 +169,13 @@ impl Session<'_> {
             if let Ok(statement) = &item.statement
                 && flow.runs(statement)?
             {
-                flow.note(self.run_statement(statement, tables))?;
+                self.line = item.line;
+                self.caught.take_if(|_| !flow.is_handling_error());
+                let result = self.run_statement(statement, tables);
+                if let Err(error) = &result {
+                    self.caught = Some(Caught { error: error.clone(), line: self.line });
+                }
+                flow.note(result)?;
             }
         }
         flow.finish()
@@ -187,6 +201,7 @@ impl Session<'_> {
             request: self.request,
             settings: self.settings,
             variables: &self.variables,
+            caught: self.caught.as_ref(),
         }
     }
 

@@ -1,15 +1,18 @@
 //! Endpoints, logins and permissions. Only the permissions of the cluster's account have an effect.
 
 use callboard_sim::model::availability_group::SystemPermission;
+use callboard_sim::model::replica_health::LoginFault;
+use callboard_sim::model::service::NetworkIdentity;
 use callboard_validator::change::Key;
 use callboard_validator::tsql::{LOCAL_SYSTEM_LOGIN, ServerError, errors};
-use callboard_validator::words::accounts::built_in_sid;
+use callboard_validator::words::accounts::{Account, built_in_sid};
 use callboard_validator::words::names::{folded, same_name};
 use serde_json::json;
 
-use super::state::{Endpoint, Login, change_replica, set_key};
+use super::state::{Endpoint, Login, Member, change_replica, set_key};
 use super::views::Viewer;
 use super::{Answer, Session, numbered, refuse};
+use crate::server::installations::texts;
 use crate::server::language::WindowsLanguage;
 
 const DEFAULT_ENDPOINT_PORT: u16 = 5022;
@@ -22,7 +25,9 @@ impl Viewer<'_> {
         self.made_endpoint().unwrap_or_else(|| Endpoint {
             name: "Hadr_endpoint".to_owned(),
             port,
-            is_started: true,
+            is_started: !self
+                .locals()
+                .any(|local| local.view.estate.replicas[local.id].health.is_endpoint_stopped),
         })
     }
 
@@ -48,7 +53,41 @@ impl Viewer<'_> {
             name: self.system_login().to_owned(),
             permissions: granted.map(|(name, _)| (*name).to_owned()).collect(),
         };
-        system.into_iter().next().or(Some(stated)).into_iter().chain(others).collect()
+        let stated = Some(stated).filter(|_| self.system_login_fault() != Some(LoginFault::Missing));
+        system.into_iter().next().or(stated).into_iter().chain(others).collect()
+    }
+
+    pub(super) fn system_login_fault(self) -> Option<LoginFault> {
+        self.locals().find_map(|local| local.view.estate.replicas[local.id].system_login_fault())
+    }
+
+    /// Returns the logins, and after them those with which the other replicas connect to the endpoint.
+    pub(super) fn listed_logins(self) -> Vec<Login> {
+        let mut all = self.logins();
+        for local in self.locals() {
+            for partner in self.state.members_of(self.cluster, local.group()) {
+                let name = network_login(partner);
+                let is_refused =
+                    texts(local.stated(Key::LacksConnect)).any(|one| same_name(one, partner.server()));
+                if !is_refused
+                    && name != network_login(local)
+                    && all.iter().all(|known| !same_name(&known.name, &name))
+                {
+                    all.push(Login { name, permissions: ["CONNECT".to_owned()].into() });
+                }
+            }
+        }
+        all
+    }
+}
+
+/// Returns the login under which the instance of a replica arrives at another computer.
+fn network_login(member: Member<'_>) -> String {
+    let account = member.view.estate.replicas[member.id].account.as_deref();
+    match account.filter(|account| NetworkIdentity::of(account) != NetworkIdentity::Machine) {
+        Some(account) if account.contains('\\') => account.to_owned(),
+        Some(account) => format!(r"DOMAIN\{}", Account::of(account).name),
+        None => format!(r"DOMAIN\{}$", member.server().split('\\').next().unwrap_or_default()),
     }
 }
 
@@ -124,6 +163,9 @@ impl Session<'_> {
     ) -> Answer {
         endpoint.map(|name| self.endpoint(name)).transpose()?;
         self.require_known_to_windows(name)?;
+        if same_name(name, self.viewer().system_login()) && self.login(name).is_none() {
+            return refuse(errors::NOT_FOUND_OR_DENIED, format!("the login {name} does not exist"));
+        }
         let mut login =
             self.login(name).unwrap_or_else(|| Login { name: name.to_owned(), permissions: [].into() });
         login.permissions.retain(|known| !permissions.contains(known));

@@ -184,6 +184,10 @@ impl<'a> Member<'a> {
 
     /// Whether it is the running primary, or has a session with it, as the primary sees it.
     pub(super) fn is_connected(self) -> bool {
+        if self.stated(Key::ConnectError).is_string() && self.view.world.replica(self.id).is_suspended {
+            return false;
+        }
+
         let state = self.view.world.replica(self.id);
         let has_session = match state.is_suspended {
             true => self.view.reaches_primary(self.id),

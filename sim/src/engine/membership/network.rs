@@ -23,6 +23,15 @@ pub(crate) fn cut_links(cx: &mut StepContext<'_>, reach: &LinkSelection) {
     on_links_lost(cx, &before, NodeSet::EMPTY);
 }
 
+/// Cuts the adapters that the estate states as failed, so that the state has the consequences of the fault.
+pub(crate) fn cut_failed_adapters(cx: &mut StepContext<'_>) {
+    for (id, network) in cx.estate.cluster.networks.pairs() {
+        for node in network.failed_adapters.iter() {
+            cut_links(cx, &LinkSelection::Adapters { node, on: Some(id) });
+        }
+    }
+}
+
 /// Cuts network links between two sets of nodes in one direction. The second set still receives from the
 /// first, and notices the cut only once the first has stopped or removed it from cluster membership.
 pub(crate) fn cut_links_one_way(cx: &mut StepContext<'_>, reach: &LinkSelection) {

@@ -46,6 +46,7 @@ fn is_node_unreferenced(estate: &Estate, node: NodeId) -> bool {
         && estate.cluster.witness_share_host() != Some(WitnessShareHost::Node(node))
         && !has_local_data(estate, node)
         && estate.resources.iter().all(|resource| resource.start_blocker(node).is_none())
+        && estate.cluster.networks.iter().all(|network| !network.failed_adapters.contains(node))
 }
 
 /// Returns whether a node has local files, package folders or a SQL Server instance.

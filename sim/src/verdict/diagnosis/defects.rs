@@ -159,6 +159,7 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
 
 fn synchronize(estate: &mut Estate, replica: ReplicaId) {
     let stated = &mut estate.replicas[replica];
+    stated.health.unusable_databases.clear();
     stated.synchronization_state = match stated.modes.is_synchronous() {
         true => SynchronizationState::Synchronized,
         false => SynchronizationState::Synchronizing,

@@ -52,7 +52,7 @@ Describe 'The script changes nothing' {
         @{ Old = '$results = New-Object'; New = '$Text = $Folder; $results = New-Object' }
         @{ Old = 'QUOTENAME(d.name)'; New = 'd.name' }
         @{ Old = 'sp_executesql @all_users'; New = 'sp_executesql @other' }
-        @{ Old = "N'<')"; New = "N']; DROP LOGIN x --')" }
+        @{ Old = "N''<'')"; New = "N'']; DROP LOGIN x --'')" }
     ) { Find-Change $Source.Replace($Old, $New) | Should -Not -BeNullOrEmpty }
     It 'on the made-up cluster' {
         function Get-All { Get-ClusterGroup; Get-ClusterResource; Get-ClusterNode; Get-Cluster; Get-ChildItem HKLM:\ -Recurse; Get-ChildItem $Alma.Disk -Recurse | Select-Object FullName, LastWriteTime }
@@ -179,7 +179,8 @@ Describe 'What cannot be read is in the file with the reason' {
         $run = Start-Collecting
         $run.Data.cluster | Should -BeNullOrEmpty
         Get-Parts $run.Data | Should -Be 'schema cluster computer services ssis_registry ssis_files ssis_dcom accounts not_read'
-        "$($run.Data.not_read)" | Should -Be "@{Part=cluster; Reason=$why}"
+        "$($run.Data.not_read | Select-Object Part, Reason)" | Should -Be "@{Part=cluster; Reason=$why}"
+        "$($run.Data.not_read.Type) $($run.Data.not_read.Line)" | Should -Match '^\w+ \d+$'
         $run.Said[1] | Should -Be 'Not read: cluster. The last lines of the file say why.'
     }
     It 'when the cluster cmdlets are not installed: WMI has a part' {

@@ -142,8 +142,14 @@ fn fixed_texts() -> Vec<String> {
         .chain(RULES.iter().flat_map(|rule| in_page(rule.page)))
         .chain(files("docs", "md").flat_map(|page| in_page(&page)))
         .chain(files("cli/powershell/apply", "ps1").flat_map(|script| in_script(&script)))
-        .chain([callboard(&["import", "--query"]).out])
+        .chain(with_dynamic_sql(&callboard(&["import", "--query"]).out))
         .collect()
+}
+
+/// Returns a batch and the texts that it gives to sp_executesql, which are only strings to the parser.
+fn with_dynamic_sql(batch: &str) -> Vec<String> {
+    let inner = batch.split("sp_executesql N'").skip(1).map(|rest| rest.split("'; END TRY").next().unwrap());
+    inner.map(|text| text.replace("''", "'")).chain([batch.to_owned()]).collect()
 }
 
 #[test]

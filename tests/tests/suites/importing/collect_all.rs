@@ -156,7 +156,7 @@ fn the_query_alone_suffices_for_many_clusters() {
 
 #[test]
 fn the_collector_runs_the_query_that_is_printed() {
-    let statements = &REPLICA_QUERY[REPLICA_QUERY.find("\nSELECT").unwrap() + 1..];
+    let statements = &REPLICA_QUERY[REPLICA_QUERY.find("\n-- Where an older").unwrap() + 1..];
     assert!(EXPORT_SCRIPT_TEXT.contains(&format!("$Query = @'\n{statements}'@")));
 }
 

@@ -219,6 +219,9 @@ fn the_results_of_two_clusters_are_split_although_their_groups_have_one_name() {
     for cell in faulty.iter_mut().flatten().flat_map(|grid| &mut grid.rows).flatten() {
         if ["N1", "N2", "CLU"].contains(&cell.as_str()) {
             cell.push('B');
+        } else if cell.ends_with('$') {
+            // The computer account of a node.
+            cell.insert(cell.len() - 1, 'B');
         }
     }
     let mixed = [&faulty[1], &sound[0], &faulty[0], &sound[1]].map(Vec::clone);

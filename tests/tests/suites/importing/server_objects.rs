@@ -134,6 +134,8 @@ fn a_login_counts_by_the_way_in_that_it_gives() {
     const SYSTEM: &str = "HAS_LOGIN|enabled|0x010100000000000512000000|NT AUTHORITY\\SYSTEM";
     const ADMINISTRATORS: &str =
         "HAS_LOGIN|enabled|0x01020000000000052000000020020000|BUILTIN\\Administrators";
+    let in_sysadmin =
+        format!("{ADMINISTRATORS}\nHAS_ROLE_MEMBER|0x03|0x01020000000000052000000020020000|sysadmin");
     let sid = |number: u8| format!("0x010500000000000515000000{number:032}");
     let member = format!("HAS_LOGIN|enabled|{}|CORP\\Staff\nHAS_USER|@|{}|CORP\\app", sid(1), sid(2));
     let connected = format!("{member}\nHAS_SESSION|@|{}|CORP\\app", sid(2));
@@ -142,7 +144,8 @@ fn a_login_counts_by_the_way_in_that_it_gives() {
     for (on_primary, on_partner, verdict) in [
         (SYSTEM, "", "no"),
         (SYSTEM, &SYSTEM.replace("enabled", "disabled"), "no"),
-        (SYSTEM, ADMINISTRATORS, "yes"),
+        (SYSTEM, ADMINISTRATORS, "no"),
+        (SYSTEM, &in_sysadmin, "yes"),
         ("", SYSTEM, "yes"),
         (&member, "", "yes"),
         (&connected, "", "unknown"),
@@ -168,7 +171,11 @@ fn with_facts(mut grids: Vec<Grid>, server: &str, rows: &str) -> String {
     for grid in &mut grids {
         grid.rows.retain(|row| !row.iter().any(|cell| cell.ends_with("\\SYSTEM")));
         for row in rows.lines() {
-            let next_to = if row.starts_with("HAS_LOGIN") { "HAS_COLLATION" } else { "HAS_USER" };
+            let next_to = match row.split('|').next() {
+                Some("HAS_LOGIN") => "HAS_COLLATION",
+                Some("HAS_ROLE_MEMBER") => "HAS_PERMISSION",
+                _ => "HAS_USER",
+            };
             if let Some(at) = grid.rows.iter().position(|known| known[1] == next_to) {
                 let line = format!("{server}|{}", row.replace('@', &grid.rows[at][2]));
                 grid.rows.insert(at, line.split('|').map(str::to_owned).collect());

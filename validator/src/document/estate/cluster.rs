@@ -156,4 +156,7 @@ pub struct NetworkDocument {
     pub address: Field<String>,
     /// AddressMask: the mask of the subnet. Rules and `serve` use it; routing is not simulated.
     pub address_mask: Field<String>,
+    /// The nodes whose adapter in this network has failed. A simulation begins with `network-cut` for each.
+    /// Default: none.
+    pub failed_adapters: Vec<Located<String>>,
 }

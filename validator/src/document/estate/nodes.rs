@@ -86,6 +86,8 @@ pub struct NodeDocument {
     /// The keys of this table whose values were not read from the real cluster. A result that depends on one
     /// of them says so.
     pub unknown: Vec<Located<String>>,
+    /// 1 if Windows waits for a restart. Default 0.
+    pub restart_pending: Field<Flag>,
 }
 
 /// A Windows service on a node.
@@ -115,4 +117,6 @@ pub struct ServiceDocument {
     /// "no-private-key" or "missing". With the last two, the instance does
     /// not start here. Default: not checked.
     pub certificate: Field<String>,
+    /// SQL Server Agent of a replica: 1 if it is stopped, although it starts automatically. Default 0.
+    pub stopped: Field<Flag>,
 }

@@ -229,6 +229,10 @@ pub struct ResourceDocument {
     /// SQL Server Availability Group: the databases with transactional replication or change data capture,
     /// which wait for a lost replica. Default: none.
     pub replicated_databases: Vec<Located<String>>,
+    /// StatusDNS of a network name: the error of its last registration in DNS. Default 0.
+    pub status_dns: Field<u32>,
+    /// StatusKerberos of a network name: the error of the last update of its computer object. Default 0.
+    pub status_kerberos: Field<u32>,
 }
 
 /// A registry checkpoint: a key that the cluster saves with a resource and restores on its next owner node.

@@ -68,7 +68,17 @@ impl Key {
         self.row().table == TableKind::ImportWarning
             || matches!(
                 self,
-                Key::ReadAt | Key::ReplicaReadAt | Key::DynamicWeight | Key::Readers | Key::ImportWarnings
+                Key::ReadAt
+                    | Key::ReplicaReadAt
+                    | Key::DynamicWeight
+                    | Key::Readers
+                    | Key::ImportWarnings
+                    | Key::Checked
+                    | Key::SendQueue
+                    | Key::LogReuseWaits
+                    | Key::LongTransactions
+                    | Key::OtherDatabases
+                    | Key::ConnectError
             )
     }
 

@@ -657,4 +657,30 @@ keys! {
     + Replica: LacksClr "lacks-clr" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
     + Replica: Collation "collation" => set_by_cluster(PLAIN_TEXT_VALUE_TYPE).read_from_export(L::Replicas),
     + Replica: TraceFlag1448 "trace-flag-1448" => set_by_cluster(Flag).read_from_export(L::Replicas).default_to_number(0),
+    + Replica: Checked "checked" => set_by_cluster(UnorderedList(M::Other)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: SystemLogin "system-login" => set_by_cluster(NamedEnum(&[&["missing"], &["disabled"]])).read_from_export(L::Replicas),
+    + Replica: RevertingDatabases "reverting-databases" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: InitializingDatabases "initializing-databases" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: SuspectDatabases "suspect-databases" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: OtherDatabases "other-databases" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: SuspendReason "suspend-reason" => set_by_cluster(PLAIN_TEXT_VALUE_TYPE).read_from_export(L::Replicas),
+    + Replica: ConnectError "connect-error" => set_by_cluster(Text(M::FreeText)).read_from_export(L::Replicas),
+    + Replica: SendQueue "send-queue" => set_by_cluster(Number(0, u32::MAX)).read_from_export(L::Replicas),
+    + Replica: LogReuseWaits "log-reuse-waits" => set_by_cluster(UnorderedList(M::Other)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: LongTransactions "long-transactions" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: EndpointStopped "endpoint-stopped" => set_by_cluster(Flag).read_from_export(L::Replicas).default_to_number(0),
+    + Replica: EndpointCertificate "endpoint-certificate" => set_by_cluster(NamedEnum(&[&["valid"], &["expiring"], &["expired"]])).read_from_export(L::Replicas),
+    + Replica: LacksConnect "lacks-connect" => set_by_cluster(UnorderedList(M::HostEndpoint)).read_from_export(L::Replicas).with_default(Empty),
+    + Network: FailedAdapters "failed-adapters" => set_by_cluster(UnorderedList(Node)).with_default(Empty)
+        .not_settable("it is a state that Windows reports; state it in the estate"),
+    + Node: RestartPending "restart-pending" => set_by_cluster(Flag).default_to_number(0)
+        .not_settable("it is a state that Windows reports; state it in the estate"),
+    + Service: Stopped "stopped" => set_by_cluster(Flag).default_to_number(0),
+    + Resource: StatusDns "status-dns" => set_by_cluster(Number(0, u32::MAX)).windows_name("StatusDNS").for_resource_types(&[NetworkName, DistributedNetworkName])
+        .read_from_export(L::ResourceParameters).default_omitted_on_import(0)
+        .not_settable("it is a state that Windows reports; state it in the estate"),
+    + Resource: StatusKerberos "status-kerberos" => set_by_cluster(Number(0, u32::MAX)).windows_name("StatusKerberos").for_resource_types(&[NetworkName, DistributedNetworkName])
+        .read_from_export(L::ResourceParameters).default_omitted_on_import(0)
+        .not_settable("it is a state that Windows reports; state it in the estate"),
+    + ImportWarning: CouldDecide "could-decide" => changed_with_table(Flag).default_to_number(1),
 }

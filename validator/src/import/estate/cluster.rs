@@ -13,6 +13,7 @@ use super::replicas::sql_release_of;
 use super::roles::{has_known_role, is_built_in, resource_type_of};
 use super::section::EstateSection;
 use super::services::ClusteredInstance;
+use crate::import::health::{awaits_restart, has_adapter_failed};
 use crate::import::implied::{ONLY_GROUPS_PROPERTY, has_lost_its_vote};
 use crate::import::inventory::{
     ALL_SERVICES_KNOWN_PROPERTY, COLLECTION_TIME_PROPERTY, DEFAULTS_OMITTED_PROPERTY, FactValue,
@@ -141,6 +142,8 @@ impl EstateBuilder<'_> {
                 .filter(|node| inventory.get(ObjectKind::Interface, &[node.name(), network.name()]).is_some())
                 .map(|node| node.name().to_owned())
                 .collect();
+            let failed = members.iter().filter(|node| has_adapter_failed(inventory, node, network.name()));
+            section.set_value("failed-adapters", FactValue::List(failed.cloned().collect()));
             if has_adapters && !members.is_empty() {
                 section.set_value("nodes", FactValue::List(members));
             }
@@ -211,6 +214,9 @@ impl EstateBuilder<'_> {
             match node.text_fact("State") {
                 Some("Up") => section.set_value("state", FactValue::LeftOut),
                 state => section.set_text("state", state.filter(|state| *state != "Joining")),
+            }
+            if awaits_restart(node) {
+                section.set_value("restart-pending", FactValue::Flag(true));
             }
             if has_lost_its_vote(node) {
                 section.set_value("dynamic-weight", FactValue::Number(0));

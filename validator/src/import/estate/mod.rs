@@ -15,14 +15,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::version::{SqlVersion, WindowsVersion, ssis_versions_of_service};
 
-use super::inventory::Inventory;
+use super::inventory::{FactValue, Inventory};
 use super::notes::Notes;
 use super::record::ObjectKind;
 use crate::check;
 use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
 use crate::source::limits::MAX_FINDINGS;
-pub(super) use roles::{CORE_GROUP, is_built_in};
+pub(super) use roles::{CORE_GROUP, is_built_in, resource_type_of};
 use section::EstateSection;
 
 /// The file name of the generated estate.
@@ -133,6 +133,9 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
         let mut section = EstateSection::new("[[import-warning]]", &note.place);
         section.set_text("source", Some(&clean(&note.place)));
         section.set_text("text", Some(&clean(&note.text)));
+        if notes.harmless_gaps.contains(&note.text) {
+            section.set_value("could-decide", FactValue::Flag(false));
+        }
         for (_, line) in section.to_toml_lines() {
             estate.extend(line.bytes().chain([b'\n']));
         }

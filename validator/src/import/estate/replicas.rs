@@ -291,7 +291,7 @@ impl EstateBuilder<'_> {
         {
             section.keys.entry(key).or_insert(fact);
         }
-        report_cluster_conflicts(self.inventory, group, self.notes);
+        report_cluster_conflicts(self.inventory, group, section, self.notes);
     }
 
     pub(super) fn add_replicas(&mut self) {
@@ -336,8 +336,13 @@ impl EstateBuilder<'_> {
 }
 
 /// Reports where the cluster and SQL Server disagree about an availability group, and whether its failover
-/// order is unknown.
-fn report_cluster_conflicts(inventory: &Inventory, group: &ResolvedAvailabilityGroup<'_>, notes: &mut Notes) {
+/// order is unknown. Possible owners that bar a partner are kept in `section`.
+fn report_cluster_conflicts(
+    inventory: &Inventory,
+    group: &ResolvedAvailabilityGroup<'_>,
+    section: &mut EstateSection,
+    notes: &mut Notes,
+) {
     let (resource, name) = (group.resource, group.resource.name());
     let automatic: Vec<&ResolvedReplica<'_>> =
         group.replicas.iter().filter(|replica| replica.has_automatic_failover).collect();
@@ -382,7 +387,14 @@ fn report_cluster_conflicts(inventory: &Inventory, group: &ResolvedAvailabilityG
     let has_other = owners.len() < inventory.objects_of_kind(ObjectKind::Node).len()
         && group.replicas.iter().all(|replica| replica.clustered_instance.is_none())
         && owners.iter().any(|node| !allowed.contains(&folded(node)));
-    if lacks_partner || has_other {
+    if lacks_partner {
+        section.set_value("possible-owners", FactValue::List(owners.to_vec()));
+        let text = format!(
+            "the possible owners of `{name}` ({}) lack a synchronized automatic partner, so they were set by hand",
+            owners.join(", ")
+        );
+        notes.push_stated_fault(&resource.facts["possible-owners"].at, text);
+    } else if has_other {
         let text = format!(
             "the possible owners of `{name}` ({}) do not follow from the modes of its replicas, so they were set by hand; they hold until SQL Server sets them at the next failover or change of mode, and the estate does not have them",
             owners.join(", ")

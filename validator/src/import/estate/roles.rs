@@ -26,7 +26,7 @@ pub(super) fn has_known_role(resource: &InventoryObject) -> bool {
     resource.text_fact("group").is_some()
 }
 
-pub(super) fn resource_type_of(resource: &InventoryObject) -> Option<ResourceType> {
+pub(in crate::import) fn resource_type_of(resource: &InventoryObject) -> Option<ResourceType> {
     resource.text_fact("type").map(ResourceType::named)
 }
 

@@ -35,6 +35,11 @@ impl GroupWriter<'_> {
         };
         let kinds = ServerObjectKind::all().map(|kind| kind.info().name).filter(is_compared);
         section.set_value("compared", FactValue::List(kinds.map(str::to_owned).collect()));
+        if let Some(FactValue::List(names)) =
+            section.keys.get_mut("lacks-connect").map(|fact| &mut fact.value)
+        {
+            *names = self.translate(names);
+        }
         if let Some(FactValue::Routes(list)) =
             section.keys.get_mut("read-only-routing-list").map(|fact| &mut fact.value)
         {

@@ -3,6 +3,7 @@
 use super::EstateBuilder;
 use super::roles::instance_service_names;
 use super::section::EstateSection;
+use crate::import::health::is_stopped_agent;
 use crate::import::inventory::{ALL_SERVICES_KNOWN_PROPERTY, FactValue, Inventory, InventoryObject};
 use crate::import::record::ObjectKind;
 use crate::survey::paths::{self, PathKind, Volumes};
@@ -112,6 +113,9 @@ impl EstateBuilder<'_> {
                 missing = missing.and_then(|folders| instance.local_folders(&folders));
             }
             section.set_value("missing-folders", missing.map_or(FactValue::LeftOut, FactValue::List));
+            if is_stopped_agent(service) {
+                section.set_value("stopped", FactValue::Flag(true));
+            }
             section.stated_if_empty = &["missing-folders"];
             self.toml_sections.push(section);
         }

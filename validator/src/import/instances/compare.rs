@@ -37,7 +37,7 @@ pub(super) struct Comparison<'a> {
 }
 
 /// Returns the name of an account without its domain, in either spelling.
-fn short_account(account: &str) -> String {
+pub(super) fn short_account(account: &str) -> String {
     let name = account.rsplit('\\').next().unwrap_or(account);
     folded(name.split('@').next().unwrap_or(name))
 }

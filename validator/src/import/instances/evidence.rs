@@ -8,6 +8,7 @@ use super::Group;
 use super::fact::{InstanceFact, Subject};
 use super::merge::Instance;
 use super::part::Part;
+use super::permissions::SYSADMIN_SID;
 use super::side::is_windows_name;
 use crate::words::names::folded;
 
@@ -35,11 +36,23 @@ pub(super) struct Evidence<'a> {
     has_steps: bool,
     /// Whether a connected database user has no login, and so gets in through a Windows group that is not known.
     has_indirect_access: bool,
+    /// The folded SIDs of the Windows groups in sysadmin, if a session has come in through some group.
+    admin_groups: BTreeSet<String>,
 }
 
 /// Without these two rights the query sees no database of a group, and gives no error.
 fn sees_databases(instance: &Instance) -> bool {
     [Part::Routing, Part::DATABASES].into_iter().all(|part| instance.complete(part).is_some())
+}
+
+fn admin_groups(instance: &Instance) -> BTreeSet<String> {
+    let admins = instance.rows(Subject::RoleMember).filter(|row| row.state == SYSADMIN_SID);
+    let admins: BTreeSet<String> = admins.map(|row| folded(&row.detail)).collect();
+    instance
+        .rows(Subject::WindowsGroup)
+        .map(|row| folded(&row.detail))
+        .filter(|sid| admins.contains(sid))
+        .collect()
 }
 
 impl<'a> Evidence<'a> {
@@ -65,6 +78,16 @@ impl<'a> Evidence<'a> {
             .filter(|user| is_windows_name(&user.name) && !user.is_detail_partial)
             .map(|user| folded(&user.detail))
             .any(|sid| connected.contains(&sid) && !with_login.contains(&sid));
+        // IS_SRVROLEMEMBER is NULL for a session that enters through a Windows group. Without any user that could be that
+        // group, it must be a member of sysadmin.
+        let enters_by_group = rows(Subject::Session).any(|session| {
+            is_windows_name(&session.name)
+                && !session.is_detail_partial
+                && !with_login.contains(&folded(&session.detail))
+        });
+        let has_indirect_access =
+            has_indirect_access || enters_by_group && !users.iter().any(|user| is_windows_name(&user.name));
+        let admin_groups = group.instances().filter(|_| enters_by_group).flat_map(admin_groups).collect();
         let used: Vec<_> = users.into_iter().chain(sessions).chain(rows(Subject::AdminSession)).collect();
         let jobs = group.instances().flat_map(|one| one.rows(Subject::Object(ServerObjectKind::Job)));
         let mut with_jobs = group.instances().filter(|one| one.complete(Part::JOBS).is_some());
@@ -75,6 +98,7 @@ impl<'a> Evidence<'a> {
             has_all_users: has_all_users || group.id.is_some() && group.databases.is_empty(),
             has_steps: group.id.is_some() && with_jobs.all(sees_databases),
             has_indirect_access,
+            admin_groups,
         }
     }
 
@@ -91,8 +115,9 @@ impl<'a> Evidence<'a> {
                 return Need::Unused;
             }
         };
-        let may_be_group =
-            self.has_indirect_access && kind == ServerObjectKind::Login && is_windows_name(&object.name);
+        let may_be_group = (self.has_indirect_access || self.admin_groups.contains(&folded(&object.detail)))
+            && kind == ServerObjectKind::Login
+            && is_windows_name(&object.name);
         if is_used {
             Need::Needed
         } else if self.was_read(kind) && !object.is_detail_partial && !may_be_group {

@@ -41,7 +41,7 @@ pub(in crate::import) enum Subject {
     ServiceAccount,
     /// Nothing; the time, and nothing in earlier results; the part whose rows are all there.
     WasRead,
-    /// Nothing; the same time; the part that was refused.
+    /// `NUMBER:LINE` of an error, if any; the same time; the part that was refused, then `: ` and the message.
     NotRead,
     /// The group; nothing; an object that dbatools did not find.
     Lacks(#[serde(with = "KindName")] ServerObjectKind),
@@ -59,6 +59,28 @@ pub(in crate::import) enum Subject {
     LogReader,
     /// Nothing; nothing; `clr` or `T1448`, if that is on.
     Option,
+    /// `G`, `W` or `D` for denied; the SID of the grantee; the permission, on the server or on its endpoint.
+    Permission,
+    /// The SID of a server role; that of a member; the role.
+    RoleMember,
+    /// Nothing; the SID; a login that is a Windows group.
+    WindowsGroup,
+    /// Its state; the SID of its owner; its kinds of authentication.
+    Endpoint,
+    /// Nothing; minutes until the endpoint's certificate expires; nothing.
+    Certificate,
+    /// A state other than ONLINE; nothing; the database.
+    DatabaseState,
+    /// The reason why its log is kept; nothing; the database.
+    LogWait,
+    /// The replica; the id of the group; the reason.
+    SuspendReason,
+    /// The replica; the id of the group; KB.
+    SendQueue,
+    /// The replica; the id of the group; the message.
+    ConnectError,
+    /// Nothing; minutes since the oldest open one began; the database.
+    Transaction,
 }
 
 const KEYWORDS: &[(&str, Subject)] = &[
@@ -85,6 +107,17 @@ const KEYWORDS: &[(&str, Subject)] = &[
     ("HAS_ASSEMBLY", Subject::Assembly),
     ("HAS_LOG_READER", Subject::LogReader),
     ("HAS_OPTION", Subject::Option),
+    ("HAS_PERMISSION", Subject::Permission),
+    ("HAS_ROLE_MEMBER", Subject::RoleMember),
+    ("HAS_WINDOWS_GROUP", Subject::WindowsGroup),
+    ("HAS_ENDPOINT", Subject::Endpoint),
+    ("HAS_CERTIFICATE", Subject::Certificate),
+    ("HAS_DATABASE_STATE", Subject::DatabaseState),
+    ("HAS_LOG_WAIT", Subject::LogWait),
+    ("HAS_SUSPEND_REASON", Subject::SuspendReason),
+    ("HAS_SEND_QUEUE", Subject::SendQueue),
+    ("HAS_CONNECT_ERROR", Subject::ConnectError),
+    ("HAS_TRANSACTION", Subject::Transaction),
     ("WAS_READ", Subject::WasRead),
     ("NOT_READ", Subject::NotRead),
 ];
@@ -114,6 +147,14 @@ impl Subject {
             | Subject::AdminSession
             | Subject::DirectClient
             | Subject::ServiceAccount => Part::Sessions,
+            Subject::Permission | Subject::RoleMember | Subject::WindowsGroup => Part::Permissions,
+            Subject::Endpoint | Subject::Certificate => Part::Endpoint,
+            Subject::DatabaseState
+            | Subject::LogWait
+            | Subject::SuspendReason
+            | Subject::SendQueue
+            | Subject::ConnectError => Part::Health,
+            Subject::Transaction => Part::Transactions,
             Subject::WasRead | Subject::NotRead => return None,
         })
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::Group;
+use super::failure::Failure;
 use super::listing::{Completeness, Listing};
 use super::merge::{Instance, Instances};
 use super::part::{PARTS, Part, PartInfo};
@@ -69,6 +70,10 @@ impl<'a> Affected<'a> {
     }
 }
 
+fn unexpected_failure(listing: &Listing) -> Option<Failure<'_>> {
+    Failure::of(listing.rows.first()?).filter(|failure| !failure.is_about_rights())
+}
+
 fn report_incomplete(instance: &Instance, notes: &mut Notes) {
     let with = |completeness| Affected::find(instance, |listing| listing.completeness == completeness);
     if let Some(truncated) = with(Completeness::Truncated) {
@@ -91,7 +96,21 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
             first.server
         ));
     }
-    if let Some(refused) = with(Completeness::Refused) {
+    for info in PARTS {
+        for listing in instance.listings(info.part) {
+            let Some(failure) = unexpected_failure(listing) else { continue };
+            let text = format!("the {} of `{}` were not read: {failure}", info.plural, listing.server);
+            // The estate shows this gap by itself, unless an older result fills it.
+            if instance.complete(info.part).is_none() {
+                notes.harmless_gaps.insert(text.clone());
+            }
+            notes.push_finding(&listing.place(), text);
+        }
+    }
+    let lacks_right = |listing: &Listing| {
+        listing.completeness == Completeness::Refused && unexpected_failure(listing).is_none()
+    };
+    if let Some(refused) = Affected::find(instance, lacks_right) {
         let rights: BTreeSet<&str> = refused.parts.iter().map(|info| info.right).collect();
         let text = format!(
             "{} were not read: the account needs {}",

@@ -147,7 +147,12 @@ impl ResultReader<'_> {
             match end.subject {
                 Subject::WasRead if end.is_damaged => self.add(part, Completeness::Truncated, end.line, own),
                 Subject::WasRead => self.add(part, Completeness::Complete, end.line, own),
-                _ => self.add(part, Completeness::Refused, end.line, Vec::new()),
+                _ => self.add(
+                    part,
+                    Completeness::Refused,
+                    end.line,
+                    vec![InstanceFact { is_damaged: false, ..end.clone() }],
+                ),
             }
             if let Some((listing, time)) = self.listings.last_mut().zip(end.time()) {
                 listing.origin.time = Some(time);

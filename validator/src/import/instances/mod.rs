@@ -8,11 +8,14 @@ mod compare;
 mod dbatools;
 mod evidence;
 pub(super) mod fact;
+mod failure;
 mod gaps;
+mod health;
 mod listing;
 mod merge;
 mod needs;
 mod part;
+mod permissions;
 mod settings;
 mod side;
 mod stored;
@@ -47,6 +50,7 @@ pub(super) fn is_about_instance(record: &ExportRecord) -> bool {
 /// Turns the records of a file that are about an instance into its facts.
 pub(super) fn take_facts(export: &mut ParsedExport) {
     export.records.retain(|record| !add_facts(record, &mut export.instance_facts));
+    failure::report_failed_tables(export);
 }
 
 /// An availability group, with what was read on its replicas.
@@ -123,7 +127,7 @@ pub(super) fn add_instances(
         needs::add_database_settings(group, inventory);
         needs::add_backup_jobs(group, inventory);
         needs::add_collations(group, inventory);
-        needs::add_missing_system_logins(group, inventory, notes);
+        health::add(group, inventory, notes);
         settings::add_redo_times(group, inventory);
         settings::add_direct_clients(group, inventory);
         settings::add_readers(group, inventory);

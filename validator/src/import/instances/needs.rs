@@ -11,9 +11,7 @@ use super::part::Part;
 use super::settings::set;
 use super::{Group, Replica};
 use crate::import::inventory::{Fact, FactValue, Inventory};
-use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
-use crate::tsql::LOCAL_SYSTEM_SID;
 use crate::words::names::{folded, same_name};
 
 /// The database settings of one instance.
@@ -113,35 +111,6 @@ pub(super) fn add_collations(group: &Group<'_>, inventory: &mut Inventory) {
     for (replica, at, name) in read {
         let value = if differ { FactValue::Text(name.clone()) } else { FactValue::LeftOut };
         set(group, replica, "collation", Fact { value, at }, inventory);
-    }
-}
-
-/// The cluster logs on as SYSTEM to bring a group online. Its permissions are not read, but without a login it has none.
-pub(super) fn add_missing_system_logins(group: &Group<'_>, inventory: &mut Inventory, notes: &mut Notes) {
-    const ADMINISTRATORS_SID: &str = "0x01020000000000052000000020020000";
-    let read = group.replicas.iter().filter_map(|replica| {
-        let listing = replica.instance?.complete(Part::LOGINS).filter(|one| !one.has_partial_details())?;
-        let mut logins =
-            listing.rows(Subject::Object(ServerObjectKind::Login)).filter(|one| !one.is_disabled());
-        let gets_in = logins.any(|one| {
-            same_name(&one.detail, LOCAL_SYSTEM_SID) || same_name(&one.detail, ADMINISTRATORS_SID)
-        });
-        Some((replica, listing.place(), gets_in))
-    });
-    let read: Vec<_> = read.collect();
-    // A primary without that login shows that the cluster has another way in.
-    let is_needed = read.iter().any(|(replica, _, gets_in)| replica.is_primary && *gets_in);
-    for (replica, at, gets_in) in read {
-        let mut value = FactValue::LeftOut;
-        if is_needed && !gets_in {
-            value = FactValue::List(Vec::new());
-            let text = format!(
-                r"`{}` has no enabled login NT AUTHORITY\SYSTEM; create or enable it before you grant its permissions",
-                replica.name
-            );
-            notes.push_finding_once(&at, text);
-        }
-        set(group, replica, "granted-to-system", Fact { value, at }, inventory);
     }
 }
 

@@ -24,6 +24,10 @@ pub(super) enum Part {
     Users,
     /// The last part of every version of the query.
     Sessions,
+    Permissions,
+    Endpoint,
+    Health,
+    Transactions,
 }
 
 pub(super) struct PartInfo {
@@ -45,6 +49,10 @@ pub(super) const PARTS: &[PartInfo] = &[
     PartInfo { part: Part::Routing, keyword: "routing", plural: "routing lists", right: "VIEW ANY DEFINITION" },
     PartInfo { part: Part::LogBackups, keyword: "log-backup", plural: "log backups", right: "SELECT on backupset in msdb" },
     PartInfo { part: Part::DatabaseSettings, keyword: "setting", plural: "database settings", right: "VIEW SERVER STATE" },
+    PartInfo { part: Part::Permissions, keyword: "permission", plural: "permissions", right: "VIEW ANY DEFINITION" },
+    PartInfo { part: Part::Endpoint, keyword: "endpoint", plural: "endpoints", right: "VIEW ANY DEFINITION" },
+    PartInfo { part: Part::Health, keyword: "health", plural: "database states", right: "VIEW SERVER STATE" },
+    PartInfo { part: Part::Transactions, keyword: "transaction", plural: "open transactions", right: "VIEW SERVER STATE" },
     PartInfo { part: Part::Users, keyword: "user", plural: "database users", right: "access to the databases" },
     PartInfo { part: Part::Sessions, keyword: "session", plural: "sessions", right: "VIEW SERVER STATE" },
 ];
@@ -57,7 +65,9 @@ impl Part {
     pub(super) const JOBS: Part = Part::Objects(ServerObjectKind::Job);
     pub(super) const DATABASES: Part = Part::Objects(ServerObjectKind::Database);
 
-    pub(super) fn named(keyword: &str) -> Option<Part> {
+    /// Reads the name in the row that ends a part. The text of an error can follow it.
+    pub(super) fn named(cell: &str) -> Option<Part> {
+        let keyword = cell.split(':').next()?;
         PARTS.iter().find(|info| info.keyword == keyword).map(|info| info.part)
     }
 }

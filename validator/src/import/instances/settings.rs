@@ -125,7 +125,7 @@ pub(super) fn add_readers(group: &Group<'_>, inventory: &mut Inventory) {
 
 /// Returns the accounts under which the database engine may run. Earlier versions of the query list those of all
 /// services alike.
-fn engine_accounts(listing: &Listing) -> Vec<&str> {
+pub(super) fn engine_accounts(listing: &Listing) -> Vec<&str> {
     let rows = listing
         .rows(Subject::ServiceAccount)
         .filter(|row| [NO_VALUE, "engine"].contains(&row.state.as_str()));
@@ -198,7 +198,7 @@ pub(super) fn add_log_backups(group: &Group<'_>, inventory: &mut Inventory, note
         let text = format!(
             "no replica of `{name}` has backed up the log of {stale} in the last 24 hours; a job that honors the backup preference must run on the preferred replica"
         );
-        notes.push_finding(&place, text);
+        notes.push_stated_fault(&place, text);
     } else {
         let unread = join_names(unread.into_iter());
         notes.push_remark(format!(

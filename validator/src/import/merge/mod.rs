@@ -1,5 +1,5 @@
-//! Combines the records of all export files into one list of cluster objects. The first file to state a value
-//! wins, and a conflict is reported.
+//! Combines the records of all export files into one list of cluster objects. The newest file to state a value
+//! wins, and a conflict is reported. If neither file is known to be newer, the value is unknown.
 
 mod identify;
 mod properties;
@@ -24,6 +24,9 @@ pub(super) fn merge_exports(
     notes: &mut Notes,
 ) -> Inventory {
     let mut inventory = Inventory::default();
+    let mut disputed = BTreeSet::new();
+    let export_times =
+        exports.iter().rev().map(|export| (export.name.as_str(), export.export_time)).collect();
     for export in exports {
         export
             .findings
@@ -53,6 +56,8 @@ pub(super) fn merge_exports(
             .collect();
         let mut merger = FileMerger {
             parsed_export: export,
+            export_times: &export_times,
+            disputed: &mut disputed,
             name_index: names,
             fallback_node_name: node,
             object_kind_by_owner_line: owner_kinds,
@@ -68,6 +73,10 @@ pub(super) fn merge_exports(
         export.unreadable_row_lines.iter().for_each(|line| merger.mark_table_incomplete(*line));
         let whole = &merger.listed_object_kinds - &merger.partly_listed_kinds;
         inventory.listed_object_kinds.extend(whole);
+    }
+    for (kind, names, key) in disputed {
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        inventory.get_or_insert(kind, &names, "").facts.remove(&key);
     }
     inventory.has_query_result = exports.iter().any(|export| export.has_failed_query);
     replicas::add_availability_groups(exports, &mut inventory, notes);
@@ -95,6 +104,10 @@ struct FileMerger<'a> {
     partly_listed_kinds: BTreeSet<ObjectKind>,
     /// Whether the current record is console output, where a later value replaces an earlier one.
     is_console_transcript: bool,
+    /// The time that each file states.
+    export_times: &'a BTreeMap<&'a str, Option<jiff::Timestamp>>,
+    /// The objects and keys on which files of unknown order disagree.
+    disputed: &'a mut BTreeSet<(ObjectKind, Vec<String>, String)>,
 }
 
 impl FileMerger<'_> {

@@ -35,6 +35,9 @@ const IGNORED_PROPERTIES: [&str; 18] = [
     "objectclass",
 ];
 
+/// The keys without which an object cannot be written. Of two disputed values, the first in the alphabet stays.
+const STRUCTURAL_KEYS: [&str; 4] = ["name", "type", "group", "service-name"];
+
 impl FileMerger<'_> {
     /// Stores all properties of a record. A resource's owner node is stored with its role, if known.
     pub(super) fn merge_properties(
@@ -265,7 +268,7 @@ impl FileMerger<'_> {
         }));
     }
 
-    /// Stores one property value of an object. If another file has stated a different value, keeps that and
+    /// Stores one property value of an object. If another file has stated a different value, it
     /// reports the conflict.
     fn set_fact(&mut self, kind: ObjectKind, names: &[&str], key: &str, value: FactValue, line: usize) {
         if self.is_missing_from_newer_export(kind, names) {
@@ -286,10 +289,25 @@ impl FileMerger<'_> {
             }
             Some(first) => {
                 let object_name = names.last().map_or("the cluster".to_owned(), |name| format!("`{name}`"));
-                let text = format!(
-                    "`{key}` of {object_name} is {value} here, but {} at {}, which the estate has",
-                    first.value, first.at
-                );
+                let file = first.at.rsplit_once(':').map_or("", |(file, _)| file);
+                let is_disputed = file != self.parsed_export.name
+                    && self.export_times.get(file) == Some(&self.parsed_export.export_time);
+                let conflict =
+                    format!("`{key}` of {object_name} is {value} here, but {} at {}", first.value, first.at);
+                let text = if is_disputed {
+                    format!("{conflict}, and it is not known which is newer; import only the newer file")
+                } else {
+                    format!("{conflict}, which the estate has")
+                };
+                if is_disputed && !STRUCTURAL_KEYS.contains(&key) {
+                    self.disputed.insert((
+                        kind,
+                        names.iter().map(|name| (*name).to_owned()).collect(),
+                        key.to_owned(),
+                    ));
+                } else if is_disputed && value.to_string() < first.value.to_string() {
+                    facts.insert(key.to_owned(), Fact { value, at: at.clone() });
+                }
                 if self.reported_messages.insert(text.clone()) {
                     self.notes.push_unreliable_data_finding(&at, text);
                 }

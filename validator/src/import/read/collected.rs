@@ -3,6 +3,7 @@
 use super::installations;
 use super::{objects, security};
 use crate::artefact::registry_values::relative_to_hklm;
+use crate::import::collector_parts::UnreadPart;
 use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport, PropertyValue};
 use crate::syntax::tree::{Node, Tree};
 
@@ -20,14 +21,10 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
     let node = computer.get_text("name").unwrap_or_default();
     export.export_time = computer.get_text("time").and_then(|time| time.parse().ok());
     for gap in &gaps {
-        export.findings.push((
-            gap.line,
-            format!(
-                "`{}` could not be read: {}",
-                gap.get_text("part").unwrap_or_default(),
-                gap.get_text("reason").unwrap_or_default()
-            ),
-        ));
+        let text = |column| gap.get_text(column).unwrap_or_default().to_owned();
+        let unread = UnreadPart { part: text("part"), reason: text("reason") };
+        export.findings.push((gap.line, unread.to_string()));
+        export.unread_parts.push(unread);
     }
     for (name, part) in
         parts.iter().filter(|(name, _)| !["schema", "not_read"].contains(&name.value.as_str()))

@@ -93,6 +93,7 @@ impl<'a> FlawSearch<'a> {
         for &node in survey.possible_owners_of_role(role) {
             let at = Placement { resource, node };
             self.check_service(at, role, &name);
+            self.check_pending_restart(at);
             if are_disks_known && document.data_folders.value().is_some() {
                 self.flaws.checked_data.push(at);
             }

@@ -1,7 +1,9 @@
 //! Finds what each resource lacks on each node. The rules report this list, and the simulation gets the same.
 
 mod accounts;
+mod health;
 mod instances;
+mod network;
 mod replicas;
 
 use std::collections::BTreeSet;
@@ -64,7 +66,12 @@ impl Survey {
                     ResourceType::SqlServer => search.check_clustered_instance(resource, role),
                     ResourceType::SqlServerAgent => search.check_agent(resource, role),
                     ResourceType::GenericService => search.check_generic_service(resource, role),
-                    ResourceType::NetworkName => search.check_computer_object(resource, role),
+                    ResourceType::NetworkName => {
+                        search.check_computer_object(resource, role);
+                        search.check_name_status(resource, role);
+                    }
+                    ResourceType::DistributedNetworkName => search.check_name_status(resource, role),
+                    ResourceType::IpAddress => search.check_adapters(resource, role),
                     ResourceType::AvailabilityGroup => search.check_replicas(resource),
                     _ => {}
                 }

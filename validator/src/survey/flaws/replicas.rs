@@ -15,7 +15,7 @@ fn takes_log_backups(replica: &ReplicaDocument) -> bool {
 }
 
 impl<'a> FlawSearch<'a> {
-    fn table_of(&self, replica: &ReplicaFacts) -> &'a ReplicaDocument {
+    pub(super) fn table_of(&self, replica: &ReplicaFacts) -> &'a ReplicaDocument {
         &self.survey.document.replica[replica.document_index].value
     }
 
@@ -48,6 +48,11 @@ impl<'a> FlawSearch<'a> {
                 self.check_replica_agent(at, replica);
                 self.check_backup_jobs(at, replica);
                 self.check_unknown_needs(at, position);
+                self.check_pending_restart(at);
+                self.check_log_backups(at);
+                self.check_primary_databases(at, replica, primary);
+                self.check_endpoints(at, replica);
+                self.check_listener_spns(at, primary);
             }
         }
     }
@@ -92,6 +97,8 @@ impl<'a> FlawSearch<'a> {
             && agents.flatten().any(|other| has_start_type(other, "Automatic"))
         {
             self.add(at, FlawKind::AgentNotStarted, name.value, name.place);
+        } else if let Some(stopped) = agent.stopped.located().filter(|flag| flag.value.0) {
+            self.add(at, FlawKind::AgentStopped, name.value, stopped.place);
         }
     }
 

@@ -114,6 +114,14 @@ impl Parser<'_> {
 
     pub(super) fn sources(&mut self) -> Parsed<Vec<Source>> {
         let mut sources = vec![self.source()?];
+        if self.sees("CROSS APPLY ( SELECT") {
+            self.expect("CROSS APPLY")?;
+            let mut source = self.source()?;
+            if let Rows::Query(query) = source.rows {
+                source.rows = Rows::Applied(query);
+            }
+            sources.push(source);
+        }
         while sources.len() <= MAX_SOURCES {
             let is_left_join = self.eat("LEFT JOIN") || self.eat("LEFT OUTER JOIN");
             if is_left_join || self.eat("JOIN") || self.eat("INNER JOIN") {

@@ -34,7 +34,10 @@ pub(super) fn command(estate: &Estate, fix: TargetFix) -> (String, String) {
     match fix {
         TargetFix::GrantPermissions(replica, _) => {
             let all = SystemPermission::NAMED.iter().map(|(_, permission)| *permission);
-            (estate.replicas[replica].server_name.clone(), tsql::grant_to_local_system_statement(all))
+            (
+                estate.replicas[replica].server_name.clone(),
+                tsql::admit_local_system_statements(&estate.replicas[replica], all),
+            )
         }
         TargetFix::AllowOwner(resource, node) => {
             let resource = &estate.resources[resource];

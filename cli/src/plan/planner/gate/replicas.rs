@@ -21,6 +21,12 @@ fn has_automatic_failover_partner(group: AvailabilityGroupView<'_>) -> bool {
     group.secondaries().any(|replica| group.is_automatic_failover_partner(replica))
 }
 
+/// Returns whether an instance has a database outside any group, over which no copy can be seeded or restored.
+fn has_own_database(cluster: &LiveCluster, server: &str, database: &str) -> bool {
+    let replicas = cluster.estate().replicas.iter().filter(|replica| same_name(&replica.server_name, server));
+    replicas.flat_map(|replica| &replica.health.other_databases).any(|name| same_name(name, database))
+}
+
 fn primary_name(group: AvailabilityGroupView<'_>) -> String {
     group.estate.replicas[group.primary()].server_name.clone()
 }
@@ -203,6 +209,18 @@ impl SafetyGate {
             let why =
                 Refusal(format!("{name} is RESTORING on {primary}, which was a secondary of its old group"));
             self.hard_blockers.push(HardPlanBlocker::StepRefused { title: step.title.clone(), why });
+        }
+        for secondary in view.secondaries().map(|id| &view.estate.replicas[id].server_name) {
+            let is_new = only.is_some_and(|only| same_name(only, secondary));
+            let mut copied =
+                view.group.databases.iter().flatten().filter(|name| is_new || !had.contains(name));
+            if let Some(name) = copied.find(|name| has_own_database(&change.cluster_before, secondary, name))
+            {
+                let why = Refusal(format!(
+                    "{secondary} already has a database {name}; drop or rename it there, and import again"
+                ));
+                self.hard_blockers.push(HardPlanBlocker::StepRefused { title: step.title.clone(), why });
+            }
         }
         let down = view
             .secondaries()

@@ -4,19 +4,31 @@ use std::collections::BTreeMap;
 
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::replica_health::UnusableState;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::time::Millis;
 use callboard_sim::world::replicas::ReplicaSessionState;
+use callboard_validator::change::Key;
 use callboard_validator::tsql::{Table, Value};
-use callboard_validator::words::names::folded;
+use callboard_validator::words::names::{folded, same_name};
 
 use super::{Viewer, code};
+use crate::server::installations::texts;
 use crate::server::sql::databases::SYSTEM_DATABASES;
 use crate::server::sql::state::{CopyState, Member, SeedingAttempt};
 
 pub(super) const HEALTH: [&str; 3] = ["NOT_HEALTHY", "PARTIALLY_HEALTHY", "HEALTHY"];
-const STATES: [&str; 3] = ["ONLINE", "RESTORING", "RECOVERING"];
-const SYNCHRONIZATION: [&str; 3] = ["NOT SYNCHRONIZING", "SYNCHRONIZING", "SYNCHRONIZED"];
+const STATES: [&str; 5] = ["ONLINE", "RESTORING", "RECOVERING", "RECOVERY_PENDING", "SUSPECT"];
+const SYNCHRONIZATION: [&str; 5] =
+    ["NOT SYNCHRONIZING", "SYNCHRONIZING", "SYNCHRONIZED", "REVERTING", "INITIALIZING"];
+
+const SUSPEND_REASONS: [&str; 5] = [
+    "SUSPEND_FROM_USER",
+    "SUSPEND_FROM_PARTNER",
+    "SUSPEND_FROM_REDO",
+    "SUSPEND_FROM_CAPTURE",
+    "SUSPEND_FROM_APPLY",
+];
 
 /// A database of an instance.
 pub(in crate::server::sql) struct Listed<'a> {
@@ -30,14 +42,28 @@ pub(in crate::server::sql) struct Listed<'a> {
 impl Listed<'_> {
     fn state(&self, viewer: Viewer<'_>) -> &'static str {
         match self.replica {
-            Some(local) => state_of_copies(local, viewer),
+            Some(local) => state_of_copy(local, &self.name, viewer),
             None if self.is_restoring => "RESTORING",
             None => "ONLINE",
         }
     }
 }
 
-fn state_of_copies(local: Member<'_>, viewer: Viewer<'_>) -> &'static str {
+fn unusable_state(member: Member<'_>, database: &str) -> Option<UnusableState> {
+    let mut all = member.view.estate.replicas[member.id].health.unusable_databases.iter();
+    all.find(|(name, _)| same_name(name, database)).map(|(_, state)| *state)
+}
+
+fn synchronization(member: Member<'_>, database: &str) -> &'static str {
+    let stated = unusable_state(member, database).filter(|state| *state != UnusableState::Suspect);
+    stated.map_or(member.synchronization(database).name(), UnusableState::name)
+}
+
+fn state_of_copy(local: Member<'_>, database: &str, viewer: Viewer<'_>) -> &'static str {
+    if unusable_state(local, database) == Some(UnusableState::Suspect) {
+        return UnusableState::Suspect.name();
+    }
+
     if local.is_recovering(viewer.settings.delay) { "RECOVERING" } else { "ONLINE" }
 }
 
@@ -116,6 +142,7 @@ pub(super) fn of_instance(viewer: Viewer<'_>) -> Table {
         is_master_key_encrypted_by_server: it.replica.is_some_and(|local| local.needs(FlawKind::MasterKeyClosed, &it.name)),
         is_published: it.replica.is_some_and(|local| local.is_replicated(&it.name)),
         is_cdc_enabled: false,
+        log_reuse_wait_desc: it.replica.and_then(|local| texts(local.stated(Key::LogReuseWaits)).next()).unwrap_or("NOTHING"),
     })
 }
 
@@ -153,18 +180,18 @@ pub(super) fn states(viewer: Viewer<'_>) -> Table {
         group_database_id: it.database_id(name),
         is_local: is_local,
         is_primary_replica: it.is_primary() && it.view.has_active_primary(),
-        synchronization_state: code(it.synchronization(name).name(), &SYNCHRONIZATION),
-        synchronization_state_desc: it.synchronization(name).name(),
+        synchronization_state: code(synchronization(it, name), &SYNCHRONIZATION),
+        synchronization_state_desc: synchronization(it, name),
         is_commit_participant: it.synchronization(name) == SynchronizationState::Synchronized,
         synchronization_health: health(it, name),
         synchronization_health_desc: HEALTH[health(it, name)],
-        database_state: code(is_local.then(|| state_of_copies(it, viewer)), &STATES),
-        database_state_desc: is_local.then(|| state_of_copies(it, viewer)),
+        database_state: code(is_local.then(|| state_of_copy(it, name, viewer)), &STATES),
+        database_state_desc: is_local.then(|| state_of_copy(it, name, viewer)),
         is_suspended: is_suspended,
-        suspend_reason: is_suspended.then_some(0_i64),
-        suspend_reason_desc: is_suspended.then_some("SUSPEND_FROM_USER"),
+        suspend_reason: code(is_suspended.then(|| suspend_reason(it)), &SUSPEND_REASONS),
+        suspend_reason_desc: is_suspended.then(|| suspend_reason(it)),
         // No log is simulated, so a queue is known only when it is empty.
-        log_send_queue_size: lag.filter(|lag| *lag == 0 && !it.is_primary()),
+        log_send_queue_size: send_queue(it, name).or(lag.filter(|lag| *lag == 0 && !it.is_primary())),
         redo_queue_size: redo_queue(it).or(lag.filter(|lag| *lag == 0 && !it.is_primary())),
         redo_rate: redo_queue(it).map(|_| REDO_RATE),
         last_commit_time: lag.map(|lag| Value::Time(viewer.now() - lag)),
@@ -203,5 +230,44 @@ pub(super) fn seeding(viewer: Viewer<'_>) -> Table {
         failure_state_desc: attempt.has_failed.then_some("SQL Error"),
         performed_seeding: true,
         number_of_attempts: 1_i64,
+    })
+}
+
+fn suspend_reason(member: Member<'_>) -> &str {
+    member.stated(Key::SuspendReason).as_str().unwrap_or(SUSPEND_REASONS[0])
+}
+
+/// The stated queue of a replica is shown as that of its first database.
+fn send_queue(member: Member<'_>, database: &str) -> Option<i64> {
+    member.stated(Key::SendQueue).as_i64().filter(|_| member.databases().first() == Some(&database))
+}
+
+/// Returns the ids of the databases with a long transaction, which also serve as those of the transactions.
+fn with_long_transaction(viewer: Viewer<'_>) -> Vec<i64> {
+    let mut ids = Vec::new();
+    for (database, id) in viewer.databases().into_iter().zip(1..) {
+        if let Some(local) = database.replica.filter(|local| local.is_primary())
+            && texts(local.stated(Key::LongTransactions)).any(|name| same_name(name, &database.name))
+        {
+            ids.push(id);
+        }
+    }
+    ids
+}
+
+pub(super) fn transactions(viewer: Viewer<'_>) -> Table {
+    const AGE_MS: i64 = 3_600_000;
+    table!(with_long_transaction(viewer), |id| {
+        transaction_id: id,
+        transaction_begin_time: Value::Time(viewer.now() - AGE_MS),
+    })
+}
+
+pub(super) fn transactions_by_database(viewer: Viewer<'_>) -> Table {
+    const HAS_WRITTEN_LOG: i64 = 4;
+    table!(with_long_transaction(viewer), |id| {
+        transaction_id: id,
+        database_id: id,
+        database_transaction_state: HAS_WRITTEN_LOG,
     })
 }

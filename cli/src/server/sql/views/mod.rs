@@ -24,7 +24,7 @@ use callboard_validator::change::LiveCluster;
 use callboard_validator::tsql::{Catalog, ServerError, Table, Value, errors};
 use callboard_validator::words::names::folded;
 
-use super::control::{OBJECT_DENIED, STATE_DENIED, Variables};
+use super::control::{Caught, OBJECT_DENIED, STATE_DENIED, Variables};
 use super::instance::Instance;
 use super::rights::Right;
 use super::settings::{Fault, Settings};
@@ -44,6 +44,7 @@ pub(super) struct Viewer<'a> {
     pub(super) request: CmdletRequest<'a>,
     pub(super) settings: &'a Settings,
     pub(super) variables: &'a Variables,
+    pub(super) caught: Option<&'a Caught>,
 }
 
 /// The time that a slow instance needs for the states of its databases.
@@ -80,6 +81,10 @@ const VIEWS: &[(&str, View, SqlVersion)] = {
         ("endpoints", server::endpoints, Sql2005),
         ("server_principals", server::principals, Sql2005),
         ("server_permissions", server::permissions, Sql2005),
+        ("server_role_members", server::role_members, Sql2005),
+        ("certificates", server::certificates, Sql2005),
+        ("dm_tran_active_transactions", databases::transactions, Sql2005),
+        ("dm_tran_database_transactions", databases::transactions_by_database, Sql2005),
         ("servers", objects::linked_servers, Sql2005),
         ("credentials", objects::credentials, Sql2005),
         ("dm_exec_sessions", objects::sessions, Sql2005),
@@ -128,10 +133,7 @@ const LATER_COLUMNS: [(SqlVersion, &[&str]); 4] = [
 /// The columns that the simulation has no value for, by view. They are NULL, so that common queries run.
 const EMPTY_COLUMNS: [(&str, &str); 6] = [
     ("sys.availability_replicas", "replica_metadata_id owner_sid create_date modify_date"),
-    (
-        "sys.dm_hadr_availability_replica_states",
-        "last_connect_error_number last_connect_error_description last_connect_error_timestamp",
-    ),
+    ("sys.dm_hadr_availability_replica_states", "last_connect_error_number last_connect_error_timestamp"),
     (
         "sys.dm_hadr_database_replica_states",
         "recovery_lsn truncation_lsn last_sent_lsn last_sent_time last_received_lsn last_received_time \
@@ -140,7 +142,7 @@ const EMPTY_COLUMNS: [(&str, &str); 6] = [
     ),
     ("sys.dm_hadr_database_replica_cluster_states", "recovery_lsn truncation_lsn"),
     ("sys.dm_hadr_automatic_seeding", "completion_time operation_id failure_state error_code"),
-    ("sys.databases", "source_database_id create_date log_reuse_wait log_reuse_wait_desc"),
+    ("sys.databases", "source_database_id create_date log_reuse_wait"),
 ];
 
 impl Catalog for Viewer<'_> {

@@ -1,0 +1,82 @@
+//! Words why a replica gets no data or lags, where the export shows it.
+
+use callboard_sim::model::availability_group::Replica;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::replica_health::UnusableState;
+use callboard_sim::verdict::diagnosis::Defect;
+
+use crate::text::phrases::display_host;
+use crate::text::printable;
+
+pub(super) struct Cause {
+    pub(super) clause: String,
+    pub(super) fix: String,
+}
+
+pub(super) fn find(estate: &Estate, defect: &Defect) -> Option<Cause> {
+    let replica = &estate.replicas[defect.replica()?];
+    match defect {
+        Defect::ReplicaWithoutData(_) if replica.missing_databases.is_empty() => {
+            unusable_database(replica).or_else(|| lost_connection(replica)).or_else(|| suspension(replica))
+        }
+        Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_) => send_queue(replica),
+        _ => None,
+    }
+}
+
+fn unusable_database(replica: &Replica) -> Option<Cause> {
+    let (database, state) = replica.health.unusable_databases.first()?;
+    let database = display_host(database);
+    let server = display_host(&replica.server_name);
+    let step = match state {
+        UnusableState::Suspect => {
+            format!("find the cause in the error log of {server}, then resume or reseed {database} there")
+        }
+        UnusableState::Reverting | UnusableState::Initializing => {
+            format!("wait until {database} synchronizes on {server}, or reseed it")
+        }
+    };
+    Some(Cause {
+        clause: format!("database {database} is {} there", state.name()),
+        fix: format!("{step}; do not force a failover, after which it would not start"),
+    })
+}
+
+fn lost_connection(replica: &Replica) -> Option<Cause> {
+    let server = display_host(&replica.server_name);
+    if replica.health.is_endpoint_stopped {
+        let info = FlawKind::EndpointStopped.info();
+        return Some(Cause { clause: info.summary.to_owned(), fix: (info.fix)(&server, &server) });
+    }
+    let error = printable(replica.health.connect_error.as_ref()?.trim_end_matches('.'));
+    Some(Cause {
+        clause: format!("its last connection failed: {error}"),
+        fix: format!("check that {server} runs, and that it and the primary reach each other's endpoints"),
+    })
+}
+
+fn suspension(replica: &Replica) -> Option<Cause> {
+    let reason = replica.health.suspend_reason.as_ref()?;
+    let first = match reason.as_str() {
+        "SUSPEND_FROM_USER" => "ask why somebody suspended it",
+        "SUSPEND_FROM_PARTNER" => "save the changes that the forced failover left behind",
+        _ => "correct the cause in its error log, such as a full disk",
+    };
+    Some(Cause {
+        clause: format!("data movement is suspended ({})", printable(reason)),
+        fix: format!(
+            "{first}, then run ALTER DATABASE with SET HADR RESUME on {}",
+            display_host(&replica.server_name)
+        ),
+    })
+}
+
+/// A small queue is normal, and explains no lag.
+fn send_queue(replica: &Replica) -> Option<Cause> {
+    let megabytes = replica.health.send_queue? / 1024;
+    (megabytes > 0).then(|| Cause {
+        clause: format!("{megabytes} MB of log had not been sent to it"),
+        fix: format!("check the network to {}, and its log disk", display_host(&replica.server_name)),
+    })
+}

@@ -1,0 +1,129 @@
+//! What was measured on the instance of a replica, beyond its synchronization state.
+
+use super::availability_group::{Replica, SynchronizationState, SystemPermission};
+
+/// A kind of fact that an estate states only if it is bad, so that its absence alone proves nothing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ReplicaCheck {
+    Settings,
+    Redo,
+    Permissions,
+    Endpoint,
+    Connect,
+    DatabaseStates,
+    Transactions,
+}
+
+impl ReplicaCheck {
+    /// The words of the key `checked`.
+    pub const NAMED: &[(&str, ReplicaCheck)] = &[
+        ("setting", Self::Settings),
+        ("redo", Self::Redo),
+        ("permission", Self::Permissions),
+        ("endpoint", Self::Endpoint),
+        ("connect", Self::Connect),
+        ("health", Self::DatabaseStates),
+        ("transaction", Self::Transactions),
+    ];
+
+    pub fn name(self) -> &'static str {
+        Self::NAMED[self as usize].0
+    }
+
+    pub fn noun(self) -> &'static str {
+        match self {
+            Self::Settings => "database settings",
+            Self::Redo => "redo queues",
+            Self::Permissions => "SYSTEM's permissions",
+            Self::Endpoint => "endpoints",
+            Self::Connect => "CONNECT permissions",
+            Self::DatabaseStates => "database states",
+            Self::Transactions => "open transactions",
+        }
+    }
+}
+
+/// A state from which a database does not start, even after a forced failover.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum UnusableState {
+    Suspect,
+    Reverting,
+    Initializing,
+}
+
+impl UnusableState {
+    pub const ALL: [Self; 3] = [Self::Suspect, Self::Reverting, Self::Initializing];
+
+    /// Reads a value of `synchronization_state_desc` or of `database_state_desc`.
+    pub fn named(word: &str) -> Option<Self> {
+        match word.to_uppercase().as_str() {
+            "RECOVERY_PENDING" | "EMERGENCY" => Some(Self::Suspect),
+            word => Self::ALL.into_iter().find(|state| state.name() == word),
+        }
+    }
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Suspect => "SUSPECT",
+            Self::Reverting => "REVERTING",
+            Self::Initializing => "INITIALIZING",
+        }
+    }
+
+    /// Returns the estate key that lists the databases in this state.
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::Suspect => "suspect-databases",
+            Self::Reverting => "reverting-databases",
+            Self::Initializing => "initializing-databases",
+        }
+    }
+}
+
+/// The reason why a GRANT alone does not let the cluster in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LoginFault {
+    Missing,
+    Disabled,
+}
+
+impl LoginFault {
+    pub const NAMED: &[(&str, LoginFault)] = &[("missing", Self::Missing), ("disabled", Self::Disabled)];
+}
+
+/// The keys of the same names in `[[replica]]`.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ReplicaHealth {
+    pub checked: Vec<ReplicaCheck>,
+    pub unusable_databases: Vec<(String, UnusableState)>,
+    pub other_databases: Vec<String>,
+    pub system_login: Option<LoginFault>,
+    pub is_endpoint_stopped: bool,
+    pub suspend_reason: Option<String>,
+    pub connect_error: Option<String>,
+    /// In KB.
+    pub send_queue: Option<u32>,
+    pub log_reuse_waits: Vec<String>,
+}
+
+impl Replica {
+    /// Returns whether the replica comes from an export that lacks a kind of fact. A typed estate means what it says.
+    #[doc(hidden)]
+    pub fn is_unchecked(&self, check: ReplicaCheck) -> bool {
+        let is_collected = self.read_at.is_some() || !self.health.checked.is_empty();
+        is_collected && !self.health.checked.contains(&check)
+    }
+
+    /// Returns whether the estate shows how far a secondary is behind.
+    #[doc(hidden)]
+    pub fn has_measured_lag(&self) -> bool {
+        self.estimated_data_loss.is_some() || self.synchronization_state == SynchronizationState::Synchronized
+    }
+
+    /// Returns what is wrong with the login of SYSTEM. Once it has CONNECT SQL, that has been put right.
+    #[doc(hidden)]
+    pub fn system_login_fault(&self) -> Option<LoginFault> {
+        let missing = self.missing_permissions.as_ref()?;
+        self.health.system_login.filter(|_| missing.contains(&SystemPermission::ConnectSql))
+    }
+}

@@ -1,0 +1,181 @@
+//! The facts that each part of `collect.ps1` supplies, and the clusters whose verdict can depend on them.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use callboard_sim::model::service::instance_of_engine_service;
+use callboard_sim::model::version::ssis_versions_of_service;
+use serde::{Deserialize, Serialize};
+
+use super::estate::{is_built_in, resource_type_of};
+use super::hosts::host_of_server_name;
+use super::inventory::{Inventory, InventoryObject};
+use super::record::ObjectKind;
+use crate::words::accounts::same_account;
+use crate::words::names::{folded, same_name};
+use crate::words::resource_types::ResourceType;
+
+/// The clusters for which a part can decide.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Relevance {
+    /// All.
+    Always,
+    /// None.
+    Never,
+    /// Those in which a role has a choice of targets.
+    ThreeNodes,
+    /// Those with several roles for clients.
+    SeveralRoles,
+    /// Those with a Generic Service or Generic Application.
+    GenericServices,
+    /// Those with a role that is no availability group.
+    SharedStorage,
+    /// Those with a Cluster Shared Volume.
+    SharedVolumes,
+    /// Those with an SSIS service.
+    Ssis,
+    /// All, unless the error is about an instance that no role uses.
+    UsedInstance,
+    /// All, unless the error is about the account of a service that no role uses.
+    UsedAccount,
+}
+
+/// One block of the collector.
+#[derive(Debug)]
+pub struct CollectorPart {
+    /// Its name in the script and in the file.
+    pub name: &'static str,
+    /// The clusters that need it.
+    pub relevance: Relevance,
+    /// The facts that it supplies.
+    pub facts: &'static str,
+}
+
+/// The parts in the order of the script.
+#[rustfmt::skip]
+pub const COLLECTOR_PARTS: &[CollectorPart] = &[
+    CollectorPart { name: "cluster", relevance: Relevance::Always, facts: "heartbeats and other settings of the cluster" },
+    CollectorPart { name: "quorum", relevance: Relevance::Always, facts: "the witness" },
+    CollectorPart { name: "nodes", relevance: Relevance::Always, facts: "nodes, their states and votes" },
+    CollectorPart { name: "networks", relevance: Relevance::Always, facts: "networks and their roles" },
+    CollectorPart { name: "network_interfaces", relevance: Relevance::Always, facts: "adapters and their states" },
+    CollectorPart { name: "groups", relevance: Relevance::Always, facts: "roles and their policies" },
+    CollectorPart { name: "preferred_owners", relevance: Relevance::ThreeNodes, facts: "the order of failover targets" },
+    CollectorPart { name: "resources", relevance: Relevance::Always, facts: "resources, their states and policies" },
+    CollectorPart { name: "possible_owners", relevance: Relevance::Always, facts: "possible owners" },
+    CollectorPart { name: "dependencies", relevance: Relevance::Always, facts: "dependencies" },
+    CollectorPart { name: "checkpoints", relevance: Relevance::GenericServices, facts: "registry checkpoints" },
+    CollectorPart { name: "parameters", relevance: Relevance::Always, facts: "addresses, names and their status, health checks" },
+    CollectorPart { name: "shared_volumes", relevance: Relevance::SharedStorage, facts: "Cluster Shared Volumes" },
+    CollectorPart { name: "shared_volume_owners", relevance: Relevance::SharedVolumes, facts: "their possible owners" },
+    CollectorPart { name: "resource_types", relevance: Relevance::Never, facts: "default intervals of health checks" },
+    CollectorPart { name: "volumes", relevance: Relevance::SharedStorage, facts: "drive letters and mount points" },
+    CollectorPart { name: "fault_domains", relevance: Relevance::ThreeNodes, facts: "sites" },
+    CollectorPart { name: "group_sets", relevance: Relevance::SeveralRoles, facts: "the start order of roles" },
+    CollectorPart { name: "affinity_rules", relevance: Relevance::SeveralRoles, facts: "roles that are kept apart" },
+    CollectorPart { name: "other_nodes", relevance: Relevance::Always, facts: "the parts from `computer` to `ssis_dcom`, of the other nodes" },
+    CollectorPart { name: "computer", relevance: Relevance::Always, facts: "the name, release and platform of the node, and a pending restart" },
+    CollectorPart { name: "services", relevance: Relevance::Always, facts: "services, their accounts and states" },
+    CollectorPart { name: "ssis_registry", relevance: Relevance::Ssis, facts: "the name of the SSIS configuration file" },
+    CollectorPart { name: "ssis_files", relevance: Relevance::Ssis, facts: "that file, and the rights on its folders" },
+    CollectorPart { name: "ssis_dcom", relevance: Relevance::Ssis, facts: "who may connect to SSIS" },
+    CollectorPart { name: "sql_server", relevance: Relevance::UsedInstance, facts: "all that the query reads" },
+    CollectorPart { name: "sql_folders", relevance: Relevance::UsedInstance, facts: "the folders of databases" },
+    CollectorPart { name: "sql_installations", relevance: Relevance::UsedInstance, facts: "builds, tempdb folders and TLS certificates" },
+    CollectorPart { name: "accounts", relevance: Relevance::UsedAccount, facts: "the states and SPNs of accounts" },
+];
+
+/// A row of `not_read` in the collector's file.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct UnreadPart {
+    pub(super) part: String,
+    pub(super) reason: String,
+}
+
+impl fmt::Display for UnreadPart {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "`{}` could not be read: {}", self.part, self.reason)
+    }
+}
+
+impl UnreadPart {
+    /// Returns the instance or account with which the collector begins the reason.
+    fn subject(&self) -> Option<&str> {
+        let (lead, _) = self.reason.split_once(": ")?;
+        ["The instance ", "The folders of ", "The account "].iter().find_map(|words| lead.strip_prefix(words))
+    }
+}
+
+/// Returns the findings of those parts that cannot change a verdict on this cluster.
+pub(super) fn harmless<'a>(
+    unread: impl Iterator<Item = &'a UnreadPart>,
+    inventory: &Inventory,
+) -> Vec<String> {
+    let mut known = BTreeMap::new();
+    let mut texts = Vec::new();
+    for one in unread {
+        let Some(part) = COLLECTOR_PARTS.iter().find(|part| part.name == one.part) else { continue };
+        if !*known
+            .entry((part.relevance, one.subject()))
+            .or_insert_with(|| could_decide(part.relevance, one.subject(), inventory))
+        {
+            texts.push(one.to_string());
+        }
+    }
+    texts
+}
+
+fn could_decide(relevance: Relevance, subject: Option<&str>, inventory: &Inventory) -> bool {
+    let resources = inventory.objects_of_kind(ObjectKind::Resource);
+    let count = |kind| resources.iter().filter(|one| resource_type_of(one) == Some(kind)).count();
+    let roles =
+        inventory.objects_of_kind(ObjectKind::Group).into_iter().filter(|one| !is_built_in(one)).count();
+    match relevance {
+        Relevance::Always => true,
+        Relevance::Never => false,
+        Relevance::ThreeNodes => inventory.objects_of_kind(ObjectKind::Node).len() > 2,
+        Relevance::SeveralRoles => roles > 1,
+        Relevance::GenericServices => {
+            count(ResourceType::GenericService) + count(ResourceType::GenericApplication) > 0
+        }
+        Relevance::SharedStorage => roles > count(ResourceType::AvailabilityGroup),
+        Relevance::SharedVolumes => resources.iter().any(|one| one.is_shared_volume()),
+        Relevance::Ssis => resources
+            .iter()
+            .filter_map(|one| one.text_fact("service-name"))
+            .chain(inventory.objects_of_kind(ObjectKind::Service).into_iter().map(InventoryObject::name))
+            .any(|name| ssis_versions_of_service(name).next().is_some()),
+        Relevance::UsedInstance => subject.is_none_or(|server| may_serve_role(server, inventory)),
+        Relevance::UsedAccount => subject.is_none_or(|account| may_run_role(account, inventory)),
+    }
+}
+
+/// A group whose replicas nobody has listed has an error of its own.
+fn may_serve_role(server: &str, inventory: &Inventory) -> bool {
+    let is_on_node = inventory.get(ObjectKind::Node, &[host_of_server_name(server)]).is_some();
+    !is_on_node
+        || server.contains(',')
+        || inventory
+            .objects_of_kind(ObjectKind::Replica)
+            .iter()
+            .any(|replica| same_name(replica.name(), server))
+}
+
+fn may_run_role(account: &str, inventory: &Inventory) -> bool {
+    let mut services = inventory.objects_of_kind(ObjectKind::Service);
+    services.retain(|service| service.text_fact("account").is_some_and(|own| same_account(own, account)));
+    // No start depends on the computer account of a node.
+    services.is_empty() && !account.ends_with('$')
+        || services.into_iter().any(|service| is_for_role(service, inventory))
+}
+
+fn is_for_role(service: &InventoryObject, inventory: &Inventory) -> bool {
+    let name = service.name();
+    let mut clustered = inventory
+        .objects_of_kind(ObjectKind::Resource)
+        .into_iter()
+        .filter_map(|one| one.text_fact("service-name"));
+    instance_of_engine_service(name).is_some()
+        || folded(name).contains("agent")
+        || clustered.any(|own| same_name(own, name))
+}

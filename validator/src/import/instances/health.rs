@@ -1,0 +1,173 @@
+//! The keys of a replica for its permissions, endpoint and databases, and the list of those that were `checked`.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::replica_health::{LoginFault, ReplicaCheck, UnusableState};
+use callboard_sim::model::server_object::ServerObjectKind;
+
+use super::fact::{InstanceFact, Subject};
+use super::part::Part;
+use super::permissions::{SystemAccess, may_connect};
+use super::{Group, Replica, settings};
+use crate::import::inventory::{Fact, FactValue, Inventory};
+use crate::import::keys::parse_number;
+use crate::import::notes::Notes;
+use crate::words::names::{folded, same_name};
+
+/// The time before the expiry of a certificate from which it is a warning, in minutes (assumed).
+const EXPIRY_NOTICE: i64 = 30 * 24 * 60;
+/// The age from which a transaction is long, in minutes (assumed).
+const LONG_TRANSACTION: i64 = 10;
+
+pub(super) fn add(group: &Group<'_>, inventory: &mut Inventory, notes: &mut Notes) {
+    let databases = group.databases.iter().map(|name| folded(name)).collect();
+    for replica in &group.replicas {
+        let listing = replica.instance.and_then(|one| one.all_listings().next());
+        let place = listing.map(|one| one.place()).unwrap_or_default();
+        let mut writer =
+            Writer { group, databases: &databases, replica, inventory, place, checked: Vec::new() };
+        writer.add_causes();
+        if listing.is_some() {
+            writer.add_system_access(notes);
+            writer.add_endpoint();
+            writer.add_databases();
+            writer.add_checked();
+        }
+    }
+}
+
+struct Writer<'a> {
+    group: &'a Group<'a>,
+    /// The folded names of the group's databases.
+    databases: &'a BTreeSet<String>,
+    replica: &'a Replica<'a>,
+    inventory: &'a mut Inventory,
+    place: String,
+    checked: Vec<ReplicaCheck>,
+}
+
+fn list<'a>(names: impl Iterator<Item = &'a String>) -> Option<FactValue> {
+    Some(FactValue::List(BTreeSet::from_iter(names).into_iter().cloned().collect()))
+}
+
+impl<'a> Writer<'a> {
+    fn set(&mut self, key: &str, value: Option<FactValue>) {
+        let fact = Fact { value: value.unwrap_or(FactValue::LeftOut), at: self.place.clone() };
+        settings::set(self.group, self.replica, key, fact, self.inventory);
+    }
+
+    fn primary(&self) -> Option<&'a Replica<'a>> {
+        self.group.replicas.iter().find(|one| one.is_primary)
+    }
+
+    fn rows(&self, subject: Subject) -> Vec<&'a InstanceFact> {
+        self.replica.instance.into_iter().flat_map(|one| one.rows(subject)).collect()
+    }
+
+    fn rows_of_databases(&self, subject: Subject) -> Vec<&'a InstanceFact> {
+        self.rows(subject).into_iter().filter(|row| self.databases.contains(&folded(&row.name))).collect()
+    }
+
+    fn add_system_access(&mut self, notes: &mut Notes) {
+        let access = SystemAccess::of(self.group, self.replica);
+        self.checked.extend(access.as_ref().map(|_| ReplicaCheck::Permissions));
+        let lack = access.filter(|access| !access.is_sufficient());
+        let login =
+            lack.as_ref().and_then(|lack| lack.login).map(|fault| LoginFault::NAMED[fault as usize].0);
+        if login.is_some() {
+            let text = format!(
+                r"`{}` has no enabled login NT AUTHORITY\SYSTEM; create or enable it before you grant its permissions",
+                self.replica.name
+            );
+            notes.push_stated_fault(&self.place, text);
+        }
+        self.set("system-login", login.map(FactValue::from_text));
+        self.set(
+            "granted-to-system",
+            lack.map(|lack| FactValue::List(lack.granted.into_iter().map(str::to_owned).collect())),
+        );
+    }
+
+    fn add_endpoint(&mut self) {
+        let is_stopped = self.rows(Subject::Endpoint).iter().any(|row| row.state != "STARTED");
+        self.set("endpoint-stopped", is_stopped.then_some(FactValue::Flag(true)));
+        let minutes =
+            self.rows(Subject::Certificate).iter().filter_map(|row| row.detail.parse::<i64>().ok()).min();
+        let state = minutes.map(|minutes| match minutes {
+            ..=0 => "expired",
+            1..=EXPIRY_NOTICE => "expiring",
+            _ => "valid",
+        });
+        self.set("endpoint-certificate", state.map(FactValue::from_text));
+        let partners = self.group.replicas.iter().filter(|one| one.name != self.replica.name);
+        let access: Vec<_> =
+            partners.map(|partner| (&partner.name, may_connect(self.replica, partner))).collect();
+        self.set(
+            "lacks-connect",
+            list(access.iter().filter(|(_, may)| *may == Some(false)).map(|(name, _)| *name)),
+        );
+        if access.iter().all(|(_, may)| may.is_some()) {
+            self.checked.push(ReplicaCheck::Connect);
+        }
+    }
+
+    fn add_databases(&mut self) {
+        if self.replica.exact(Part::Health).is_some() {
+            let states = self.rows_of_databases(Subject::DatabaseState).into_iter();
+            let suspect = states.filter(|row| UnusableState::named(&row.state).is_some());
+            self.set(UnusableState::Suspect.key(), list(suspect.map(|row| &row.name)));
+        }
+        let is_primary = self.replica.is_primary;
+        let waits = self.rows_of_databases(Subject::LogWait).into_iter();
+        self.set("log-reuse-waits", list(waits.map(|row| &row.state)).filter(|_| is_primary));
+        let open = self.rows_of_databases(Subject::Transaction).into_iter();
+        let long =
+            open.filter(|row| row.detail.parse::<i64>().is_ok_and(|minutes| minutes >= LONG_TRANSACTION));
+        self.set("long-transactions", list(long.map(|row| &row.name)).filter(|_| is_primary));
+        let others = self.rows(Subject::Object(ServerObjectKind::Database)).into_iter();
+        self.set("other-databases", list(others.map(|row| &row.name)));
+    }
+
+    /// Returns what the replica says about itself, or else what the primary says about it.
+    fn cause(&self, subject: Subject) -> Option<&'a str> {
+        let instances = self.replica.instance.into_iter().chain(self.primary().and_then(|one| one.instance));
+        let mut rows = instances.flat_map(|one| one.rows(subject));
+        Some(
+            &rows
+                .find(|row| self.group.has_id(&row.detail) && same_name(&row.state, &self.replica.name))?
+                .name,
+        )
+    }
+
+    fn add_causes(&mut self) {
+        self.set("suspend-reason", self.cause(Subject::SuspendReason).map(FactValue::from_text));
+        self.set("connect-error", self.cause(Subject::ConnectError).map(FactValue::from_text));
+        self.set("send-queue", self.cause(Subject::SendQueue).and_then(parse_number).map(FactValue::Number));
+    }
+
+    fn add_checked(&mut self) {
+        let own = |part| self.replica.exact(part).is_some();
+        let on_primary = |part| self.primary().is_some_and(|primary| primary.exact(part).is_some());
+        // Without the right to see databases, their lists are empty and give no error.
+        let sees_databases = own(Part::DATABASES);
+        let read = [
+            (
+                ReplicaCheck::Settings,
+                sees_databases
+                    && own(Part::DatabaseSettings)
+                    && on_primary(Part::DatabaseSettings)
+                    && on_primary(Part::DATABASES),
+            ),
+            (ReplicaCheck::Redo, own(Part::Sessions) || on_primary(Part::Sessions)),
+            (ReplicaCheck::Endpoint, own(Part::Endpoint)),
+            (ReplicaCheck::DatabaseStates, sees_databases && own(Part::Health)),
+            (ReplicaCheck::Transactions, sees_databases && own(Part::Transactions)),
+        ];
+        self.checked.extend(read.into_iter().filter_map(|(check, is_read)| is_read.then_some(check)));
+        self.checked.sort();
+        self.set(
+            "checked",
+            Some(FactValue::List(self.checked.iter().map(|check| check.name().to_owned()).collect())),
+        );
+    }
+}

@@ -1,0 +1,120 @@
+//! The flaws on the way of clients to a role: adapters, and the registrations of its name.
+
+use callboard_sim::model::flaw::FlawKind;
+
+use super::{FlawSearch, Placement};
+use crate::document::estate::NetworkDocument;
+use crate::source::Located;
+use crate::survey::replicas::ReplicaFacts;
+use crate::survey::{ResourceType, same_name};
+use crate::words::names::{same_computer, strip_prefix_ignore_case};
+
+/// The Windows errors that a network name commonly reports.
+const NAME_ERRORS: [(u32, &str); 10] = [
+    (5, "access denied"),
+    (1326, "wrong password"),
+    (1331, "account disabled"),
+    (1355, "domain not reached"),
+    (1460, "timeout"),
+    (8240, "no such object"),
+    (9002, "DNS server failure"),
+    (9005, "DNS operation refused"),
+    (9017, "DNS bad key"),
+    (9852, "no DNS server"),
+];
+
+fn describe_error(status: u32) -> String {
+    /// The upper half of an HRESULT that wraps a Windows error.
+    const WIN32_FAILURE: u32 = 0x8007;
+    let code = if status >> 16 == WIN32_FAILURE { status & 0xFFFF } else { status };
+    match NAME_ERRORS.iter().find(|(known, _)| *known == code) {
+        Some((_, text)) => format!("error {code} ({text})"),
+        None => format!("error {code}"),
+    }
+}
+
+impl<'a> FlawSearch<'a> {
+    /// Returns the networks of a node that an address can be in: the one that it names, or else each for clients.
+    fn networks_of_address(&self, at: Placement) -> Vec<&'a NetworkDocument> {
+        let survey = self.survey;
+        let named = survey.network_of_address(at.resource);
+        let networks = survey.document.network.iter().enumerate();
+        networks
+            .filter(|(index, _)| named.map_or(survey.is_client_network(*index), |named| named == *index))
+            .filter(|(index, _)| survey.networks[*index].nodes.contains(&at.node))
+            .map(|(_, network)| &network.value)
+            .collect()
+    }
+
+    fn find_node(&self, names: &'a [Located<String>], node: usize) -> Option<&'a Located<String>> {
+        names.iter().find(|name| self.survey.node(&name.value) == Some(node))
+    }
+
+    fn lacks_adapter(&self, at: Placement) -> bool {
+        self.survey.resources[at.resource].kind == ResourceType::IpAddress
+            && self
+                .networks_of_address(at)
+                .iter()
+                .all(|network| self.find_node(&network.failed_adapters, at.node).is_some())
+    }
+
+    pub(super) fn check_adapters(&mut self, resource: usize, role: usize) {
+        let survey = self.survey;
+        if survey.document.network.iter().all(|network| network.value.failed_adapters.is_empty()) {
+            return;
+        }
+        for node in survey.failover_target_nodes(role) {
+            let at = Placement { resource, node };
+            if let Some(network) = self.networks_of_address(at).first()
+                && let Some(adapter) = self.find_node(&network.failed_adapters, node)
+                && self.lacks_adapter(at)
+                && survey.is_required_by_role(resource, |resource| {
+                    self.lacks_adapter(Placement { resource, node })
+                })
+            {
+                self.add(at, FlawKind::AdapterFailed, network.name.text().unwrap_or_default(), adapter.place);
+            }
+        }
+    }
+
+    /// The status of a name that is not online is left over from its last start.
+    pub(super) fn check_name_status(&mut self, resource: usize, role: usize) {
+        let survey = self.survey;
+        let name = &survey.document.resource[resource].value;
+        if name.state.text().is_some_and(|state| !same_name(state, "Online")) {
+            return;
+        }
+        for (kind, status) in
+            [(FlawKind::DnsFailed, &name.status_dns), (FlawKind::KerberosFailed, &name.status_kerberos)]
+        {
+            let Some(status) = status.located().filter(|status| *status.value != 0) else { continue };
+            for node in survey.failover_target_nodes(role) {
+                self.add(Placement { resource, node }, kind, &describe_error(*status.value), status.place);
+            }
+        }
+    }
+
+    fn find_sql_spn(&self, host: &str) -> Option<&'a Located<String>> {
+        let accounts = self.survey.document.directory.account.iter();
+        accounts.filter_map(|account| account.value.service_principal_name.value()).flatten().find(|spn| {
+            let address = strip_prefix_ignore_case(&spn.value, "MSSQLSvc/");
+            address.and_then(|address| address.split(':').next()).is_some_and(|own| same_computer(own, host))
+        })
+    }
+
+    /// SQL Server registers the SPN of its instance, but never that of a listener. Stated calls are simulated instead.
+    pub(super) fn check_listener_spns(&mut self, at: Placement, primary: &ReplicaFacts) {
+        let survey = self.survey;
+        let host = primary.name.value.split('\\').next().unwrap_or_default();
+        let Some(spn) = self.find_sql_spn(host).filter(|_| survey.document.call.is_empty()) else { return };
+        let providers =
+            survey.resources[at.resource].depends_on.providers().filter_map(|provider| provider.resource);
+        for listener in providers.filter(|one| survey.resources[*one].kind == ResourceType::NetworkName) {
+            if let Some(name) = survey.dns_name(listener)
+                && self.find_sql_spn(&name).is_none()
+            {
+                self.add(at, FlawKind::ListenerWithoutSpn, &name, spn.place);
+            }
+        }
+    }
+}
