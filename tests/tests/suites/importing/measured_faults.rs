@@ -167,3 +167,15 @@ fn a_failed_adapter_counts_only_where_a_role_needs_it() {
         assert!(said.starts_with(loss), "{said}");
     }
 }
+
+#[test]
+fn a_listener_needs_an_spn_if_its_instances_have_one() {
+    for (further, is_reported) in [("", true), ("'MSSQLSvc/saleslsn.example.com:1433'", false)] {
+        let account = format!(
+            "directory.account = [{{ name = 'svc-sql', service-principal-name = ['MSSQLSvc/n1.example.com:1433', {further}] }}]"
+        );
+        let change = Change::between(&estate("replica-pair", &[&account]), "");
+        let said = one_line(&change, "validate @current.toml");
+        assert_eq!(said.contains("has no SPN"), is_reported, "{said}");
+    }
+}

@@ -7,7 +7,7 @@ use crate::document::estate::NetworkDocument;
 use crate::source::Located;
 use crate::survey::replicas::ReplicaFacts;
 use crate::survey::{ResourceType, same_name};
-use crate::words::names::{same_computer, strip_prefix_ignore_case};
+use crate::words::names::{same_computer, short_computer_name, strip_prefix_ignore_case};
 
 /// The Windows errors that a network name commonly reports.
 const NAME_ERRORS: [(u32, &str); 10] = [
@@ -98,7 +98,9 @@ impl<'a> FlawSearch<'a> {
         let accounts = self.survey.document.directory.account.iter();
         accounts.filter_map(|account| account.value.service_principal_name.value()).flatten().find(|spn| {
             let address = strip_prefix_ignore_case(&spn.value, "MSSQLSvc/");
-            address.and_then(|address| address.split(':').next()).is_some_and(|own| same_computer(own, host))
+            address
+                .and_then(|address| address.split(':').next())
+                .is_some_and(|own| same_computer(short_computer_name(own), host))
         })
     }
 
