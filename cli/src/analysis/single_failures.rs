@@ -15,6 +15,7 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::OfflineCause;
 use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Loss, lost_nodes};
+use callboard_sim::verdict::recovery::Way;
 use callboard_sim::verdict::survival::{
     Case, Component, ComponentKind, Survives, is_power_loss, worst_damage_and_outage,
 };
@@ -201,7 +202,7 @@ impl Risks<'_> {
         if self.stranding.iter().any(|(_, fault)| is_own(fault)) {
             return (recovery, DataRisk::SinceBackup);
         }
-        let downtimes = self.sweep.availability_groups.downtimes.iter();
+        let downtimes = downtimes_without_fix(self.sweep);
         let worst = downtimes.filter(|one| single_faults(one).any(is_own)).max_by_key(|one| one.data_loss);
         let has_groups = self.sweep.vocabulary.estate.resources.iter().any(|one| one.is_availability_group());
         let is_open = self.is_uncertain || has_groups && recovery == RecoveryMode::Unknown;
@@ -217,6 +218,18 @@ impl Risks<'_> {
     }
 }
 
+/// Lists the downtimes, except those that end without data loss once a partner is fixed, as by a GRANT.
+pub(crate) fn downtimes_without_fix(sweep: &SweepResult) -> impl Iterator<Item = &AvailabilityGroupDowntime> {
+    let is_fix = |way: &Way| {
+        !way.loses_data && !way.path.needs_repair() && way.path.steps.iter().any(|step| step.fix.is_some())
+    };
+    let has_fix = move |at: usize| {
+        sweep.recoveries.get(at).and_then(Option::as_ref).is_some_and(|found| found.ways.iter().any(is_fix))
+    };
+    let downtimes = sweep.availability_groups.downtimes.iter().enumerate();
+    downtimes.filter(move |(at, _)| !has_fix(*at)).map(|(_, downtime)| downtime)
+}
+
 fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &Action> {
     downtime.fault_sequences.iter().filter(|one| one.faults.len() == 1).map(|one| &one.faults[0])
 }
@@ -225,7 +238,7 @@ fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &
 /// because there is none, which must not read as good news.
 pub(crate) fn stranding_faults(sweep: &SweepResult) -> Vec<(ResourceId, &Action)> {
     let estate = &sweep.vocabulary.estate;
-    let downtimes = &sweep.availability_groups.downtimes;
+    let downtimes: Vec<_> = downtimes_without_fix(sweep).collect();
     if downtimes.is_empty() {
         return Vec::new();
     }
@@ -238,7 +251,7 @@ pub(crate) fn stranding_faults(sweep: &SweepResult) -> Vec<(ResourceId, &Action)
             let mut left = view.group.replicas.iter().copied().filter(is_left).peekable();
             left.peek().is_some() && left.all(|one| view.unfitness(one).is_some())
         };
-        let own = downtimes.iter().filter(|one| one.availability_group == view.group.resource);
+        let own = downtimes.iter().copied().filter(|one| one.availability_group == view.group.resource);
         found.extend(own.flat_map(single_faults).filter(strands).map(|fault| (view.group.resource, fault)));
     }
     found

@@ -148,6 +148,9 @@ fn a_recovery_fixes_the_partner_that_has_all_the_data() {
     ] {
         let change = Change::between(&Group.with(&[ASYNCHRONOUS_N3, fault]), "");
         let answer = ask(&change, "what-if @current.toml lose N1");
+        let report = change.run("report @current.toml -o @page.html -v").out;
+        let row = report.lines().find(|line| line.starts_with("N1 is lost")).expect(&report);
+        assert!(row.contains("manual") && row.ends_with("none"), "{report}");
         let advice = answer["answer"]["advice"].as_array().unwrap();
         assert!(advice.iter().all(|one| one["loses_data"] != true), "{advice:#?}");
         let way = advice

@@ -310,6 +310,7 @@ END
 sed "s/owner-node = 'N1'/owner-node = 'N3'/" now.toml > new.toml
 callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> gate
+#>   Step 2 takes G to N3, but the role has no IP address in the subnet of N3. To fix it, give the role an address there, or remove N3 from the possible owners.
 #>   The desired estate has the role G on N3, where Name cannot be online. Look at `owner-node`, possible owners, networks and services.
 #>   The plan leaves Name offline, which the desired estate does not ask for.
 #> [exit 1]
@@ -368,7 +369,10 @@ callboard plan current.toml new.toml | grep SSIS021
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
 # Step 6 fails over to N2, whose account does not have the listener's SPN.
 callboard plan listener-with-two-accounts.toml --change patch | labelled Verdict Problem Cause
-#>
+#> NOT READY  blocked by a safety check; do not run this plan
+#> Problem  in step 6, an authentication path breaks: with Sales on N2, Anna cannot log on to Orders on N2
+#> Cause    the ticket for MSSQLSvc/SALESLSN.contoso.example:1433 is encrypted for CONTOSO\svc-sql1, but Orders decrypts it with the key of CONTOSO\svc-sql2 (KRB_AP_ERR_MODIFIED)
+#>          authentication breaks if N1 fails: with Sales on N2, Anna cannot log on to Orders on N2
 sed 's/svc-sql2/svc-sql1/' listener-with-two-accounts.toml > one-account.toml
 callboard plan one-account.toml --change patch --format json | awk '/"client-refused"/ { n++ } END { print n + 0 }'
 #> 0
