@@ -135,8 +135,19 @@ impl Lowering<'_, '_> {
     fn derive_package_folder(&self, ssis: usize) -> Option<String> {
         let own_disk = |folder: &&FolderFacts| matches!(folder.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let folders: Vec<&FolderFacts> = self.survey.folders.iter().filter(own_disk).collect();
-        let packages =
-            folders.iter().find(|folder| file_name(&folder.path.value).eq_ignore_ascii_case("Packages"));
+        let configured = self.derive_configuration_file(ssis).and_then(|file| {
+            let mut stores = file.content.as_ref()?.folders(FolderKind::FileSystem);
+            stores.find_map(|folder| Some(folder.location.as_ref()?.value.clone()))
+        });
+        let comparable = |path: &str| path.trim_end_matches('\\').to_lowercase();
+        // Among several, the order of the disks in the estate must not decide.
+        let packages = folders
+            .iter()
+            .filter(|folder| file_name(&folder.path.value).eq_ignore_ascii_case("Packages"))
+            .min_by_key(|folder| {
+                let path = Some(comparable(&folder.path.value));
+                (path != configured.as_deref().map(comparable), path)
+            });
         let only = if folders.len() == 1 { folders.first() } else { None };
         // With two SSIS services in the role, only the configuration file shows which folder belongs to
         // which.
@@ -144,11 +155,6 @@ impl Lowering<'_, '_> {
             .or(only)
             .filter(|_| self.survey.other_ssis_in_role(ssis).next().is_none())
             .map(|folder| folder.path.value.clone())
-            .or_else(|| {
-                let file = self.derive_configuration_file(ssis)?.content.as_ref()?;
-                let location =
-                    file.folders(FolderKind::FileSystem).find_map(|folder| folder.location.as_ref())?;
-                Some(location.value.clone())
-            })
+            .or(configured)
     }
 }

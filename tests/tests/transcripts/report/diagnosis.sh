@@ -42,7 +42,7 @@ diagnose
 ## A suspended partner is no mistake of the setup, and a patch plan names it
 pair '/server-name = "N2"/s/ }/, synchronization-state = "NOT SYNCHRONIZING" }/'
 diagnose
-callboard plan e.toml --change patch | labelled Problem
+callboard plan e.toml --change patch | labelled Problem Cause
 #> BROKEN NOW  "e" has 1 active problem
 #> Problem  broken now: replica N2 of Sales is not synchronizing
 #> Fix      find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
