@@ -3,6 +3,7 @@
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
+use crate::words::resource_types::CORE_TYPE_NAMES;
 
 pub(super) static RULE: Rule = rule! {
     code: "CLU026",
@@ -28,7 +29,7 @@ fn check_core_group_members(survey: &Survey, findings: &mut Findings<'_>) {
                     !is_extra_network_name(survey, resource)
                 }
                 ResourceType::FileShareWitness | ResourceType::CloudWitness => witness.is_none(),
-                _ => false,
+                _ => is_of_windows(survey, resource),
             };
             // If no witness is configured, a disk in the core group is probably a former or future witness.
             let spare = facts.kind == ResourceType::PhysicalDisk && witness.is_none();
@@ -45,6 +46,11 @@ fn check_core_group_members(survey: &Survey, findings: &mut Findings<'_>) {
                 .help("move the resource to another role");
         }
     }
+}
+
+fn is_of_windows(survey: &Survey, resource: usize) -> bool {
+    let kind = survey.document.resource[resource].value.kind.text();
+    kind.is_some_and(|kind| CORE_TYPE_NAMES.iter().any(|known| same_name(known, kind)))
 }
 
 /// Returns whether a network name in the core group is an extra one beside the cluster's own name.
