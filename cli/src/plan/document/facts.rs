@@ -1,7 +1,7 @@
 //! The conditions that a change plan's PowerShell script checks: before the plan, around each step, and at
 //! the end.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::change::{Kind, Setting, Value};
 
@@ -162,11 +162,12 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
         );
         ScriptConditionV1 { only_at_start: !plan.is_patch_night(), ..fact }
     });
-    let roles = initial_placement_conditions(plan)
+    let of_later_steps = initial_placement_conditions(plan)
+        .chain(initial_restart_conditions(plan))
         .map(|one| ScriptConditionV1 { only_at_start: true, ..condition_to_json(&one, plan, origin) });
     let replicas = sql::health_conditions(plan, &plan.initial_cluster).into_iter();
     unchanged
-        .chain(roles)
+        .chain(of_later_steps)
         .chain(initial_version_conditions(plan))
         .chain(replicas.map(|one| ScriptConditionV1 { only_at_start: true, ..one }))
         .collect()
@@ -190,6 +191,29 @@ fn initial_placement_conditions(plan: &Plan) -> impl Iterator<Item = StepConditi
             roles: roles | &roles_owned_by(&plan.initial_cluster, node),
         }
     })
+}
+
+/// Returns the conditions on a pending restart that later steps have, and that no step before them can alter.
+fn initial_restart_conditions(plan: &Plan) -> Vec<StepCondition> {
+    let (mut settled, mut conditions) = (BTreeSet::new(), Vec::new());
+    for (at, step) in plan.steps.iter().enumerate() {
+        for condition in &step.conditions.preconditions {
+            if let StepCondition::NoPendingRestart(node) = condition
+                && settled.insert(node.as_str())
+                && at > 0
+            {
+                conditions.push(StepCondition::NoPendingRestart(node.clone()));
+            }
+        }
+        settled.extend(step.step.changes.iter().filter_map(|change| match &change.setting {
+            Setting::Node(node) if change.from != Value::PAUSED && change.to != Value::PAUSED => {
+                Some(node.as_str())
+            }
+            Setting::InstanceSetupOnNode { node, .. } => Some(node.as_str()),
+            other => other.serviced_node(),
+        }));
+    }
+    conditions
 }
 
 /// Returns the final checks: interrupted resources are online, SSIS has loaded its configuration, new

@@ -153,3 +153,14 @@ fn a_replica_can_be_removed_from_a_copy_that_still_lists_what_it_lacked() {
     let (said, plan) = groups::between(&[lacking], &[lacking, &pair]).plan("");
     assert_eq!(titles(&plan), ["Remove the replica N3 from Orders AG"], "{}", said.out);
 }
+
+#[test]
+fn a_pending_restart_is_checked_at_the_start_unless_a_step_restarts_the_node_first() {
+    for (change, expected) in [("dr-test", &["N3", "N1"][..]), ("patch", &[])] {
+        let (_, plan) = groups::between(&[], &[]).plan(&format!("--change {change}"));
+        let needs = plan["needs"].as_array().unwrap().iter();
+        let nodes: Vec<_> =
+            needs.filter_map(|one| one["what"].as_str()?.strip_prefix("Pending restart of ")).collect();
+        assert_eq!(nodes, expected, "{change}");
+    }
+}
