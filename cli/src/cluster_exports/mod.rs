@@ -2,6 +2,7 @@
 //! nothing is written.
 
 pub(crate) mod grouping;
+pub(crate) mod unimported;
 
 use std::path::Path;
 
@@ -142,6 +143,7 @@ pub(crate) fn is_recognized_export(bytes: &[u8]) -> bool {
 /// Imports an export or a folder of exports, and returns the name under which [`Io::files`] serves the
 /// estate.
 pub(crate) fn import_as_virtual_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
+    unimported::warn(path, io)?;
     let Some((name, imported)) = import_if_export(path, io)? else { return Ok(None) };
     mount_with_warnings(&name, imported, io).map(Some)
 }

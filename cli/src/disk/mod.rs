@@ -165,6 +165,8 @@ pub(crate) fn files_below_where(folder: &Path, wanted: &dyn Fn(&Path) -> bool) -
             let path = entry.path();
             match entry.file_type() {
                 Ok(kind) if kind.is_dir() => folders.push(path),
+                // macOS keeps the attributes of a file in one with this prefix and the same extension.
+                Ok(_) if entry.file_name().as_encoded_bytes().starts_with(b"._") => {}
                 Ok(_) if wanted(&path) && !is_dangling_link(&path) => found.push(path),
                 _ => {}
             }

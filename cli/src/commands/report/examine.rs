@@ -128,6 +128,7 @@ fn examine(target: &Target, threads: usize, io: &mut Io<'_>) -> Outcome {
         Target::Unreadable(place, files) => {
             outcome.row.json.name = last_name(place);
             files.iter().for_each(|(file, why)| outcome.row.add_unreadable(file, why));
+            outcome.error = files.first().cloned().map(|(name, why)| Error::Unreadable { name, why });
             return outcome;
         }
     };

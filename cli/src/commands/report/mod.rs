@@ -28,6 +28,7 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::WithAnswer;
+use crate::json::checkup::StatusV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::plan::PlanV1;
 use crate::json::write_json;
@@ -169,6 +170,7 @@ fn report_clusters(
     let is_one_collection = has_fleet || args.is_scheduled() || targets.len() > MAX_FULL_REPORTS;
     let examined = examine_all(&targets, threads, is_one_collection, io)?;
     drop(targets);
+    let seemed_sound = examined.rows.iter().all(|row| row.json.status == StatusV1::NothingToFix);
     let before = earlier.as_ref().map_or(&[][..], |earlier| &earlier.clusters);
     let report =
         ReportV1::of_clusters(since::compare(examined.rows, before, is_one_collection), examined.reports);
@@ -181,14 +183,24 @@ fn report_clusters(
     };
     let has_several = report.clusters.len() > 1;
     // A week in which only one cluster has answered must not break the chain of reports.
-    let is_folder_of_several = has_fleet || has_several && paths.len() == 1;
+    let is_in_series =
+        has_fleet || paths.len() == 1 && (has_several || args.is_scheduled() && paths[0].is_dir());
     let json = match &file {
-        Some(page) if is_folder_of_several && args.output.is_none() && args.format.is_none() => {
+        Some(page) if is_in_series && args.output.is_none() && args.format.is_none() => {
             prepare_json_file(&page.path.with_extension("json"), args.since.as_deref(), io)?
         }
         _ => None,
     };
-    let shown = (has_several || earlier.is_some()).then_some(&fleet);
+    // The report of one estate knows nothing of the files that could not become part of it.
+    let lacks_files = seemed_sound && report.clusters.iter().any(|row| row.status == StatusV1::Unknown);
+    let shown = (has_several || earlier.is_some() || lacks_files).then_some(&fleet);
+    if shown.is_none() && !skipped.is_empty() {
+        writeln!(
+            io.err,
+            "note: skipped, as of no known type: {}",
+            printable(&join_list(skipped.clone(), "and"))
+        )?;
+    }
     write_report(args, &report, shown, Outputs { main: file, json }, io)?;
     let fails = |cluster| args.fail_on.iter().any(|condition| condition.applies_to(cluster));
     Ok(if report.clusters.iter().any(fails) { Exit::Failed } else { Exit::Ok })

@@ -9,9 +9,13 @@ use callboard_validator::import::{self, ESTATE_FILE_NAME, ExportPart, PartCondit
 use callboard_validator::words::names::folded;
 
 use crate::cluster_exports::grouping::{ClusterExports, SortedExports, find_clusters};
+use crate::cluster_exports::unimported;
 use crate::disk::{files_below, files_below_where, path_from_portable_name, portable_file_name};
 use crate::inputs::{has_extension, read_text};
 use crate::io::Io;
+
+/// The extensions of archives that callboard cannot open. One of them may hold the results of a whole cluster.
+const OTHER_ARCHIVES: [&str; 8] = ["7z", "bz2", "cab", "gz", "rar", "tar", "tgz", "xz"];
 
 /// The input for one row of the report.
 pub(super) enum Target {
@@ -37,12 +41,18 @@ impl Targets {
         for path in paths {
             let before = targets.all.len();
             let on_disk = path_from_portable_name(&portable_file_name(path));
+            let mut is_folder_without_exports = false;
             if may_hold_several(&on_disk, io) {
+                let found = find_clusters(&on_disk, threads, io);
+                is_folder_without_exports = on_disk.is_dir() && found.clusters.is_empty();
                 targets.add_estates(&on_disk, io);
-                targets.skipped.extend(list_exports_of_other_types(&on_disk, io));
-                targets.add_exports(&on_disk, find_clusters(&on_disk, threads, io), io);
+                targets.add_exports(&on_disk, found, io);
+                targets.add_other_types(&on_disk, io);
             }
-            if targets.all[before..].iter().all(|target| matches!(target, Target::Unreadable(..))) {
+            let added = &targets.all[before..];
+            // If every query has failed, only its files know why.
+            let knows_cause = is_folder_without_exports && !added.is_empty();
+            if !knows_cause && added.iter().all(|target| matches!(target, Target::Unreadable(..))) {
                 targets.all.truncate(before);
                 targets.all.push(Target::Argument(path.clone()));
             }
@@ -69,6 +79,23 @@ impl Targets {
                 Ok(false) => self.skipped.push(name),
                 Ok(true) if is_scenario(&name, io) => {}
                 Ok(true) => self.all.push(Target::Argument(path)),
+            }
+        }
+    }
+
+    /// Names the files that may have results, and that no command reads because of their extension.
+    fn add_other_types(&mut self, folder: &Path, io: &Io<'_>) {
+        let known = import::FileCommand::Import.extensions();
+        let is_other = |path: &Path| !has_extension(&portable_file_name(path), &known);
+        let files = if folder.is_dir() { files_below_where(folder, &is_other) } else { Vec::new() };
+        for name in files.iter().map(|path| portable_file_name(path)) {
+            if has_extension(&name, &OTHER_ARCHIVES) {
+                let why = "only ZIP archives are read; unpack it".to_owned();
+                self.all.push(Target::Unreadable(name.clone(), vec![(name, why)]));
+            } else if has_extension(&name, &["xls", "xlsx"])
+                || import::is_export(io.files.as_ref(), &name, FileNameOrigin::Named)
+            {
+                self.skipped.push(name);
             }
         }
     }
@@ -165,23 +192,14 @@ fn are_results_of_partners(files: &BTreeSet<PathBuf>, io: &Io<'_>) -> bool {
     has_partners
 }
 
-/// Lists the exports below a folder that no command reads, because of their extension.
-fn list_exports_of_other_types(folder: &Path, io: &Io<'_>) -> Vec<String> {
-    let known = import::FileCommand::Import.extensions();
-    let is_other = |path: &Path| !has_extension(&portable_file_name(path), &known);
-    let files = if folder.is_dir() { files_below_where(folder, &is_other) } else { Vec::new() };
-    let names = files.iter().map(|path| portable_file_name(path));
-    names.filter(|name| import::is_export(io.files.as_ref(), name, FileNameOrigin::Named)).collect()
-}
-
 fn folder_of(file: &str) -> PathBuf {
     path_from_portable_name(file).parent().map(Path::to_owned).unwrap_or_default()
 }
 
-/// A folder that `import` made stands for its estate, whatever else lies there.
+/// A folder that `import` made stands for its estate, unless exports beside it say something else.
 fn may_hold_several(path: &Path, io: &Io<'_>) -> bool {
     if path.is_dir() {
-        return !path.join(ESTATE_FILE_NAME).exists();
+        return !path.join(ESTATE_FILE_NAME).exists() || !unimported::list(path, io).is_empty();
     }
     let name = portable_file_name(path);
     path.is_file()

@@ -306,3 +306,39 @@ fn results_count_in_archives_and_as_out_or_log_and_other_types_are_named() {
     let own = folder.report(string(&row(&report, "CLU02")["path"]), "own.json");
     assert_eq!(word(&own), "FIX NEEDED");
 }
+
+#[test]
+fn an_unreadable_result_or_archive_is_unknown_for_one_cluster_too() {
+    let Some(folder) = Folder::new() else { return };
+    folder.generate("1 week --layout flat");
+    fs::write(folder.path("week/._SQL01A.txt"), "\0\x05\x16\x07").unwrap();
+    assert_eq!(word(&folder.report("week", "out.json")), "NOTHING TO FIX");
+    for (name, content) in
+        [("a.zip", "PK\x03\x04cut off"), ("b.ZIP", ""), ("c.tar.gz", "\x1f"), ("SQL01B.txt", "")]
+    {
+        let path = folder.path("week").join(name);
+        fs::write(&path, content).unwrap();
+        let report = folder.report("week", "out.json");
+        assert_eq!(word(&report), "UNKNOWN", "{name}");
+        assert!(report["answer"]["parts"].to_string().contains(name), "{:#}", report["answer"]["parts"]);
+        fs::remove_file(path).unwrap();
+    }
+    folder.edit("week/SQL01A.txt", 0, |_| LOGIN_FAILED.to_owned());
+    let done = folder.run("report week");
+    let error = String::from_utf8_lossy(&done.stderr).to_lowercase();
+    assert!(done.status.code() == Some(2) && error.contains("login"), "{error}");
+}
+
+#[test]
+fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
+    let Some(folder) = Folder::new() else { return };
+    folder.generate("1 prod --layout flat");
+    assert!(folder.run("report prod --fail-on new").status.success());
+    assert_eq!(word(&folder.read_json("prod.json")), "NOTHING TO FIX");
+    assert!(folder.run("import prod -o prod").status.success());
+    assert_eq!(items(&folder.report("prod", "out.json")["clusters"]).len(), 1);
+    folder.edit("prod/SQL01B.txt", 0, |text| without_lines(text, "shop_app"));
+    assert_ne!(word(&folder.report("prod", "out.json")), "NOTHING TO FIX");
+    let warning = String::from_utf8(folder.run("what-if prod lose SQL01A").stderr).unwrap();
+    assert!(warning.contains("callboard import prod -o prod"), "{warning}");
+}
