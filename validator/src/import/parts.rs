@@ -93,7 +93,17 @@ impl ExportPart {
         };
         let whole = || vec![unparsed(super::is_export(files, name, origin), PartCondition::Read)];
         if archive::is_archive(files, name, origin) {
-            return Self::read_archived_results(files, name, origin).unwrap_or_else(whole);
+            return Self::read_archived_results(files, name, origin).unwrap_or_else(|| {
+                // It may hold a whole cluster, so it counts as an export.
+                archive_failure(files, name, origin)
+                    .map_or_else(whole, |why| vec![unparsed(true, PartCondition::Unreadable(why))])
+            });
+        }
+        if name.to_lowercase().ends_with(".zip") && !super::is_export(files, name, origin) {
+            return vec![unparsed(
+                true,
+                PartCondition::Unreadable("it is no ZIP archive; copy it again".to_owned()),
+            )];
         }
         let start = read::read_file_start(files, name, origin).unwrap_or_default();
         if name.to_lowercase().ends_with(".log") && !read::formats::is_listing(&start) {
@@ -176,6 +186,16 @@ impl ExportPart {
             super::import_cluster(exports, &history, notes, options, read_output_file)
         })
     }
+}
+
+/// Returns the reason why an archive cannot be opened, or why none of its files can be read.
+fn archive_failure(files: &dyn Files, name: &str, origin: FileNameOrigin) -> Option<String> {
+    let (mut failure, mut has_readable) = (None, false);
+    let visited = archive::visit_entries(files, name, origin, &mut |_, content| match content {
+        Ok(_) => has_readable = true,
+        Err(why) => failure = Some(why),
+    });
+    visited.err().or(failure.filter(|_| !has_readable))
 }
 
 fn is_saved_answer(start: &str) -> bool {

@@ -220,6 +220,18 @@ impl ExportRecord {
             .map(|property| &property.value)
     }
 
+    /// Returns the column that names the availability group in a row about a replica. `node_name` is normalized
+    /// to `name` too, and never names the group.
+    pub(super) fn group_column(&self) -> &'static str {
+        const ALIASES: [&str; 5] =
+            ["groupname", "agname", "availabilitygroupname", "availabilitygroup", "ag"];
+        let name = self.properties.iter().find(|property| property.normalized_name == "name");
+        if name.is_some_and(|property| lowercase_alphanumerics(&property.name) != "nodename") {
+            return "name";
+        }
+        ALIASES.into_iter().find(|alias| self.get(alias).is_some()).unwrap_or(ALIASES[0])
+    }
+
     /// Returns the value of a property if it is non-empty text.
     pub(super) fn get_text(&self, column: &str) -> Option<&str> {
         match self.get(column)? {

@@ -316,7 +316,7 @@ fn results_by_availability_group<'a>(
         for record in records {
             let at = format!("{}:{}", export.name, record.line);
             let columns = match record.get("replicaservername") {
-                Some(_) => ["name", "replicaservername"],
+                Some(_) => [record.group_column(), "replicaservername"],
                 None => ["availabilitygroup", "name"],
             };
             let [Some(group), Some(replica)] = columns.map(|column| record.sql_value(&[column])) else {

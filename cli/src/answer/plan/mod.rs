@@ -179,7 +179,7 @@ fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: 
     match (&document.origin.problems, remaining) {
         (Some(problems), _) => checkup::add_to_plan(answer, problems),
         (None, Some(left)) if plan.changes_settings() && document.gate.open => {
-            checkup::add_remaining(answer, &left.problems)
+            checkup::add_remaining(answer, &left.problems);
         }
         // A patch or a DR test changes no setting, so these are the problems of today, and can be fixed first.
         (None, Some(left)) if document.gate.open => {

@@ -43,7 +43,7 @@ fn describe_harm(estate: &Estate, world: &World, effects: &RunEffects, kind: Har
             clauses.extend(first.map(|failed| failure_causes::explain_failed_action(estate, failed).0));
         }
         HarmKind::DataLoss => {
-            clauses.extend(data_loss::describe_data_losses(estate, world, effects).into_iter().next())
+            clauses.extend(data_loss::describe_data_losses(estate, world, effects).into_iter().next());
         }
         HarmKind::WrongConfiguration => {
             if let Some((service, (node, effective))) =

@@ -342,3 +342,20 @@ fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
     let warning = String::from_utf8(folder.run("what-if prod lose SQL01A").stderr).unwrap();
     assert!(warning.contains("callboard import prod -o prod"), "{warning}");
 }
+
+#[test]
+fn the_group_of_a_replica_is_found_under_its_usual_aliases_and_is_never_its_node() {
+    let Some(folder) = Folder::new() else { return };
+    for (alias, count) in [("group_name", 2), ("AG_Name", 2), ("AvailabilityGroupName", 2), ("whatever", 0)] {
+        let rows = format!(
+            "{alias},replica_server_name,node_name,availability_mode_desc,failover_mode_desc,role_desc\n\
+             Sales,N1,N1,SYNCHRONOUS_COMMIT,AUTOMATIC,PRIMARY\nSales,N2,N2,SYNCHRONOUS_COMMIT,AUTOMATIC,SECONDARY\n"
+        );
+        fs::write(folder.path("own.csv"), rows).unwrap();
+        folder.run(&format!("import own.csv --windows-server 2022 -o {alias}"));
+        let estate = fs::read_to_string(folder.path(alias).join("estate.toml")).unwrap_or_default();
+        let groups: Vec<_> =
+            estate.lines().filter_map(|line| line.strip_prefix("availability-group = ")).collect();
+        assert_eq!(groups, vec!["\"Sales\""; count], "{alias}");
+    }
+}

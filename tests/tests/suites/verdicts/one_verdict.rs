@@ -267,7 +267,7 @@ fn no_verdict_changes_if_an_object_has_the_name_of_another_kind_of_object() {
 #[test]
 fn a_second_folder_named_packages_changes_no_answer() {
     let disk = r"resource = [{ name = 'Disk A', type = 'Physical Disk', group = 'SQLG', volumes = ['A:'], folder = [{ path = 'A:\Packages' }] }]";
-    let change = Change::between(&callboard_tests::changes::estate("k2", &[disk]), "");
+    let change = Change::between(&estate("k2", &[disk]), "");
     for (line, word) in
         [("what-if @current.toml patch", "YES"), ("plan @current.toml --change patch", "READY")]
     {

@@ -20,7 +20,7 @@ struct Coverage<'a> {
 }
 
 fn group_name(row: &ExportRecord) -> Option<String> {
-    row.sql_value(&[if replica_name(row).is_some() { "name" } else { "groupname" }]).map(folded)
+    row.sql_value(&[if replica_name(row).is_some() { row.group_column() } else { "groupname" }]).map(folded)
 }
 
 impl<'a> Coverage<'a> {
