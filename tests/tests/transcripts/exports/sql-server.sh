@@ -176,7 +176,8 @@ failed 'member_name member_type_desc' '----------- ----------------' '' '(0 rows
 #> [exit 2]
 callboard import --query -o replicas.sql && callboard import replicas.sql | labelled Warning
 #> Next: run it on each replica, and save the results in one folder. Then: callboard report FOLDER
-#> Warning  replicas.sql:1: nothing was taken from it: it is a copy of the query itself; run it, and import its result
+#> Warning  replicas.sql:30: a row was not read, so the estate may lack what it names; export this list as CSV
+#>          replicas.sql:38: the name of a replica or of its availability group is missing; save the result as CSV
 
 ## A script gives the group as its statements leave it, without states
 cat > create.sql <<'END'

@@ -173,7 +173,7 @@ done
 #> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt/as-imported
-#> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 is NOT SYNCHRONIZING
+#> Cause    N1 is down, and no replica of "Sales EU" takes over: database Old bills is REVERTING on N2, and would not start after a forced failover
 #> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt/as-imported

@@ -9,9 +9,9 @@ Logs,Online,Sales,N2,Physical Disk
 END
 callboard import roles.csv resources.csv | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes, 1 role and 2 resources
-#> Warning  resources.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at roles.csv:2, which the estate has
+#> Warning  resources.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at roles.csv:2, and it is not known which is newer; import only the newer file
 grep ^owner-node imported/estate.toml
-#> owner-node = "N1"
+#>
 
 ## The newest file of collect.ps1 wins, whatever its time zone and its place on the command line
 collected() {
@@ -415,7 +415,7 @@ sed 's/N1/N2/' exports/monday.csv > exports/tuesday.csv
 callboard apply plan.json --current exports
 #> STALE  the exports leave the state of the cluster unclear
 #>
-#> Problem  exports/tuesday.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at exports/monday.csv:2, which the estate has
+#> Problem  exports/tuesday.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at exports/monday.csv:2, and it is not known which is newer; import only the newer file
 #>
 #> Next     export again, into an empty folder
 #> The plan was simulated again; your cluster was not touched.

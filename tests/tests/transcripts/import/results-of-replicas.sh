@@ -160,11 +160,9 @@ callboard report prod | labelled Caution
 #> log-backups = []
 #> product-version = "16.0.4003.1"
 #> readers = ["REPORTS1"]
-#> Caution  import warning at r/n1.txt:65: no replica of `Sales` has backed up the log of Orders in the last 24 hours; a job that honors the backup preference must run on the preferred replica
 #> readers on REPORTS1 lose their connections to N2
 #> product-version = "16.0.4135.4"
 #> product-version = "16.0.4003.1"
-#> text = "text-3"
 
 ## The backups of a contained group are not checked
 pair r
@@ -206,6 +204,7 @@ callboard report unread | labelled 'Not checked'
 #> Not checked  whether logins, jobs and other server objects match on all replicas
 #> Not checked  no complete, current list from N2; run the replica query there, with the rights that it names
 #> Not checked  log backups on N2
+#> Not checked  database settings, SYSTEM's permissions, endpoints, database states and open transactions on N1; `callboard import --query` reads them
 
 ## A few seconds more of lag are not worse
 pair r

@@ -238,7 +238,7 @@ callboard explain shipped:logs
 #> 14:08:30  N1/ERRORLOG line 8   N1 stops being the primary of role Sales: its lease has expired
 #> 14:08:33  N1/ERRORLOG line 9   N1 is a secondary of role Sales
 #>
-#> Next     check that node for 100% CPU, paging, a memory dump or a snapshot; cluster.log shows the performance counters after "Lease timeout detected"
+#> Next     for the reason, also give the .xel files and cluster.log of N1 to `callboard explain`
 #> Read 28 lines; your cluster was not touched. More: -v
 
 ## The brief format has the verdict, the reason, the warning about data and the next step

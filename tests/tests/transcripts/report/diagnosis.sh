@@ -57,6 +57,7 @@ callboard plan e.toml --change patch | labelled Problem Cause
 #> AG crashes                         forced failover to N2  until you act   possible
 #> one of 4 other components fails    automatic              about 35 s      none
 #> Problem  the step "Fail AG over to N2" cannot be done
+#> Cause    SQL Server refuses (41142): N2 is NOT SYNCHRONIZING; Sales stays online on N1
 
 ## A node that is down does not hide the mistake behind it
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }/' 's/"IP Address"/&, possible-owners = ["N1"]/'
