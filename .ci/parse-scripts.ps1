@@ -3,12 +3,15 @@ param([Parameter(Mandatory)][string]$Program)
 $ErrorActionPreference = 'Stop'
 
 function Invoke-Callboard {
+    # With Stop, Windows PowerShell takes a program's notes on standard error for a failure.
+    $ErrorActionPreference = 'Continue'
     & $Program @args | Out-Null
     if ($LASTEXITCODE -ne 0) { throw "callboard $args ended with $LASTEXITCODE" }
 }
 
 $folder = (New-Item -ItemType Directory -Path ([IO.Path]::GetTempPath()) -Name ([guid]::NewGuid())).FullName
 Invoke-Callboard import --collector -o "$folder/collect.ps1"
+Invoke-Callboard import --weekly -o "$folder/weekly.ps1"
 Invoke-Callboard hop shipped:iis-to-sql-server --collector -o "$folder/collect-chain.ps1"
 Invoke-Callboard plan shipped:k2-before shipped:k2 -o "$folder/ssis.json"
 Invoke-Callboard plan shipped:two-data-centers --change patch -o "$folder/patch.json"

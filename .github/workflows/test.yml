@@ -27,13 +27,32 @@ jobs:
         shell: powershell
         run: .\.ci\run-collectors.ps1 -Program .\target\debug\callboard.exe
       - run: cargo test --locked --workspace
+  cluster:
+    runs-on: windows-2022
+    defaults:
+      run:
+        shell: powershell
+    steps:
+      - uses: actions/checkout@v4
+      - run: cargo build --locked
+      - run: Install-WindowsFeature -Name Failover-Clustering -IncludeManagementTools
+      - run: choco install sql-server-express --yes --no-progress
+      - name: Run the scripts on a cluster of one node
+        run: powershell.exe -NoProfile -File .\.ci\real-cluster.ps1 -Program .\target\debug\callboard.exe -Folder target\cluster
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: cluster
+          path: target/cluster
   sql-server:
     runs-on: ubuntu-latest
     strategy:
       fail-fast: false
       matrix:
         include:
+          # The image of 2017 has crashed on hosted runners (microsoft/mssql-docker, issue 925), so 2019 runs too.
           - { tag: 2017-latest, collation: SQL_Latin1_General_CP1_CI_AS }
+          - { tag: 2019-latest, collation: SQL_Latin1_General_CP1_CI_AS }
           - { tag: 2025-latest, collation: Latin1_General_100_CS_AS }
     steps:
       - uses: actions/checkout@v4

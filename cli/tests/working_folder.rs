@@ -69,7 +69,7 @@ fn output_file_never_overwrites_an_input_file() {
         ends 0 sample shipped:k2d-rates --runs 2 --shard 0/1 -o part.json
         ends 2 merge part.json -o part.json; ends 0 merge part.json
         mkdir ci; cp k2/MsDtsSrvr.ini.xml ci; printf '\0\5' >ci/._e.toml; printf '\0' >ci/other.xml
-        for again in 1 2; do ends 0 validate ci --format junit -o ci/report.xml; done; grep -q 'skipped 3' err
+        for again in 1 2; do ends 0 validate ci --format junit -o ci/report.xml; done; grep -q 'skipped 2' err
         "#,
     );
 }

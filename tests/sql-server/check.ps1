@@ -26,6 +26,8 @@ $ErrorActionPreference = 'Stop'
 $FirstVersions = @{ dm_hadr_automatic_seeding = 13; seeding_mode_desc = 13; db_failover = 13; dtc_support = 13; required_synchronized_secondaries_to_commit = 14 }
 
 function Invoke-Callboard {
+    # With Stop, Windows PowerShell takes a program's notes on standard error for a failure.
+    $ErrorActionPreference = 'Continue'
     $said = & $Program @args
     if ($LASTEXITCODE -ne 0) { throw "callboard $args ended with ${LASTEXITCODE}: $said" }
 }

@@ -354,7 +354,9 @@ function Write-Stop([string]$Why) {
     $lines = @($Why) + @($Run.Details | Where-Object { $_ })
     foreach ($d in $Result.differences) { $lines += "  $($d.setting): should be '$($d.expected)', is '$($d.found)'" }
     $state = @(Get-Summary) + "Now:              $(Get-Standing)"
+    if (($Run.Began -or $Run.Position) -and $Result.exit -ne 3010) { $state += Get-Placement }
     if ($Result.exit -in 2, 3) {
+        if (-not $Undo) { $state += Get-Rollback }
         if ($Result.differences.Count -gt 0) { $lines += 'Correct this and run the same command again, or make a new plan.' }
         $lines = if ($Run.Began -or $Run.Position) { @("STOPPED. $(Get-Title)") + $lines + $state } else { @('NOT STARTED. Nothing was changed in this run.') + $lines }
         return Write-End ($lines + 'checklist.md has the same steps as a manual procedure.')
@@ -367,6 +369,22 @@ function Write-Stop([string]$Why) {
     if ($head -eq 'STOPPED' -and $Run.IsWithin) { $lines += "Usual cause:      $($Run.Current.Risk)" }
     $next = "To continue:      $first, then run the same command again. It resumes where it stopped."
     Write-End (@("$head. $(Get-Title)") + $lines + $state + $next + $(if ($Undo) { $forward } else { Get-Rollback }))
+}
+
+function Get-Placement {
+    # Read now, because whatever stopped the run may have moved a role.
+    try {
+        Get-ClusterGroup | Where-Object { [string]$_.GroupType -ne 'AvailableStorage' } | Group-Object -Property { "$($_.State) on $($_.OwnerNode)" } |
+            ForEach-Object { "Roles:            $($_.Name): $($_.Group.Name -join ', ')" }
+    }
+    catch { 'Roles:            the cluster does not answer.' }
+    foreach ($mode in $Changes.Effects | Where-Object { $_.What -cmatch '^\w+_MODE of ' -and $_.From -and $_.Setting.Course[0] -eq $_ }) {
+        $now = try { & $mode.Read } catch { $null }
+        $made = $mode.Setting.Course | Where-Object { $_.Number -le $Run.Position } | Select-Object -Last 1
+        $verb = 'is'
+        if (-not $now) { $verb, $now = 'should be', $made.To }
+        if ($now -and -not (Test-Same $now $mode.From)) { "Changed:          $($mode.What) $verb $now, and was $($mode.From)." }
+    }
 }
 
 function Get-Summary {

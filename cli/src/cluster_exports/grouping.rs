@@ -7,7 +7,7 @@ use callboard_validator::files::Files;
 use callboard_validator::import::{ClusterNames, ExportPart, Imported, Options, PartCondition};
 use callboard_validator::words::names::{folded, same_name};
 
-use super::{IMPORTED_ESTATE_SUFFIX, list_possible_export_files};
+use super::{IMPORTED_ESTATE_SUFFIX, failures, list_possible_export_files};
 use crate::disk::{files_below, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::io::Io;
@@ -28,7 +28,7 @@ pub(crate) struct ClusterExports {
 impl ClusterExports {
     pub(crate) fn import(&self, io: &Io<'_>) -> Result<Imported, Error> {
         let options = Options { windows: io.windows, ..Options::default() };
-        Ok(ExportPart::import(io.files.as_ref(), &Vec::from_iter(&self.parts), &options)?)
+        Ok(failures::explain(ExportPart::import(io.files.as_ref(), &Vec::from_iter(&self.parts), &options)?))
     }
 
     /// Returns the path after which the imported estate is named.
@@ -59,7 +59,7 @@ pub(crate) fn find_clusters(root: &Path, threads: usize, io: &Io<'_>) -> SortedE
     let names = list_possible_export_files(root);
     let parts =
         workers::map(&names, threads, files, |(name, origin), files| ExportPart::read(files, name, *origin));
-    let parts: Vec<ExportPart> = parts.into_iter().flatten().collect();
+    let parts: Vec<ExportPart> = parts.into_iter().flatten().map(failures::explain_part).collect();
     let estates = if root.is_dir() { files_below(root, &["toml"]) } else { Vec::new() };
     let is_alone = estates.is_empty() && parts.iter().filter(|part| part.is_export).count() < 2;
     let identities = workers::map(&parts, threads, files, |part, files| {
@@ -130,6 +130,24 @@ pub(crate) fn is_named_after(file: &str, name: &str) -> bool {
     let mut parts = file.rsplit('/').map(folded);
     !host.is_empty()
         && (parts.next().is_some_and(|file| has_name(&file)) || parts.next().as_ref() == Some(&host))
+}
+
+/// Returns the folded names of the replicas that the parts list, and have no result of.
+pub(crate) fn silent_replicas<'a>(parts: &[&'a ExportPart]) -> BTreeSet<&'a String> {
+    let answered: BTreeSet<String> =
+        parts.iter().flat_map(|part| &part.results).map(|(server, _)| folded(server)).collect();
+    parts.iter().flat_map(|part| &part.names.replicas).filter(|name| !answered.contains(*name)).collect()
+}
+
+/// Returns whether a file is blank, and is not named like the `results` beside it. An empty `SQL03A.txt` beside
+/// `SQL01A.txt` may be all that is left of a cluster.
+pub(crate) fn is_clutter<'a>(part: &ExportPart, mut results: impl Iterator<Item = &'a str>) -> bool {
+    part.is_blank() && !results.any(|file| name_before_number(file) == name_before_number(&part.file))
+}
+
+fn name_before_number(file: &str) -> String {
+    let name = file.rsplit('/').next().unwrap_or(file);
+    folded(name.split(|letter: char| letter.is_ascii_digit()).next().unwrap_or(name))
 }
 
 struct Group {
@@ -209,6 +227,9 @@ impl Sorter<'_> {
             owner.is_whole_path = false;
             false
         });
+        if let [only] = &groups[..] {
+            rest.retain(|at| !self.is_failure_elsewhere(*at, only, folder));
+        }
         if self.count_exports(&rest) > 0 {
             match &mut groups[..] {
                 [only] if only.path.is_file() => {
@@ -227,15 +248,19 @@ impl Sorter<'_> {
         groups
     }
 
-    /// Returns whether a part is an unreadable export in another subfolder than the cluster, and of none of its
-    /// servers.
+    /// Returns whether a part is the unreadable result of another cluster: it is of none of this one's servers,
+    /// and either those have all answered, or it is an export in another subfolder.
     fn is_failure_elsewhere(&self, at: usize, cluster: &Group, folder: &Path) -> bool {
         let part = &self.parts[at];
-        matches!(part.condition, PartCondition::Unreadable(_))
-            && part.is_export
+        if !matches!(part.condition, PartCondition::Unreadable(_)) || cluster.claims(part) {
+            return false;
+        }
+        let own = Vec::from_iter(cluster.members.iter().map(|at| &self.parts[*at]));
+        let is_complete = own.iter().any(|part| !part.results.is_empty()) && silent_replicas(&own).is_empty();
+        let is_apart = part.is_export
             && cluster.path.is_dir()
-            && path_from_portable_name(&part.file).parent() != Some(folder)
-            && !cluster.claims(part)
+            && path_from_portable_name(&part.file).parent() != Some(folder);
+        is_apart || is_complete && !is_clutter(part, own.iter().map(|part| part.file.as_str()))
     }
 
     /// Returns the clusters in the files and subfolders of a folder, and the parts that are in none.

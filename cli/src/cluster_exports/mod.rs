@@ -1,6 +1,7 @@
 //! Lets commands take exports of a real cluster instead of an estate. They are imported in memory, and
 //! nothing is written.
 
+pub(crate) mod failures;
 pub(crate) mod grouping;
 pub(crate) mod unimported;
 
@@ -10,7 +11,9 @@ use callboard_validator::check;
 use callboard_validator::files::{
     BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, MemoryFiles, OpenFile, resolve,
 };
-use callboard_validator::import::{self, ESTATE_FILE_NAME, ImportError, Imported, Options};
+use callboard_validator::import::{
+    self, ESTATE_FILE_NAME, ExportPart, ImportError, Imported, Options, PartCondition,
+};
 
 use crate::disk::{DiskFiles, files_below, path_from_portable_name, portable_file_name, read_to_end};
 use crate::error::Error;
@@ -93,9 +96,18 @@ pub(crate) fn import_if_export(path: &Path, io: &mut Io<'_>) -> Result<Option<(S
         None => list_possible_export_files(Path::new(&name)),
     };
     if !files.iter().any(|(file, origin)| import::is_export(io.files.as_ref(), file, *origin)) {
-        return Ok(None);
+        return if path.is_dir() { find_failed_query(&files, io).map_or(Ok(None), Err) } else { Ok(None) };
     }
     Ok(Some((name, import_in_memory(&files, io)?)))
+}
+
+/// If every query has failed, only its files know why.
+fn find_failed_query(files: &[(String, FileNameOrigin)], io: &Io<'_>) -> Option<Error> {
+    let parts = files.iter().flat_map(|(name, origin)| ExportPart::read(io.files.as_ref(), name, *origin));
+    parts.filter(|part| !part.errors().is_empty()).map(failures::explain_part).find_map(|part| {
+        let PartCondition::Unreadable(why) = part.condition else { return None };
+        Some(Error::Unreadable { name: part.file, why })
+    })
 }
 
 /// Lists the files that a shipped name stands for, unless an estate is among them.
@@ -121,7 +133,7 @@ fn find_by_virtual_path(path: &Path, io: &Io<'_>) -> Option<grouping::ClusterExp
 /// Imports cluster exports into an in-memory estate, without merging an earlier import.
 pub(crate) fn import_in_memory(files: &[(String, FileNameOrigin)], io: &Io<'_>) -> Result<Imported, Error> {
     let options = Options { windows: io.windows, ..Options::default() };
-    Ok(import::import(io.files.as_ref(), files, &options, &|_| Ok(None))?)
+    Ok(failures::explain(import::import(io.files.as_ref(), files, &options, &|_| Ok(None))?))
 }
 
 /// Imports a path in memory and returns the importer's notes, such as its warnings. They are empty if the

@@ -35,7 +35,7 @@ use crate::{answer, cluster_exports, inputs, render};
   callboard import --query -o replicas.sql")]
 pub(crate) struct Args {
     /// Files, folders or ZIP archives
-    #[arg(required_unless_present_any = ["collector", "query"], value_name = "FILE")]
+    #[arg(required_unless_present_any = ["collector", "query", "weekly"], value_name = "FILE")]
     paths: Vec<PathBuf>,
     /// Print collect.ps1, a read-only script that exports a cluster into one file
     #[arg(long, conflicts_with = "paths")]
@@ -43,6 +43,9 @@ pub(crate) struct Args {
     /// Print a read-only query for SQL Server, whose result alone gives an estate
     #[arg(long, conflicts_with_all = ["paths", "collector", "cluster", "node"])]
     query: bool,
+    /// Print weekly.ps1, which queries every replica of your clusters and writes their report
+    #[arg(long, conflicts_with_all = ["paths", "collector", "query", "cluster", "node"])]
+    weekly: bool,
     /// The cluster to import, where the files hold several
     #[arg(long, value_name = "NAME")]
     cluster: Option<String>,
@@ -54,7 +57,7 @@ pub(crate) struct Args {
     format: AnswerFormat,
     #[command(flatten)]
     view: VerbosityOptions,
-    /// The folder for the estate (default: imported); with --collector or --query, the file to write
+    /// The folder for the estate (default: imported); for a script or the query, the file to write
     #[arg(long, short, value_name = "FOLDER")]
     output: Option<PathBuf>,
 }
@@ -62,7 +65,7 @@ pub(crate) struct Args {
 impl Args {
     /// Returns true if `--output` names the folder for the estate, and not a file for the printed result.
     pub(crate) fn has_output_folder(&self) -> bool {
-        !self.collector && !self.query
+        !self.collector && !self.query && !self.weekly
     }
 
     /// Says what to do with the script or the query. A pipeline gets only the text itself.
@@ -72,6 +75,8 @@ impl Args {
         }
         let step = if self.collector {
             "run it with -All on one node, as administrator. Then: callboard report FILE, with the file that it writes"
+        } else if self.weekly {
+            "run it with -Server NAME, or list one instance of each cluster in servers.txt beside it"
         } else {
             "run it on each replica, and save the results in one folder. Then: callboard report FOLDER"
         };
@@ -82,9 +87,10 @@ impl Args {
 /// Runs `callboard import`: imports the files, writes the estate completely or not at all, and prints what is
 /// missing.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    if args.collector {
+    if args.collector || args.weekly {
+        let script = if args.weekly { super::weekly_script::render() } else { EXPORT_SCRIPT_TEXT.to_owned() };
         // Notepad of Windows Server 2016 needs these line ends.
-        EXPORT_SCRIPT_TEXT.lines().try_for_each(|line| write!(io.out, "{line}\r\n"))?;
+        script.lines().try_for_each(|line| write!(io.out, "{line}\r\n"))?;
         return Ok(Exit::Ok);
     }
     if args.query {
@@ -124,7 +130,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         &names,
         &Options { windows: io.windows, cluster: args.cluster.clone(), node: args.node.clone() },
         &existing_content,
-    )?;
+    )
+    .map(cluster_exports::failures::explain)?;
     drop(progress);
     let unwritable = |why: String| Error::Unwritable { name: portable_file_name(&folder), why };
     let mut changed = Vec::new();

@@ -24,6 +24,7 @@ pub mod schema;
 pub(crate) mod serve;
 pub mod sweep;
 pub mod validate;
+mod weekly_script;
 pub mod what_if;
 
 use std::collections::BTreeSet;

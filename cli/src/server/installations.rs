@@ -52,9 +52,8 @@ impl<'a> Installation<'a> {
     }
 
     fn is_stated(self) -> bool {
-        [Key::ServiceBuild, Key::Certificate, Key::MissingFolders]
-            .iter()
-            .any(|key| !self.value(*key).is_null())
+        self.certificate_state().is_some()
+            || [Key::ServiceBuild, Key::MissingFolders].iter().any(|key| !self.value(*key).is_null())
             || [Key::SystemFolders, Key::TempdbFolders, Key::DataFolders]
                 .iter()
                 .any(|key| !self.folders(*key).is_empty())
@@ -115,13 +114,21 @@ impl<'a> Installation<'a> {
         self.tempdb_folders().into_iter().filter(is_there).map(|path| json!({ "Path": path }))
     }
 
+    /// If one node of a clustered instance needs a certificate, the others have it unless the estate says otherwise.
+    fn certificate_state(self) -> Option<&'a str> {
+        self.value(Key::Certificate).as_str().or_else(|| {
+            self.resource()?;
+            let nodes = self.cluster.estate().cluster.nodes.ids();
+            let mut states =
+                nodes.filter_map(|node| Installation { node, ..self }.value(Key::Certificate).as_str());
+            states.any(|state| state != "self-signed").then_some("present")
+        })
+    }
+
     /// Returns the made-up thumbprint of its certificate; `None` if it has none.
     fn thumbprint(self) -> Option<String> {
         let digits = guid_from_text(&folded(self.instance)).replace('-', "");
-        self.value(Key::Certificate)
-            .as_str()
-            .filter(|state| *state != "self-signed")
-            .map(|_| format!("{digits:0>40}"))
+        self.certificate_state().filter(|state| *state != "self-signed").map(|_| format!("{digits:0>40}"))
     }
 
     pub(super) fn registry_values(self) -> [Json; 3] {
@@ -149,10 +156,7 @@ impl<'a> Installation<'a> {
     }
 
     pub(super) fn certificate(self) -> Option<Json> {
-        let state = self
-            .value(Key::Certificate)
-            .as_str()
-            .filter(|state| !["missing", "not-found"].contains(state))?;
+        let state = self.certificate_state().filter(|state| !["missing", "not-found"].contains(state))?;
         Some(json!({
             "Thumbprint": self.thumbprint()?.to_uppercase(),
             "HasPrivateKey": state != "no-private-key",

@@ -7,6 +7,7 @@ use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::model::platform::Platform;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::CLUSTER_SERVICE;
+use callboard_sim::model::service::instance_of_engine_service;
 use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_sim::world::{ClusterService, ResourceState};
 use callboard_validator::change::{
@@ -164,7 +165,14 @@ fn node_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
         if let Some(account) = replicas.find_map(|one| one.account.as_deref())
             && stated["account"].is_null()
         {
-            entries[at]["Account"] = json!(with_domain(cluster, service_start_name(account)));
+            entries[at]["Account"] = json!(service_start_name(account));
+        }
+    }
+    for entry in &mut entries {
+        if let (Some(_), Some(account)) =
+            (entry["Name"].as_str().and_then(instance_of_engine_service), entry["Account"].as_str())
+        {
+            entry["Account"] = json!(with_domain(cluster, account));
         }
     }
     super::releases::add_program_paths(cluster, node, &mut entries);

@@ -3,7 +3,7 @@
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{Key, Kind, LiveCluster, Refusal, Setting, Value, Witness};
-use callboard_validator::keys::ChangedBy;
+use callboard_validator::keys::{ChangedBy, DefaultValue};
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
@@ -59,6 +59,13 @@ pub(super) fn add_properties(
     }
     let (described, extras) = (cluster.description(), cluster.description().unsimulated_state(kind, name));
     add_numeric_properties(object, described.get(kind, name), manually_changed_properties(kind));
+    for row in manually_changed_properties(kind).map(Key::row) {
+        if let (Some(name), DefaultValue::FromClusterModel(_, read)) = (row.windows_name, row.default)
+            && object[name].is_null()
+        {
+            object[name] = json!(read(&cluster.estate().cluster));
+        }
+    }
     let others = if is_private { &extras.private_properties } else { &extras.common_properties };
     for (property, value) in others.iter().filter(|(_, value)| !value.is_null()) {
         object[property] = value.clone();

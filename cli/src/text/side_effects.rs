@@ -226,7 +226,9 @@ pub(crate) fn describe_copy_side_effect(gap: &Gap) -> Option<&'static str> {
         (ServerObjectKind::Login, _) => Some(
             "sa becomes the owner of the login's databases and jobs; its users in non-AG databases are orphaned",
         ),
-        (ServerObjectKind::Job, _) => Some("the job is copied disabled, so enable it after a failover"),
+        (ServerObjectKind::Job, _) => Some(
+            "the job is copied disabled, so enable it after a failover; if dbatools says Skipped, its Notes say why",
+        ),
         (ServerObjectKind::LinkedServer, _) => Some("you must enter its passwords again"),
         (ServerObjectKind::Credential, _) => Some("you must enter its secret again"),
         _ => Some("a copy outside the availability group is not kept in sync"),

@@ -303,6 +303,12 @@ impl Resource {
         self.kind == ResourceKind::AvailabilityGroup
     }
 
+    /// Returns whether Windows itself adds such a resource to the core group.
+    #[doc(hidden)]
+    pub fn is_part_of_windows(&self) -> bool {
+        is_part_of_windows(&self.name, &self.type_name)
+    }
+
     /// Returns whether the resource has a process that can crash or hang while its node keeps running.
     pub(crate) fn has_process(&self) -> bool {
         matches!(self.kind, ResourceKind::GenericService { .. } | ResourceKind::SqlServerAgent)
@@ -323,6 +329,17 @@ impl Resource {
 }
 
 renamed! { Components => DiagnosticsComponentErrors }
+
+/// Returns whether Windows itself adds a resource of this name and type to the core group.
+///
+/// Sources: Microsoft, "Storage Quality of Service", and KB 4525647.
+#[doc(hidden)]
+pub fn is_part_of_windows(name: &str, type_name: &str) -> bool {
+    const TYPES: [&str; 4] =
+        ["Health Service", "SDDC Management", "Storage QoS Policy Manager", "Virtual Machine Cluster WMI"];
+    TYPES.iter().any(|known| known.eq_ignore_ascii_case(type_name))
+        || name.trim_end_matches(')').ends_with("ClusterPerformanceHistory")
+}
 
 #[cfg(test)]
 mod tests {

@@ -80,7 +80,8 @@ pub const KINDS: [KindInfo; 5] = [
             parameter: "Job",
             switches: &["DisableOnDestination"],
         }),
-        caution: "The copy starts disabled, so that it does not run on a secondary.",
+        caution: "The copy starts disabled, so that it does not run on a secondary. dbatools skips a job of a \
+                  maintenance plan, and one whose owner, proxy, operator or database is missing there.",
         caution_to_replace: "The copy starts disabled, so that it does not run on a secondary.",
     },
     KindInfo {

@@ -112,9 +112,34 @@ impl WindowsVersion {
         if self >= WindowsVersion::Ws2016 { 20 } else { 5 }
     }
 
+    /// Whether the release has the defaults that the project windows_exporter captured from a 2022 cluster, in
+    /// its folder `internal/headers/clusapi/testdata`. No such capture is known of 2019.
+    fn has_defaults_of_2022(self) -> bool {
+        self >= WindowsVersion::Ws2022
+    }
+
     /// Returns this Windows release's default for `RestartPeriod` (`observed:O-025`, `O-027`).
     pub fn restart_period(self) -> Millis {
-        Millis::minutes(if self >= WindowsVersion::Ws2025 { 10 } else { 15 })
+        Millis::minutes(if self.has_defaults_of_2022() { 10 } else { 15 })
+    }
+
+    /// Returns this Windows release's default for `RetryPeriodOnFailure`.
+    #[doc(hidden)]
+    pub fn retry_period_on_failure(self) -> Millis {
+        Millis::minutes(if self.has_defaults_of_2022() { 10 } else { 60 })
+    }
+
+    /// Returns this Windows release's default for `ClusSvcHangTimeout`. Only 2022 is known to differ from the
+    /// documentation.
+    #[doc(hidden)]
+    pub fn hang_timeout(self) -> Millis {
+        Millis::seconds(if self == WindowsVersion::Ws2022 { 135 } else { 60 })
+    }
+
+    /// Returns this Windows release's default for `ClusSvcRegroupStageTimeout`.
+    #[doc(hidden)]
+    pub fn regroup_stage_timeout(self) -> Millis {
+        Millis::seconds(if self == WindowsVersion::Ws2022 { 15 } else { 5 })
     }
 
     /// Returns this Windows release's default for `QuorumArbitrationTimeMax` (`wsfc:W-RG-07`).

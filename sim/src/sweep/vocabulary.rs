@@ -100,7 +100,12 @@ fn faults_of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
     let processes = || estate.resources.pairs().filter(|(_, one)| one.has_process()).map(|(id, _)| id);
     match class {
         FaultClass::Nodes => estate.cluster.nodes.ids().map(Action::NodePowerOff).collect(),
-        FaultClass::Resources => estate.resources.ids().map(Action::Fail).collect(),
+        FaultClass::Resources => estate
+            .resources
+            .pairs()
+            .filter(|(_, one)| !one.is_part_of_windows())
+            .map(|(id, _)| Action::Fail(id))
+            .collect(),
         FaultClass::Services => processes()
             .map(ServiceTarget::Resource)
             .chain(secondary_replica_instances(estate))

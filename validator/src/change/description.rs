@@ -134,6 +134,7 @@ pub struct ClusterDescription {
     /// The content of each file on a node or disk, by the generated file name that the estate refers to it
     /// by.
     pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
+    pub(super) has_earlier_defaults: bool,
 }
 
 impl ClusterDescription {

@@ -12,6 +12,7 @@ mod completion;
 mod contained;
 mod description;
 mod drive_letter;
+mod earlier_defaults;
 mod edit;
 mod estate_files;
 mod flaws;

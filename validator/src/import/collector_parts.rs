@@ -130,7 +130,15 @@ fn could_decide(relevance: Relevance, subject: Option<&str>, inventory: &Invento
     let count = |kind| resources.iter().filter(|one| resource_type_of(one) == Some(kind)).count();
     let roles =
         inventory.objects_of_kind(ObjectKind::Group).into_iter().filter(|one| !is_built_in(one)).count();
+    // What a resource is may be unread too.
+    let is_any_unidentified = resources.is_empty()
+        || resources.iter().any(|one| {
+            !one.has_fact("type") && !one.is_shared_volume()
+                || resource_type_of(one) == Some(ResourceType::GenericService)
+                    && !one.has_fact("service-name")
+        });
     match relevance {
+        Relevance::GenericServices | Relevance::Ssis if is_any_unidentified => true,
         Relevance::Always => true,
         Relevance::Never => false,
         Relevance::ThreeNodes => inventory.objects_of_kind(ObjectKind::Node).len() > 2,

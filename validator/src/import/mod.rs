@@ -33,6 +33,7 @@ mod replica_states;
 mod replicas;
 mod report;
 mod results;
+mod script_errors;
 mod states;
 mod update;
 mod views;
@@ -60,6 +61,8 @@ pub use read::formats::{
     is_log,
 };
 pub use report::notes_to_report;
+#[doc(hidden)]
+pub use script_errors::{ErrorSource, ScriptError};
 
 use crate::source::files::{FileNameOrigin, Files, MemoryFiles};
 use crate::source::text::decode;
@@ -264,6 +267,9 @@ fn import_cluster(
     let other_nodes: Vec<_> =
         exports.iter_mut().flat_map(|export| std::mem::take(&mut export.other_nodes)).collect();
     exports.extend(other_nodes);
+    for export in &exports {
+        notes.script_errors.extend(export.errors.iter().map(|error| (export.name.clone(), error.clone())));
+    }
     exports.sort_by_key(|export| Reverse(export.export_time));
     let mut last = LastImport::load(read_output_file).map_err(ImportError::Refused)?;
     let present = read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?;

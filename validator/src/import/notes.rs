@@ -32,6 +32,9 @@ pub struct Notes {
     /// The texts of the findings about something unread that no verdict on this cluster needs.
     #[doc(hidden)]
     pub harmless_gaps: BTreeSet<String>,
+    /// The errors of the query and the collector, each after the name of its file.
+    #[doc(hidden)]
+    pub script_errors: Vec<(String, super::script_errors::ScriptError)>,
 }
 
 impl Notes {

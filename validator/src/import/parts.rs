@@ -138,6 +138,18 @@ impl ExportPart {
         exports.into_iter().map(to_part).collect()
     }
 
+    /// Returns the errors that it has in place of results.
+    pub fn errors(&self) -> &[super::ScriptError] {
+        self.parsed.as_ref().map_or(&[], |export| &export.errors)
+    }
+
+    /// Whether it is empty or no text, so that only its name can tell whether it was meant as a result.
+    pub fn is_blank(&self) -> bool {
+        matches!(self.condition, PartCondition::Unreadable(_))
+            && !self.is_export
+            && self.parsed.as_ref().is_some_and(|export| !export.has_failed_query)
+    }
+
     /// Reads an archive of query results like a merged file. Returns `None` for any other archive.
     fn read_archived_results(
         files: &dyn Files,
@@ -233,6 +245,7 @@ fn without_rows(export: &ParsedExport) -> ParsedExport {
         unreadable_row_lines: Vec::new(),
         truncated_listing: export.truncated_listing,
         has_failed_query: false,
+        errors: Vec::new(),
         unread_parts: export.unread_parts.clone(),
         other_nodes: Vec::new(),
     }
@@ -246,6 +259,7 @@ fn copy(export: &ParsedExport) -> ParsedExport {
         skipped_items: export.skipped_items.clone(),
         unreadable_row_lines: export.unreadable_row_lines.clone(),
         has_failed_query: export.has_failed_query,
+        errors: export.errors.clone(),
         other_nodes: export.other_nodes.iter().map(copy).collect(),
         ..without_rows(export)
     }
@@ -315,8 +329,12 @@ fn split_by_server(mut export: ParsedExport, results: &[QueryResult]) -> Vec<Par
     for item in &export.skipped_items {
         neighbors(item.0).into_iter().for_each(|part| parts[part].skipped_items.push(item.clone()));
     }
-    let mut errors =
-        ParsedExport { has_known_format: false, has_failed_query: true, ..without_rows(&export) };
+    let mut errors = ParsedExport {
+        has_known_format: false,
+        has_failed_query: true,
+        errors: export.errors.clone(),
+        ..without_rows(&export)
+    };
     for finding in export.findings {
         if part_by_line.contains_key(&finding.0) || damaged.contains(&finding.0) {
             neighbors(finding.0).into_iter().for_each(|part| parts[part].findings.push(finding.clone()));

@@ -366,6 +366,7 @@ pub(super) struct ParsedExport {
     pub(super) truncated_listing: Option<(usize, ObjectKind)>,
     /// Whether the file has an error or an empty result in place of a result of the query.
     pub(super) has_failed_query: bool,
+    pub(super) errors: Vec<super::script_errors::ScriptError>,
     /// The settings that `collect.ps1 -All` has read from other nodes, each as if it were a file of its own.
     pub(super) other_nodes: Vec<ParsedExport>,
     /// The parts of the collector that failed. Each has a finding too.
@@ -395,6 +396,7 @@ impl ParsedExport {
         self.skipped_overflow_count += other.skipped_overflow_count;
         self.unreadable_row_lines.extend(other.unreadable_row_lines);
         self.truncated_listing = other.truncated_listing;
+        self.errors.extend(other.errors);
         self.has_failed_query |= other.has_failed_query;
     }
 

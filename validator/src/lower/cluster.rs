@@ -53,21 +53,27 @@ impl Lowering<'_, '_> {
             delay: self.duration_or_default(Key::CrossSiteDelay, &document.cross_site_delay),
             threshold: self.number_or_default(Key::CrossSiteThreshold, &document.cross_site_threshold).into(),
         };
-        let opening = self.regroup_timeout(
-            Key::RegroupOpeningTimeout,
-            &document.clus_svc_regroup_opening_timeout,
-            &document.clus_svc_regroup_opening_timeout_in_seconds,
-        );
-        let stage = self.regroup_timeout(
-            Key::RegroupStageTimeout,
-            &document.clus_svc_regroup_stage_timeout,
-            &document.clus_svc_regroup_stage_timeout_in_seconds,
-        );
-        let pruning = self.regroup_timeout(
-            Key::RegroupPruningTimeout,
-            &document.clus_svc_regroup_pruning_timeout,
-            &document.clus_svc_regroup_pruning_timeout_in_seconds,
-        );
+        let opening = self
+            .regroup_timeout(
+                Key::RegroupOpeningTimeout,
+                &document.clus_svc_regroup_opening_timeout,
+                &document.clus_svc_regroup_opening_timeout_in_seconds,
+            )
+            .unwrap_or_else(|| self.duration_or_default(Key::RegroupOpeningTimeout, &Default::default()));
+        let stage = self
+            .regroup_timeout(
+                Key::RegroupStageTimeout,
+                &document.clus_svc_regroup_stage_timeout,
+                &document.clus_svc_regroup_stage_timeout_in_seconds,
+            )
+            .unwrap_or(windows.regroup_stage_timeout());
+        let pruning = self
+            .regroup_timeout(
+                Key::RegroupPruningTimeout,
+                &document.clus_svc_regroup_pruning_timeout,
+                &document.clus_svc_regroup_pruning_timeout_in_seconds,
+            )
+            .unwrap_or_else(|| self.duration_or_default(Key::RegroupPruningTimeout, &Default::default()));
         let resiliency_level = match self.number_or_default(Key::ResiliencyLevel, &document.resiliency_level)
         {
             1 => ResiliencyLevel::IsolateOnSpecialHeartbeat,
@@ -100,7 +106,8 @@ impl Lowering<'_, '_> {
             witness_restart_interval: self
                 .duration_or_default(Key::WitnessRestartInterval, &document.witness_restart_interval),
             clus_svc_hang_timeout: self
-                .duration_or_default(Key::ClusSvcHangTimeout, &document.clus_svc_hang_timeout),
+                .duration_if_set(Key::ClusSvcHangTimeout, &document.clus_svc_hang_timeout)
+                .unwrap_or(windows.hang_timeout()),
             hang_recovery_action: self.lower_hang_recovery_action(windows),
             request_reply_timeout: self
                 .duration_or_default(Key::RequestReplyTimeout, &document.request_reply_timeout),

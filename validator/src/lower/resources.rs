@@ -91,7 +91,8 @@ impl Lowering<'_, '_> {
                 .unwrap_or(survey.windows.unwrap_or(WindowsVersion::Ws2019).restart_period()),
             restart_delay: self.duration_or_default(Key::RestartDelay, &document.restart_delay),
             retry_period_on_failure: Some(
-                self.duration_or_default(Key::RetryPeriodOnFailure, &document.retry_period_on_failure),
+                self.duration_if_set(Key::RetryPeriodOnFailure, &document.retry_period_on_failure)
+                    .unwrap_or(survey.windows.unwrap_or(WindowsVersion::Ws2019).retry_period_on_failure()),
             )
             .filter(|period| period.0 != u64::from(NOT_SET_SENTINEL)),
             pending_timeout: self.duration_or_default(Key::PendingTimeout, &document.pending_timeout),

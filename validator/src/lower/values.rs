@@ -52,15 +52,15 @@ impl Lowering<'_, '_> {
         key: Key,
         plain: &Field<Quantity>,
         in_seconds: &Field<Quantity>,
-    ) -> Millis {
-        let Some(written) = plain.located() else { return self.duration_or_default(key, in_seconds) };
+    ) -> Option<Millis> {
+        let Some(written) = plain.located() else { return self.duration_if_set(key, in_seconds) };
         if in_seconds.located().is_some() {
             let message = "this timeout is also set with `-in-seconds` at the end of its key".to_owned();
             self.reader
                 .report("SYN003", written.value.to_string(), written.place, message)
                 .help("use one spelling");
         }
-        self.duration_or_default(key, plain)
+        self.duration_if_set(key, plain)
     }
 
     /// Returns the number that the estate states for a key. Reports it and returns `None` if it is outside

@@ -1,5 +1,7 @@
 //! CLU010: a resource of a type that callboard does not simulate should have an `online-time`.
 
+use callboard_sim::model::resource::is_part_of_windows;
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
@@ -26,6 +28,10 @@ fn check_unsimulated_types(survey: &Survey, findings: &mut Findings<'_>) {
             || survey.is_ssis(resource)
             || survey.replicas_of(resource).next().is_some();
         let Some(kind) = document.kind.located().filter(|_| !is_simulated) else { continue };
+        // No client waits for these.
+        if is_part_of_windows(&facts.name.value, kind.value) {
+            continue;
+        }
         let timings = &survey.document.timings.online.0;
         let is_timed = document.online_time.0.is_some()
             || timings.iter().any(|(of, _)| same_name(&of.value, kind.value));

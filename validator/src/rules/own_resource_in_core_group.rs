@@ -1,9 +1,10 @@
 //! CLU026: the core group should hold only the cluster's name, addresses and witness.
 
+use callboard_sim::model::resource::is_part_of_windows;
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
-use crate::words::resource_types::CORE_TYPE_NAMES;
 
 pub(super) static RULE: Rule = rule! {
     code: "CLU026",
@@ -50,7 +51,7 @@ fn check_core_group_members(survey: &Survey, findings: &mut Findings<'_>) {
 
 fn is_of_windows(survey: &Survey, resource: usize) -> bool {
     let kind = survey.document.resource[resource].value.kind.text();
-    kind.is_some_and(|kind| CORE_TYPE_NAMES.iter().any(|known| same_name(known, kind)))
+    kind.is_some_and(|kind| is_part_of_windows(&survey.resources[resource].name.value, kind))
 }
 
 /// Returns whether a network name in the core group is an extra one beside the cluster's own name.

@@ -1,5 +1,7 @@
 //! CLU014: RetryPeriodOnFailure should not be shorter than RestartPeriod.
 
+use callboard_sim::model::version::WindowsVersion;
+
 use crate::document::values::{Quantity, Unit};
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
@@ -21,21 +23,17 @@ pub(super) static RULE: Rule = rule! {
     checks: &[Check::Estate(check_retry_period)],
 };
 
-/// The default RestartPeriod in ms, if the estate names no Windows release.
-const DEFAULT_RESTART_PERIOD_MS: u64 = 900_000;
-const DEFAULT_RETRY_PERIOD_MS: u64 = 3_600_000;
 /// The RetryPeriodOnFailure value that disables retries.
 const NEVER_RETRY: u64 = u32::MAX as u64;
 
 fn check_retry_period(survey: &Survey, findings: &mut Findings<'_>) {
-    let restart_period =
-        survey.windows.map_or(DEFAULT_RESTART_PERIOD_MS, |windows| windows.restart_period().0);
+    let windows = survey.windows.unwrap_or(WindowsVersion::Ws2019);
     for (resource, document) in survey.document.resource.iter().enumerate() {
         let (retry, restart) = (&document.value.retry_period_on_failure, &document.value.restart_period);
         let Some(place) = retry.place().or(restart.place()) else { continue };
         let (retry, restart) = (
-            milliseconds_or_default(retry, DEFAULT_RETRY_PERIOD_MS),
-            milliseconds_or_default(restart, restart_period),
+            milliseconds_or_default(retry, windows.retry_period_on_failure().0),
+            milliseconds_or_default(restart, windows.restart_period().0),
         );
         if retry > 0 && (retry >= restart || retry == NEVER_RETRY) {
             continue;

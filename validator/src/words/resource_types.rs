@@ -140,12 +140,6 @@ pub(crate) const OTHER_TYPE_NAMES: &[&str] = &[
     "Volume Shadow Copy Service Task", "WINS Service",
 ];
 
-/// The types of the resources that Windows itself puts into the core group.
-///
-/// Sources: Microsoft, "Storage Quality of Service", and KB 4525647.
-pub(crate) const CORE_TYPE_NAMES: [&str; 4] =
-    ["Health Service", "SDDC Management", "Storage QoS Policy Manager", "Virtual Machine Cluster WMI"];
-
 impl ResourceTypeInfo {
     /// Returns the row with exactly this display name, or that of a type about which nothing is known.
     pub fn named(name: &str) -> &'static ResourceTypeInfo {

@@ -322,6 +322,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         overridden: args.overridden.clone(),
         problems: None,
         sets_modes_by_node: is_patch,
+        has_defaults_of_2022: args.desired.is_some(),
         dr_test: (args.change == Some(PredefinedChange::DrTest))
             .then(|| DrTestV1 { to: args.to.clone(), roles: args.roles.clone() }),
     }))
@@ -348,6 +349,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
         overridden: args.overridden.clone(),
         problems: Some(answer::checkup::describe_problems(&checkup)),
         sets_modes_by_node: false,
+        has_defaults_of_2022: true,
         dr_test: None,
     })
 }
@@ -362,7 +364,11 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
                 .to_owned(),
     };
     match stored::read_plan_file(&args.current, io) {
-        Ok((_, Ok(file))) => Ok(PlanInputsV1 { overridden: args.overridden.clone(), ..file.origin }),
+        Ok((_, Ok(file))) => Ok(PlanInputsV1 {
+            overridden: args.overridden.clone(),
+            has_defaults_of_2022: file.origin.desired.is_some(),
+            ..file.origin
+        }),
         Err(error) if inputs::has_extension(&portable_file_name(&args.current), &["json"]) => Err(error),
         Ok((_, Err(PlanFileError::NotAPlan))) | Err(_) => Err(usage()),
         Ok((name, Err(defect))) => Err(stored::plan_file_error(&name, defect)),

@@ -10,7 +10,7 @@ use jiff::Timestamp;
 
 use super::targets::Target;
 use crate::answer::fleet::reasons::{EXPORT, RESULT};
-use crate::cluster_exports::grouping::{ClusterExports, is_named_after};
+use crate::cluster_exports::grouping::{ClusterExports, is_clutter, is_named_after, silent_replicas};
 use crate::commands::{read_estate_cluster_optional, sweep};
 use crate::disk::{path_from_portable_name, portable_file_name};
 use crate::error::Error;
@@ -33,6 +33,8 @@ pub(super) struct Examined {
     /// The full reports, by the position of their target.
     pub(super) reports: BTreeMap<usize, FullReport>,
     pub(super) is_dated_by_files: bool,
+    /// The files among those of a cluster from which nothing was taken, and nothing is missed.
+    pub(super) skipped: Vec<String>,
 }
 
 /// The result for one target.
@@ -43,6 +45,7 @@ struct Outcome {
     error: Option<Error>,
     is_dated_by_files: bool,
     assumptions: Vec<String>,
+    skipped: Vec<String>,
     /// What a report of this target alone would print to standard error.
     messages: Vec<u8>,
 }
@@ -68,6 +71,7 @@ pub(super) fn examine_all(
             io.err.write_all(&outcome.messages)?;
             outcome.error.map_or(Ok(()), Err)?;
         }
+        examined.skipped.extend(outcome.skipped);
         outcome.row.input = Some(at);
         examined.rows.push(outcome.row);
         examined.reports.extend(outcome.report.map(|report| (at, report)));
@@ -142,7 +146,7 @@ fn examine(target: &Target, threads: usize, io: &mut Io<'_>) -> Outcome {
     let row = &mut outcome.row;
     row.is_import_unreliable = is_import_unreliable;
     if let Target::Exports(exports) = target {
-        outcome.is_dated_by_files = add_files(row, exports);
+        outcome.is_dated_by_files = add_files(row, exports, &mut outcome.skipped);
         // The name of a dated folder would make it another cluster each week.
         if row.json.name.is_empty() {
             row.json.name =
@@ -184,20 +188,32 @@ fn report_on(name: String, threads: usize, io: &mut Io<'_>) -> Result<(Row, Full
 }
 
 /// Notes the age of each file, and those that are damaged. Returns whether the date of a file was needed.
-fn add_files(row: &mut Row, exports: &ClusterExports) -> bool {
+fn add_files(row: &mut Row, exports: &ClusterExports, skipped: &mut Vec<String>) -> bool {
     let mut is_dated_by_files = false;
+    let mut silent: Vec<String> =
+        silent_replicas(&Vec::from_iter(&exports.parts)).into_iter().cloned().collect();
+    if exports.parts.iter().all(|part| part.names.replicas.is_empty()) {
+        silent.clone_from(&row.json.nodes);
+    }
+    let results =
+        Vec::from_iter(exports.parts.iter().filter(|part| part.is_export).map(|part| part.file.as_str()));
     for part in &exports.parts {
-        let is_of_node = || row.json.nodes.iter().any(|node| is_named_after(&part.file, node));
+        let is_missed = silent.iter().any(|server| is_named_after(&part.file, server));
         match &part.condition {
-            PartCondition::Unreadable(why) if part.is_export || row.json.lacks_comparison || is_of_node() => {
+            PartCondition::Unreadable(why)
+                if part.is_export
+                    || is_missed
+                    || !part.errors().is_empty()
+                    || row.json.lacks_comparison && !is_clutter(part, results.iter().copied()) =>
+            {
                 row.add_unreadable(&part.file, why);
             }
             PartCondition::Damaged => row.add_unreadable(&part.file, "rows are damaged or cut off"),
             // Notes about a server may lie beside its result.
-            PartCondition::Foreign if row.json.lacks_comparison && is_of_node() => {
+            PartCondition::Foreign if row.json.lacks_comparison && is_missed => {
                 row.add_unreadable(&part.file, "it is no known export");
             }
-            PartCondition::Foreign | PartCondition::Unreadable(_) => {}
+            PartCondition::Foreign | PartCondition::Unreadable(_) => skipped.push(part.file.clone()),
             PartCondition::Read => {
                 let mut time = |stated: Option<i64>| {
                     let seconds =

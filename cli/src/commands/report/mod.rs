@@ -165,11 +165,12 @@ fn report_clusters(
 ) -> Result<Exit, Error> {
     let earlier = args.since.as_ref().map(|path| EarlierReport::read(path, io)).transpose()?;
     let threads = args.threads.map_or_else(workers::core_count, usize::from);
-    let Targets { all: targets, skipped, has_fleet } = Targets::find(paths, threads, io);
+    let Targets { all: targets, mut skipped, has_fleet } = Targets::find(paths, threads, io);
     // A few estates that are named one by one may be versions of one cluster, and a typing error must stop them.
     let is_one_collection = has_fleet || args.is_scheduled() || targets.len() > MAX_FULL_REPORTS;
     let examined = examine_all(&targets, threads, is_one_collection, io)?;
     drop(targets);
+    skipped.extend(examined.skipped);
     let seemed_sound = examined.rows.iter().all(|row| row.json.status == StatusV1::NothingToFix);
     let before = earlier.as_ref().map_or(&[][..], |earlier| &earlier.clusters);
     let report =

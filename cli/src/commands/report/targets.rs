@@ -8,7 +8,7 @@ use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::{self, ESTATE_FILE_NAME, ExportPart, PartCondition};
 use callboard_validator::words::names::folded;
 
-use crate::cluster_exports::grouping::{ClusterExports, SortedExports, find_clusters};
+use crate::cluster_exports::grouping::{ClusterExports, SortedExports, find_clusters, is_clutter};
 use crate::cluster_exports::unimported;
 use crate::disk::{files_below, files_below_where, path_from_portable_name, portable_file_name};
 use crate::inputs::{has_extension, read_text};
@@ -106,6 +106,8 @@ impl Targets {
         SortedExports { clusters, mut others }: SortedExports,
         io: &Io<'_>,
     ) {
+        let exports = clusters.iter().flat_map(|cluster| &cluster.parts).filter(|part| part.is_export);
+        let results: Vec<String> = exports.map(|part| part.file.clone()).collect();
         let mut used_folders = BTreeSet::from([root.to_owned()]);
         for cluster in clusters {
             // Pieces of query results must not be joined into a cluster that does not exist.
@@ -123,6 +125,10 @@ impl Targets {
         }
         let mut unreadable: BTreeMap<String, Vec<(String, String)>> = BTreeMap::new();
         for part in others {
+            if !self.all.is_empty() && is_clutter(&part, results.iter().map(String::as_str)) {
+                self.skipped.push(part.file);
+                continue;
+            }
             let why = match part.condition {
                 PartCondition::Unreadable(why) => why,
                 PartCondition::Foreign => {

@@ -244,6 +244,10 @@ pub(crate) struct PlanInputsV1 {
     /// without it keep the order of their estate's replicas.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) sets_modes_by_node: bool,
+    /// Whether a change to a desired estate was planned with the defaults of Windows Server 2022 as 0.2.2 corrected
+    /// them. Plans that were approved without it keep the earlier ones.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) has_defaults_of_2022: bool,
     /// The options of `--change dr-test`. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) dr_test: Option<DrTestV1>,

@@ -9,6 +9,7 @@ use super::{join_with_and, procedure, setting_changes, sql};
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
 use crate::plan::commands;
 use crate::plan::planner::Plan;
+use crate::plan::planner::health::healthy_replicas;
 use crate::plan::planner::rehearsal::conditions::{StepCondition, roles_owned_by};
 use crate::plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};
 use crate::plan::planner::step::PlanStep;
@@ -163,11 +164,14 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
         ScriptConditionV1 { only_at_start: !plan.is_patch_night(), ..fact }
     });
     let of_later_steps = initial_placement_conditions(plan)
-        .chain(initial_restart_conditions(plan))
-        .map(|one| ScriptConditionV1 { only_at_start: true, ..condition_to_json(&one, plan, origin) });
+        .map(|one| condition_to_json(&one, plan, origin))
+        .chain(unaltered_conditions(plan).into_iter().map(|one| condition_to_json(one, plan, origin)))
+        .map(|one| ScriptConditionV1 { only_at_start: true, ..one });
+    let mut seen = BTreeSet::new();
     let replicas = sql::health_conditions(plan, &plan.initial_cluster).into_iter();
     unchanged
         .chain(of_later_steps)
+        .filter(|one| seen.insert(one.what.clone()))
         .chain(initial_version_conditions(plan))
         .chain(replicas.map(|one| ScriptConditionV1 { only_at_start: true, ..one }))
         .collect()
@@ -193,19 +197,39 @@ fn initial_placement_conditions(plan: &Plan) -> impl Iterator<Item = StepConditi
     })
 }
 
-/// Returns the conditions on a pending restart that later steps have, and that no step before them can alter.
-fn initial_restart_conditions(plan: &Plan) -> Vec<StepCondition> {
-    let (mut settled, mut conditions) = (BTreeSet::new(), Vec::new());
+/// Returns the preconditions of later steps that no step before them can alter.
+fn unaltered_conditions(plan: &Plan) -> Vec<&StepCondition> {
+    let start = &plan.initial_cluster;
+    let planned: BTreeSet<String> = plan.changed_settings.iter().map(Setting::identity).collect();
+    let healthy = healthy_replicas(start);
+    let (mut restarted, mut moved, mut conditions) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
     for (at, step) in plan.steps.iter().enumerate() {
         for condition in &step.conditions.preconditions {
-            if let StepCondition::NoPendingRestart(node) = condition
-                && settled.insert(node.as_str())
-                && at > 0
-            {
-                conditions.push(StepCondition::NoPendingRestart(node.clone()));
+            let is_unaltered = match condition {
+                // The script reads each setting of the plan anyway, to find its position.
+                StepCondition::SettingHasValue(setting, value) => {
+                    !planned.contains(&setting.identity()) && start.read(setting) == *value
+                }
+                StepCondition::NoPendingRestart(node) => !restarted.contains(node.as_str()),
+                // A restart does not shorten a queue, but a failover empties it.
+                StepCondition::RedoQueueShort { group, replica, .. } => {
+                    moved.insert(group) && healthy.iter().any(|one| one.group == *group && one.name == *replica)
+                }
+                // These have another value at the start, and functions of their own.
+                StepCondition::NodeOwnsOnlyRoles { .. }
+                | StepCondition::ReplicaHealthy(_)
+                | StepCondition::TargetHasVersion(_)
+                // These are results of a step, or tasks of a person.
+                | StepCondition::DiskHasDriveLetters { .. }
+                | StepCondition::UnlistedTargetReady { .. }
+                | StepCondition::UnlistedReplicasHealthy { .. }
+                | StepCondition::NoReplicaOnNode { .. } => false,
+            };
+            if is_unaltered && at > 0 {
+                conditions.push(condition);
             }
         }
-        settled.extend(step.step.changes.iter().filter_map(|change| match &change.setting {
+        restarted.extend(step.step.changes.iter().filter_map(|change| match &change.setting {
             Setting::Node(node) if change.from != Value::PAUSED && change.to != Value::PAUSED => {
                 Some(node.as_str())
             }

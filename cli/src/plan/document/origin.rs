@@ -62,6 +62,7 @@ impl PlanInputsV1 {
             overridden: None,
             problems: None,
             sets_modes_by_node: true,
+            has_defaults_of_2022: false,
             dr_test: None,
         }
     }
@@ -71,7 +72,7 @@ impl PlanInputsV1 {
         let goal = match (&self.desired, &self.dr_test) {
             (None, Some(test)) => PlanGoal::TestDr { to: test.to.clone(), roles: test.roles.clone() },
             (Some(desired), _) => PlanGoal::ReachDesiredEstate {
-                desired: desired.to_cluster_description()?,
+                desired: self.describe(desired)?,
                 renames: self.renames.clone(),
             },
             (None, None) => PlanGoal::PatchNodes {
@@ -79,6 +80,12 @@ impl PlanInputsV1 {
                 sets_modes_by_node: self.sets_modes_by_node,
             },
         };
-        planner::build_plan(self.current.to_cluster_description()?, &goal)
+        planner::build_plan(self.describe(&self.current)?, &goal)
+    }
+
+    fn describe(&self, estate: &EmbeddedEstateV1) -> Result<ClusterDescription, Refusal> {
+        let description = estate.to_cluster_description()?;
+        let is_earlier = self.desired.is_some() && !self.has_defaults_of_2022;
+        Ok(if is_earlier { description.with_earlier_defaults() } else { description })
     }
 }

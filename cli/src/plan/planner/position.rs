@@ -57,6 +57,11 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
                 export.read(setting)
             }
             Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } => export.read(setting),
+            _ if export.may_default_to(setting, &plan.initial_cluster.read(setting))
+                && plan.initial_cluster.may_default_to(setting, &export.read(setting)) =>
+            {
+                plan.initial_cluster.read(setting)
+            }
             _ if export.is_known(setting) => export.read(setting),
             _ => Value::Unknown,
         })
@@ -244,6 +249,8 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
     union_of_settings(planned_state, export)
         .iter()
         .filter(|setting| is_compared(setting))
+        .filter(|setting| !planned_state.may_default_to(setting, &export.read(setting)))
+        .filter(|setting| !export.may_default_to(setting, &planned_state.read(setting)))
         .filter_map(|setting| find_setting_mismatch(planned_state, setting, export.read(setting)))
         .collect()
 }

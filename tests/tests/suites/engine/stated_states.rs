@@ -138,7 +138,7 @@ fn a_witness_that_is_not_online_has_no_vote_whatever_its_persistent_state() {
 fn a_failed_resource_is_retried_after_its_retry_period() {
     let mut cluster = SmallCluster::new("2022", true, "", 3);
     cluster.app_keys = ", state = 'Failed'".to_owned();
-    for (at, state) in [("59min", ResourceState::Failed), ("61min", ResourceState::Online)] {
+    for (at, state) in [("9min", ResourceState::Failed), ("11min", ResourceState::Online)] {
         let (_, outcome) = what_if(&cluster.estate(), &[format!("pause N3 at={at}")], &mut Nominal);
         assert_eq!(outcome.run.last.resources[Id::from_index(0)].state, state, "{at}");
     }

@@ -6,6 +6,7 @@ mod collect_flaws;
 mod collected_fields;
 mod fact_laws;
 mod fact_sources;
+mod first_run;
 mod gap_laws;
 mod import;
 mod import_laws;

@@ -245,11 +245,10 @@ fn estates_are_never_stale_and_a_shared_witness_is_named() {
 #[cfg(unix)]
 #[test]
 #[ignore = "slow: in .ci/run"]
-fn slow_the_weekly_job_of_the_manual_fails_only_for_what_is_new() {
+fn slow_the_weekly_job_with_sqlcmd_fails_only_for_what_is_new() {
     let Some(folder) = Folder::new() else { return };
     let Some(mut shell) = callboard_tests::powershell::or_skip("the weekly job") else { return };
-    let manual = fresh::read("docs/weekly-report.md");
-    fs::write(folder.path("weekly.ps1"), super::between(&manual, "```powershell", "```")).unwrap();
+    fs::copy(callboard_tests::powershell::file("weekly-with-sqlcmd.ps1"), folder.path("weekly.ps1")).unwrap();
     fs::write(folder.path("servers.txt"), "SQL01A\r\nSQL01B \r\n\r\nSQL02A\r\nSQL02B\r\n").unwrap();
     std::os::unix::fs::symlink(program(), folder.path("callboard.exe")).unwrap();
     folder.generate("2 servers1 --layout flat");
@@ -357,5 +356,54 @@ fn the_group_of_a_replica_is_found_under_its_usual_aliases_and_is_never_its_node
         let groups: Vec<_> =
             estate.lines().filter_map(|line| line.strip_prefix("availability-group = ")).collect();
         assert_eq!(groups, vec!["\"Sales\""; count], "{alias}");
+    }
+}
+
+/// Damages, empties, duplicates and renames one result, in a folder of one cluster and in one of two.
+fn assert_mishaps_show(name: &str) {
+    let Some(folder) = Folder::new() else { return };
+    folder.generate("2 source --layout flat");
+    let whole = fs::read(folder.path(&format!("source/{name}"))).unwrap();
+    let outcome = |files: &[(&str, &[u8])]| {
+        let reports = ["SQL01", "SQL"].map(|prefix| {
+            let _ = fs::remove_dir_all(folder.path("week"));
+            fs::create_dir(folder.path("week")).unwrap();
+            for other in ["SQL01A.txt", "SQL01B.txt", "SQL02A.txt", "SQL02B.txt"] {
+                if other != name && other.starts_with(prefix) {
+                    fs::copy(folder.path("source").join(other), folder.path("week").join(other)).unwrap();
+                }
+            }
+            files.iter().for_each(|(file, bytes)| fs::write(folder.path("week").join(file), bytes).unwrap());
+            let done = folder.run("report week -o week.json");
+            let report = folder.read_json("week.json");
+            let said = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
+            (
+                string(&row(&report, "CLU01")["word"]).to_owned(),
+                items(&report["clusters"]).len(),
+                said.contains(files[0].0),
+            )
+        });
+        assert_eq!(reports[0], (reports[1].0.clone(), reports[1].1 - 1, reports[1].2), "{}", files[0].0);
+        reports[0].clone()
+    };
+    for damaged in [&whole[..whole.len() * 2 / 3], b"", b"\x01\x02\x03", LOGIN_FAILED.as_bytes()] {
+        assert_eq!(outcome(&[(name, damaged)]), ("UNKNOWN".to_owned(), 1, true));
+    }
+    let sound = |rows, is_named| ("NOTHING TO FIX".to_owned(), rows, is_named);
+    assert_eq!(outcome(&[("other.txt", &whole)]), sound(1, false));
+    assert_eq!(outcome(&[("copy.txt", &whole), (name, &whole)]), sound(1, false));
+    for clutter in ["New Text Document.txt", "SQL01A (2).txt"] {
+        assert_eq!(outcome(&[(clutter, b""), (name, &whole)]), sound(1, true));
+    }
+    for (stranger, bytes) in [("SQL07A.txt", ""), ("far.txt", LOGIN_FAILED), ("far.zip", "PK\x03\x04")] {
+        assert_eq!(outcome(&[(stranger, bytes.as_bytes()), (name, &whole)]), sound(2, true));
+    }
+}
+
+#[test]
+fn a_mishap_with_a_result_is_named_or_changes_nothing() {
+    assert_mishaps_show("SQL01B.txt");
+    if cfg!(feature = "thorough") {
+        assert_mishaps_show("SQL01A.txt");
     }
 }

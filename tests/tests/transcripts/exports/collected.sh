@@ -24,8 +24,8 @@ collected null '{"Part": "checkpoints", "Reason": "Access is denied"},
 #>   N1.json:6: `checkpoints` could not be read: Access is denied
 #>   N1.json:7: `ssis_registry` could not be read: Requested registry access is not allowed
 #> [[node]]  name = "N1"  node-id = 1  node-weight = 1
-#> [[import-warning]]  could-decide = false  source = "N1.json:6"  text = "`checkpoints` could not be read: Access is denied"
-#> [[import-warning]]  could-decide = false  source = "N1.json:7"  text = "`ssis_registry` could not be read: Requested registry access is not allowed"
+#> [[import-warning]]  source = "N1.json:6"  text = "`checkpoints` could not be read: Access is denied"
+#> [[import-warning]]  source = "N1.json:7"  text = "`ssis_registry` could not be read: Requested registry access is not allowed"
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 
 ## A part that was read only in part is not taken for whole, but the other parts are
@@ -45,12 +45,12 @@ END
 collected checkpoints
 #>   N1.json:7: `checkpoints` could not be read: Access is denied
 #> [[node]]  name = "N1"  registry = "files/of-n1.reg"
-#> [[import-warning]]  could-decide = false  source = "N1.json:7"  text = "`checkpoints` could not be read: Access is denied"
+#> [[import-warning]]  source = "N1.json:7"  text = "`checkpoints` could not be read: Access is denied"
 #> unknown = ["checkpoint", "directory", "network", "windows-server"]
 collected ssis_registry
 #>   N1.json:7: `ssis_registry` could not be read: Access is denied
 #> [[node]]  name = "N1"
-#> [[import-warning]]  could-decide = false  source = "N1.json:7"  text = "`ssis_registry` could not be read: Access is denied"
+#> [[import-warning]]  source = "N1.json:7"  text = "`ssis_registry` could not be read: Access is denied"
 #> unknown = ["directory", "network", "windows-server"]
 
 ## The newer of two files wins, whichever is named first

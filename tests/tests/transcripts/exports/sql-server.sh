@@ -163,21 +163,20 @@ failed 'Meldung 300, Ebene 14, Status 1, Server N1, Zeile 3' 'Die Berechtigung w
 #> Warning  result.txt:1: the query failed: the login lacks a permission; it needs VIEW SERVER STATE and VIEW ANY DEFINITION
 #> [exit 2]
 failed 'Sqlcmd: Error: Microsoft ODBC Driver 18 for SQL Server : SSL Provider: The certificate chain was issued by an authority that is not trusted.'
-#> Warning  result.txt:1: the query failed: the server's certificate is not trusted; if you trust the server, add -C to sqlcmd, or -TrustServerCertificate to Invoke-Sqlcmd
+#> Warning  result.txt:1: the query failed: the client does not trust the certificate of the server; if you trust the server, add -C to sqlcmd, or -TrustServerCertificate to Invoke-Sqlcmd
 #> [exit 2]
 failed "Invoke-Sqlcmd : Login failed for user 'ALMA\\ann'." 'At line:1 char:1'
-#> Warning  result.txt:1: the query failed: SQL Server refused the login
+#> Warning  result.txt:1: the query failed: SQL Server received the account name, and refused the login; `callboard explain` with its message has the fix
 #> [exit 2]
 failed 'Sqlcmd: Error: Microsoft ODBC Driver 17 for SQL Server : Login timeout expired.'
-#> Warning  result.txt:1: the query failed: the instance was not reached; check its name, and that it runs
+#> Warning  result.txt:1: the query failed: the client got no answer from SQL Server in time; `callboard explain` with its message has the fix
 #> [exit 2]
 failed 'member_name member_type_desc' '----------- ----------------' '' '(0 rows affected)'
 #> Warning  result.txt:1: the query returned no rows for the cluster: the node has no quorum or is in no cluster, or Always On is not enabled; run it on the primary
 #> [exit 2]
 callboard import --query -o replicas.sql && callboard import replicas.sql | labelled Warning
 #> Next: run it on each replica, and save the results in one folder. Then: callboard report FOLDER
-#> Warning  replicas.sql:30: a row was not read, so the estate may lack what it names; export this list as CSV
-#>          replicas.sql:38: the name of a replica or of its availability group is missing; save the result as CSV
+#> Warning  replicas.sql:1: nothing was taken from it: it is a copy of the query itself; run it, and import its result
 
 ## A script gives the group as its statements leave it, without states
 cat > create.sql <<'END'

@@ -1,6 +1,6 @@
 # How `import` tells what an object is, reads its values, and makes one cluster of several files.
 
-## Of files that disagree the one named first wins, and the difference is told once
+## A value on which files disagree is unknown, and the difference is told once
 printf 'Name,State,OwnerNode\nSales,Online,N1\n' > roles.csv
 cat > resources.csv <<'END'
 Name,State,OwnerGroup,OwnerNode,ResourceType
@@ -10,8 +10,9 @@ END
 callboard import roles.csv resources.csv | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes, 1 role and 2 resources
 #> Warning  resources.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at roles.csv:2, and it is not known which is newer; import only the newer file
-grep ^owner-node imported/estate.toml
-#>
+grep '^[a-z].*owner-node' imported/estate.toml
+#> unknown = ["anti-affinity-class-names", "owner-node", "preferred-owners"]
+#> text = "`owner-node` of `Sales` is \"N2\" here, but \"N1\" at roles.csv:2, and it is not known which is newer; import only the newer file"
 
 ## The newest file of collect.ps1 wins, whatever its time zone and its place on the command line
 collected() {

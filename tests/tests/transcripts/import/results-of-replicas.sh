@@ -146,13 +146,10 @@ sed -i 's/svc-sql/svc-old/; s/4135.4/4003.1/; s/BACKUP\t-\t7/BACKUP\t-\t4400/' r
 sed -i '/HAS_SERVICE/i N2\tHAS_DIRECT_CLIENT\t5F0C1A2B-1111-4000-8000-0000000000A4\t-\tREPORTS1' r/n2.txt
 compare r > /dev/null
 grep -E '^(account|product-version|log-backups|readers) ' prod/estate.toml
-callboard report prod | labelled Caution
+callboard report prod | labelled Problem
 callboard what-if prod lose N2 | grep -o 'readers on.*'
 callboard redact prod -o hidden > /dev/null
 grep -E '^(product-version|text) |0x|REPORTS1' hidden/estate.toml
-sed -i '/^\[\[import-warning/,$d' prod/estate.toml
-compare r > /dev/null
-callboard report prod | labelled Caution
 #> account = 'CORP\svc-sql'
 #> log-backups = []
 #> product-version = "16.0.4135.4"
@@ -160,6 +157,7 @@ callboard report prod | labelled Caution
 #> log-backups = []
 #> product-version = "16.0.4003.1"
 #> readers = ["REPORTS1"]
+#> Cause    login "billing_app" is missing
 #> readers on REPORTS1 lose their connections to N2
 #> product-version = "16.0.4135.4"
 #> product-version = "16.0.4003.1"

@@ -41,7 +41,7 @@ pub struct ClusterDocument {
     /// Another spelling of `clus-svc-regroup-opening-timeout`.
     pub clus_svc_regroup_opening_timeout_in_seconds: Field<Quantity>,
     /// ClusSvcRegroupStageTimeout, 2 to 30 s: a regroup waits this long, plus
-    /// `clus-svc-regroup-opening-timeout`, for a node that does not answer. Default 5.
+    /// `clus-svc-regroup-opening-timeout`, for a node that does not answer. Default 5; 2022: 15.
     pub clus_svc_regroup_stage_timeout: Field<Quantity>,
     /// Another spelling of `clus-svc-regroup-stage-timeout`.
     pub clus_svc_regroup_stage_timeout_in_seconds: Field<Quantity>,
@@ -53,7 +53,8 @@ pub struct ClusterDocument {
     /// WitnessRestartInterval, 5 to 1440 min: the time between retries of a failed file share witness. For a
     /// disk or cloud witness see the assumption `witness-retry`. Default 15.
     pub witness_restart_interval: Field<Quantity>,
-    /// ClusSvcHangTimeout in s, 6 or more: how long the Cluster service may be unresponsive. Default 60.
+    /// ClusSvcHangTimeout in s, 6 or more: how long the Cluster service may be unresponsive. Default 60;
+    /// 2022: 135.
     pub clus_svc_hang_timeout: Field<Quantity>,
     /// HangRecoveryAction, taken when the Cluster service hangs: 0 (nothing), 1 (log), 2 (end the process), 3
     /// and 4 (stop the machine), 5 (break into a debugger, simulated as 1), 6 (dump and end the process). 4

@@ -54,12 +54,12 @@ pub struct ResourceDocument {
     /// RestartThreshold: restarts allowed within RestartPeriod on one node. Default 1.
     pub restart_threshold: Field<u32>,
     /// RestartPeriod in ms: the time within which restarts count toward RestartThreshold. Default 900000;
-    /// 2025: 600000.
+    /// from 2022 on: 600000.
     pub restart_period: Field<Quantity>,
     /// RestartDelay in ms: the time from a failure to the restart. Default 500.
     pub restart_delay: Field<Quantity>,
     /// RetryPeriodOnFailure in ms: after this a failed resource that reached its restart threshold is tried
-    /// again. 4294967295 means never. Default 3600000.
+    /// again. 4294967295 means never. Default 3600000; from 2022 on: 600000.
     pub retry_period_on_failure: Field<Quantity>,
     /// LooksAlivePollInterval in ms, from 10: the time between basic health checks, counted from when the
     /// resource came online. Default: that of its type (usually 5000), as with 4294967295.

@@ -70,7 +70,7 @@ pub enum DefaultValue {
     Keyword(&'static str),
     /// The default is computed from other keys. The string describes it for the documentation.
     DerivedFromOtherKeys(&'static str),
-    /// The default of a cluster property that depends on the Windows release: a description for the
+    /// The default of a property that depends on the Windows release: a description for the
     /// documentation, and a function that reads the value from the simulator's model.
     FromClusterModel(&'static str, fn(&Cluster) -> u64),
     /// The default of a resource property that is not one fixed number: a description for the documentation,

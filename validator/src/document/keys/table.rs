@@ -97,6 +97,8 @@ const PLAIN_TEXT_VALUE_TYPE: ValueType = Text(M::Other);
 const DIAGNOSTICS_STATE_NAMES: &[&str] = &["clean", "warning", "error"];
 const SQL_DIAGNOSTICS_STATE_ENUM: ValueType = NamedEnum(&[&["clean"], &["warning"], &["error"]]);
 
+/// The core group starts before all others, and may show this priority, which no role can be given.
+const CORE_GROUP_PRIORITY: u32 = 13_000;
 const PRIORITY_CODES: EnumCodes =
     &[(0, &["NoAutoStart"]), (1000, &["Low"]), (2000, &["Medium"]), (3000, &["High"])];
 const COLD_START_CODES: EnumCodes = &[(0, &["Always"]), (1, &["DoNotStart"]), (2, &["Allowed"])];
@@ -174,7 +176,8 @@ keys! {
         CrossSiteThreshold "cross-site-threshold" => common_property("CrossSiteThreshold", Number(3, 120)).default_to_number(20).since_release(Ws2016),
         RegroupTick "clus-svc-regroup-tick-in-milliseconds" => common_property("ClusSvcRegroupTickInMilliseconds", Time(Milliseconds, 50, 1000)).default_to_number(300),
         WitnessRestartInterval "witness-restart-interval" => common_property("WitnessRestartInterval", Time(Minutes, 5, 1440)).default_to_number(15),
-        ClusSvcHangTimeout "clus-svc-hang-timeout" => common_property("ClusSvcHangTimeout", Time(Seconds, 6, MAX_DWORD)).default_to_number(60),
+        ClusSvcHangTimeout "clus-svc-hang-timeout" => common_property("ClusSvcHangTimeout", Time(Seconds, 6, MAX_DWORD))
+            .with_default(FromClusterModel("60; 135 in 2022", |it| it.windows.hang_timeout().0 / 1000)),
         RequestReplyTimeout "request-reply-timeout" => common_property("RequestReplyTimeout", Time(Minutes, 5, 1440)).default_to_number(60),
         ResiliencyDefaultPeriod "resiliency-default-period" => common_property("ResiliencyDefaultPeriod", DWORD_SECONDS_VALUE_TYPE).default_to_number(240).since_release(Ws2016),
         QuarantineThreshold "quarantine-threshold" => common_property("QuarantineThreshold", Number(1, MAX_DWORD)).default_to_number(3).since_release(Ws2016),
@@ -199,7 +202,8 @@ keys! {
         RegroupOpeningTimeout "clus-svc-regroup-opening-timeout" | "clus-svc-regroup-opening-timeout-in-seconds" =>
             set_manually(Time(Seconds, 1, 20)).windows_name("ClusSvcRegroupOpeningTimeout").omitted_from_powershell(NOT_IN_RECENT_WINDOWS_REASON).takes_effect(AppliesImmediately).default_to_number(5),
         RegroupStageTimeout "clus-svc-regroup-stage-timeout" | "clus-svc-regroup-stage-timeout-in-seconds" =>
-            set_manually(Time(Seconds, 2, 30)).windows_name("ClusSvcRegroupStageTimeout").takes_effect(AppliesImmediately).default_to_number(5),
+            set_manually(Time(Seconds, 2, 30)).windows_name("ClusSvcRegroupStageTimeout").takes_effect(AppliesImmediately)
+                .with_default(FromClusterModel("5; 15 in 2022", |it| it.windows.regroup_stage_timeout().0 / 1000)),
         RegroupPruningTimeout "clus-svc-regroup-pruning-timeout" | "clus-svc-regroup-pruning-timeout-in-seconds" =>
             set_manually(Time(Seconds, 1, 30)).windows_name("ClusSvcRegroupPruningTimeout").omitted_from_powershell(NOT_IN_RECENT_WINDOWS_REASON).takes_effect(AppliesImmediately).default_to_number(5),
     }
@@ -250,7 +254,8 @@ keys! {
         DefaultOwner "default-owner" => set_by_cluster(NodeId).windows_name("DefaultOwner").sentinel_means("none").default_omitted_on_import(NOT_SET_SENTINEL).since_release(Ws2012),
         FailoverThreshold "failover-threshold" => common_property("FailoverThreshold", DWORD_COUNT_VALUE_TYPE).sentinel_means("nodes - 1").default_omitted_on_import(NOT_SET_SENTINEL),
         FailoverPeriod "failover-period" => common_property("FailoverPeriod", Time(Hours, 0, 1193)).default_to_number(6),
-        Priority "priority" => common_property("Priority", NumericEnum(PRIORITY_CODES)).with_unnormalized_keywords(&["NoAutoStart", "Low", "Medium", "High"]).default_to_number(2000).since_release(Ws2012),
+        Priority "priority" => common_property("Priority", NumericEnum(PRIORITY_CODES)).with_unnormalized_keywords(&["NoAutoStart", "Low", "Medium", "High"]).default_to_number(2000)
+            .omit_on_import(CORE_GROUP_PRIORITY).since_release(Ws2012),
         ColdStartSetting "cold-start-setting" => common_property("ColdStartSetting", NumericEnum(COLD_START_CODES)).with_unnormalized_keywords(&["Always", "DoNotStart", "Allowed"]).default_omitted_on_import(0).since_release(Ws2016),
         FailbackWindowStart "failback-window-start" => common_property("FailbackWindowStart", HourOfDay).sentinel_means("no window").default_omitted_on_import(NOT_SET_SENTINEL),
         FailbackWindowEnd "failback-window-end" => common_property("FailbackWindowEnd", HourOfDay).sentinel_means("no window").default_omitted_on_import(NOT_SET_SENTINEL),
@@ -278,9 +283,9 @@ keys! {
             .with_default(FromResourceModel("2; assumed for SQL Server Agent", |it| it.restart_action as u64)),
         RestartThreshold "restart-threshold" => common_property("RestartThreshold", DWORD_COUNT_VALUE_TYPE).default_to_number(1),
         RestartPeriod "restart-period" => common_property("RestartPeriod", DWORD_MILLISECONDS_VALUE_TYPE)
-            .with_default(FromResourceModel("900000; 600000 from 2025 on", |it| it.restart_period.0)),
+            .with_default(FromResourceModel("900000; 600000 from 2022 on", |it| it.restart_period.0)),
         RestartDelay "restart-delay" => common_property("RestartDelay", DWORD_MILLISECONDS_VALUE_TYPE).default_to_number(500),
-        RetryPeriodOnFailure "retry-period-on-failure" => common_property("RetryPeriodOnFailure", DWORD_MILLISECONDS_VALUE_TYPE).sentinel_means("never").default_to_number(3_600_000),
+        RetryPeriodOnFailure "retry-period-on-failure" => common_property("RetryPeriodOnFailure", DWORD_MILLISECONDS_VALUE_TYPE).sentinel_means("never").with_default(FromClusterModel("3600000; 600000 from 2022 on", |it| it.windows.retry_period_on_failure().0)),
         PendingTimeout "pending-timeout" => common_property("PendingTimeout", Time(Milliseconds, 10, MAX_DWORD)).default_to_number(180_000),
         DeadlockTimeout "deadlock-timeout" => common_property("DeadlockTimeout", Time(Milliseconds, 1000, MAX_DWORD))
             .with_default(FromResourceModel("its type's", |it| it.deadlock_timeout.0)),

@@ -5,9 +5,7 @@ use std::fmt;
 use super::fact::{InstanceFact, Subject};
 use super::part::Part;
 use crate::import::record::ParsedExport;
-
-/// The errors with which SQL Server refuses an account that lacks a right.
-const REFUSALS: [&str; 7] = ["229", "230", "262", "297", "300", "371", "916"];
+use crate::import::script_errors::{ErrorSource, ScriptError};
 
 pub(super) struct Failure<'a> {
     statement: &'a str,
@@ -27,7 +25,14 @@ impl<'a> Failure<'a> {
     }
 
     pub(super) fn is_about_rights(&self) -> bool {
-        REFUSALS.contains(&self.number)
+        self.source().is_refusal()
+    }
+
+    fn source(&self) -> ErrorSource {
+        ErrorSource::Query {
+            statement: Some(self.statement.to_owned()),
+            number: self.number.parse().unwrap_or(0),
+        }
     }
 }
 
@@ -40,6 +45,11 @@ impl fmt::Display for Failure<'_> {
 
 /// Turns the failures of the statements about groups and the cluster into findings. They belong to no listing.
 pub(super) fn report_failed_tables(export: &mut ParsedExport) {
+    export.errors.extend(export.instance_facts.iter().filter_map(Failure::of).map(|failure| ScriptError {
+        source: failure.source(),
+        line: failure.line.parse().ok(),
+        message: failure.message.to_owned(),
+    }));
     let is_failed_table =
         |row: &mut InstanceFact| Failure::of(row).is_some() && Part::named(&row.name).is_none();
     for row in export.instance_facts.extract_if(.., is_failed_table) {

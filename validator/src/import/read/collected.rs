@@ -5,6 +5,7 @@ use super::{objects, security};
 use crate::artefact::registry_values::relative_to_hklm;
 use crate::import::collector_parts::UnreadPart;
 use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport, PropertyValue};
+use crate::import::script_errors::{ErrorSource, ScriptError};
 use crate::syntax::tree::{Node, Tree};
 
 pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut ParsedExport) {
@@ -24,6 +25,11 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
         let text = |column| gap.get_text(column).unwrap_or_default().to_owned();
         let unread = UnreadPart { part: text("part"), reason: text("reason") };
         export.findings.push((gap.line, unread.to_string()));
+        export.errors.extend(gap.get_text("type").map(|exception| ScriptError {
+            source: ErrorSource::Collector { part: text("part"), exception: exception.to_owned() },
+            line: text("line").parse().ok(),
+            message: text("reason"),
+        }));
         export.unread_parts.push(unread);
     }
     for (name, part) in

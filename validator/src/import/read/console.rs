@@ -2,7 +2,7 @@
 
 use super::command::{ConsoleCommand, PastedCommandForm};
 use super::known::{KnownNames, is_default_resource_name};
-use super::{cluster_exe, cut, delimited, directory, list, paste, query, query_errors, table};
+use super::{cluster_exe, cut, delimited, directory, list, missing_result, paste, query, table};
 use crate::import::keys;
 use crate::import::record::{
     ExportRecord, ObjectKind, ParsedExport, is_table_heading, normalize_property_name,
@@ -112,14 +112,17 @@ fn read_command_output(
     let (cluster, start) = (context.command.target_cluster(), export.records.len());
     let mut was_list = false;
     while let [line, ..] = rest {
-        if line.text.trim_matches([',', ';', '\t', ' ']).is_empty() || line.text.starts_with("sep=") {
+        if line.text.trim_matches([',', ';', '\t', ' ']).is_empty()
+            || line.text.starts_with("sep=")
+            || query::is_line_of_query(line.text)
+        {
             rest = &rest[1..];
             continue;
         }
         let first = export.records.len();
         let as_table = read_single_property_output(line, &context, export)
             .or_else(|| directory::read_setspn(rest, export))
-            .or_else(|| query_errors::read_messages(rest, export))
+            .or_else(|| missing_result::read_messages(rest, export))
             .or_else(|| query::read_query_result(rest, export))
             .or_else(|| cluster_exe::read_listing(rest, &context, export))
             .or_else(|| table::read_table(rest, &context, export))

@@ -5,12 +5,13 @@
 
 use std::collections::BTreeSet;
 use std::ops::Range;
+use std::sync::LazyLock;
 
 use super::columns::{Column, Form, INSTANCE_COLUMNS, LAYOUTS};
 use super::console::ConsoleLine;
 use super::grid::{self, ScreenLine};
+use super::missing_result;
 use super::prose::is_sentence;
-use super::query_errors;
 use super::table::is_underline;
 use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue};
 use crate::import::views::View;
@@ -154,7 +155,7 @@ impl Table {
             return None;
         }
         if rows.is_empty() && damaged.is_empty() {
-            query_errors::report_empty_result(self.view(), &lines[0], &lines[length..], export);
+            missing_result::report_empty_result(self.view(), &lines[0], &lines[length..], export);
         }
         for line in damaged {
             export.push_skipped_row(line, true, "a row that does not fit the columns of its result");
@@ -292,7 +293,14 @@ fn is_closing(text: &str) -> bool {
 fn ends_result(lines: &[ConsoleLine<'_>]) -> bool {
     let text = lines[0].text;
     is_closing(text)
-        || query_errors::begins_message(text)
+        || missing_result::begins_message(text)
         || lines.get(1).is_some_and(|next| is_dashes(next.text)) && !looks_like_row(text)
         || Table::from_heading(lines).is_some()
+}
+
+/// Whether a line is from the text of the query, whose lists of columns look like the header of a CSV file.
+pub(super) fn is_line_of_query(text: &str) -> bool {
+    static LINES: LazyLock<BTreeSet<&str>> =
+        LazyLock::new(|| crate::import::REPLICA_QUERY.lines().map(str::trim).collect());
+    LINES.contains(text.trim())
 }

@@ -63,11 +63,24 @@ pub(super) struct Differences {
 
 /// Returns the union of two clusters' settings, without duplicates.
 pub(super) fn union_of_settings(one: &LiveCluster, other: &LiveCluster) -> Vec<Setting> {
+    let unlisted = [own_resources_of_windows(one, other), own_resources_of_windows(other, one)].concat();
     let mut seen = BTreeSet::new();
     one.settings()
         .into_iter()
         .chain(other.settings())
         .filter(|setting| seen.insert(setting.identity()))
+        .filter(
+            |setting| !matches!(owning_object(setting), (Kind::Resource, name) if unlisted.contains(&name)),
+        )
+        .collect()
+}
+
+/// Returns Windows' own resources that only the first estate lists. People leave them out, and nobody means to
+/// add or remove one by that.
+fn own_resources_of_windows<'a>(one: &'a LiveCluster, other: &LiveCluster) -> Vec<&'a str> {
+    let own = one.estate().resources.iter().filter(|resource| resource.is_part_of_windows());
+    own.map(|resource| resource.name.as_str())
+        .filter(|name| !other.description().has(Kind::Resource, name))
         .collect()
 }
 

@@ -201,6 +201,15 @@ pub(super) fn backups(viewer: Viewer<'_>) -> Table {
         viewer.locals().flat_map(|local| match &local.view.estate.replicas[local.id].log_backups {
             Some(stated) => stated.iter().map(String::as_str).collect(),
             None if local.is_preferred_for_backups(viewer) => local.databases(),
+            // Only `log-backups` says that backups are missing. A job need not honor the preference.
+            None if local.is_primary()
+                && local.view.group.replicas.iter().all(|id| {
+                    local.view.estate.replicas[*id].log_backups.is_none()
+                        && !Member { id: *id, ..local }.is_preferred_for_backups(viewer)
+                }) =>
+            {
+                local.databases()
+            }
             None => Vec::new(),
         });
     table!(databases, |database| {

@@ -1,37 +1,11 @@
-//! Explains what sqlcmd, Management Studio and `Invoke-Sqlcmd` leave in place of a result.
+//! Reads what sqlcmd, Management Studio, `Invoke-Sqlcmd` and the weekly script leave in place of a result.
 
 use super::console::ConsoleLine;
 use crate::import::record::ParsedExport;
+use crate::import::script_errors::{ErrorSource, ScriptError};
 use crate::import::views::View;
 
 const FORMAT_NAME: &str = "a query that failed";
-
-/// The known causes: words or numbers of the message in lower case, and the cause with its remedy.
-const CAUSES: [(&[&str], &str); 7] = [
-    (
-        &["view server", "view any definition", "permission", " 300,", " 297,", " 229,"],
-        "the login lacks a permission; it needs VIEW SERVER STATE and VIEW ANY DEFINITION",
-    ),
-    (
-        &["certificate", "zertifikat", "certificat", "principal name is incorrect"],
-        "the server's certificate is not trusted; if you trust the server, add -C to sqlcmd, or \
-         -TrustServerCertificate to Invoke-Sqlcmd",
-    ),
-    (&["login failed", " 18456,", " 18452,", "sspi"], "SQL Server refused the login"),
-    (
-        &["network-related", "timeout expired", "named pipes provider", "tcp provider", "locating server"],
-        "the instance was not reached; check its name, and that it runs",
-    ),
-    (
-        &["invalid object name", " 208,"],
-        "the instance lacks the views of availability groups; it must be SQL Server 2012 or later",
-    ),
-    (
-        &["incorrect syntax", " 102,", " 156,"],
-        "its text is damaged; write it again with `callboard import --query -o replicas.sql`",
-    ),
-    (&["invalid filename", "opening or operating on file"], "sqlcmd could not open the file with the query"),
-];
 
 /// Whether a line begins an error message. SQL Server numbers those in every language: `Msg 300, Level 14,`.
 pub(super) fn begins_message(text: &str) -> bool {
@@ -40,7 +14,9 @@ pub(super) fn begins_message(text: &str) -> bool {
         let words: Vec<&str> = part.split_whitespace().take(3).collect();
         matches!(words[..], [label, number] if label.starts_with(char::is_alphabetic) && number.parse::<u32>().is_ok())
     };
-    ["Sqlcmd:", "Invoke-Sqlcmd :", "Invoke-Sqlcmd:"].iter().any(|start| text.starts_with(start))
+    ["weekly.ps1:", "Sqlcmd:", "Invoke-Sqlcmd :", "Invoke-Sqlcmd:"]
+        .iter()
+        .any(|start| text.starts_with(start))
         || text.split(", ").take(3).filter(|part| is_numbered(part)).count() == 3
             && text.matches(", ").count() > 2
 }
@@ -55,10 +31,13 @@ pub(super) fn read_messages(lines: &[ConsoleLine<'_>], export: &mut ParsedExport
         !text.is_empty() && !text.contains("_name") && !super::query::looks_like_row(text)
     };
     let length = 1 + (1..lines.len()).take(MESSAGE_LINES).take_while(continues).count();
-    let text = lines[..length].iter().map(|line| line.text).collect::<Vec<_>>().join(" ").to_lowercase();
-    let cause = CAUSES.iter().find(|(marks, _)| marks.iter().any(|mark| text.contains(mark)));
-    let cause = cause.map_or("`callboard explain` with its message may tell why", |(_, cause)| cause);
-    report(first.number, format!("the query failed: {cause}"), export);
+    let message = lines[..length].iter().map(|line| line.text.trim()).collect::<Vec<_>>().join(" ");
+    let numbers: Vec<Option<u32>> =
+        first.text.split(", ").map(|part| part.split_whitespace().nth(1)?.parse().ok()).collect();
+    let source =
+        numbers[0].map_or(ErrorSource::Client, |number| ErrorSource::Query { statement: None, number });
+    report(first.number, format!("the query failed: {message}"), export);
+    export.errors.push(ScriptError { source, line: numbers.last().copied().flatten(), message });
     Some(length)
 }
 
