@@ -62,6 +62,7 @@ FAILED_OVER_IN_WEEK_2 = (7, 8)
 FIRST_MONDAY = datetime(2026, 12, 21, 6, tzinfo=UTC)
 LOGIN = "shop_app"
 JOB = "Nightly load"
+SYSTEM_SID = "0x010100000000000512000000"
 SERVICE_ACCOUNT = "CORP\\svc-sql"
 # Clusters share these names on purpose: only servers and ids tell them apart.
 APPLICATIONS = ("Sales", "Billing", "Stock", "Payroll", "Portal")
@@ -71,7 +72,7 @@ REPLICA_COLUMNS = """replica_server_name availability_mode_desc failover_mode_de
     group_id name resource_id resource_group_id failure_condition_level health_check_timeout
     automated_backup_preference automated_backup_preference_desc version basic_features dtc_support db_failover
     is_distributed cluster_type cluster_type_desc required_synchronized_secondaries_to_commit sequence_number
-    is_contained"""
+    is_contained read_at"""
 
 
 @dataclass(frozen=True)
@@ -111,10 +112,6 @@ def sid(login: str, created_on: str) -> str:
     return f"0x{digest(login + created_on)}"
 
 
-def was_read(*parts: str) -> list[Row]:
-    return [["WAS_READ", "-", "-", part] for part in parts]
-
-
 class Cluster:
     """Two synchronous replicas with automatic failover, and perhaps an asynchronous one without a vote."""
 
@@ -147,16 +144,23 @@ class Cluster:
             self.lag = (40 if week == 1 else 55) * 60
         self.redo = self.jitter.randint(0, 5)
 
+    def now(self) -> str:
+        return f"{self.read_at:%Y-%m-%dT%H:%M:%SZ}"
+
+    def was_read(self, *parts: str) -> list[Row]:
+        return [["WAS_READ", "-", self.now(), part] for part in parts]
+
     def has(self, defect: Defect, server: str) -> bool:
         return self.defect is defect and server == self.partner
 
     def result(self, server: str) -> list[Table]:
-        """Return the query's twelve results on one server."""
+        """Return the query's results on one server."""
         unordered = self.cluster_tables(server)
         for table in unordered:
             self.jitter.shuffle(table.rows)
-        parts = (self.objects, self.agent_jobs, self.log_backups, self.users, self.sessions)
-        facts = [sorted(part(server), key=lambda row: (str(row[0]), str(row[3]).lower())) for part in parts]
+        parts = [self.objects(server), self.agent_jobs(server), self.log_backups(server), *self.sound_settings()]
+        parts += [self.users(server) + self.was_read("user"), self.sessions(server)]
+        facts = [sorted(part, key=lambda row: (str(row[0]), str(row[3]).lower())) for part in parts]
         columns = "read_on fact fact_state fact_detail fact_name"
         return unordered + [Table(columns, [[server, *row] for row in rows]) for rows in facts]
 
@@ -175,7 +179,7 @@ class Cluster:
             int(state == "SYNCHRONIZED"), seen(state), seen(f"{commit:%Y-%m-%dT%H:%M:%S}"),
             f"TCP://{replica.lower()}.corp.example:5022", 50, "NO", "AUTOMATIC", seen("CONNECTED"),
             seen(int(suspended)), 1, group.id, group.name, guid(group.id + "resource"), guid(group.id + "role"),
-            3, 30000, 0, "primary", 1, 0, 0, 1, 0, 0, "wsfc", 0, 4294967300 + self.week, 0,
+            3, 30000, 0, "primary", 1, 0, 0, 1, 0, 0, "wsfc", 0, 4294967300 + self.week, 0, self.now(),
         ]
 
     def cluster_tables(self, server: str) -> list[Table]:
@@ -224,7 +228,7 @@ class Cluster:
     def objects(self, server: str) -> list[Row]:
         rows: list[Row] = [
             ["HAS_LOGIN", "disabled", "0x01", "sa"],
-            ["HAS_LOGIN", "enabled", "0x010100000000000512000000", "NT AUTHORITY\\SYSTEM"],
+            ["HAS_LOGIN", "enabled", SYSTEM_SID, "NT AUTHORITY\\SYSTEM"],
             ["HAS_LINKED_SERVER", "-", "erp.corp.example/", "ERP"],
         ]
         for login in [SERVICE_ACCOUNT, *self.logins]:
@@ -233,7 +237,7 @@ class Cluster:
             created_on = server if login == LOGIN and self.has(Defect.OTHER_SID, server) else self.name
             rows.append(["HAS_LOGIN", "enabled", sid(login, created_on), login])
         rows += [["HAS_PRIMARY_ROLE", s, "ALL", g.name] for g in self.groups for s in self.servers]
-        return rows + was_read("login", "credential", "routing", "database", "linked-server")
+        return rows + self.was_read("login", "credential", "routing", "database", "linked-server")
 
     def group_of(self, index: int) -> str:
         return self.groups[index % len(self.groups)].id
@@ -243,12 +247,24 @@ class Cluster:
         for i, job in enumerate(self.jobs):
             if not (job == JOB and self.has(Defect.MISSING_JOB, server)):
                 rows.append(["HAS_JOB", "enabled", self.group_of(i), job])
-        return rows + was_read("job")
+        return rows + self.was_read("job")
 
     def log_backups(self, server: str) -> list[Row]:
         databases = [d for g in self.groups for d in g.databases if server == self.primary]
         rows: list[Row] = [["HAS_LOG_BACKUP", "-", self.jitter.randint(0, 14), d] for d in databases]
-        return rows + was_read("log-backup")
+        return rows + self.was_read("log-backup")
+
+    def sound_settings(self) -> list[list[Row]]:
+        owners: list[Row] = [["HAS_OWNER", "-", "0x01", d] for g in self.groups for d in g.databases]
+        rights = ("ALTER ANY AVAILABILITY GROUP", "CONNECT SQL", "VIEW SERVER STATE")
+        permissions: list[Row] = [["HAS_PERMISSION", "G", SYSTEM_SID, right] for right in rights]
+        return [
+            owners + self.was_read("setting"),
+            permissions + self.was_read("permission"),
+            [["HAS_ENDPOINT", "STARTED", "0x01", "NEGOTIATE"], *self.was_read("endpoint")],
+            self.was_read("health"),
+            self.was_read("transaction"),
+        ]
 
     def users(self, server: str) -> list[Row]:
         if server != self.primary:
@@ -258,13 +274,13 @@ class Cluster:
         return rows
 
     def sessions(self, server: str) -> list[Row]:
-        rows: list[Row] = [["HAS_SERVICE_ACCOUNT", "-", "-", SERVICE_ACCOUNT]]
+        rows: list[Row] = [["HAS_SERVICE_ACCOUNT", "engine", "-", SERVICE_ACCOUNT]]
         if server in self.voters and self.defect is not Defect.SUSPENDED:
             rows += [["HAS_REDO", self.partner, self.redo, g.name] for g in self.groups]
         for i, login in enumerate(self.logins):
             if server == self.primary and (login == LOGIN or self.jitter.random() < 0.3):
                 rows.append(["HAS_SESSION", self.group_of(i), sid(login, self.name), login])
-        return rows + was_read("session")
+        return rows + self.was_read("session")
 
     def truth(self) -> dict[str, object]:
         if self.is_missing:

@@ -81,10 +81,14 @@ class Bench:
         subprocess.run(command, cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         return Call(f"report {name}", f"of {count} clusters, 2 are broken now and 3 need a fix")
 
-    def groups(self, count: int) -> Call:
-        cluster = fleet.Cluster(number=1, week=1, seed=1, groups=count, replicas=3)
-        fleet.write([cluster], self.folder / f"groups{count}", "folders")
-        return Call(f"report groups{count}", "NOTHING TO FIX")
+    def groups(self, count: int) -> dict[str, Call]:
+        name = f"groups{count}"
+        fleet.write([fleet.Cluster(number=1, week=1, seed=9, groups=count, replicas=3)], self.folder / name, "folders")
+        return {
+            "report": Call(f"report {name}", "NOTHING TO FIX"),
+            "patch": Call(f"plan {name} --change patch", "READY"),
+            "DR test": Call(f"plan {name} --change dr-test", "READY"),
+        }
 
     def logins(self, count: int) -> Call:
         fleet.write([ClusterWithoutLogins(count)], self.folder / f"logins{count}", "flat")
@@ -100,12 +104,15 @@ class Bench:
         peer = Call("--simulate --node-fail N0 --xml-file peer/cib.xml", "* Start", "crm_simulate")
         self.compare("patch plan / crm_simulate", Call("plan ordinary.toml --change patch", "READY"), peer, 0.1)
         self.compare("what-if patch / crm_simulate", Call("what-if ordinary.toml patch", "YES"), peer, 0.1)
+        for title, call in self.groups(30).items():
+            self.compare(f"{title}, 30 / crm_simulate", call, peer, 0.33)
 
 
 def main() -> None:
-    works = ["folders", "merged", "groups", "logins", "patch"]
+    works = ["folders", "merged", "groups", "logins", "patch", "earlier"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--program", type=Path, help="a callboard that is built already")
+    parser.add_argument("--earlier", type=Path, help="an earlier release of callboard, to compare a report with")
     parser.add_argument("--rounds", type=int, default=9, help="the clusters get at most three")
     parser.add_argument("--only", nargs="+", choices=works, default=works)
     args = parser.parse_args()
@@ -117,7 +124,14 @@ def main() -> None:
         bench = Bench(program, Path(folder), args.rounds)
         for work in args.only:
             if work == "groups":
-                bench.compare("30 groups / 3", bench.groups(30), bench.groups(3), 15)
+                few = bench.groups(10)
+                for title, call in bench.groups(100).items():
+                    bench.compare(f"{title}, 100 groups / 10", call, few[title], 12)
+            elif work == "earlier":
+                if args.earlier:
+                    call = bench.clusters(30, "flat")
+                    earlier = Call(call.line, "of 30 clusters", str(args.earlier.resolve()))
+                    bench.compare("30 clusters / earlier release", call, earlier, 0.5)
             elif work == "logins":
                 bench.compare("500 logins / 50", bench.logins(500), bench.logins(50), 15)
             elif work == "patch":

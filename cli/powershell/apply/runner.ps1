@@ -354,7 +354,7 @@ function Write-Stop([string]$Why) {
     $lines = @($Why) + @($Run.Details | Where-Object { $_ })
     foreach ($d in $Result.differences) { $lines += "  $($d.setting): should be '$($d.expected)', is '$($d.found)'" }
     $state = @(Get-Summary) + "Now:              $(Get-Standing)"
-    if (($Run.Began -or $Run.Position) -and $Result.exit -ne 3010) { $state += Get-Placement }
+    if (($Run.Began -or $Run.Position) -and ($Result.exit -ne 3010 -or $Plan.IsDrTest)) { $state += Get-Placement }
     if ($Result.exit -in 2, 3) {
         if (-not $Undo) { $state += Get-Rollback }
         if ($Result.differences.Count -gt 0) { $lines += 'Correct this and run the same command again, or make a new plan.' }

@@ -81,7 +81,10 @@ pub(crate) fn list<'a, T>(
     let risks = Risks { sweep, stranding: stranding_faults(sweep), is_uncertain: is_data_uncertain };
     let mut rows = BTreeMap::new();
     let mut add = |scope, mut new: FailureRow<'a, T>| {
-        let key = (scope, Reverse(new.recovery), Reverse(new.data));
+        // The loss of the witness or of an idle server must not share the downtime of a failover.
+        let is_unnoticed =
+            scope == Scope::Losses && new.recovery == RecoveryMode::Automatic && new.downtime == Millis::ZERO;
+        let key = (scope, Reverse(new.recovery), Reverse(new.data), is_unnoticed);
         let empty = FailureRow { losses: Vec::new(), components: Vec::new(), ..new };
         let row: &mut FailureRow<'a, T> = rows.entry(key).or_insert(empty);
         row.losses.append(&mut new.losses);

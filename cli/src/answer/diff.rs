@@ -165,7 +165,7 @@ fn describe_objections(
     let describe = |one: &ExclusiveObjection| {
         let why = describe_objection(estate, &one.objection);
         format!(
-            "only in {file}, for {} on {}: {why}",
+            "{} on {} has an obstacle only in {file}: {why}",
             format_role(estate, one.role),
             format_node(estate, one.node)
         )

@@ -180,6 +180,7 @@ fn describe_gaps(imported: &Imported, keys: &[String]) -> Unknown {
     let is_named = |key: &&Key| keys.iter().any(|name| name == key.name());
     let exports: BTreeSet<_> =
         Key::ALL.iter().filter(is_named).filter_map(|key| key.row().export_source).collect();
+    let is_long = exports.len() > 3;
     let mut subject =
         join_list(exports.into_iter().map(|export| fetch::contents_for_cluster(export).to_owned()), "and");
     let keys = join_list(keys.iter().map(|key| format!("`{key}`")), "and");
@@ -190,5 +191,6 @@ fn describe_gaps(imported: &Imported, keys: &[String]) -> Unknown {
         let phrase = format!("{subject}, in part; an answer that needs one of them says how to add it");
         return Unknown::new(phrase, Source::None).with_detail(keys);
     }
-    Unknown::new(format!("{subject}, at least in part"), Source::Collector).with_detail(keys)
+    let unknown = Unknown::new(format!("{subject}, at least in part"), Source::Collector).with_detail(keys);
+    if is_long { unknown.summarized_as("the settings that only the collector reads") } else { unknown }
 }

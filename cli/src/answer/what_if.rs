@@ -141,11 +141,19 @@ fn restart_note(estate: &Estate, outcome: &WhatIfSequenceOutcome, action: &Actio
     let Action::Fail(failed) = *action else { return None };
     let can_be_lost = estate.resources[failed].kind == ResourceKind::PhysicalDisk
         || estate.cluster.witness.is_some_and(|witness| witness.resource == failed);
+    let mut databases = estate.availability_groups.iter().flat_map(|group| group.databases.iter().flatten());
+    let is_also_database = databases.any(|name| name.eq_ignore_ascii_case(&estate.resources[failed].name));
     outcome.run.last.serving(estate, failed).then(|| {
         format!(
             "this failure is temporary: the cluster restarts {}{}",
             quoted_name(&estate.resources[failed].name),
-            if can_be_lost { "; for a permanent one, use `lose`" } else { "" }
+            if can_be_lost {
+                "; for a permanent one, use `lose`"
+            } else if is_also_database {
+                "; for the database of that name, use `database-loss`"
+            } else {
+                ""
+            }
         )
     })
 }

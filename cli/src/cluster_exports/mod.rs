@@ -123,6 +123,27 @@ fn list_shipped_exports(name: &str) -> Vec<(String, FileNameOrigin)> {
     paths.iter().map(|path| (format!("{BUILT_IN_FILE_PREFIX}{path}"), FileNameOrigin::Named)).collect()
 }
 
+/// Removes the suffix from the names of imported estates in a text. It stays before a line number, and for a cluster
+/// that has no folder of its own.
+pub(crate) fn without_needless_suffix(text: &str) -> String {
+    let suffix = format!("/{IMPORTED_ESTATE_SUFFIX}");
+    let mut pieces = text.split(&suffix);
+    let mut result = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let starts = result.match_indices([' ', '\'', '"', '`']).map(|(at, _)| at + 1).chain([0]);
+        let mut names = starts.map(|at| &result[at..]);
+        let exists = names.any(|name| {
+            name.starts_with(BUILT_IN_FILE_PREFIX) && !name.contains(' ')
+                || path_from_portable_name(name).exists()
+        });
+        if !exists || piece.strip_prefix(':').is_some_and(|rest| rest.starts_with(char::is_numeric)) {
+            result += &suffix;
+        }
+        result += piece;
+    }
+    result
+}
+
 /// Finds a cluster that has no folder of its own, by the path that `report` has printed for it.
 fn find_by_virtual_path(path: &Path, io: &Io<'_>) -> Option<grouping::ClusterExports> {
     let root = path.parent().filter(|root| !path.exists() && root.exists())?;

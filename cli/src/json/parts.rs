@@ -176,6 +176,15 @@ impl LabelV1 {
 }
 
 impl PartsV1 {
+    /// The texts of `next` where the step has a line of its own. Only a short form of the answer needs them.
+    pub(crate) const SEE_FIX: &str = "start with the first fix above, then check again";
+    pub(crate) const SEE_RECOVERY: &str = "if this happens, follow the recovery above";
+    pub(crate) const SEE_TASK: &str = "start with the first task above";
+
+    pub(crate) fn has_next_step(&self) -> bool {
+        ![Self::SEE_FIX, Self::SEE_RECOVERY, Self::SEE_TASK].contains(&self.next.text.as_str())
+    }
+
     /// Returns true for the parts of an answer that has only sentences.
     pub fn is_empty(&self) -> bool {
         self.word.is_empty()

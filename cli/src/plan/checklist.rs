@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use super::document::folds::ShownStep;
 use crate::json::plan::{
-    ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, ScriptConditionV1, SimulatedPlanStepV1,
-    SqlActionV1, SqlFactV1,
+    ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, ScriptConditionV1, SqlActionV1, SqlFactV1,
 };
+use crate::text::like_groups::MIN_FOLDED_GROUPS;
 use crate::text::phrases::to_sentence;
 use crate::text::printable;
+use crate::text::tsql::health_query_of_all_groups;
 
 /// The instructions of Microsoft's SSIS procedure, by step number. They are for Cluster Administrator, the
 /// predecessor of Failover Cluster Manager.
@@ -73,7 +75,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     }
     section("Outage", bullet_list("", plan.interruption_lines()));
     section("Time", bullet_list("", vec![to_sentence(&plan.describe_total_time())]));
-    section("Risks", bullet_list("", risk_lines(plan)));
+    section("Risks", bullet_list("", plan.fold(risk_lines(plan))));
     let way_back = plan
         .way_back_lines()
         .into_iter()
@@ -109,44 +111,72 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
                 .iter()
                 .cloned()
                 .chain([place])
-                .chain(plan.needs.iter().map(|fact| format!("{} is {}.", fact.what, fact.is)))
+                .chain(fact_lines(plan, &plan.needs, " is"))
                 .collect(),
         ),
     );
-    let health = plan.sql.iter().flat_map(|sql| &sql.groups).map(|group| {
-        let text = format!(
-            "On the primary of {}, this query has a row for each replica and database. NULL is not healthy, \
-             except in the last four columns, which only some rows have. On the primary, database_state_desc \
-             must be ONLINE.",
-            group.name
-        );
-        let seeding = group.seeding_query.iter().map(|query| {
-            format!(
-                "\n\nIf a copy does not arrive, this query shows seeding that has failed:\n\n{}",
-                sql_block(query)
-            )
-        });
-        format!("{}\n\n{}{}", escape_markdown(&text), sql_block(&group.query), String::from_iter(seeding))
-    });
-    section("Replica health", Vec::from_iter(health).join("\n\n"));
-    section("Steps", plan.steps.iter().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
-    section(
-        "Verification",
-        bullet_list("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),
-    );
+    section("Replica health", health_queries(plan).join("\n\n"));
+    let steps = plan.shown_steps();
+    section("Steps", steps.iter().copied().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
+    section("Verification", bullet_list("[ ] ", fact_lines(plan, &plan.proofs, ":")));
     section("Test record", test_record(plan));
     section("Not included", bullet_list("[ ] ", plan.not_included.clone()));
     section(
         "Rollback steps",
-        plan.steps
-            .iter()
+        steps
+            .into_iter()
             .rev()
-            .filter(|step| !step.is_on_way_back)
+            .filter(|step| !step.first().is_on_way_back)
             .flat_map(undo_section)
             .collect::<Vec<_>>()
             .join("\n\n"),
     );
     blocks.join("\n\n") + "\n"
+}
+
+/// With many groups, the resources that must be online get one line together.
+fn fact_lines(plan: &PlanV1, facts: &[ScriptConditionV1], verb: &str) -> Vec<String> {
+    let (mut online, mut lines) = (Vec::new(), Vec::new());
+    for fact in facts {
+        match fact.what.strip_prefix("State of ") {
+            Some(name) if fact.is == "Online" && !plan.folds.is_empty() => online.push(name),
+            _ => lines.push(format!("{}{verb} {}.", fact.what, fact.is)),
+        }
+    }
+    let mut lines = plan.fold(lines);
+    lines.extend(
+        (!online.is_empty())
+            .then(|| format!("Get-ClusterResource shows these as Online: {}.", online.join(", "))),
+    );
+    lines
+}
+
+fn health_queries(plan: &PlanV1) -> Vec<String> {
+    let introduce = |group: &str| {
+        escape_markdown(&format!(
+            "On the primary of {group}, this query has a row for each replica and database. NULL is not healthy, \
+             except in the last four columns, which only some rows have. On the primary, database_state_desc \
+             must be ONLINE."
+        ))
+    };
+    let groups = plan.sql.as_ref().map_or(&[][..], |sql| &sql.groups);
+    let is_one_query = groups.len() >= MIN_FOLDED_GROUPS;
+    let mut paragraphs = if is_one_query {
+        vec![introduce("each group"), sql_block(&health_query_of_all_groups())]
+    } else {
+        Vec::new()
+    };
+    for group in groups {
+        if !is_one_query {
+            paragraphs.extend([introduce(&group.name), sql_block(&group.query)]);
+        }
+        if let Some(query) = &group.seeding_query {
+            paragraphs
+                .push("If a copy does not arrive, this query shows seeding that has failed:".to_owned());
+            paragraphs.push(sql_block(query));
+        }
+    }
+    paragraphs
 }
 
 /// Returns the tables in which a DR test is recorded; empty for any other plan.
@@ -206,17 +236,19 @@ fn condition_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<String> {
     facts.iter().map(line).collect()
 }
 
-fn step_section(step: &SimulatedPlanStepV1) -> Vec<String> {
-    let changes =
-        step.changes.iter().filter(|change| change.to.is_some()).map(PlanChangeV1::to_line).collect();
+fn step_section(shown: ShownStep<'_>) -> Vec<String> {
+    let step = shown.last();
+    let changes = shown.sentences(|step| {
+        step.changes.iter().filter(|change| change.to.is_some()).map(PlanChangeV1::to_line).collect()
+    });
     let mut blocks = vec![
-        format!("### {}. {}", step.id, escape_markdown(&step.title)),
+        format!("### {}. {}", shown.number(), escape_markdown(shown.title())),
         bullet_list(
             "[ ] ",
             [
-                condition_lines("Check first. ", &step.requires),
+                shown.sentences(|step| condition_lines("Check first. ", &step.requires)),
                 changes,
-                condition_lines("Check afterwards. ", &step.results),
+                shown.sentences(|step| condition_lines("Check afterwards. ", &step.results)),
             ]
             .concat(),
         ),
@@ -225,9 +257,7 @@ fn step_section(step: &SimulatedPlanStepV1) -> Vec<String> {
     blocks.extend(
         on_the_page.map(|(_, words)| format!("Microsoft's page ({}): {words}", step.documented.join(", "))),
     );
-    blocks.extend(manual_instructions(
-        step.changes.iter().filter_map(|change| Some((change.by_hand.as_ref()?, &change.sql[..]))),
-    ));
+    blocks.extend(instructions(shown, false));
     let links: Vec<String> =
         step.sources.iter().map(|page| format!("[{}]({})", page.title, page.url)).collect();
     blocks.extend((!links.is_empty()).then(|| format!("Microsoft's procedure: {}.", links.join(", "))));
@@ -236,26 +266,52 @@ fn step_section(step: &SimulatedPlanStepV1) -> Vec<String> {
         "",
         notes
             .into_iter()
-            .chain(step.failures.iter().cloned())
+            .chain(shown.failures())
             .chain(step.no_way_back.iter().map(|why| format!("There is no rollback: {why}.")))
             .collect(),
     ));
     blocks
 }
 
-fn undo_section(step: &SimulatedPlanStepV1) -> Vec<String> {
-    let changes = step.changes.iter().rev().filter(|_| step.no_way_back.is_none());
-    [
-        vec![format!("### Roll back step {}: {}", step.id, escape_markdown(&step.undo))],
-        Vec::from_iter(
-            (!step.undo_requires.is_empty())
-                .then(|| bullet_list("[ ] ", condition_lines("Check first. ", &step.undo_requires))),
-        ),
-        manual_instructions(
-            changes.filter_map(|change| Some((change.undo_by_hand.as_ref()?, &change.undo_sql[..]))),
-        ),
-    ]
-    .concat()
+fn undo_section(shown: ShownStep<'_>) -> Vec<String> {
+    let step = shown.first();
+    let noun = if shown.fold.is_some() { "steps" } else { "step" };
+    let mut blocks =
+        vec![format!("### Roll back {noun} {}: {}", shown.number(), escape_markdown(&step.undo))];
+    let checks = shown.sentences(|step| condition_lines("Check first. ", &step.undo_requires));
+    blocks.extend((!checks.is_empty()).then(|| bullet_list("[ ] ", checks)));
+    if step.no_way_back.is_none() {
+        blocks.extend(instructions(shown, true));
+    }
+    blocks
+}
+
+fn instructions(shown: ShownStep<'_>, is_undo: bool) -> Vec<String> {
+    let changes = shown.first().changes.iter();
+    if shown.fold.is_none() {
+        return if is_undo {
+            manual_instructions(
+                changes.rev().filter_map(|one| Some((one.undo_by_hand.as_ref()?, &one.undo_sql[..]))),
+            )
+        } else {
+            manual_instructions(changes.filter_map(|one| Some((one.by_hand.as_ref()?, &one.sql[..]))))
+        };
+    }
+    let mut paragraphs = shown.sentences(|step| {
+        let by_hand =
+            step.changes.iter().flat_map(|one| if is_undo { &one.undo_by_hand } else { &one.by_hand });
+        by_hand.filter_map(|one| one.notes.clone()).collect()
+    });
+    paragraphs.push(
+        "A block checks each group first, and stops at the first error. apply.ps1 can continue from there."
+            .to_owned(),
+    );
+    let mut paragraphs = Vec::from_iter(paragraphs.iter().map(|text| escape_markdown(text.trim())));
+    for block in shown.blocks(is_undo) {
+        paragraphs.push(format!("On {}, in master:", escape_markdown(&block.server)));
+        paragraphs.extend(block.statement.as_deref().map(sql_block));
+    }
+    paragraphs
 }
 
 fn sql_block(statement: &str) -> String {

@@ -6,6 +6,7 @@ use clap::builder::styling::{AnsiColor, Style};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::LayoutWriter;
+use crate::cluster_exports::without_needless_suffix;
 use crate::io::Io;
 use crate::json::parts::{BlockV1, CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
 use crate::text::printable;
@@ -44,6 +45,7 @@ pub(crate) fn print_answer(
     if io.prefers_sentences {
         return sentences(&mut LayoutWriter::for_standard_output(io));
     }
+    let parts = &with_typed_names(parts);
     io.shown.get_or_init(|| serde_json::json!(parts));
     let layout = &mut LayoutWriter::for_standard_output(io);
     print_parts(parts, detail, layout)?;
@@ -52,6 +54,22 @@ pub(crate) fn print_answer(
         sentences(&mut LayoutWriter::in_full(layout.out))?;
     }
     Ok(())
+}
+
+/// JSON has the name of an estate that was imported in memory. A person gets that of its exports.
+fn with_typed_names(parts: &PartsV1) -> PartsV1 {
+    let mut parts = parts.clone();
+    let lines = parts.blocks.iter_mut().flat_map(|block| match block {
+        BlockV1::Lines { lines } => &mut lines[..],
+        BlockV1::Table { .. } => &mut [],
+    });
+    let texts = lines
+        .chain([&mut parts.next])
+        .flat_map(|line| line.commands.iter_mut().map(|command| &mut command.text).chain([&mut line.text]));
+    for text in texts.chain([&mut parts.clause, &mut parts.closing]) {
+        *text = without_needless_suffix(text);
+    }
+    parts
 }
 
 /// Whether an answer fits the default console of Windows.
@@ -65,15 +83,18 @@ pub(crate) fn fits_console(parts: &PartsV1) -> bool {
 
 pub(crate) fn print_parts(parts: &PartsV1, detail: Detail, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     print_headline(parts, layout)?;
+    let width = label_width(parts.lines());
     for block in &parts.blocks {
         writeln!(layout.out)?;
         match block {
-            BlockV1::Lines { lines } => print_lines(lines, layout)?,
+            BlockV1::Lines { lines } => print_in_column(lines, width, layout)?,
             BlockV1::Table { table } => layout.print_counted_table(table)?,
         }
     }
     writeln!(layout.out)?;
-    print_lines([&parts.next], layout)?;
+    if parts.has_next_step() {
+        print_in_column([&parts.next], width, layout)?;
+    }
     let hint = if detail == Detail::Short { " More: -v" } else { "" };
     let dim = Style::new().dimmed();
     layout.print_hanging(("", dim), (&format!("{}{hint}", parts.closing), dim), 0)
@@ -104,21 +125,34 @@ pub(super) fn print_lines<'a>(
     lines: impl IntoIterator<Item = &'a LineV1>,
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
+    let lines = Vec::from_iter(lines);
+    let width = label_width(lines.iter().copied());
+    print_in_column(lines, width, layout)
+}
+
+fn label_width<'a>(lines: impl Iterator<Item = &'a LineV1>) -> usize {
+    let long = lines.map(|line| line.label.title().len()).filter(|length| *length >= LABEL_WIDTH);
+    long.max().map_or(LABEL_WIDTH, |length| length + INDENT)
+}
+
+fn print_in_column<'a>(
+    lines: impl IntoIterator<Item = &'a LineV1>,
+    width: usize,
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
     let mut previous = None;
     for line in lines {
         let mut title = line.label.title();
         if previous.replace(line.label) == Some(line.label) && title.len() < LABEL_WIDTH {
             title.clear();
         }
-        // A rare long label sticks out, so that it does not narrow all other lines.
-        let gap = if title.len() < LABEL_WIDTH { "" } else { "  " };
-        print_line(&format!("{title:LABEL_WIDTH$}{gap}"), line, layout)?;
+        print_line(&format!("{title:width$}"), line, layout)?;
     }
     Ok(())
 }
 
 fn print_line(label: &str, line: &LineV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-    let (style, blank) = (label_style(line.label), " ".repeat(LABEL_WIDTH));
+    let (style, blank) = (label_style(line.label), " ".repeat(label.len()));
     // The label goes in front of whatever comes first.
     let mut margins = std::iter::once(label).chain(std::iter::repeat(blank.as_str()));
     let mut margin = || margins.next().unwrap_or_default();
@@ -140,7 +174,7 @@ fn print_line(label: &str, line: &LineV1, layout: &mut LayoutWriter<'_>) -> io::
         let text = introducing(&step.text, !step.commands.is_empty());
         layout.print_hanging((&start, style), (&text, Style::new()), 0)?;
         for command in &step.commands {
-            print_command((&blank, style), start.width() - LABEL_WIDTH + INDENT, command, layout)?;
+            print_command((&blank, style), start.width() - label.len() + INDENT, command, layout)?;
         }
     }
     Ok(())

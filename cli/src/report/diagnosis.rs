@@ -67,7 +67,9 @@ impl DiagnosisV1 {
             Some(cases.find(|case| describe_action(estate, case.fault) == *fault)?.replay.as_ref()?.number)
         };
         let losses = Losses::of(exam, estate, parts);
-        let reading = unknown::describe_reading(estate).map(|clause| to_sentence(&clause));
+        let reading = unknown::describe_reading(estate)
+            .chain(unknown::describe_other_roles(estate))
+            .map(|clause| to_sentence(&clause));
         DiagnosisV1 {
             status: problems.status(),
             headline: capitalize(&checkup::describe_status(&problems)),
@@ -88,6 +90,7 @@ impl DiagnosisV1 {
         answer.state(LabelV1::Risk, describe_exposure(&checkup.exam));
         checkup::add_reservations(&mut answer, checkup);
         answer.state(LabelV1::Note, unknown::describe_reading(&checkup.exam.estate));
+        unknown::add_scope(&mut answer, &checkup.exam.estate);
         let contents =
             if self.limits.is_empty() { "a replay of each failure" } else { "the manual recovery steps" };
         answer.add(Statement::next(Priority::Look, format!("open the HTML report for {contents}")));

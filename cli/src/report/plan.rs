@@ -12,13 +12,16 @@ use super::statements::VerdictStatementV1;
 use crate::answer;
 use crate::answer::plan::Remaining;
 use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::availability::DataLossV1;
 use crate::json::checkup::RemedyV1;
 use crate::json::parts::BlockV1;
 use crate::json::plan::{
     PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
 };
+use crate::plan::document::folds::ShownStep;
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::SettingChange;
+use crate::text::like_groups;
 use crate::text::phrases::to_sentence;
 
 /// The report of a change plan whose steps have been simulated.
@@ -62,6 +65,12 @@ pub(crate) struct PlanReportV1 {
     /// Work that belongs to the change, but that no step of the plan does.
     not_included: Vec<String>,
     steps: Vec<PlanStepV1>,
+    /// The steps as the page shows them: like steps for several availability groups are one.
+    #[schemars(default)]
+    shown_steps: Vec<PlanStepV1>,
+    /// What each failover means for committed data, as sentences.
+    #[schemars(default)]
+    data_loss: Vec<String>,
     before: ClusterStateV1,
     after: ClusterStateV1,
 }
@@ -69,6 +78,9 @@ pub(crate) struct PlanReportV1 {
 #[derive(Serialize, JsonSchema)]
 struct PlanStepV1 {
     id: usize,
+    /// The number as it is shown, such as `7` or `7-36`.
+    #[schemars(default)]
+    number: String,
     title: String,
     /// The one who carries out the step: `script` or `person`.
     who: &'static str,
@@ -149,6 +161,8 @@ impl PlanReportV1 {
         let is_open = document.gate.open;
         let older_errors =
             document.older_errors.iter().map(|error| format!("Existing error {}", error.to_line()));
+        let answer =
+            answer::plan::plan_answer(plan, document, remaining, answer::plan::PlanPlace::File(path));
         PlanReportV1 {
             path: path.to_owned(),
             title: document.title.clone(),
@@ -162,14 +176,20 @@ impl PlanReportV1 {
                 name => name.clone(),
             },
             source: SourceV1::of(plan.initial_cluster.estate()),
-            answer: answer::plan::plan_answer(plan, document, remaining, answer::plan::PlanPlace::File(path)),
+            data_loss: document.fold(answer.data_loss.iter().map(describe_data_loss)),
+            answer,
+            shown_steps: document
+                .shown_steps()
+                .into_iter()
+                .map(|step| PlanStepV1::shown(step, plan))
+                .collect(),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
             cures: describe_cures(document),
             outage: document.interruption_lines(),
             harms: warnings(document, |one| one.weight == WarningWeight::Harm).collect(),
             time: to_sentence(&document.describe_total_time()),
-            protection: answer::plan::protection::protection_lines(plan),
+            protection: document.fold(answer::plan::protection::protection_lines(plan)),
             risks: describe_risks(document),
             warnings: warnings(document, |one| one.lasts && one.weight != WarningWeight::Harm)
                 .chain(older_errors)
@@ -194,7 +214,17 @@ impl PlanReportV1 {
 }
 
 fn warnings(document: &PlanV1, filter: fn(&PlanWarningV1) -> bool) -> impl Iterator<Item = String> {
-    document.warnings_by_weight().into_iter().filter(move |one| filter(one)).map(PlanWarningV1::to_line)
+    let chosen = document.warnings_by_weight().into_iter().filter(|one| filter(one));
+    document.fold(chosen.map(PlanWarningV1::to_line)).into_iter()
+}
+
+fn describe_data_loss(failover: &DataLossV1) -> String {
+    let effect = match failover.loss {
+        "none" => "loses no committed data",
+        "possible" => "can lose committed data",
+        _ => "may lose data; that is unknown",
+    };
+    format!("The failover of {} to {} {effect}.", failover.role, failover.to)
 }
 
 fn describe_cures(document: &PlanV1) -> Vec<String> {
@@ -254,9 +284,42 @@ impl SettingChangeV1 {
 }
 
 impl PlanStepV1 {
+    fn shown(shown: ShownStep<'_>, plan: &Plan) -> PlanStepV1 {
+        let single =
+            |step: &SimulatedPlanStepV1| PlanStepV1::new(step, &plan.steps[step.id - 1].step.changes);
+        let mut step = PlanStepV1 {
+            number: shown.number(),
+            title: shown.title().to_owned(),
+            execution: shown.execution(),
+            waits_before: shown.sentences(SimulatedPlanStepV1::waits_before),
+            waits_after: shown.sentences(SimulatedPlanStepV1::waits_after),
+            failures: shown.failures(),
+            ..single(shown.first())
+        };
+        if let Some(fold) = shown.fold {
+            step.interruption = step.interruption.map(|_| shown.interruption());
+            step.statements = shown.blocks(false);
+            let rows = Vec::from_iter(shown.steps.iter().flat_map(|step| single(step).changes));
+            let names = like_groups::fold_with_positions(
+                rows.iter().map(|row| row.what.clone()).collect(),
+                &fold.groups,
+            );
+            step.changes = names
+                .into_iter()
+                .map(|(at, what)| SettingChangeV1 {
+                    what,
+                    from: rows[at].from.clone(),
+                    to: rows[at].to.clone(),
+                })
+                .collect();
+        }
+        step
+    }
+
     fn new(step: &SimulatedPlanStepV1, simulated: &[SettingChange]) -> PlanStepV1 {
         PlanStepV1 {
             id: step.id,
+            number: step.id.to_string(),
             title: step.title.clone(),
             who: step.who,
             execution: step.describe_execution(),

@@ -12,7 +12,7 @@ use crate::analysis::single_failures::{DataRisk, FailureRow, RecoveryMode};
 use crate::answer::checkup::name_loss;
 use crate::answer::phrases::wording::format_node;
 use crate::json::answer::TableV1;
-use crate::text::phrases::{display_duration, join_list, quoted_name, rough_duration};
+use crate::text::phrases::{join_list, name_few, quoted_name, rough_duration, whole_duration};
 
 type Row<'a> = FailureRow<'a, FailureTimelineV1>;
 
@@ -44,9 +44,9 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
     let is_one_kind = row.components.iter().all(|part| part.kind == first.kind);
     if count == 1 || is_one_kind && row.recovery != RecoveryMode::Automatic {
         describe_condition(estate, &row.components)
-    } else if count == 2 {
+    } else if count == 2 || row.recovery != RecoveryMode::Automatic {
         let names = row.components.iter().flat_map(|part| &part.names).map(|name| quoted_name(name));
-        format!("{} fails", join_list(names, "or"))
+        format!("{} fails", name_few(names.collect(), "or"))
     } else {
         format!("one of {count} other components fails")
     }
@@ -78,7 +78,7 @@ fn describe_data(risk: DataRisk) -> String {
         DataRisk::OfFailover(DataLoss::None) => "none".to_owned(),
         DataRisk::OfFailover(DataLoss::Unknown) => "unknown".to_owned(),
         DataRisk::OfFailover(DataLoss::Possible { estimate: Some(lag) }) if lag > Millis::ZERO => {
-            format!("about {}", display_duration(lag))
+            format!("about {}", whole_duration(lag))
         }
         DataRisk::OfFailover(DataLoss::Possible { .. }) => "possible".to_owned(),
         DataRisk::SinceBackup => "since last backup".to_owned(),

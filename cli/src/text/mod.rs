@@ -1,6 +1,7 @@
 //! Text utilities for all outputs: escaping, quoting and line wrapping.
 
 mod fingerprint;
+pub(crate) mod like_groups;
 pub(crate) mod phrases;
 pub(crate) mod powershell;
 mod printable;
@@ -10,6 +11,7 @@ pub(crate) mod side_effects;
 pub(crate) mod takeover;
 pub(crate) mod transactions;
 pub(crate) mod tsql;
+pub(crate) mod tsql_blocks;
 
 pub(crate) use fingerprint::{fingerprint, sha256};
 pub(crate) use printable::{count_with_noun, escape_ci_log_commands, is_ci_log_command_at, is_unprintable};

@@ -26,13 +26,33 @@ pub(crate) fn truncate_chars(text: &str, max_chars: usize) -> String {
 
 /// Joins items as `a`, `a and b` or `a, b and c`. A long list ends with a count, such as `and 3 more`.
 pub(crate) fn join_list(items: impl IntoIterator<Item = String>, conjunction: &str) -> String {
-    join_with_conjunction(items.into_iter().collect(), conjunction)
+    join_at_most(6, items.into_iter().collect(), conjunction)
 }
 
-fn join_with_conjunction(mut items: Vec<String>, conjunction: &str) -> String {
-    const MAX_JOINED_ITEMS: usize = 6;
-    if items.len() > MAX_JOINED_ITEMS {
-        let more = items.split_off(MAX_JOINED_ITEMS - 1).len();
+/// Like [`join_list`], where there is little room.
+pub(crate) fn name_few(items: Vec<String>, conjunction: &str) -> String {
+    join_at_most(3, items, conjunction)
+}
+
+/// Puts `Sales2` before `Sales10`, and leaves the order of other texts as it is.
+pub(crate) fn sort_naturally(items: &mut [impl AsRef<str>]) {
+    items.sort_by_cached_key(|item| {
+        let runs = item.as_ref().as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
+        let padding =
+            |run: &[u8]| if run[0].is_ascii_digit() { 20_usize.saturating_sub(run.len()) } else { 0 };
+        Vec::from_iter(
+            runs.flat_map(|run| std::iter::repeat_n(b'0', padding(run)).chain(run.iter().copied())),
+        )
+    });
+}
+
+fn join_at_most(limit: usize, mut items: Vec<String>, conjunction: &str) -> String {
+    // Any other order means something.
+    if items.is_sorted() {
+        sort_naturally(&mut items);
+    }
+    if items.len() > limit {
+        let more = items.split_off(limit - 1).len();
         items.push(format!("{more} more"));
     }
     match items.split_last() {
@@ -62,6 +82,11 @@ pub(crate) fn display_duration(Millis(ms): Millis) -> String {
         3_600_000..172_800_000 => in_two_units(60_000, 60, ["h", "min"]),
         _ => in_two_units(3_600_000, 24, ["days", "h"]),
     }
+}
+
+/// Formats a measured time that follows "about", without fractions of a second.
+pub(crate) fn whole_duration(Millis(ms): Millis) -> String {
+    display_duration(Millis(ms.div_ceil(1000).saturating_mul(1000)))
 }
 
 /// Formats a time that rests on assumed values. It is rounded up, so that no simulated run takes longer.

@@ -110,8 +110,16 @@ pub(crate) fn replica_column_query(group: &str, replica: &str, column: &str) -> 
 /// Returns a query with a row for each replica and database of a group, to be run on the primary. It starts
 /// from the databases of the group, so that one which a replica has not joined is listed too.
 pub(crate) fn replica_health_query(group: &str) -> String {
+    health_query("", &format!("WHERE g.name = {}", quote_literal(group)))
+}
+
+pub(crate) fn health_query_of_all_groups() -> String {
+    health_query("g.name, ", "ORDER BY g.name")
+}
+
+fn health_query(first_column: &str, ending: &str) -> String {
     format!(
-        "SELECT r.replica_server_name, s.is_local, s.role_desc, s.connected_state_desc, a.database_name, \
+        "SELECT {first_column}r.replica_server_name, s.is_local, s.role_desc, s.connected_state_desc, a.database_name, \
          c.is_database_joined, c.is_failover_ready, d.synchronization_state_desc, d.is_suspended, \
          s.recovery_health_desc, d.database_state_desc, d.redo_queue_size, d.redo_rate FROM \
          sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id LEFT JOIN \
@@ -119,8 +127,7 @@ pub(crate) fn replica_health_query(group: &str) -> String {
          sys.dm_hadr_availability_replica_states s ON s.replica_id = r.replica_id LEFT JOIN \
          sys.dm_hadr_database_replica_cluster_states c ON c.replica_id = r.replica_id AND \
          c.group_database_id = a.group_database_id LEFT JOIN sys.dm_hadr_database_replica_states d ON \
-         d.replica_id = r.replica_id AND d.group_database_id = a.group_database_id WHERE g.name = {}",
-        quote_literal(group)
+         d.replica_id = r.replica_id AND d.group_database_id = a.group_database_id {ending}"
     )
 }
 

@@ -8,6 +8,7 @@
 //! interchangeable.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use super::sweep_run::FaultTiming;
 use crate::model::estate::Estate;
@@ -16,8 +17,20 @@ use crate::model::object::Object;
 use crate::model::scenario::{Action, Scenario};
 use crate::world::World;
 
+mod availability_groups;
 mod groups;
 mod nodes;
+
+#[doc(hidden)]
+pub use availability_groups::like_availability_groups;
+
+/// Whether work may be skipped that cannot change an answer. The tests set `CALLBOARD_NO_SHORTCUTS` to show that.
+#[doc(hidden)]
+pub fn are_shortcuts_allowed() -> bool {
+    static IS_ALLOWED: LazyLock<bool> =
+        LazyLock::new(|| std::env::var_os("CALLBOARD_NO_SHORTCUTS").is_none());
+    *IS_ALLOWED
+}
 
 /// The nodes and groups that are interchangeable by their configuration alone.
 #[derive(Debug, Clone, Default)]

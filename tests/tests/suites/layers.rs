@@ -93,6 +93,7 @@ const CLI: &[&str] = &[
     "plan/planner/dr_test",
     "plan/planner/workloads",
     "plan/planner/databases",
+    "plan/planner/series",
     "plan/planner/step",
     "plan/planner/health",
     "plan/planner/protection",

@@ -12,6 +12,7 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
 
+use super::deferred_modes::DeferredModes;
 use super::description::{ClusterDescription, Kind};
 use super::manual::ManualTaskStatuses;
 use super::object::{ObjectMetadata, UnsimulatedState, list_items, list_items_mut, text_or_empty};
@@ -63,6 +64,7 @@ pub struct LiveCluster {
     /// instance and database.
     pub(super) old_copies: BTreeSet<(String, String)>,
     pub(super) deferred_logins: DeferredLogins,
+    pub(super) deferred_modes: DeferredModes,
     pub(super) index_by_name: Arc<BTreeMap<(Kind, String), usize>>,
 }
 
@@ -114,6 +116,7 @@ impl LiveCluster {
             description: Arc::new(description),
             stalled_checkpoints: Vec::new(),
             deferred_logins: DeferredLogins::default(),
+            deferred_modes: DeferredModes::default(),
             old_copies: BTreeSet::new(),
         };
         cluster.copy_registries_from_simulation();
@@ -316,6 +319,7 @@ impl LiveCluster {
         self.deferred_logins.apply_to(&mut next);
         let estate = build_model(&next)?;
         self.deferred_logins = DeferredLogins::default();
+        self.deferred_modes.clear();
         (self.description, self.index_by_name) = (Arc::new(next), build_name_index(&estate));
         self.simulate(|simulation| simulation.reconfigure(estate));
         Ok(())

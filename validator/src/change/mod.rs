@@ -10,6 +10,7 @@ mod cloud;
 mod cluster;
 mod completion;
 mod contained;
+mod deferred_modes;
 mod description;
 mod drive_letter;
 mod earlier_defaults;

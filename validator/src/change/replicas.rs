@@ -12,9 +12,10 @@ use callboard_sim::model::ids::{ReplicaId, ServiceId};
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::server_object::Difference;
 use callboard_sim::model::time::Millis;
-use serde_json::{Value as Json, json};
+use serde_json::Value as Json;
 
 use super::cluster::{LiveCluster, Refusal};
+use super::deferred_modes::ReplicaEdit;
 use super::description::{ClusterDescription, Kind};
 use super::object::{list_items, list_items_mut, text_or_empty};
 use super::options::SqlOption;
@@ -163,8 +164,8 @@ impl LiveCluster {
         let operation = if is_undo { work.operation.inverse() } else { Some(work.operation.clone()) };
         let next = match operation {
             None => return Ok(()),
-            Some(ReplicaOperation::SetMode { to, .. }) => self.set_replica_mode(work, to)?,
-            Some(ReplicaOperation::Synchronize(_)) => self.wait_until_synchronized(work)?,
+            Some(ReplicaOperation::SetMode { to, .. }) => return self.set_replica_mode(work, to),
+            Some(ReplicaOperation::Synchronize(_)) => return self.wait_until_synchronized(work),
             Some(ReplicaOperation::SetEstateKey { key, to, .. }) => {
                 // An undo restores what SQL Server had, even where the estate does not state all of it.
                 if !is_undo {
@@ -245,11 +246,7 @@ impl LiveCluster {
         Ok(())
     }
 
-    fn set_replica_mode(
-        &mut self,
-        work: &ReplicaTask,
-        change: ModeChange,
-    ) -> Result<ClusterDescription, Refusal> {
+    fn set_replica_mode(&mut self, work: &ReplicaTask, change: ModeChange) -> Result<(), Refusal> {
         let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
         let (availability_group, node) = (view.group.resource, view.replica_node(replica));
         // The mode of the primary counts for each of its secondaries.
@@ -261,25 +258,22 @@ impl LiveCluster {
             .map(|one| (view.estate.replicas[one].server_name.clone(), *view.world.replica(one)));
         let affected: Vec<_> = affected.filter(|(_, state)| !state.is_suspended).collect();
         self.start_action(&Action::ModifyReplica { availability_group, node, change })?;
-        let (mut next, (key, value)) = (self.snapshot(), change.key_and_value());
-        next.set_replica_value(&work.availability_group, &work.replica, key, json!(value));
+        let edit =
+            |replica, key, value| ReplicaEdit { group: work.availability_group.clone(), replica, key, value };
+        let (key, value) = change.key_and_value();
+        let mut edits = vec![edit(work.replica.clone(), key, Some(value))];
         // A stated SYNCHRONIZING is normal for an asynchronous replica, but marks a synchronous one as
         // lagging for good.
-        let ModeChange::Availability(mode) = change else { return Ok(next) };
+        let ModeChange::Availability(mode) = change else { return self.edit_modes(edits) };
         for (server, state) in affected {
             let stays_behind = state.never_synchronizes && mode == AvailabilityMode::SynchronousCommit;
             let stated = stays_behind.then_some(SynchronizationState::Synchronizing.name());
-            next.set_replica_value(
-                &work.availability_group,
-                &server,
-                Key::SynchronizationState.name(),
-                json!(stated),
-            );
+            edits.push(edit(server, Key::SynchronizationState.name(), stated));
         }
-        Ok(next)
+        self.edit_modes(edits)
     }
 
-    fn wait_until_synchronized(&mut self, work: &ReplicaTask) -> Result<ClusterDescription, Refusal> {
+    fn wait_until_synchronized(&mut self, work: &ReplicaTask) -> Result<(), Refusal> {
         self.simulate(|simulation| simulation.settle(MAX_CATCH_UP_TIME));
         let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
         if !view.is_replica_up(replica) || !view.has_all_commits(replica) {
@@ -292,10 +286,13 @@ impl LiveCluster {
             };
             return Err(Refusal(format!("{} never becomes SYNCHRONIZED, because {why}", work.replica)));
         }
+        if self.defers_modes() && !view.estate.replicas[replica].synchronization_state_is_unknown {
+            return Ok(());
+        }
         // Whoever waited has now seen the state, so it is no longer unknown.
         let mut next = self.snapshot();
         next.set_replica_value(&work.availability_group, &work.replica, UNREAD_KEYS_LIST_KEY, Json::Null);
-        Ok(next)
+        self.commit_description(next)
     }
 
     fn set_replica_key(

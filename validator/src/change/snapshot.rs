@@ -75,6 +75,7 @@ impl LiveCluster {
             }
         }
         self.drop_overwritten_owner_lists(&mut snapshot);
+        self.deferred_modes.apply_to(&mut snapshot);
         snapshot
     }
 

@@ -72,6 +72,13 @@ pub enum Control {
     DeclareJoined(String, Box<Query>),
 }
 
+impl Control {
+    /// The name in a [`Control::Declare`] that stands for `[IF condition] THROW`, because the variants are
+    /// released. Its query has a row if the condition holds: the number and the text, or nothing to throw again.
+    #[doc(hidden)]
+    pub const THROW: &str = "THROW";
+}
+
 /// The content of `CREATE AVAILABILITY GROUP`.
 #[derive(Debug, Clone, PartialEq)]
 pub struct GroupDefinition {

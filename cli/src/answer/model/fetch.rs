@@ -8,6 +8,7 @@ use super::Unknown;
 use crate::json::parts::CommandV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::join_list;
+use crate::text::phrases::name_few;
 
 /// The most facts without a common source that an answer shows.
 const MAX_SINGLE_FACTS: usize = 3;
@@ -180,11 +181,6 @@ fn join(mut subjects: Vec<String>) -> String {
 }
 
 /// Names the objects that a fact is about. More than a few are counted.
-pub(crate) fn name_objects(mut names: Vec<String>) -> String {
-    const MAX_NAMES: usize = 3;
-    if names.len() > MAX_NAMES {
-        let more = names.split_off(MAX_NAMES - 1).len();
-        names.push(format!("{more} more"));
-    }
-    join_list(names, "and")
+pub(crate) fn name_objects(names: Vec<String>) -> String {
+    name_few(names, "and")
 }

@@ -29,7 +29,8 @@ impl Layout {
         sort(&mut self.groups, self.headline.tone);
         let next = self.take_next_step();
         let shown = self.groups.iter().flatten().filter(|statement| statement.label != LabelV1::Next);
-        let lines: Vec<LineV1> = shown.flat_map(Statement::to_lines).collect();
+        let mut lines: Vec<LineV1> = shown.flat_map(Statement::to_lines).collect();
+        state_causes_once(&mut lines);
 
         let mut blocks = Vec::from_iter(self.overview.and_then(to_block));
         if !lines.is_empty() {
@@ -74,9 +75,9 @@ impl Layout {
         });
         let pointer = match candidates.min_by_key(|(claim, _)| *claim) {
             Some((_, best)) => match best.label {
-                LabelV1::Fix => "start with the first fix above, then check again",
-                LabelV1::Recover => "if this happens, follow the recovery above",
-                _ if !best.remarks.is_empty() => "start with the first task above",
+                LabelV1::Fix => PartsV1::SEE_FIX,
+                LabelV1::Recover => PartsV1::SEE_RECOVERY,
+                _ if !best.remarks.is_empty() => PartsV1::SEE_TASK,
                 _ => {
                     best.label = LabelV1::Next;
                     return best.to_line();
@@ -88,6 +89,18 @@ impl Layout {
             None => "nothing to do",
         };
         Statement::new(LabelV1::Next, pointer).to_line()
+    }
+}
+
+/// Moves the end of a problem to the line of its cause, if both name that cause.
+fn state_causes_once(lines: &mut [LineV1]) {
+    let (mut problems, others): (Vec<_>, Vec<_>) =
+        lines.iter_mut().partition(|line| line.label == LabelV1::Problem);
+    let [problem] = &mut problems[..] else { return };
+    for cause in others.into_iter().filter(|line| line.label == LabelV1::Cause) {
+        if let Some(at) = problem.text.find(&format!(": {}", cause.text)) {
+            cause.text = problem.text.split_off(at).split_off(": ".len());
+        }
     }
 }
 

@@ -43,6 +43,8 @@ pub(crate) struct Answer {
     pub(crate) unknown: Vec<Unknown>,
     pub(crate) assumed: Vec<String>,
     pub(crate) basis: String,
+    /// A sentence for the closing line about what the facts cannot show.
+    pub(crate) scope: Option<&'static str>,
     pub(crate) problems: Option<ProblemsV1>,
     pub(super) verdict: Option<Verdict>,
     pub(super) reasons: Vec<VerdictReasonV1>,
@@ -83,7 +85,9 @@ impl Answer {
     pub(crate) fn add_first(&mut self, limit: usize, mut groups: Vec<Vec<Statement>>) {
         groups.retain(|group| !group.is_empty());
         groups.dedup();
-        let rest = groups.split_off(limit.min(groups.len()));
+        // A count would take as much room as the one line that it hides.
+        let hides_one_line = matches!(groups.get(limit..), Some([last]) if matches!(&last[..], [only] if only.to_lines().len() == 1 && only.commands.is_empty()));
+        let rest = groups.split_off(if hides_one_line { groups.len() } else { limit.min(groups.len()) });
         groups.into_iter().for_each(|group| self.add_group(group));
         let Some(label) = rest.first().map(|group| group[0].label) else { return };
         let count = Statement::new(label, format!("{} more (-v)", rest.len()));
@@ -165,6 +169,7 @@ impl Answer {
         other.groups.into_iter().for_each(|group| self.add_group(group));
         self.unknown.extend(other.unknown);
         self.assumed.extend(other.assumed);
+        self.scope = self.scope.or(other.scope);
     }
 
     /// Adds the answer about one of several files to the sentences and the advice. It gets no lines.
@@ -218,11 +223,11 @@ impl Answer {
         // One fact can matter in several ways, and is named once, for the weightiest.
         let mut named = BTreeSet::new();
         self.unknown.retain(|fact| named.insert(fact.identity()));
-        let deciding =
-            self.unknown.iter().filter(|fact| fact.influence < SettingInfluence::AffectsOnlyDetails);
+        let deciding = self.unknown.iter().filter(|fact| fact.influence == SettingInfluence::DecidesVerdict);
         let minor = self.unknown.len() - deciding.clone().count();
         let errands = fetch::errands(deciding.cloned().collect());
         let mut closing = self.basis.clone();
+        closing.extend(self.scope.into_iter().flat_map(|scope| [" ", scope]));
         if !self.assumed.is_empty() {
             closing += &format!(" Assumed: {}.", count_with_noun(self.assumed.len(), "value"));
         }

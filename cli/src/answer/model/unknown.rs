@@ -41,7 +41,7 @@ impl Unknown {
         Unknown { subject: Some((topic, objects.into_iter().collect())), ..self }
     }
 
-    /// Sets how much depends on the fact. One that affects only details has no line.
+    /// Sets how much depends on the fact. Only one that decides the verdict has a line.
     pub(crate) fn weighing(self, influence: SettingInfluence) -> Unknown {
         Unknown { influence, ..self }
     }

@@ -15,7 +15,7 @@ use super::wording::{format_node, format_nodes, quoted_group_name};
 use crate::answer::model::fetch::Source;
 use crate::answer::model::{Topic, Unknown};
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
+use crate::text::phrases::{display_host, join_list, singular_or_plural, whole_duration};
 
 /// Returns a clause for each completed failover that may have lost data.
 pub(crate) fn describe_data_losses(estate: &Estate, world: &World, effects: &RunEffects) -> Vec<String> {
@@ -131,7 +131,7 @@ pub(crate) fn data_loss_label(loss: DataLoss) -> String {
         DataLoss::None => "no data at risk".to_owned(),
         DataLoss::Unknown => "data loss unknown".to_owned(),
         DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
-            format!("about {} of data at risk", display_duration(lag))
+            format!("about {} of data at risk", whole_duration(lag))
         }
         DataLoss::Possible { .. } => "data at risk".to_owned(),
     }
@@ -167,12 +167,12 @@ fn describe_lag(estate: &Estate, world: &World, failover: &Failover) -> String {
     let measured = failover.replica.and_then(|one| estate.replicas[one].estimated_data_loss);
     match failover.data_loss {
         DataLoss::Possible { estimate: Some(lag) } if Some(lag) == measured => {
-            format!("{state}, and was about {} behind when measured", display_duration(lag))
+            format!("{state}, and was about {} behind when measured", whole_duration(lag))
         }
         DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
             format!(
                 "{state}, and is about {} behind, including the time the primary ran without it",
-                display_duration(lag)
+                whole_duration(lag)
             )
         }
         _ => state.to_owned(),
@@ -202,7 +202,7 @@ pub(crate) fn describe_data_loss(estate: &Estate, downtime: &AvailabilityGroupDo
         DataLoss::None => "no data is at risk".to_owned(),
         DataLoss::Unknown => format!("it is unknown whether {with} has all data"),
         DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
-            format!("a failover to {with} can lose about {} of data", display_duration(lag))
+            format!("a failover to {with} can lose about {} of data", whole_duration(lag))
         }
         DataLoss::Possible { .. } => format!("a failover to {with} can lose data"),
     }

@@ -56,6 +56,7 @@ pub(crate) fn add_problems_and_missing_facts(
         );
     }
     answer.state(LabelV1::Note, unknown::describe_reading(estate));
+    unknown::add_scope(answer, estate);
     unknown::list_missing_facts(answer, estate, unread);
     validation::add_unsimulated_problem(answer, &report.findings);
     add_errors_of_estate(answer, path, estate, report);

@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::Risk;
+use callboard_sim::impact::{Risk, services};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::verb::Action;
 use callboard_validator::written;
@@ -19,7 +19,8 @@ use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes the further failures that the cluster would not survive, in one clause per set of unavailable
 /// nodes. `until` is the opening phrase of the clause about risks that remain although all nodes are up.
-pub(crate) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Vec<String> {
+/// A risk that only some value of an unread setting brings is not certain.
+pub(crate) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str, is_certain: bool) -> Vec<String> {
     const MAX_RISK_CLAUSES: usize = 3;
     let mut node_sets: Vec<NodeSet> = Vec::new();
     for risk in risks.iter().rev() {
@@ -46,6 +47,11 @@ pub(crate) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Ve
                     singular_or_plural(count, "is", "are")
                 )
             }
+            count if !risks.iter().any(|risk| risk.lasts) => format!(
+                "while {} {} unavailable",
+                format_nodes(estate, *away),
+                singular_or_plural(count, "is", "are")
+            ),
             count => format!(
                 "until {} {} back",
                 format_nodes(estate, *away),
@@ -56,7 +62,7 @@ pub(crate) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Ve
             if risks.iter().all(|risk| matches!(risk.fault, Action::Fail(_))) { " again" } else { "" };
         format!(
             "{when}, {} if {} failed{again}",
-            describe_consequences(estate, &risks),
+            describe_consequences(estate, &risks, is_certain),
             join_list(
                 risks.iter().map(|risk| failing_component(estate, &risk.fault)).collect::<BTreeSet<_>>(),
                 "or"
@@ -92,13 +98,33 @@ fn failing_component(estate: &Estate, fault: &Action) -> String {
     }
 }
 
-fn describe_consequences(estate: &Estate, risks: &[&Risk]) -> String {
-    let would = if risks.iter().all(|risk| risk.offline == risks[0].offline) { "would" } else { "could" };
+/// Names what a further failure leaves offline: the role, unless only a helper such as SQL Server Agent fails.
+fn name_victim(estate: &Estate, risk: &Risk, role: GroupId) -> String {
+    match risk.fault {
+        Action::Fail(id)
+            if estate.resources[id].group == role
+                && estate.resources[id].dependents.is_empty()
+                && services(estate, role) != [id] =>
+        {
+            format_resource(estate, id)
+        }
+        _ => format_role(estate, role),
+    }
+}
+
+fn describe_consequences(estate: &Estate, risks: &[&Risk], is_certain: bool) -> String {
+    let would = if is_certain && risks.iter().all(|risk| risk.offline == risks[0].offline) {
+        "would"
+    } else {
+        "could"
+    };
     if risks.iter().any(|risk| risk.stops_cluster) {
         return format!("the whole cluster {would} stop");
     }
-    let offline: BTreeSet<String> =
-        risks.iter().flat_map(|risk| &risk.offline).map(|id| format_role(estate, *id)).collect();
+    let offline: BTreeSet<String> = risks
+        .iter()
+        .flat_map(|risk| risk.offline.iter().map(|role| name_victim(estate, risk, *role)))
+        .collect();
     let wrong: BTreeSet<String> =
         risks.iter().flat_map(|risk| &risk.wrong).map(|id| format_resource(estate, *id)).collect();
     let costs = [(offline, "stay offline"), (wrong, "come back with the wrong configuration")]

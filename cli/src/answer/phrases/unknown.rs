@@ -19,8 +19,8 @@ use callboard_validator::keys::{ExportSource, source_of_unknown_fact};
 use super::wording::{format_node, format_resource};
 use crate::answer::model::Topic;
 use crate::answer::model::fetch::{self, Source};
-use crate::answer::{Answer, Unknown};
-use crate::json::parts::CommandV1;
+use crate::answer::{Answer, Statement, Unknown, Weight};
+use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{join_list, quoted_name};
 
 const MAX_NAMED_PROPERTIES: usize = 3;
@@ -126,6 +126,14 @@ pub(crate) fn describe_other_roles(estate: &Estate) -> Option<String> {
     estate.has_only_availability_groups.then(|| clause.to_owned())
 }
 
+/// Says the same in the closing line, and in whole under `-v`.
+pub(crate) fn add_scope(answer: &mut Answer, estate: &Estate) {
+    if let Some(clause) = describe_other_roles(estate) {
+        answer.scope = Some("Covers availability groups only, with no node paused.");
+        answer.add(Statement::new(LabelV1::Note, clause).weighing(Weight::Verbose));
+    }
+}
+
 /// Says which node had lost its vote when the estate was read, if `start` follows that.
 pub(crate) fn describe_stated_vote(estate: &Estate, start: &World) -> Option<String> {
     let mut stated = estate
@@ -148,7 +156,7 @@ pub(crate) fn describe_reading(estate: &Estate) -> impl Iterator<Item = String> 
     let has_stated_vote = estate.cluster.nodes.iter().any(|node| node.starts_without_vote);
     let start = has_stated_vote.then(|| World::new(&Scenario::without_script(estate.clone())));
     let vote = start.and_then(|start| describe_stated_vote(estate, &start));
-    vote.into_iter().chain(describe_other_roles(estate)).chain(super::origin::describe_answers(estate))
+    vote.into_iter().chain(super::origin::describe_answers(estate))
 }
 
 /// Summarizes the facts that an estate does not state, as a short noun phrase; `None` if there are none.

@@ -24,6 +24,7 @@ use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
+use crate::text::like_groups::fold_with_positions;
 use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name, rough_duration};
 
 /// The most reasons, outages or tasks that get a line. The rest are counted.
@@ -116,11 +117,12 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
     answer.add(change.weighing(shown_if(document.steps.len() > 1 && !plan.is_patch_night())));
     let time = Statement::new(LabelV1::Time, document.describe_total_time());
     answer.add(time.weighing(shown_if(headline::fixed_time(document).is_none())));
-    answer.state_first(MAX_LISTED, LabelV1::Time, steps::describe_waits(plan));
     if !document.phases.is_empty() {
         add_stored(answer, LabelV1::Note, document.other_orders.first());
     }
-    answer.add(Statement::verbatim(LabelV1::Approve, &document.hash));
+    let purpose = "put this hash into the change request; `callboard gate` checks it".to_owned();
+    let hash = Statement::verbatim(LabelV1::Approve, &document.hash).with_remarks([purpose]);
+    answer.add(hash.weighing(shown_if(matches!(place, PlanPlace::File(_)))));
 
     let apply = |file| CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
     answer.add(match place {
@@ -140,7 +142,7 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let clauses = outages
         .iter()
         .map(|one| format!("{} is {}", quoted_name(&one.of), one.describe_duration(rough_duration)));
-    answer.state_first(MAX_LISTED, LabelV1::Outage, clauses);
+    answer.state_first(MAX_LISTED, LabelV1::Outage, document.fold(clauses));
     let redo = plan.longest_redo().map(display_duration);
     answer.state(
         LabelV1::Outage,
@@ -156,9 +158,13 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
 }
 
 fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
-    let warnings = document.warnings_by_weight().into_iter().map(|warning| vec![state_warning(warning)]);
+    let warnings = document.warnings_by_weight();
+    let texts =
+        fold_with_positions(warnings.iter().map(|one| one.reason.text.clone()).collect(), &document.groups);
+    let warnings = texts.into_iter().map(|(at, text)| vec![state_warning(warnings[at], text)]);
     answer.add_first(MAX_WARNINGS, warnings.collect());
     origin::add_cautions(answer, plan.initial_cluster.estate());
+    unknown::add_scope(answer, plan.initial_cluster.estate());
     let missing = document.steps_where(|step| misses_objective_temporarily(plan, &plan.steps[step.id - 1]));
     answer.state(
         LabelV1::Note,
@@ -166,11 +172,12 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     );
 }
 
-fn state_warning(warning: &PlanWarningV1) -> Statement {
+fn state_warning(warning: &PlanWarningV1, text: String) -> Statement {
     let is_risk = matches!(warning.weight, WarningWeight::LastingRisk | WarningWeight::GraveRisk);
     let label = if is_risk { LabelV1::Risk } else { LabelV1::Warning };
     match warning.rule {
-        Some(rule) => Statement::verbatim(label, format!("{} ({rule})", warning.reason.text)),
+        Some(rule) => Statement::verbatim(label, format!("{text} ({rule})")),
+        None if text != warning.reason.text => Statement::verbatim(label, text),
         None => warning.reason.to_statement(label),
     }
 }

@@ -1,6 +1,6 @@
 //! The steps of a plan in its answer: their table and their waits.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::Setting;
@@ -8,7 +8,7 @@ use callboard_validator::change::Setting;
 use crate::answer::Answer;
 use crate::json::answer::TableV1;
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
-use crate::plan::document::describe_steps;
+use crate::plan::document::folds::ShownStep;
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::HealthyState;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
@@ -20,28 +20,46 @@ const MAX_LISTED_STEPS: usize = 50;
 
 /// Adds the table that is shown, and the one in JSON, whose columns programs rely on.
 pub(super) fn add_tables(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
-    let mut shown = Vec::new();
-    let mut in_json = Vec::new();
-    for step in &document.steps {
-        let title = truncate_chars(&step.title, 70);
-        let interrupts = describe_interruption(step);
-        let undo = truncate_chars(&step.undo, 38);
-        in_json.push(vec![
-            format!("{} {title}", step.id),
+    let to_json = |step: &SimulatedPlanStepV1| {
+        vec![
+            format!("{} {}", step.id, truncate_chars(&step.title, 70)),
             step.who.to_owned(),
-            interrupts.clone(),
-            undo.clone(),
-        ]);
-        let interrupts = if is_followed_by_redo(&plan.steps[step.id - 1].step) {
-            interrupts + ", plus redo"
-        } else {
-            interrupts
-        };
-        shown.push(vec![step.id.to_string(), title, step.describe_execution(), interrupts, undo]);
+            describe_interruption(step),
+            truncate_chars(&step.undo, 38),
+        ]
+    };
+    let in_json = document.steps.iter().map(to_json).collect();
+    let mut shown = Vec::new();
+    let mut awaited = BTreeSet::new();
+    for step in document.shown_steps() {
+        let conditions = || step.steps.iter().map(|one| &plan.steps[one.id - 1].conditions);
+        // What an earlier wait has brought about is only checked again.
+        let before = &awaited_secondaries(conditions().flat_map(|one| &one.preconditions)) - &awaited;
+        let after = awaited_secondaries(conditions().flat_map(|one| &one.postconditions));
+        shown.extend(wait_row(&before).into_iter().chain([step_row(step, plan)]).chain(wait_row(&after)));
+        awaited.extend(before.into_iter().chain(after));
     }
     answer.table = TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], in_json, MAX_LISTED_STEPS);
     answer.tables =
         Some(vec![TableV1::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS)]);
+}
+
+fn step_row(step: ShownStep<'_>, plan: &Plan) -> Vec<String> {
+    let first = step.first();
+    let is_each = step.fold.is_some() && !first.interrupts.is_empty();
+    let mut interrupts = if is_each { step.interruption() } else { describe_interruption(first) };
+    if step.steps.iter().any(|one| is_followed_by_redo(&plan.steps[one.id - 1].step)) {
+        interrupts += ", plus redo";
+    }
+    // HOW says that a fold is manual, and its title needs the room.
+    let undo = step.fold.and(first.undo.strip_suffix(", by hand")).unwrap_or(&first.undo);
+    vec![
+        step.number(),
+        truncate_chars(step.title(), 70),
+        step.execution(),
+        interrupts,
+        truncate_chars(undo, 38),
+    ]
 }
 
 fn is_followed_by_redo(step: &PlanStep) -> bool {
@@ -62,28 +80,20 @@ fn describe_interruption(step: &SimulatedPlanStepV1) -> String {
     }
 }
 
-/// Returns a clause for each secondary that some steps wait for. `--show steps` has every check in full.
-pub(super) fn describe_waits(plan: &Plan) -> Vec<String> {
-    // A wait after a step is one before the next.
-    let mut delayed_steps: BTreeMap<(&str, &str), BTreeSet<usize>> = BTreeMap::new();
-    for (id, step) in (1..).zip(&plan.steps) {
-        let conditions = &step.conditions;
-        for (delayed, conditions) in [(id, &conditions.preconditions), (id + 1, &conditions.postconditions)] {
-            for awaited in conditions.iter().filter_map(awaited_secondary) {
-                delayed_steps.entry(awaited).or_default().insert(delayed);
-            }
-        }
-    }
-    let mut waits = Vec::from_iter(delayed_steps);
-    waits.sort_by_key(|(_, steps)| steps.first().copied());
-    let describe = |((server, state), mut steps): ((&str, &str), BTreeSet<usize>)| {
-        let at_end = steps.remove(&(plan.steps.len() + 1)).then(|| "at the end".to_owned());
-        let before =
-            (!steps.is_empty()).then(|| format!("before {}", describe_steps(&Vec::from_iter(steps))));
-        let times = Vec::from_iter(before.into_iter().chain(at_end)).join(", and ");
-        format!("{times}, wait until {server} is {state}")
-    };
-    waits.into_iter().map(describe).collect()
+fn awaited_secondaries<'a>(
+    conditions: impl Iterator<Item = &'a StepCondition>,
+) -> BTreeSet<(&'a str, &'a str)> {
+    conditions.filter_map(awaited_secondary).collect()
+}
+
+/// Returns the row for a wait between two steps. `--show steps` has every check in full.
+fn wait_row(awaited: &BTreeSet<(&str, &str)>) -> Option<Vec<String>> {
+    let (server, state) = awaited.first()?;
+    let others =
+        String::from_iter(awaited.iter().skip(1).flat_map(|(server, state)| [", ", server, " ", state]));
+    let mut row = vec![String::new(); 5];
+    row[1] = truncate_chars(&format!("wait until {server} is {state}{others}"), 70);
+    Some(row)
 }
 
 /// Returns the server and the state that a condition waits for.

@@ -1,18 +1,37 @@
 //! Statements about a split cluster, and about health checks that callboard does not simulate.
 
 use callboard_sim::model::assumptions::{Assumption, assumed};
-use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
+use callboard_sim::model::object::Object;
+use callboard_sim::model::verb::Verb;
 use callboard_sim::model::version::SqlVersion;
 use std::collections::BTreeSet;
 
 use super::AssessedRun;
 use crate::answer::phrases::wording::{format_nodes, format_resource, format_role};
-use crate::answer::{Answer, Statement};
+use crate::answer::{Answer, Statement, Weight};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_duration, join_list};
 
+/// Whether a node that still takes itself for the owner of a role can serve nobody: it is frozen, or the disks have
+/// gone with the role.
+fn is_fenced(assessed: &AssessedRun<'_>, role: GroupId, node: NodeId) -> bool {
+    let estate = assessed.estate();
+    let mut actions = assessed.injected_actions.iter();
+    estate.groups[role].resources.iter().any(|id| estate.resources[*id].is_disk())
+        || actions
+            .any(|(_, action)| action.verb() == Verb::NodeHang && action.target().0 == Object::Node(node))
+}
+
 pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answer) {
-    let (estate, overlaps) = (assessed.estate(), &assessed.run.overlaps);
+    let estate = assessed.estate();
+    let overlaps = Vec::from_iter(
+        assessed
+            .run
+            .overlaps
+            .iter()
+            .filter(|one| one.to.is_none() || !is_fenced(assessed, one.role, one.node)),
+    );
     let Some(longest) = overlaps
         .iter()
         .map(|overlap| (overlap.to.is_none(), overlap.to.map(|to| to.since(overlap.from))))
@@ -51,7 +70,7 @@ pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: 
         && estate.assumptions.has(assumed::LostWitnessShare::Fails)
         && estate.cluster.witness.is_some_and(|witness| shares_host_with_a_role(assessed, witness.resource))
     {
-        answer.add(Statement::new(LabelV1::Note, "a lost share can also hang its health check and restart other roles; try `dll-hang` on the witness"));
+        answer.add(Statement::new(LabelV1::Note, "a lost share can also hang its health check and restart other roles; try `dll-hang` on the witness").weighing(Weight::Verbose));
     }
     let Some(release) = estate.sql_server.filter(|release| *release < SqlVersion::Sql2012) else { return };
     for (hung, _) in estate

@@ -24,6 +24,7 @@ use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
 use callboard_sim::run::Run;
 use callboard_sim::ssis;
+use callboard_sim::verdict::SettingInfluence;
 use callboard_sim::verdict::{Absence, Assessment, MissingEvidence, RunEffects};
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
@@ -96,7 +97,7 @@ impl AssessedRun<'_> {
         if !self.lost_nodes().is_empty() {
             answer.state(LabelV1::Note, unknown::describe_stated_vote(estate, self.initial_state));
         }
-        answer.state(LabelV1::Note, unknown::describe_other_roles(estate));
+        unknown::add_scope(&mut answer, estate);
         answer.state(
             LabelV1::Effect,
             origin::describe_lost_readers(estate, |node| self.lost_nodes().contains(node)),
@@ -226,8 +227,12 @@ impl AssessedRun<'_> {
         let until = if needs_repair { "until that is repaired" } else { "afterwards" };
         let in_upgrade = (self.effects().availability_group_effects.rolling_upgrade.as_ref())
             .map(|one| upgrade::risks_beyond_manual_failover(estate, one, found));
-        answer
-            .state(LabelV1::Risk, risks::describe_risks(estate, in_upgrade.as_ref().unwrap_or(found), until));
+        let mut unread = self.assessment.unknown_settings.iter();
+        let is_certain = unread.all(|one| one.influence != SettingInfluence::DecidesFurtherFailureRisk);
+        answer.state(
+            LabelV1::Risk,
+            risks::describe_risks(estate, in_upgrade.as_ref().unwrap_or(found), until, is_certain),
+        );
         answer.risks = found.iter().map(|risk| risks::risk_to_json(estate, risk)).collect();
     }
 

@@ -64,6 +64,21 @@ pub(crate) struct PlanV1 {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) sql: Option<PlanSqlV1>,
     pub(crate) origin: PlanInputsV1,
+    /// The steps that people are shown as one.
+    #[serde(skip)]
+    pub(crate) folds: Vec<Fold>,
+    /// The names of the cluster's availability groups.
+    #[serde(skip)]
+    pub(crate) groups: Vec<String>,
+}
+
+/// Consecutive steps that do the same to several availability groups.
+pub(crate) struct Fold {
+    /// Their positions in the plan.
+    pub(crate) steps: std::ops::Range<usize>,
+    pub(crate) groups: Vec<String>,
+    pub(crate) title: String,
+    pub(crate) is_failover: bool,
 }
 
 /// The identity of the cluster that a plan is for. A field is empty if the estate does not state it.

@@ -2,6 +2,7 @@
 
 mod dr_test;
 mod facts;
+pub(crate) mod folds;
 mod groups;
 mod objectives;
 mod origin;
@@ -27,18 +28,18 @@ use callboard_validator::words::resource_types::ResourceType;
 
 pub(crate) use self::objectives::{Objectives, Wording};
 pub(crate) use self::recheck::RecheckTexts;
-pub(crate) use self::summary::describe_steps;
 use super::commands;
 use crate::json::plan::{
     ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanV1,
     PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
 };
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
+use crate::plan::planner::services::{availability_group_name, availability_groups};
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
-use crate::text::phrases::{capitalize, display_duration, to_sentence};
+use crate::text::phrases::{capitalize, display_duration, join_list, to_sentence};
 
 fn seconds_rounded_up(time: Millis) -> u64 {
     time.0.div_ceil(1000)
@@ -97,6 +98,10 @@ impl PlanV1 {
                 .collect(),
             needs: facts::preconditions(plan, &origin),
             sql: sql::sql_to_json(plan, &steps),
+            folds: folds::find(plan, &steps),
+            groups: availability_groups(&plan.initial_cluster)
+                .map(|group| availability_group_name(group).to_owned())
+                .collect(),
             undo_proofs: sql::health_conditions(plan, &plan.initial_cluster),
             steps,
             proofs: facts::postconditions(plan, &origin),
@@ -139,8 +144,8 @@ impl PlanV1 {
                 )
             }
         };
-        let lines: Vec<String> =
-            self.interruptions.iter().map(describe).chain(self.unsimulated_steps_sentence()).collect();
+        let lines =
+            self.fold(self.interruptions.iter().map(describe).chain(self.unsimulated_steps_sentence()));
         if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
     }
 
@@ -372,7 +377,7 @@ fn describe_displaced_roles(plan: &Plan) -> impl Iterator<Item = String> {
         (!arrived.is_empty()).then(|| {
             format!(
                 "Afterwards {} {verb} on {node}. The plan does not move {them} back.",
-                join_with_and(&arrived)
+                join_list(arrived.iter().cloned(), "and")
             )
         })
     })

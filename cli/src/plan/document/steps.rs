@@ -214,7 +214,7 @@ fn describe_state_after_step(id: usize, plan: &Plan) -> String {
         if offline.is_empty() && !is_all_simulated {
             "What is interrupted was not simulated.".to_owned()
         } else if offline.is_empty() {
-            "Nothing is interrupted.".to_owned()
+            "Nothing is offline.".to_owned()
         } else {
             format!(
                 "{} {} offline.",

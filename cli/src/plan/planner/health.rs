@@ -82,11 +82,9 @@ impl HealthyReplica {
     fn follows_from(&self, earlier: &HealthyReplica) -> bool {
         let is_relaxed =
             (earlier.state, self.state) == (HealthyState::Synchronized, HealthyState::Synchronizing);
-        *self
-            == HealthyReplica {
-                state: if is_relaxed { self.state } else { earlier.state },
-                ..earlier.clone()
-            }
+        let HealthyReplica { group, name, state, node, host } = earlier;
+        (&self.group, &self.name, &self.node, &self.host) == (group, name, node, host)
+            && (is_relaxed || self.state == *state)
     }
 
     /// Returns true if changing `setting` to `to` may take this replica out of service.
@@ -138,23 +136,46 @@ fn operation_on(group: &str, setting: &Setting, to: &Value) -> Option<GroupOpera
 
 /// Returns the replicas that work, or will once they have caught up.
 pub(crate) fn healthy_replicas(cluster: &LiveCluster) -> Vec<HealthyReplica> {
-    availability_groups(cluster)
-        .flat_map(|view| view.group.replicas.iter().filter_map(move |id| HealthyReplica::of(view, *id)))
-        .collect()
+    availability_groups(cluster).flat_map(healthy_replicas_of).collect()
+}
+
+fn healthy_replicas_of(view: AvailabilityGroupView<'_>) -> impl Iterator<Item = HealthyReplica> {
+    view.group.replicas.iter().filter_map(move |id| HealthyReplica::of(view, *id))
+}
+
+/// Returns those of the groups that a change of `setting` can affect. A mode or a failover affects only its own.
+pub(super) fn healthy_replicas_around(cluster: &LiveCluster, setting: &Setting) -> Vec<HealthyReplica> {
+    let only = match setting {
+        Setting::Owner(role) => cluster.availability_group_in_role(role),
+        Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::SetMode { .. }) => {
+            cluster.availability_group(&task.availability_group)
+        }
+        _ => None,
+    };
+    only.map_or_else(|| healthy_replicas(cluster), |view| healthy_replicas_of(view).collect())
+}
+
+fn by_group(replicas: &[HealthyReplica]) -> impl Iterator<Item = &[HealthyReplica]> {
+    replicas.chunk_by(|one, next| one.group == next.group)
 }
 
 /// Returns the replicas to wait for before a change: all of a group that fails over or gets a number of
 /// required secondaries, and the others of a group that loses one.
 pub(crate) fn needed_before(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Vec<HealthyReplica> {
-    let all = healthy_replicas(cluster);
+    let all = healthy_replicas_around(cluster, setting);
     let fails_over = |group: &str| matches!(setting, Setting::Owner(role) if same_name(cluster.description().role_of(group), role));
-    let is_at_risk = |group: &str| {
+    let is_at_risk = |replicas: &&[HealthyReplica]| {
+        let group = &replicas[0].group;
         fails_over(group)
             || matches!(operation_on(group, setting, to), Some(GroupOperation::SetOption { key: Key::RequiredSynchronizedSecondaries, to, .. }) if to.as_u64() > Some(0))
-            || all.iter().any(|one| one.group == group && one.is_taken_down_by(setting, to))
+            || replicas.iter().any(|one| one.is_taken_down_by(setting, to))
     };
-    let others = all.iter().filter(|one| !one.is_taken_down_by(setting, to));
-    others.filter(|one| is_at_risk(&one.group)).cloned().collect()
+    by_group(&all)
+        .filter(is_at_risk)
+        .flatten()
+        .filter(|one| !one.is_taken_down_by(setting, to))
+        .cloned()
+        .collect()
 }
 
 /// Returns the replicas to wait for after a change: those of each group in which one has to catch up.
@@ -165,15 +186,15 @@ pub(crate) fn disturbed_by(
     before: &[HealthyReplica],
     after: &LiveCluster,
 ) -> Vec<HealthyReplica> {
-    let all = healthy_replicas(after);
+    let all = healthy_replicas_around(after, setting);
     let must_catch_up = |one: &HealthyReplica| {
         one.is_restarted_by(setting) || !before.iter().any(|earlier| one.follows_from(earlier))
     };
-    let is_disturbed = |group: &str| {
-        matches!(operation_on(group, setting, to), Some(GroupOperation::AddDatabase(_)))
-            || all.iter().any(|one| one.group == group && must_catch_up(one))
+    let is_disturbed = |replicas: &&[HealthyReplica]| {
+        matches!(operation_on(&replicas[0].group, setting, to), Some(GroupOperation::AddDatabase(_)))
+            || replicas.iter().any(must_catch_up)
     };
-    all.iter().filter(|one| is_disturbed(&one.group)).cloned().collect()
+    by_group(&all).filter(is_disturbed).flatten().cloned().collect()
 }
 
 /// Lets the simulated time pass until the replicas have caught up.

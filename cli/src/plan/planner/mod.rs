@@ -25,6 +25,7 @@ pub(crate) mod protection;
 pub(crate) mod recheck;
 pub(crate) mod rehearsal;
 pub(crate) mod seeding;
+pub(crate) mod series;
 pub(crate) mod services;
 pub(crate) mod step;
 mod tasks;
@@ -126,7 +127,10 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
             (start, differences)
         }
         PlanGoal::PatchNodes { .. } | PlanGoal::TestDr { .. } => {
-            let start = LiveCluster::new(current.clone(), current)?;
+            let mut start = LiveCluster::new(current.clone(), current)?;
+            if series::allows_shortcuts(&start) {
+                start.defer_modes();
+            }
             let differences = Differences::between(&start, &start, &[])?;
             (start, differences)
         }

@@ -87,10 +87,10 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
     }
 }
 
-/// Returns whether a setting is the copy of a login, a job or the like. Only its own step changes it, so a plan
-/// with hundreds of them need not read each after every step.
-pub(super) fn is_supply(setting: &Setting) -> bool {
-    matches!(setting, Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Supply(_)))
+/// Returns whether a setting is a task on a replica, such as the copy of a login. A plan with hundreds of them need
+/// not read each after every step.
+pub(super) fn is_set_only_by_its_step(setting: &Setting) -> bool {
+    matches!(setting, Setting::ReplicaTaskDone(_))
 }
 
 pub(super) fn run_until_stable(cluster: &mut LiveCluster) {
@@ -150,7 +150,7 @@ fn apply_and_verify(
     if cluster.read(setting).is_equivalent_to(to) {
         return Ok(());
     }
-    let healthy = health::healthy_replicas(cluster);
+    let healthy = health::healthy_replicas_around(cluster, setting);
     let needed = health::needed_before(cluster, setting, to);
     health::wait_for(cluster, &needed);
     await_failover_target(cluster, setting, to)?;

@@ -88,6 +88,7 @@ impl Flow {
 impl Session<'_> {
     pub(super) fn control(&mut self, control: &Control, tables: &mut Vec<Table>) -> Answer {
         match control {
+            Control::Declare(name, error) if name == Control::THROW => return self.throw(error),
             Control::Declare(name, value) => {
                 let value = self.values(value)?.pop().unwrap_or(Value::Null);
                 self.variables.insert(name.clone(), value);
@@ -125,6 +126,17 @@ impl Session<'_> {
             Control::BeginTry | Control::EndTry | Control::BeginCatch | Control::EndCatch => {}
         }
         Ok(())
+    }
+
+    fn throw(&self, error: &Query) -> Answer {
+        let Some(row) = error.run(&self.viewer())?.rows.pop() else { return Ok(()) };
+        match (&row[..], &self.caught) {
+            ([], Some(caught)) => Err(caught.error.clone()),
+            ([Value::Number(number @ 50_000..=0x7FFF_FFFF), text, _state], _) => {
+                refuse(*number as i32, text.as_text().unwrap_or_default().to_owned())
+            }
+            _ => Err(ServerError::not_simulated("THROW with these arguments, or without any outside CATCH")),
+        }
     }
 
     /// Runs dynamic SQL, which has variables of its own.

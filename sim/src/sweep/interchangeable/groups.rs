@@ -74,13 +74,13 @@ fn have_equal_settings(estate: &Estate, one: GroupId, other: GroupId) -> bool {
 }
 
 /// Returns a copy of a group without its name and resources, for comparison.
-fn anonymized_group(group: &Group) -> Group {
+pub(super) fn anonymized_group(group: &Group) -> Group {
     Group { name: String::new(), resources: Vec::new(), ..group.clone() }
 }
 
 /// Returns a copy of a resource for comparison: without names, and with dependencies as positions within its
 /// group.
-fn anonymized_resource(resource: &Resource, group: &Group) -> Resource {
+pub(super) fn anonymized_resource(resource: &Resource, group: &Group) -> Resource {
     let place = |of: ResourceId| {
         let index = group.resources.iter().position(|resource| *resource == of);
         ResourceId::from_index(index.expect("a resource depends on those of its group"))

@@ -26,6 +26,7 @@ use crate::model::time::SimTime;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
 use crate::run::Run;
+use crate::sweep::interchangeable::are_shortcuts_allowed;
 use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
 
@@ -383,6 +384,7 @@ impl<'a> OutcomeComparison<'a> {
         if maintained.is_some()
             && !varies_votes
             && cluster.nodes.len() > MAX_IDENTICAL_NODES_TRIED
+            && are_shortcuts_allowed()
             && outcomes::are_nodes_identical(trial.estate())
         {
             return;

@@ -10,6 +10,7 @@ use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::evaluated::EvaluatedOutcome;
 use crate::verdict::trial::{Budget, Trial};
 use crate::verdict::unread::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
+use crate::verdict::unread::variants::idle::without_idle_values;
 use crate::verdict::unread::variants::{UnknownSettingVariant, list_setting_variants};
 use crate::verdict::unread::{SettingInfluence, affects_membership, unknown_settings_with_replica_states};
 
@@ -49,7 +50,9 @@ impl OutcomeComparison<'_> {
             true => variant.without_key(SYNCHRONIZATION_STATE_KEY),
             false => Some(variant),
         };
-        for variant in list_setting_variants(estate, varied_nodes, targets).into_iter().filter_map(relevant) {
+        let singles =
+            without_idle_values(&what_if.scenario, list_setting_variants(estate, varied_nodes, targets), &[]);
+        for variant in singles.iter().cloned().filter_map(relevant) {
             // A variant of several nodes adds nothing if one of those nodes already decides the verdict.
             let is_redundant = variant.varied_settings().count() > 1
                 && variant.varied_settings().any(|fact| {
@@ -65,6 +68,7 @@ impl OutcomeComparison<'_> {
         let varies_votes = changes_votes || self.can_verdict_be_yes();
         if self.looks_definite() {
             let combinations = list_setting_combinations(estate, varied_nodes, targets, varies_votes);
+            let combinations = without_idle_values(&what_if.scenario, combinations, &singles);
             self.try_setting_combinations(combinations, what_if, relevant);
         }
     }
@@ -112,11 +116,12 @@ impl OutcomeComparison<'_> {
                 let (_, trials) = self.simulate_setting_variant(variant, what_if);
                 trials.iter().any(|other| other.ends_without_harm() != is_harmless)
             };
-            if changes_result(&combination) {
+            let (varied, trials) = self.simulate_setting_variant(&combination, what_if);
+            if trials.iter().any(|other| other.ends_without_harm() != is_harmless) {
                 self.try_setting_variant(&combination.minimize(changes_result), what_if);
             } else if self.can_verdict_be_yes() {
                 // One more failure may do harm only under this combination.
-                self.try_setting_variant(&combination, what_if);
+                self.compare_setting_variant(&combination, varied, &trials);
             }
         }
     }
@@ -140,7 +145,16 @@ impl OutcomeComparison<'_> {
     }
 
     fn try_setting_variant(&mut self, variant: &UnknownSettingVariant, what_if: &WhatIfSequence) {
-        let (mut what_if, trials) = self.simulate_setting_variant(variant, what_if);
+        let (varied, trials) = self.simulate_setting_variant(variant, what_if);
+        self.compare_setting_variant(variant, varied, &trials);
+    }
+
+    fn compare_setting_variant(
+        &mut self,
+        variant: &UnknownSettingVariant,
+        mut what_if: WhatIfSequence,
+        trials: &[EvaluatedOutcome],
+    ) {
         let reported = self.reported_outcome;
         for (number, other) in trials.iter().enumerate() {
             let is_possible_anyway = |role: &GroupId| {

@@ -9,7 +9,7 @@ mod sequel;
 use std::borrow::BorrowMut;
 
 pub use self::harm::Harm;
-pub use self::outcomes::{Budget, Coverage, can_placement_matter};
+pub use self::outcomes::{Budget, Coverage, are_nodes_identical, can_placement_matter};
 use self::outcomes::{OutcomeChoices, OutcomeEnumerator};
 pub(super) use self::search::{MAX_OUTCOMES, Search};
 pub(super) use self::sequel::{Sequel, Settled};

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
+use super::variants::idle::without_idle_values;
 use super::variants::{UnknownSettingVariant, has_alternative_values, list_setting_variants};
 use super::{SettingInfluence, UnknownSetting, unknown_settings_with_replica_states};
 use crate::impact::is_needed_by_clients;
@@ -23,6 +24,8 @@ use crate::world::choices::Nominal;
 /// The limit on simulation runs times cluster resources, for repeating the search over all faults with other
 /// values of unknown settings.
 const MAX_RUNS_TIMES_RESOURCES: u64 = 4_000_000;
+/// The sweeps that an estate gets for its availability groups, however many. The query leaves fewer variants open.
+const MIN_SWEEPS_WITH_REPLICAS: u64 = 24;
 /// The maximum number of nodes for which other values of unknown settings are tried one node at a time.
 const MAX_NODES_VARIED: usize = 4;
 
@@ -65,8 +68,9 @@ impl SweepUncertainty {
             scenario_with_faults: fault_list,
             settings,
             cancel_flag: stop,
-            remaining_sweep_budget: MAX_RUNS_TIMES_RESOURCES
-                / (found.courses * estate.resources.len() as u64).max(1),
+            remaining_sweep_budget: (MAX_RUNS_TIMES_RESOURCES
+                / (found.courses * estate.resources.len() as u64).max(1))
+            .max(if estate.replicas.is_empty() { 0 } else { MIN_SWEEPS_WITH_REPLICAS }),
             outages_by_role: count_permanent_outages(estate, found),
             result_changing_settings: estate.unknown.iter().filter(is_list).copied().collect(),
             uncertain_promises: (kept_promises.iter().copied())
@@ -74,8 +78,10 @@ impl SweepUncertainty {
                 .collect(),
             kept_promises,
         };
-        comparison.vary_each_setting();
-        comparison.vary_setting_combinations();
+        let singles = list_setting_variants(estate, comparison.varied_nodes(), NodeSet::EMPTY);
+        let singles = without_idle_values(fault_list, singles, &[]);
+        comparison.vary_each_setting(&singles);
+        comparison.vary_setting_combinations(&singles);
         let SweepComparison { result_changing_settings: decisive_settings, uncertain_promises, .. } =
             comparison;
         let listed =
@@ -134,24 +140,23 @@ impl SweepComparison<'_> {
         self.uncertain_promises.len() == self.kept_promises.len()
     }
 
-    fn vary_each_setting(&mut self) {
-        for variant in
-            list_setting_variants(&self.scenario_with_faults.estate, self.varied_nodes(), NodeSet::EMPTY)
-        {
+    fn vary_each_setting(&mut self, variants: &[UnknownSettingVariant]) {
+        for variant in variants {
             let is_redundant = self.is_every_promise_uncertain()
                 && variant.varied_settings().any(|fact| self.result_changing_settings.contains(&fact));
             if !is_redundant {
-                let difference = self.sweep_with_other_values(&variant);
-                self.record_difference(&variant, difference);
+                let difference = self.sweep_with_other_values(variant);
+                self.record_difference(variant, difference);
             }
         }
     }
 
     /// Tries other values for several unknown settings at once, for as long as the overall result or some
     /// promise still looks certain.
-    fn vary_setting_combinations(&mut self) {
+    fn vary_setting_combinations(&mut self, tried: &[UnknownSettingVariant]) {
         let estate = &self.scenario_with_faults.estate;
         let combinations = list_setting_combinations(estate, self.varied_nodes(), NodeSet::EMPTY, true);
+        let combinations = without_idle_values(self.scenario_with_faults, combinations, tried);
         for (number, combination) in combinations.into_iter().enumerate() {
             if !self.result_changing_settings.is_empty() && self.is_every_promise_uncertain() {
                 return;

@@ -5,6 +5,7 @@ mod dr_test;
 mod fix;
 mod gate;
 mod key_laws;
+mod many_groups;
 mod plan;
 mod plan_cloud;
 mod plan_group_laws;

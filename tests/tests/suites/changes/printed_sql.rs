@@ -104,8 +104,9 @@ fn of_plans() -> Vec<String> {
         between(&[], &["sql-server = '2022'"]),
     ];
     let changes = groups::ordinary().into_iter().map(|(_, change, _)| change).chain(rare);
+    let blocks = of_plan(Change::between(&super::many_groups::estate(3, &[]), ""), "--change patch");
     let patch = of_plan(with_hostile_names(&between(&[], &[])), "--change patch");
-    changes.flat_map(|change| of_plan(with_hostile_names(&change), "")).chain(patch).collect()
+    changes.flat_map(|change| of_plan(with_hostile_names(&change), "")).chain(patch).chain(blocks).collect()
 }
 
 /// The recoveries and the advice after failures and refusals.

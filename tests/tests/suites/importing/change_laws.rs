@@ -240,9 +240,11 @@ fn assert_gates_agree(seeds: Range<u64>) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn the_gate_stops_what_would_block_a_new_plan_and_lets_normal_lag_pass() {
-    assert_gates_agree(0..3);
+    assert!(assert_gate_agrees(0), "the first fault blocks no plan");
+    if cfg!(feature = "thorough") {
+        assert_gates_agree(1..3);
+    }
 }
 
 #[test]

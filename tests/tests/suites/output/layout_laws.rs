@@ -38,7 +38,11 @@ impl Case {
     /// Returns the printed lines up to the closing one.
     fn printed_lines(&self) -> Option<Vec<&str>> {
         let mut lines: Vec<&str> = self.text.as_ref()?.lines().collect();
-        let next = lines.iter().position(|line| line.starts_with("Next ")).unwrap_or(lines.len());
+        let closing: String = self.answer["parts"]["closing"].as_str()?.chars().take(14).collect();
+        let next = lines
+            .iter()
+            .position(|line| line.starts_with("Next ") || line.starts_with(&closing))
+            .unwrap_or(lines.len());
         let length = lines[next..].iter().take_while(|line| !line.is_empty()).count();
         lines.truncate(next + length);
         Some(lines)
@@ -62,7 +66,13 @@ impl Case {
         let is_bad = parts["tone"] == "bad" || parts["tone"] == "unknown";
         let count =
             self.text.as_ref().map(|text| text.lines().filter(|line| line.starts_with("Next  ")).count());
-        count.is_none_or(|count| count == 1) && !(is_bad && parts["next"]["text"] == "nothing to do")
+        // A step that has a line of its own is not pointed to.
+        let text = parts["next"]["text"].as_str().unwrap_or_default();
+        let has_own_line = ["first fix above", "recovery above", "first task above"]
+            .iter()
+            .any(|words| text.contains(words));
+        count.is_none_or(|count| count == usize::from(!has_own_line))
+            && !(is_bad && parts["next"]["text"] == "nothing to do")
     }
 
     /// A command in running text could be wrapped, and a page could not offer it.

@@ -9,3 +9,4 @@ mod outputs;
 mod plain_english;
 mod sarif;
 mod texts;
+mod true_lines;

@@ -272,7 +272,9 @@ fn a_patch_night_has_one_verdict() {
         } else {
             let reason = string(&plan["gate"]["reasons"][0]["text"]);
             // Only the plan has steps with titles, and says where a refused step leaves the role.
-            let reason = reason.split_once("\" cannot be done. ").map_or(reason, |(_, harm)| harm.split("; ").next().unwrap());
+            let reason = reason
+                .split_once("\" cannot be done. ")
+                .map_or(reason, |(_, harm)| harm.split("; ").next().unwrap());
             let said = shown(&asked["answer"]);
             assert!(plain_words(&said).contains(&plain_words(reason)), "{context}: {reason}\n{said}");
         }

@@ -30,8 +30,8 @@ pub(super) fn complete(stated: &Inventory, notes: &mut Notes) -> Inventory {
     votes::settle_dynamic_quorum(&mut inventory, notes);
     let nodes = stated.objects_of_kind(ObjectKind::Node);
     if nodes.iter().any(|node| node.has_same_source("State", MEMBER_STATE_PROPERTY)) {
-        notes.push_assumption(
-            "no node is paused, and the cluster's policies are the defaults; SQL Server shows neither"
+        // Each answer about such an estate says so in its closing line.
+        notes.push_remark( "assumed: no node is paused, and the cluster's policies are the defaults; SQL Server shows neither"
                 .to_owned(),
         );
     }

@@ -263,13 +263,16 @@ impl FileStart<'_> {
     }
 
     pub(super) fn has_cluster_listing(&self) -> bool {
-        has_objects(&self.read_as_console_text())
+        // A result of the query shows in its first rows, and each file is asked several times.
+        const FIRST_ROWS: usize = 5;
+        let head: String = self.text.split_inclusive('\n').take(FIRST_ROWS).collect();
+        head.contains("replica_server_name") && has_objects(&FileStart::new(&head).read_as_console_text())
+            || has_objects(&self.read_as_console_text())
     }
 
     /// Whether an error message, or a result without rows, is all that a query has left.
     fn is_failed_query(&self) -> bool {
-        let export = self.read_as_console_text();
-        export.has_failed_query && !has_objects(&export)
+        !self.has_cluster_listing() && self.read_as_console_text().has_failed_query
     }
 }
 

@@ -45,16 +45,17 @@ pub(super) fn split(action: &RequestedAction, survey: &Survey) -> Vec<RequestedA
 fn lasting_fault(name: &str, survey: &Survey) -> Option<&'static str> {
     let witness = survey.quorum_resource();
     let share = witness.and_then(|one| survey.document.resource[one].value.share_path.text());
+    let is_database = survey.databases().any(|(_, database)| same_name(database, name));
     Some(match survey.resource(name) {
         found @ Some(_) if found == witness => WITNESS_LOSS,
         Some(disk) if survey.resources[disk].kind == ResourceType::PhysicalDisk => "disk-path-loss",
         Some(_) => "fail",
         None if survey.node(name).is_some() => "node-power-off",
-        None if survey.group(name).is_some() => "fail",
+        None if survey.group(name).is_some() && !is_database => "fail",
         None if survey.is_site_name(name) => "site-loss",
         None if survey.network(name).is_some() => "network-cut",
         None if same_word(name, "witness") || share.is_some_and(|path| same_name(path, name)) => WITNESS_LOSS,
-        None if survey.databases().any(|(_, database)| same_name(database, name)) => DATABASE_LOSS,
+        None if is_database => DATABASE_LOSS,
         None => return None,
     })
 }

@@ -24,6 +24,9 @@ impl Parser<'_> {
             }
             return Ok(Some(Control::Execute(text)));
         }
+        if let Some(error) = self.thrown_error()? {
+            return Ok(Some(Control::Declare(Control::THROW.to_owned(), error)));
+        }
         match self.rest {
             [first, variable, ..] if first.is("DECLARE") && variable.kind == Kind::Variable => {
                 self.skip(2);
@@ -47,6 +50,22 @@ impl Parser<'_> {
             }
             _ => Ok(None),
         }
+    }
+
+    /// Reads `[IF condition] THROW [number, text, state]`, and nothing of any other IF.
+    fn thrown_error(&mut self) -> Parsed<Option<Box<Query>>> {
+        let start = self.rest;
+        let filter = self.eat("IF").then(|| self.condition()).transpose();
+        let (Ok(filter), true) = (filter, self.eat("THROW")) else {
+            self.rest = start;
+            return Ok(None);
+        };
+        let values = if self.is_at_end() { Vec::new() } else { self.list(Self::value)? };
+        let outputs = values.into_iter().map(|value| Output { name: String::new(), value }).collect();
+        Ok(Some(Box::new(Query {
+            selects: vec![Select { outputs, filter, ..Select::default() }],
+            order: Vec::new(),
+        })))
     }
 
     /// Reads `(SELECT value FROM ... FOR XML PATH(''))`, and nothing if another value follows.

@@ -262,7 +262,7 @@ pub(super) fn describe_overridable_blocker(
             "no-recovery",
             &Vec::from_iter(offline),
             format!(
-                "If {} in step {step}, neither continuing nor rolling back brings {} online.",
+                "If {} in step {step}, {} would stay offline until that is repaired. Make sure first that another node can take over.",
                 describe_failure_event(event),
                 join_with_and(offline)
             ),

@@ -30,23 +30,26 @@ impl SafetyGate {
 /// Returns true if a step restarts a secondary without which too few confirm a commit (`ag:AG-09`).
 fn blocks_commits(step: &PlanStep, group: &str) -> bool {
     let (before, change) = (step.cluster_before(), step.last_change());
+    let required = change.setting.serviced_node().and_then(|_| before.availability_group(group));
+    let Some(required @ 1..) = required.map(|view| view.group.required_synchronized_secondaries) else {
+        return false;
+    };
     let mut others = health::needed_before(before, &change.setting, &change.to);
     others.retain(|one| one.group == group);
     let confirming = others.iter().filter(|one| one.state == HealthyState::Synchronized).count();
-    change.setting.serviced_node().is_some()
-        && others.iter().any(|one| one.state == HealthyState::Primary)
-        && (before.availability_group(group))
-            .is_some_and(|view| confirming < usize::from(view.group.required_synchronized_secondaries))
+    others.iter().any(|one| one.state == HealthyState::Primary) && confirming < usize::from(required)
 }
 
 /// Explains a failover to an asynchronous or remote replica, if a better one is passed over.
 fn detour(group: AvailabilityGroupView<'_>, steps: &[PlanStep]) -> Option<PlanWarning> {
     let (estate, name) = (group.estate, availability_group_name(group));
-    let (step, target) = (1..).zip(steps).find_map(|(id, step)| {
+    let mut moves =
+        (1..).zip(steps).filter(|(_, step)| matches!(step.last_change().setting, Setting::Owner(_)));
+    let (step, target) = moves.find_map(|(id, step)| {
         let after = step.cluster_after().availability_group(name)?;
         let target = &after.estate.replicas[after.primary()].server_name;
         let target = group.secondaries().find(|one| estate.replicas[*one].server_name == *target)?;
-        matches!(step.last_change().setting, Setting::Owner(_)).then_some((id, target))
+        Some((id, target))
     })?;
     let place = |id| {
         let node = &estate.cluster.nodes[group.replica_node(id)];

@@ -15,7 +15,8 @@ pub(super) use self::queue::Blocked;
 use self::queue::Queue;
 use super::databases::DatabaseUpgrade;
 use super::differences::Differences;
-use super::step::{Lifecycle, PlanStep, SettingChange, is_supply};
+use super::series;
+use super::step::{Lifecycle, PlanStep, SettingChange, is_set_only_by_its_step};
 use super::tasks::Task;
 use super::workloads::WorkloadIndex;
 
@@ -100,6 +101,12 @@ fn simulate_tasks(
         match next {
             Ok((_, changes)) if changes.is_empty() => {}
             Ok((task, changes)) => {
+                // The task has brought the model up to date, which the checks of the step before it must see too.
+                if let Some(last) =
+                    steps.last_mut().and_then(|step| step.changes.last_mut()).filter(|_| start.defers_modes())
+                {
+                    last.cluster_after = changes[0].cluster_before.clone();
+                }
                 steps.push(PlanStep {
                     title: task.title.clone(),
                     changes,
@@ -138,6 +145,9 @@ fn simulate_task(
     for (at, (setting, to, lifecycle)) in task.writes.iter().enumerate() {
         if cluster.read(setting).is_equivalent_to(to) && is_certain(setting, *lifecycle) {
             continue;
+        }
+        if series::work_of(setting).is_none() {
+            cluster.apply_deferred_modes()?;
         }
         if let (true, Setting::ReplicaTaskDone(login)) = (task.precedes_like_login, setting) {
             cluster.defer_login(login);
@@ -192,7 +202,7 @@ fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
         change.setting =
             settings.entry(change.setting.identity()).or_insert_with(|| change.setting.clone()).clone();
     }
-    let affected: Vec<_> = settings.iter().filter(|(_, setting)| !is_supply(setting)).collect();
+    let affected: Vec<_> = settings.iter().filter(|(_, setting)| !is_set_only_by_its_step(setting)).collect();
     for step in steps {
         let created_or_removed: Vec<String> = step
             .changes

@@ -107,6 +107,17 @@ impl<'a> Checker<'a> {
         }
     }
 
+    /// Returns the checks of a step within a series, with the findings of the state that was validated last.
+    pub(super) fn repeat(&mut self, step: &'a PlanStep) -> Checks {
+        let Some(last) = &self.last else { return self.check_step(step) };
+        let cluster = step.cluster_after();
+        Checks {
+            client_refusals: client_refusals(cluster),
+            quorum_votes: quorum_votes(cluster),
+            ..last.results.clone()
+        }
+    }
+
     /// Checks the state after a step, with the promises that the step can affect.
     pub(super) fn check_step(&mut self, step: &'a PlanStep) -> Checks {
         let change = step.last_change();
@@ -150,6 +161,13 @@ pub(super) fn keep_new_problems(
 }
 
 impl Checks {
+    pub(super) fn errors(&self) -> impl Iterator<Item = &String> {
+        self.findings
+            .iter()
+            .filter(|finding| finding.severity == Severity::Error)
+            .map(|finding| &finding.message)
+    }
+
     fn test_promises(&mut self, estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) {
         let mut estate = Cow::Borrowed(estate);
         if let Depth::SingleFaults(Some(role)) = depth {

@@ -15,7 +15,7 @@ use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 use crate::plan::planner::workloads::WorkloadIndex;
 
 /// The longest redo that a planned failover may add to its outage, unless the estate states a longer one.
-const MAX_REDO_TIME: Millis = Millis::seconds(60);
+pub(crate) const MAX_REDO_TIME: Millis = Millis::seconds(60);
 
 /// A precondition or postcondition of a plan step, which the change script checks on the real cluster.
 pub(crate) enum StepCondition {
@@ -217,7 +217,6 @@ impl EarlierStepEffects {
 /// Adds the waits for replicas, and what a statement or an eviction relies on.
 fn add_replica_conditions(step: &PlanStep, conditions: &mut StepConditions) {
     let (before, after) = (step.cluster_before(), step.cluster_after());
-    let healthy = health::healthy_replicas(before);
     let changes = || step.changes.iter().filter(|change| change.lifecycle == Lifecycle::Kept);
     let add = |list: &mut Vec<StepCondition>, find: &dyn Fn(&SettingChange) -> Vec<HealthyReplica>| {
         let mut replicas = Vec::new();
@@ -231,7 +230,12 @@ fn add_replica_conditions(step: &PlanStep, conditions: &mut StepConditions) {
         health::needed_before(after, &change.setting, &change.from)
     });
     add(&mut conditions.postconditions, &|change| {
-        health::disturbed_by(&change.setting, &change.to, &healthy, after)
+        health::disturbed_by(
+            &change.setting,
+            &change.to,
+            &health::healthy_replicas_around(before, &change.setting),
+            after,
+        )
     });
     for change in changes() {
         conditions.preconditions.extend(redo_condition(before, &change.setting, &change.to));

@@ -1,5 +1,6 @@
 //! Simulates failures during each step, and checks that the step can be undone.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::wrong_configurations;
@@ -8,8 +9,9 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Software, Value};
 
+use super::like_steps;
 use crate::plan::planner::step::{
-    PlanStep, SettingChange, is_supply, owning_object, run_until_stable, time_between,
+    PlanStep, SettingChange, is_set_only_by_its_step, owning_object, run_until_stable, time_between,
 };
 use crate::plan::planner::workloads::WorkloadIndex;
 
@@ -44,6 +46,7 @@ pub(crate) enum Recovery {
 }
 
 /// The effect of one failure during a step, and the way to recover from it.
+#[derive(Clone, PartialEq)]
 pub(crate) struct FailureResult {
     pub(crate) failure: FailureEvent,
     /// The resources and services that the failure interrupts and that recover by themselves, with their
@@ -59,6 +62,7 @@ pub(crate) struct FailureResult {
 }
 
 /// The simulated failures and the simulated undo of one step.
+#[derive(Clone, PartialEq)]
 pub(crate) struct StepFailures {
     pub(crate) results: Vec<FailureResult>,
     /// The outage times that undoing the step causes, or the reason why it cannot be undone.
@@ -73,6 +77,8 @@ struct FailureSimulator<'a> {
     workloads: &'a WorkloadIndex,
     /// The resources and services that the plan intentionally leaves offline.
     intentionally_offline: BTreeSet<String>,
+    /// For each node that was asked for, the workloads that its loss leaves offline before the plan.
+    lost_at_start: RefCell<BTreeMap<String, BTreeSet<String>>>,
 }
 
 pub(super) fn simulate_step_failures(
@@ -81,22 +87,20 @@ pub(super) fn simulate_step_failures(
     workloads: &WorkloadIndex,
 ) -> Vec<StepFailures> {
     let Some(end) = steps.last().map(PlanStep::cluster_after) else { return Vec::new() };
-    let settings: Vec<Setting> = settings.iter().filter(|setting| !is_supply(setting)).cloned().collect();
+    let settings: Vec<Setting> =
+        settings.iter().filter(|setting| !is_set_only_by_its_step(setting)).cloned().collect();
     let simulator = FailureSimulator {
         steps,
         changed_settings: &settings,
         workloads,
         intentionally_offline: workloads.offline(end),
+        lost_at_start: RefCell::default(),
     };
-    let mut per_step: Vec<StepFailures> = steps
-        .iter()
-        .enumerate()
-        .map(|(at, step)| StepFailures {
-            results: simulator.simulate_failures(at),
-            undo_outage_times: simulator.simulate_undo(step, &mut step.cluster_after().clone()),
-            is_undo_useless: false,
-        })
-        .collect();
+    let mut per_step = like_steps::simulate_or_derive(steps, &|at| StepFailures {
+        results: simulator.simulate_failures(at),
+        undo_outage_times: simulator.simulate_undo(&steps[at], &mut steps[at].cluster_after().clone()),
+        is_undo_useless: false,
+    });
     // Also undo the plan in reverse from its point of no return, because one undo can leave a state that breaks the next.
     let last = steps.iter().position(|step| step.point_of_no_return.is_some());
     let mut cluster = last.map_or(end, |at| steps[at].cluster_before()).clone();
@@ -294,7 +298,9 @@ impl FailureSimulator<'_> {
         let still_offline = &still_offline - &self.intentionally_offline;
         let offline_anyway = match &event {
             FailureEvent::NodeLost(node) if !still_offline.is_empty() => {
-                &still_offline & &offline_after_loss(self.steps[0].cluster_before(), node, self.workloads)
+                let simulate = || offline_after_loss(self.steps[0].cluster_before(), node, self.workloads);
+                &still_offline
+                    & &*self.lost_at_start.borrow_mut().entry(node.clone()).or_insert_with(simulate)
             }
             _ => BTreeSet::new(),
         };
@@ -349,6 +355,7 @@ impl FailureSimulator<'_> {
         };
         let roles: BTreeSet<String> = offline
             .iter()
+            .filter(|_| !changes.is_empty())
             .flat_map(|name| {
                 self.steps
                     .iter()

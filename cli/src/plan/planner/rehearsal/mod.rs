@@ -4,10 +4,12 @@ pub(crate) mod checks;
 pub(crate) mod conditions;
 pub(crate) mod end_state;
 pub(crate) mod failures;
+mod like_steps;
 pub(super) mod moves;
 pub(crate) mod side_effects;
 pub(crate) mod versions;
 
+use std::ops::Range;
 use std::thread;
 
 use callboard_validator::change::{LiveCluster, Refusal};
@@ -21,6 +23,7 @@ use self::moves::RoleMoveAssessment;
 use self::side_effects::StepSideEffect;
 use super::differences::Differences;
 use super::order::Order;
+use super::series;
 use super::step::PlanStep;
 
 /// The size of a plan, as steps × resources, from which its states are checked on two threads. Each thread reads
@@ -66,14 +69,15 @@ impl Rehearsal {
         let (renames, others) = steps.split_at(differences.renames.len());
         let periods: Vec<_> = moves::periods(steps).skip(renames.len()).collect();
         let (early, late) = periods.split_at(periods.len() / 2);
+        let inner = if start.defers_modes() { inner_steps(steps) } else { Vec::new() };
         // Each half has consecutive states, because one is cheap to validate after the one before.
         let first_half = |checker: &mut Checker<'a>| {
             let for_steps = if others.is_empty() { Skipped } else { SingleFaults(None) };
-            (checker.check(start, for_steps), check_and_assess(early, checker))
+            (checker.check(start, for_steps), check_and_assess(early, &inner, checker))
         };
         let second_half = |checker: &mut Checker<'a>| {
             let (last, depth) = if is_complete { (&end, FaultSequences) } else { (desired, Skipped) };
-            (check_and_assess(late, checker), checker.check(last, depth))
+            (check_and_assess(late, &inner, checker), checker.check(last, depth))
         };
         let simulate_failures =
             || failures::simulate_step_failures(steps, &order.changed_settings, workloads);
@@ -97,15 +101,21 @@ impl Rehearsal {
             false => Default::default(),
         };
         let (checked, moves): (Vec<_>, Vec<_>) = early.into_iter().chain(late).unzip();
+        let mut checked: Vec<Checks> = checked.into_iter().flatten().collect();
+        // If a series brings or ends an error, only its steps can tell which of them does.
+        for range in inner {
+            if !checked[range.start - 1].errors().eq(checked[range.end].errors()) {
+                let mut checker = Checker::default();
+                range.for_each(|at| checked[at] = checker.check_step(&steps[at]));
+            }
+        }
         // A rename is not checked, because every existing finding would look new under the new name.
         let unchecked = renames.iter().map(|step| Checks {
             quorum_votes: checks::quorum_votes(step.cluster_after()),
             ..Checks::default()
         });
         let mut rehearsal = Rehearsal {
-            checks: unchecked
-                .chain(checks::keep_new_problems(checked.into_iter().flatten(), &before))
-                .collect(),
+            checks: unchecked.chain(checks::keep_new_problems(checked.into_iter(), &before)).collect(),
             failures,
             conditions: conditions::conditions_per_step(steps, workloads),
             moves: moves.into_iter().flatten().collect(),
@@ -141,15 +151,29 @@ impl Rehearsal {
     }
 }
 
+/// Returns the positions of the steps of each series, without those of its first group and its last step.
+fn inner_steps(steps: &[PlanStep]) -> Vec<Range<usize>> {
+    let all = series::find(steps).into_iter().filter(|turns| turns.len() > 1);
+    all.map(|turns| turns[0].steps.end..turns[turns.len() - 1].steps.end - 1).collect()
+}
+
 /// Checks the steps of each period, and assesses its moves. Both are done in one pass, because a period
 /// starts from the state that has just been validated.
 fn check_and_assess<'a>(
     periods: &[(usize, &'a [PlanStep])],
+    inner: &[Range<usize>],
     checker: &mut Checker<'a>,
 ) -> Vec<(Vec<Checks>, Option<RoleMoveAssessment>)> {
     let of_periods = periods.iter().map(|&(first, steps)| {
         let assessment = moves::assess(first, steps, checker);
-        (steps.iter().map(|step| checker.check_step(step)).collect(), assessment)
+        let checks = (first - 1..).zip(steps).map(|(at, step)| {
+            if inner.iter().any(|range| range.contains(&at)) {
+                checker.repeat(step)
+            } else {
+                checker.check_step(step)
+            }
+        });
+        (checks.collect(), assessment)
     });
     of_periods.collect()
 }

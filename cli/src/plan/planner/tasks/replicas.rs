@@ -22,6 +22,7 @@ use crate::plan::planner::differences::replicas::{
     matching_replica, replica_key_changes,
 };
 use crate::plan::planner::protection::Protection;
+use crate::text::like_groups::describe_mode;
 use crate::text::phrases::to_sentence;
 use crate::text::side_effects::Cure;
 
@@ -42,13 +43,7 @@ pub(super) fn replica_task(
         (group.estate.replicas[replica].server_name.clone(), availability_group_name(group).to_owned());
     let title = match &operation {
         ReplicaOperation::SetMode { to, .. } => {
-            let mode = match *to {
-                TO_SYNCHRONOUS_COMMIT => "synchronous commit",
-                TO_ASYNCHRONOUS_COMMIT => "asynchronous commit",
-                TO_AUTOMATIC_FAILOVER => "automatic failover",
-                TO_MANUAL_FAILOVER => "manual failover",
-            };
-            format!("Set replica {replica} of {group} to {mode}")
+            format!("Set replica {replica} of {group} to {}", describe_mode(*to))
         }
         ReplicaOperation::Synchronize(_) => {
             format!("Wait until the replica {replica} of {group} is synchronized")

@@ -6,6 +6,7 @@
 //! node, and for several nodes together. [`combinations`] varies several keys at once.
 
 pub(in crate::verdict) mod combinations;
+pub(in crate::verdict) mod idle;
 
 use std::collections::BTreeSet;
 

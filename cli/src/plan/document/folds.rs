@@ -1,0 +1,171 @@
+//! Decides which steps people are shown as one. The plan file keeps each step, and so does the script.
+
+use std::collections::BTreeSet;
+
+use super::join_with_and;
+use crate::json::plan::{Fold, PlanV1, SimulatedPlanStepV1, SqlActionV1};
+use crate::plan::planner::Plan;
+use crate::plan::planner::rehearsal::conditions::MAX_REDO_TIME;
+use crate::plan::planner::series::{self, Turn, Work};
+use crate::text::like_groups::{self, MIN_FOLDED_GROUPS, describe_mode};
+use crate::text::tsql_blocks;
+
+pub(super) fn find(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Fold> {
+    // A group stands out if anything about its steps differs but the server that they run on.
+    let looks = |turn: &Turn| {
+        Vec::from_iter(steps[turn.steps.clone()].iter().map(|step| {
+            let outage = step.interruption.rsplit_once('(').map(|(_, time)| time);
+            (outage, step.interrupts.len(), &step.undo, &step.checks, step.requires.len(), step.results.len())
+        }))
+    };
+    let mut folds = Vec::new();
+    for series in series::find(plan.steps.iter().map(|one| &one.step)) {
+        for turns in series.chunk_by(|one, next| looks(one) == looks(next)) {
+            let range = turns[0].steps.start..turns[turns.len() - 1].steps.end;
+            if turns.len() >= MIN_FOLDED_GROUPS && steps[range.clone()].iter().all(is_one_statement) {
+                folds.push(Fold {
+                    title: title(&turns[0].work, turns.len(), steps[range.start].is_on_way_back),
+                    groups: turns.iter().map(|turn| turn.group.clone()).collect(),
+                    is_failover: matches!(turns[0].work[0], Work::FailOver { .. }),
+                    steps: range,
+                });
+            }
+        }
+    }
+    folds
+}
+
+fn is_one_statement(step: &SimulatedPlanStepV1) -> bool {
+    step.simulated
+        && matches!(&step.changes[0].sql[..], [only] if only.statement.is_some() && only.awaits.is_none())
+}
+
+fn title(work: &[Work], count: usize, is_on_way_back: bool) -> String {
+    let mut modes = Vec::new();
+    for one in work {
+        match one {
+            Work::FailOver { node } if is_on_way_back => {
+                return format!("Fail back {count} groups to {node}");
+            }
+            Work::FailOver { node } => return format!("Fail over {count} groups to {node}"),
+            Work::SetMode { replica, to } => modes.push((replica, *to)),
+        }
+    }
+    let changes = modes.chunk_by(|one, next| one.1 == next.1).map(|alike| {
+        format!(
+            "{} to {}",
+            join_with_and(alike.iter().map(|(replica, _)| replica)),
+            describe_mode(alike[0].1)
+        )
+    });
+    format!("Set {} in {count} groups", Vec::from_iter(changes).join(", "))
+}
+
+/// One step, or several that are shown as one.
+#[derive(Clone, Copy)]
+pub(crate) struct ShownStep<'a> {
+    pub(crate) steps: &'a [SimulatedPlanStepV1],
+    pub(crate) fold: Option<&'a Fold>,
+    /// The groups that "each group" means in its sentences.
+    groups: &'a [String],
+}
+
+impl PlanV1 {
+    pub(crate) fn shown_steps(&self) -> Vec<ShownStep<'_>> {
+        let (mut shown, mut at) = (Vec::new(), 0);
+        while at < self.steps.len() {
+            let fold = self.folds.iter().find(|fold| fold.steps.start == at);
+            let (end, groups) = fold.map_or((at + 1, &self.groups), |fold| (fold.steps.end, &fold.groups));
+            shown.push(ShownStep { steps: &self.steps[at..end], fold, groups });
+            at = end;
+        }
+        shown
+    }
+
+    /// Says once what several sentences say of one group each.
+    pub(crate) fn fold(&self, sentences: impl IntoIterator<Item = String>) -> Vec<String> {
+        like_groups::fold(sentences, &self.groups)
+    }
+}
+
+impl<'a> ShownStep<'a> {
+    pub(crate) fn first(self) -> &'a SimulatedPlanStepV1 {
+        &self.steps[0]
+    }
+
+    pub(crate) fn last(self) -> &'a SimulatedPlanStepV1 {
+        &self.steps[self.steps.len() - 1]
+    }
+
+    pub(crate) fn number(self) -> String {
+        match self.fold {
+            Some(_) => format!("{}-{}", self.first().id, self.last().id),
+            None => self.first().id.to_string(),
+        }
+    }
+
+    pub(crate) fn title(self) -> &'a str {
+        self.fold.map_or(&self.first().title, |fold| &fold.title)
+    }
+
+    pub(crate) fn execution(self) -> String {
+        if self.fold.is_none() {
+            return self.first().describe_execution();
+        }
+        let servers: BTreeSet<&str> = self.steps.iter().map(|step| &*step.changes[0].sql[0].server).collect();
+        format!("manual on {}", Vec::from_iter(servers).join(", "))
+    }
+
+    pub(crate) fn interruption(self) -> String {
+        let text = &self.first().interruption;
+        self.fold.and(text.rsplit_once('(')).map_or_else(|| text.clone(), |(_, time)| format!("each ({time}"))
+    }
+
+    /// Collects sentences of its steps, and says once what they say of each group.
+    pub(crate) fn sentences(self, of: impl Fn(&SimulatedPlanStepV1) -> Vec<String>) -> Vec<String> {
+        like_groups::fold(self.steps.iter().flat_map(of), self.groups)
+    }
+
+    /// A failure in the steps between the first and the last does some of each.
+    pub(crate) fn failures(self) -> Vec<String> {
+        if self.fold.is_none() {
+            return self.first().failures.clone();
+        }
+        let of = |step: &'a SimulatedPlanStepV1| {
+            step.failures.iter().map(move |text| format!("Step {}: {text}", step.id))
+        };
+        of(self.first()).chain(of(self.last())).collect()
+    }
+
+    /// Returns one block of T-SQL for each server of a fold.
+    pub(crate) fn blocks(self, is_undo: bool) -> Vec<SqlActionV1> {
+        let Some(fold) = self.fold else { return Vec::new() };
+        let mut work = Vec::new();
+        for (group, steps) in fold.groups.iter().zip(self.steps.chunks(self.steps.len() / fold.groups.len()))
+        {
+            let changes = steps.iter().flat_map(|step| &step.changes);
+            let actions = changes.flat_map(|change| if is_undo { &change.undo_sql } else { &change.sql });
+            work.extend(
+                actions.filter_map(|one| Some((&*one.server, group.as_str(), one.statement.as_deref()?))),
+            );
+        }
+        if is_undo {
+            work.reverse();
+        }
+        work.sort_by_key(|(server, ..)| *server);
+        let block = |work: &[(&str, &str, &str)]| {
+            let server = work[0].0;
+            let groups: BTreeSet<&str> = work.iter().map(|(_, group, _)| *group).collect();
+            let check = if fold.is_failover {
+                tsql_blocks::require_failover_target(server, &groups, MAX_REDO_TIME)
+            } else {
+                tsql_blocks::require_primary(server, &groups)
+            };
+            SqlActionV1::run(
+                server,
+                tsql_blocks::run_until_error(&check, work.iter().map(|(.., statement)| *statement)),
+            )
+        };
+        work.chunk_by(|one, next| one.0 == next.0).map(block).collect()
+    }
+}

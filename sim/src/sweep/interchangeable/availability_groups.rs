@@ -1,0 +1,73 @@
+//! Finds the availability groups that the engine treats alike. They share their instances, so a sweep cannot
+//! swap them, but what happens to one in some situation would happen to each.
+
+use super::groups::{anonymized_group, anonymized_resource};
+use crate::model::availability_group::{AvailabilityGroup, Replica, ReplicaInstance};
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, Id, IdVec};
+use crate::world::World;
+use crate::world::replicas::AvailabilityGroupWorld;
+
+/// Returns, for each role, the first one whose availability group has the same settings and states.
+pub fn like_availability_groups(estate: &Estate, world: &World) -> IdVec<GroupId, GroupId> {
+    let mut classes = Vec::new();
+    let first_like = |role| {
+        let Some(own) = describe(estate, world, role).filter(|_| super::are_shortcuts_allowed()) else {
+            return role;
+        };
+        if let Some((_, first)) = classes.iter().find(|(known, _)| *known == own) {
+            return *first;
+        }
+        classes.push((own, role));
+        role
+    };
+    estate.groups.ids().map(first_like).collect()
+}
+
+/// Returns all about a role but its names and what the engine never reads; `None` if it is tied to other roles.
+fn describe(estate: &Estate, world: &World, role: GroupId) -> Option<impl PartialEq + use<>> {
+    let info = &estate.groups[role];
+    let group = estate.availability_group_in_role(role)?;
+    let is_tied = info.set.is_some()
+        || info.failback.is_some()
+        || !info.anti_affinity_class_names.is_empty()
+        || estate.affinity_rules.iter().any(|rule| rule.groups.contains(&role))
+        || group
+            .replicas
+            .iter()
+            .any(|id| matches!(estate.replicas[*id].instance, ReplicaInstance::Clustered(_)));
+    if is_tied {
+        return None;
+    }
+    let resources = Vec::from_iter(info.resources.iter().map(|id| {
+        let state = &world.resources[*id];
+        (anonymized_resource(&estate.resources[*id], info), state.state, state.wanted, state.broken)
+    }));
+    let state = *world.availability_group(group.resource);
+    let replicas = Vec::from_iter(group.replicas.iter().map(|id| {
+        let replica = Replica {
+            availability_group: Id::from_index(0),
+            estimated_data_loss: None,
+            redo_time: None,
+            log_backups: None,
+            routing_list: Vec::new(),
+            readers: Vec::new(),
+            ..estate.replicas[*id].clone()
+        };
+        (replica, *world.replica(*id), *id == state.primary)
+    }));
+    let settings = AvailabilityGroup {
+        resource: Id::from_index(0),
+        replicas: Vec::new(),
+        initial_primary: Id::from_index(0),
+        databases: group.databases.as_ref().filter(|names| names.is_empty()).cloned(),
+        server_objects: Default::default(),
+        direct_clients: Default::default(),
+        ..group.clone()
+    };
+    let state = AvailabilityGroupWorld { primary: Id::from_index(0), ..state };
+    // The stated owner is out of date once a role has moved.
+    let mut info = anonymized_group(info);
+    info.owner_node = world.groups[role].owner;
+    Some((info, resources, replicas, settings, state))
+}

@@ -1,0 +1,157 @@
+//! Many availability groups: the shortcuts change no answer, and like steps are shown as one.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::fmt::Write;
+use std::process::Command;
+
+use callboard_sim::verdict::trial::are_nodes_identical;
+use callboard_tests::changes::Change;
+use callboard_tests::{drawn, program};
+use callboard_validator::check;
+use callboard_validator::files::MemoryFiles;
+
+use super::serve::holds;
+
+/// What makes a group odd: text of its tables, and what replaces it.
+const ODDITIES: [(&str, &str); 8] = [
+    ("owner-node = 'N1'", "owner-node = 'N2'"),
+    ("'AUTOMATIC' # N2", "'MANUAL'"),
+    ("# group", "required-synchronized-secondaries-to-commit = 1"),
+    ("# group", "online-time = '40s'"),
+    ("# N2", "\ncatch-up-time = 300"),
+    ("# N3", "\nsynchronization-state = 'NOT SYNCHRONIZING'"),
+    ("# N2", "\ngranted-to-system = []"),
+    ("owner-node = 'N1'", "owner-node = 'N1'\npriority = 'High'"),
+];
+const PATCH: &str = "--change patch --since 2026-01-01T00:00:00Z";
+
+/// Three replicas of each group, with the gaps that the query leaves. `odd` has numbers of groups and oddities.
+pub(super) fn estate(count: usize, odd: &[(usize, usize)]) -> String {
+    let mut text = "windows-server = '2022'\nsql-server = '2022'\nquorum.quorum-resource = 'Witness'
+        cluster = { name = 'CLU', unknown = ['dynamic-quorum'] }
+        node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3', node-weight = 0, unknown = ['service'] }]
+        [[group]]\nname = 'Cluster Group'\nunknown = ['owner-node']
+        [[resource]]\nname = 'Witness'\ntype = 'Cloud Witness'\ngroup = 'Cluster Group'\n"
+        .to_owned();
+    for number in 1..=count {
+        let mut tables = format!(
+            "[[group]]\nname = 'G{number}'\nowner-node = 'N1'\nunknown = ['anti-affinity-class-names']
+             [[resource]]\nname = 'G{number}'\ntype = 'SQL Server Availability Group'\ngroup = 'G{number}'
+             databases = ['D{number}']\n# group\n"
+        );
+        for (node, commit, failover) in
+            [("N1", "", "AUTOMATIC"), ("N2", "", "AUTOMATIC"), ("N3", "A", "MANUAL")]
+        {
+            writeln!(
+                tables,
+                "[[replica]]\navailability-group = 'G{number}'\nreplica-server-name = '{node}'
+                 availability-mode = '{commit}SYNCHRONOUS_COMMIT'\nfailover-mode = '{failover}' # {node}"
+            )
+            .unwrap();
+        }
+        if let Some((_, oddity)) = odd.iter().find(|(group, _)| *group == number) {
+            tables = tables.replace(ODDITIES[*oddity].0, ODDITIES[*oddity].1);
+        }
+        text += &tables;
+    }
+    text
+}
+
+fn assert_shortcuts_change_nothing(estate: &str, command: &str, options: &str) {
+    let change = Change::between(estate, "");
+    let [quick, full] = [None, Some(("CALLBOARD_NO_SHORTCUTS", "1"))].map(|variable| {
+        let mut call = Command::new(program());
+        call.args([command, &change.path("current.toml"), "--format=json"]).args(options.split_whitespace());
+        let done = call.envs(variable).output().unwrap();
+        assert!(!done.stdout.is_empty(), "{}", String::from_utf8_lossy(&done.stderr));
+        String::from_utf8(done.stdout).unwrap()
+    });
+    let difference = quick.lines().zip(full.lines()).filter(|(one, other)| one != other).last();
+    assert_eq!(difference, None, "{command} {options} of\n{estate}");
+}
+
+fn assert_for_drawn_cluster(seed: usize) {
+    let genes = Vec::from_iter(drawn::bytes(seed as u64, 4).into_iter().map(usize::from));
+    let count = 8 + genes[0] % 3;
+    let odd =
+        [(1 + genes[1] % count, seed % ODDITIES.len()), (genes[2] % (2 * count), genes[3] % ODDITIES.len())];
+    for (command, options) in [("plan", PATCH), ("plan", "--change dr-test --to N3"), ("report", "")] {
+        assert_shortcuts_change_nothing(&estate(count, &odd), command, options);
+    }
+}
+
+#[test]
+fn the_shortcuts_change_no_plan() {
+    assert_shortcuts_change_nothing(&estate(6, &[(3, 3)]), "plan", PATCH);
+    if cfg!(feature = "thorough") {
+        assert_for_drawn_cluster(0);
+    }
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn the_shortcuts_change_nothing_with_any_odd_group() {
+    (1..2 * ODDITIES.len()).for_each(assert_for_drawn_cluster);
+}
+
+#[test]
+fn only_nodes_that_differ_in_nothing_are_identical() {
+    for (keys, expected) in
+        [("", true), (", node-weight = 0", false), (", state = 'Paused'", false), (", site = 'Far'", false)]
+    {
+        let text = format!(
+            "windows-server = '2022'\nnode = [{{ name = 'N1' }}, {{ name = 'N2' }}, {{ name = 'N3'{keys} }}]"
+        );
+        let files = MemoryFiles([("a.toml".to_owned(), text.into_bytes())].into());
+        assert_eq!(are_nodes_identical(&check::estate(&files, "a.toml").estate.unwrap()), expected, "{keys}");
+    }
+}
+
+#[test]
+fn like_steps_are_shown_as_one_and_an_odd_group_stands_out() {
+    let change = Change::between(&estate(7, &[(7, 3)]), "");
+    let (said, plan) = change.plan(PATCH);
+    assert_eq!(plan["steps"].as_array().unwrap().len(), 9 + 5 * 7);
+    let page = change.run("report @plan.json -o -").out;
+    let checklist = change.run("plan @plan.json --format checklist").out;
+    for text in [&said.out, &page, &checklist] {
+        for words in [
+            "Set N1 and N2 to manual failover in 7 groups",
+            "Fail over 6 groups to N2",
+            "Fail G7 over to N2",
+            "each group (except G7) is offline",
+            "From step 1 to step 44, each of the 7 groups has no automatic failover",
+        ] {
+            assert!(text.contains(words), "{words}: {}", said.out);
+        }
+        assert!(!text.contains("Fail G2 over"));
+    }
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
+    let change = Change::between(&estate(6, &[]), "").handed_over("--change dr-test --to N3");
+    holds(
+        &change,
+        r#". $env:TESTS/trips.ps1; Open-Trip blocks.state
+        $blocks = [regex]::Matches((Get-Content -Raw checklist.md), '(?s)On (N\d), in master:\n\n```sql\n(.*?)```')
+        function Invoke-Block($At, $On = $blocks[$At].Groups[1].Value) { Invoke-Sqlcmd -ServerInstance $On -Query $blocks[$At].Groups[2].Value; Start-Sleep 600 }
+        function Get-Owner { (Get-ClusterGroup G*).OwnerNode.Name | Select-Object -Unique }
+        Assert-Refused { Invoke-Block 0 N2 } 'Nothing was changed'
+        Invoke-Block 0
+        Assert-Refused { Invoke-Block 1 N2 } 'Nothing was changed'
+        Invoke-Sqlcmd -ServerInstance N3 'ALTER DATABASE D6 SET HADR SUSPEND'
+        Assert-Refused { Invoke-Block 1 } 'Nothing was changed'
+        Assert-Same (Get-Owner) N1
+        Invoke-Sqlcmd -ServerInstance N3 'ALTER DATABASE D6 SET HADR RESUME'; Start-Sleep 600
+        $env:CALLBOARD_SQL_FAULTS = 'N3=no-alter-any-availability-group'
+        Assert-Refused { Invoke-Block 1 } 'permission|ALTER ANY'
+        $env:CALLBOARD_SQL_FAULTS = ''
+        Invoke-Block 1
+        Assert-Same (Get-Owner) N3
+        Assert-End (Invoke-Trip -RunSql) 0 '^DONE'
+        Assert-Same (Get-Owner) N1"#,
+    );
+}
