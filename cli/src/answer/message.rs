@@ -2,12 +2,15 @@
 
 use callboard_sim::call_chain::Symptom;
 use callboard_sim::model::service_type::ServiceType;
+use callboard_validator::rules::by_code;
 
 use super::chains::error::common_causes;
+use super::checkup::Facts;
 use super::phrases::known_message::{self, GET_CLUSTER_LOGS, format_title};
 use super::{Answer, Headline, Priority, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
+use crate::reference::complaints::{Cause, causes_of_message};
 use crate::reference::messages::Entry;
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 use crate::reference::messages::heading::list_name;
@@ -26,6 +29,7 @@ pub(crate) fn describe(
     query: &str,
     found: &MessageSearchResult,
     lesson: Option<&str>,
+    facts: Option<&Facts<'_>>,
     is_verbose: bool,
 ) -> AnswerV1 {
     let mut answer = match found.matches.split_first() {
@@ -36,7 +40,37 @@ pub(crate) fn describe(
     let best = found.matches.first().filter(|_| found.quality != MatchQuality::Topic);
     let grade = best.map(|best| format!(" ({})", best.grade.name())).unwrap_or_default();
     answer.basis = format!("Source: the built-in error reference{grade}; {NOTHING_READ}.");
+    if let Some(facts) = facts {
+        let best = best.filter(|best| found.advice_applies(best));
+        let causes = best.map(|best| possible_causes(best)).unwrap_or_default();
+        if let Some(best) = best.filter(|_| causes.iter().any(|cause| facts.confirm(cause))) {
+            let table = answer.table;
+            answer = Answer::new(Headline::new(ToneV1::Bad, "FOUND").quoting(format_title(best, query)));
+            answer.table = table;
+        } else if causes.is_empty() {
+            answer.state(
+                LabelV1::NotChecked,
+                [format!("{}, because no rule can confirm this text", facts.path)],
+            );
+            return answer.finish();
+        } else {
+            answer.state(LabelV1::Note, [format!("{} shows no cause of this message", facts.path)]);
+        }
+        facts.add_causes(&mut answer, &causes);
+    }
     answer.finish()
+}
+
+/// Lists the causes of a message. The symptom table says which fault is meant where a rule reports several.
+fn possible_causes(entry: &Entry) -> Vec<Cause> {
+    let mut causes = Vec::from_iter(causes_of_message(entry.id).cloned());
+    for rule in entry.rules.iter().filter_map(|code| by_code(code)) {
+        if !causes.iter().flat_map(|cause| &cause.rules).any(|code| code == rule.code) {
+            let text = format!("something outside your files breaks {} ({})", rule.code, rule.summary);
+            causes.push(Cause { text, rules: vec![rule.code.to_owned()], ..Cause::default() });
+        }
+    }
+    causes
 }
 
 fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entry]) -> Answer {
@@ -111,6 +145,10 @@ fn no_match(query: &str, found: &MessageSearchResult) -> Answer {
         Headline::new(ToneV1::Unknown, "NO MATCH").saying("callboard does not know this message"),
     );
     answer.table = list("SIMILAR, BUT MAY BE UNRELATED", &found.similar_messages, query, MAX_OTHER_MATCHES);
+    answer.add(Statement::new(
+        LabelV1::Note,
+        "you can also describe a symptom, such as \"the AG did not fail over\" or \"the log keeps growing\"",
+    ));
     answer.add(collect_log(Origin::of(query)));
     answer
 }

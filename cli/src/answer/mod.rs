@@ -16,6 +16,7 @@ pub(crate) mod simulation;
 // One module for each command.
 pub(crate) mod apply;
 pub(crate) mod compare;
+pub(crate) mod complaint;
 pub(crate) mod diff;
 pub(crate) mod explain;
 pub(crate) mod findings;

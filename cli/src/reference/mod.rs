@@ -2,6 +2,7 @@
 //! their coverage.
 
 pub mod citations;
+pub(crate) mod complaints;
 pub mod coverage;
 mod evidence_links;
 pub mod fidelity;

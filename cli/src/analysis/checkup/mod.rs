@@ -8,6 +8,7 @@ mod candidates;
 pub(crate) mod causes;
 mod edit;
 mod exam;
+pub(crate) mod inquiry;
 mod problem;
 mod search;
 mod symptom;

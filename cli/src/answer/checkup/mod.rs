@@ -3,6 +3,7 @@
 mod causes;
 mod defects;
 mod doubts;
+mod inquiry;
 mod mistakes;
 mod other_side;
 mod remedies;
@@ -20,6 +21,7 @@ use callboard_sim::verdict::HarmedObject;
 
 pub(crate) use self::causes::{describe_causes, describe_first_doubt};
 pub(crate) use self::doubts::deciding_facts;
+pub(crate) use self::inquiry::Facts;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan};
 use super::phrases::actions::describe_action;

@@ -1,13 +1,18 @@
-//! Finds the estate or the export that the user names beside the logs.
+//! Finds the estate or the export that the user names beside a text or logs, and examines it.
 
 use std::cell::Cell;
 use std::path::Path;
 
+use callboard_sim::verdict::diagnosis::Known;
+use callboard_validator::change::ClusterDescription;
+use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
 use callboard_validator::import::{self, ESTATE_FILE_NAME, FileCommand};
 
 use super::input;
+use crate::analysis::checkup::Checkup;
 use crate::disk::{files_below, path_from_portable_name, portable_file_name};
+use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 
@@ -23,8 +28,18 @@ pub(super) fn split<'a>(words: &'a [String], io: &Io<'_>) -> Arguments<'a> {
         word.starts_with(BUILT_IN_FILE_PREFIX) || input::existing_files(std::slice::from_ref(word)).is_some()
     };
     let mut subject = words.to_vec();
-    if words.len() < 2 || !words.iter().all(is_path) {
-        return Arguments { subject, cluster: None };
+    let [first, .., last] = words else { return Arguments { subject, cluster: None } };
+    if !words.iter().all(is_path) {
+        // After a quoted text, a path is meant as facts even if it has none. The user must hear of that.
+        let follows_text = words.len() == 2 && first.contains(' ') && !is_path(first);
+        let is_cluster = if is_path(last) {
+            follows_text || describes_cluster(last, io)
+        } else {
+            !last.contains(' ')
+                && (follows_text && last.contains('/') || inputs::has_extension(last, &["toml"]))
+        };
+        subject.truncate(words.len() - usize::from(is_cluster));
+        return Arguments { subject, cluster: is_cluster.then_some(last.as_str()) };
     }
     let cluster = words.iter().rposition(|word| describes_cluster(word, io)).map(|position| {
         // A folder of exports can have a cluster.log too.
@@ -34,6 +49,19 @@ pub(super) fn split<'a>(words: &'a [String], io: &Io<'_>) -> Arguments<'a> {
         words[position].as_str()
     });
     Arguments { subject, cluster }
+}
+
+/// Examines the cluster as `report` does.
+pub(super) fn examine(path: &str, io: &mut Io<'_>) -> Result<Checkup, Error> {
+    let name = inputs::resolve_estate(path.as_ref(), io)?;
+    let files = io.files.as_ref();
+    let report = check::estate(files, &name);
+    let estate = report.estate.as_deref().ok_or_else(|| Error::Unreadable {
+        name: path.to_owned(),
+        why: "it is missing, has errors or describes no cluster; `callboard validate` says which".to_owned(),
+    })?;
+    let describe = || ClusterDescription::read(files, &name);
+    Ok(Checkup::new(estate, &report.findings, Known::default(), describe, &io.stop))
 }
 
 fn describes_cluster(word: &str, io: &Io<'_>) -> bool {

@@ -30,6 +30,7 @@ pub use code_or_message::rule;
 #[command(after_help = "Examples:
   callboard explain \"Cannot generate SSPI context\"
   callboard explain \"event 1069\"
+  callboard explain \"the AG did not fail over\" prod
   callboard explain SSIS010
   callboard explain logs                    # every failover in the logs of this folder
   callboard explain logs prod               # and what the simulation of your cluster does in each case

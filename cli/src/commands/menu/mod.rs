@@ -152,17 +152,18 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => questions.push(action("Check the files", &[&[&["validate"], &sorted.parts[..]].concat()])),
     }
     if let texts @ [_, ..] = sorted.to_explain().as_slice() {
+        let has_cluster = model.as_ref().is_some_and(|model| !model.cluster.nodes.is_empty());
         let explain = if texts.iter().any(|name| sorted.is_log(name)) {
             // An estate that was made only of the logs has too few facts to be compared with them.
             let is_of_logs = !inputs.is_empty() && inputs.iter().all(|name| sorted.is_log(name));
-            let has_cluster = model.as_ref().is_some_and(|model| !model.cluster.nodes.is_empty());
             let cluster = estate.as_deref().filter(|_| has_cluster && !is_of_logs);
             action(
                 Goal::History.question(),
                 &[&[&["explain"], texts, cluster.as_slice(), &["-o", "history.html"]].concat()],
             )
         } else {
-            action("Explain the message", &[&[&["explain"], texts].concat()])
+            let cluster = estate.as_deref().filter(|_| has_cluster);
+            action("Explain the message", &[&[&["explain"], texts, cluster.as_slice()].concat()])
         };
         let fits_chain = has_calls && sorted.logon_error.is_some_and(|name| texts.contains(&name));
         questions.insert(if sorted.asks_for_cause() && !fits_chain { 0 } else { questions.len() }, explain);

@@ -2,6 +2,9 @@
 
 use std::cmp::Reverse;
 
+use callboard_sim::call_chain::Symptom;
+use callboard_sim::model::service_type::ServiceType;
+
 use super::candidate::{Candidate, MatchRank};
 use super::traits::MessageKind;
 use super::words::{MessageWord, WordSet};
@@ -9,6 +12,11 @@ use super::{Code, Entry, entries};
 
 /// "Login failed" comes before or after its reason, as the driver pleases.
 const LOGIN_FAILED: Code = Code::Sql(18456);
+
+/// An entry that yields to this one yields to a login that is refused for any reason.
+const REFUSED_LOGIN: &str = "delegation:D-43";
+/// Words that show a text to be the output of SQL Server, in which the order of the errors is evidence.
+const OUTPUT_MARKS: [&str; 4] = ["msg", "severity", "microsoft", "sqlstate"];
 
 /// A message in a text, with the entry that has its cause and its fix.
 pub(super) struct Reading {
@@ -37,8 +45,29 @@ impl Reading {
             (has_inside || self.entry.traits.inner.contains(&id)) && !other.goes_deeper_than(self);
         let is_preferred = [self.entry.id, self.message.entry.id]
             .iter()
-            .any(|own| other.entry.traits.yields_to.contains(own));
+            .any(|own| other.entry.traits.yields_to.contains(own))
+            || self.proves_contact()
+                && !other.proves_contact()
+                && other.entry.traits.yields_to.contains(&REFUSED_LOGIN);
         id != self.message.entry.id && (accounts_for_it || self.goes_deeper_than(other) || is_preferred)
+    }
+
+    /// A refused login proves that the server was reached. Analysis Services only closes the connection.
+    fn proves_contact(&self) -> bool {
+        let mut meanings = self
+            .message
+            .entry
+            .traits
+            .symptoms
+            .iter()
+            .filter(|one| one.targets != [ServiceType::AnalysisServices]);
+        meanings.any(|one| {
+            matches!(one.symptom, Symptom::LoginFailed | Symptom::Anonymous | Symptom::UntrustedDomain)
+        })
+    }
+
+    fn is_exact_text(&self) -> bool {
+        self.message.is_full && matches!(self.message.rank, MatchRank::Text(_))
     }
 
     /// Whether this message is the inner error of another, and has an inner error or a detail of its own.
@@ -96,8 +125,12 @@ pub(super) fn rank(found: &[Candidate], query: &[MessageWord<'_>], is_single_cod
     };
     let tiers = Vec::from_iter(readings.iter().map(tier));
     let mut ranked = Vec::from_iter(tiers.into_iter().zip(readings));
-    ranked.sort_by_key(|(tier, reading)| (*tier, Reverse(reading.message.rank)));
-    if let Some((best_tier, _)) = ranked.first().filter(|(_, best)| best.is_of_chain()) {
+    ranked.sort_by_key(|(tier, reading)| {
+        let tie_break = reading.is_exact_text().then_some(reading.message.entry.id);
+        (*tier, !reading.is_exact_text(), Reverse(reading.message.rank), tie_break)
+    });
+    let is_output = query.iter().any(|word| word.is_one_of(&OUTPUT_MARKS));
+    if let Some((best_tier, _)) = ranked.first().filter(|(_, best)| is_output && best.is_of_chain()) {
         let chain =
             ranked.iter().enumerate().filter(|(_, (tier, one))| tier == best_tier && one.is_of_chain());
         let first = chain.min_by_key(|(_, (_, one))| one.message.words.first()).map_or(0, |(at, _)| at);

@@ -211,6 +211,29 @@ impl ErrorCodeQuery {
         entry.codes.iter().filter_map(code_confidence).max()
     }
 
+    /// Whether the query means this code of the cluster, and not a port or an error of SQL Server.
+    pub(super) fn means_cluster_code(&self, entry: &Entry) -> bool {
+        const USUAL_PORTS: [u32; 3] = [5022, 5985, 5986];
+        let is_named = self.best_confidence(entry) >= Some(CodeMatchConfidence::SymbolicName);
+        let mut own = self.numbers.iter().filter(|number| entry.codes.contains(&Code::Win32(number.value)));
+        is_named
+            || own.any(|number| match number.code_kind_label {
+                CodeKindLabel::Win32Error => true,
+                CodeKindLabel::UnspecifiedError => {
+                    self.mentions_cluster || self.is_cluster_log || self.is_single_code()
+                }
+                CodeKindLabel::Unlabeled => {
+                    self.non_numeric_word_count == 0 && !USUAL_PORTS.contains(&number.value)
+                }
+                _ => false,
+            })
+    }
+
+    /// Whether the query calls a number an error or an event, as pasted messages do.
+    pub(super) fn has_stated_code(&self) -> bool {
+        self.numbers.iter().any(|one| one.is_status_code || one.code_kind_label != CodeKindLabel::Unlabeled)
+    }
+
     fn match_code(&self, number: NumberInQuery, code: Code) -> Option<CodeMatchConfidence> {
         let NumberInQuery { value, code_kind_label: label, is_status_code: is_status, .. } = number;
         let is_short = self.non_numeric_word_count <= MAX_WORDS_OF_CODE_QUERY;

@@ -7,10 +7,11 @@ use std::collections::BTreeSet;
 
 use super::candidate::{Candidates, MatchRank};
 use super::choose::{self, Reading};
+use super::codes::ErrorCodeQuery;
 use super::inner::InnerError;
 use super::traits::MessageKind;
 use super::words::{MessageWord, WordSet, split_words};
-use super::{Code, Entry, contexts, entries, keywords};
+use super::{Code, Entry, cluster_codes, contexts, entries, keywords};
 
 /// Maximum entries that a search returns, unless it lists a topic or all meanings of one ambiguous message, such
 /// as "Access is denied".
@@ -57,6 +58,8 @@ pub(crate) struct MessageSearchResult {
     /// The ids of the matches whose own advice is for another inner error.
     void_advice: Vec<&'static str>,
     is_by_text: bool,
+    /// The number of words of the query that the best match accounts for.
+    matched_word_count: usize,
 }
 
 /// Returns the known messages that explain a query, the best match first. The list is empty if none matches.
@@ -96,6 +99,11 @@ pub(crate) fn search_messages(query: &str) -> MessageSearchResult {
     }
     if !exact.matches.is_empty() {
         return exact;
+    }
+    let codes = ErrorCodeQuery::new(&words);
+    if let Some(decoded) = cluster_codes::all().find(|entry| codes.means_cluster_code(entry)) {
+        let entry = entries().find(|entry| entry.id == decoded.id).unwrap_or(decoded);
+        return MessageSearchResult::of(vec![entry], MatchQuality::Full);
     }
     let hinted = find_by_hint(&words);
     let is_one_word = matches!(words[..], [only] if !only.is_number());
@@ -147,6 +155,22 @@ pub(crate) struct LoggedMessage {
 impl MessageSearchResult {
     pub(crate) fn of(matches: Vec<&'static Entry>, quality: MatchQuality) -> MessageSearchResult {
         MessageSearchResult { matches, quality, ..MessageSearchResult::default() }
+    }
+
+    /// Whether the query may be in the user's own words. A number or a whole message is not, but a few everyday
+    /// words that also occur in a message may be.
+    pub(crate) fn may_be_description(&self, query: &str) -> bool {
+        const MAX_EVERYDAY_WORDS: usize = 5;
+        let words = split_words(query);
+        let Some(best) = self.matches.first().filter(|_| self.quality != MatchQuality::Topic) else {
+            let is_reworded_message = query.contains(" '") && !self.similar_messages.is_empty();
+            return !is_reworded_message && !ErrorCodeQuery::new(&words).has_stated_code();
+        };
+        self.is_by_text
+            && best.traits.symptoms.is_empty()
+            && (self.quality != MatchQuality::Full || best.is_windows_error())
+            && self.matched_word_count <= MAX_EVERYDAY_WORDS.min(words.len() / 2)
+            && !ErrorCodeQuery::new(&words).has_stated_code()
     }
 
     /// Whether the cause and the fix of a match apply to the query.
@@ -221,6 +245,7 @@ fn find_by_text_and_code(query: &[MessageWord<'_>]) -> MessageSearchResult {
         quality: MatchQuality::None,
         inner: best.message.inner.clone(),
         void_advice: void.map(|one| one.message.entry.id).collect(),
+        matched_word_count: best.message.words.len(),
         is_by_text: !matches!(best.message.rank, MatchRank::Code(_)),
     }
     // The message around an inner error is its context.

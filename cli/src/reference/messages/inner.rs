@@ -4,7 +4,7 @@ use super::candidate::Candidate;
 use super::codes::{WIN32_HRESULT_PREFIX, parse_number};
 use super::traits::Numbering;
 use super::words::{MessageWord, phrase_ends};
-use super::{Code, Entry, entries, find_by_status_code, texts};
+use super::{Code, Entry, cluster_codes, entries, find_by_status_code, texts};
 
 /// Words between the announcement of an inner error and the error itself.
 const FILLERS: [&str; 6] = ["occurred", "error", "code", "was", "is", "message"];
@@ -21,7 +21,7 @@ pub(crate) struct InnerError {
     pub(crate) code: Option<Code>,
     /// `None` if the table does not have the error.
     pub(crate) entry: Option<&'static Entry>,
-    /// Its first sentence as it was pasted; empty if there is only a number.
+    /// Its first sentence as it was pasted; for a bare number, the meaning of a cluster code or nothing.
     pub(crate) text: String,
     /// The index of its first word in the query.
     pub(super) position: usize,
@@ -87,8 +87,14 @@ fn read_at(
         (text_start..query.len()).find(|at| is_of_outer(*at) && is_of_outer(at + 1)).unwrap_or(query.len());
     let by_text = || if has_text { find_text(text_start, numbering, outer.entry, query) } else { None };
     let entry = by_code.or_else(by_text);
-    let text = if has_text { first_sentence(&query[text_start..text_end]) } else { String::new() };
+    let text = if has_text { first_sentence(&query[text_start..text_end]) } else { decode(code) };
     entry.is_none_or(|entry| entry.id != outer.entry.id).then_some(InnerError { code, entry, text, position })
+}
+
+/// Returns the meaning of a code of the cluster; empty for any other.
+fn decode(code: Option<Code>) -> String {
+    let known = code.and_then(|code| cluster_codes::all().find(|entry| entry.codes.contains(&code)));
+    known.map(|entry| entry.title.to_owned()).unwrap_or_default()
 }
 
 /// Decides which list the exit code of a service is from.

@@ -6,6 +6,7 @@
 
 mod candidate;
 mod choose;
+mod cluster_codes;
 mod codes;
 mod contexts;
 pub(crate) mod explanation;

@@ -10,6 +10,7 @@ mod logs;
 mod message_laws;
 mod reasons;
 mod replay_laws;
+mod symptoms;
 mod takeovers;
 mod xel;
 mod xel_writer;
