@@ -57,6 +57,8 @@ callboard explain CLU999
 callboard explain CLU | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
 #>
+#> Note     you can also describe a symptom, such as "the AG did not fail over" or "the log keeps growing"
+#>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> Source: the built-in error reference
@@ -65,6 +67,8 @@ callboard explain CLU | cut -d';' -f1
 callboard explain CLUX12 | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
 #>
+#> Note     you can also describe a symptom, such as "the AG did not fail over" or "the log keeps growing"
+#>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> Source: the built-in error reference
@@ -72,6 +76,8 @@ callboard explain CLUX12 | cut -d';' -f1
 #> [exit 4]
 callboard explain 99999 | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
+#>
+#> Note     you can also describe a symptom, such as "the AG did not fail over" or "the log keeps growing"
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
@@ -83,6 +89,8 @@ callboard explain 99999 | cut -d';' -f1
 callboard explain "$(printf 'z%.0s' $(seq 60))" | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
 #>
+#> Note     you can also describe a symptom, such as "the AG did not fail over" or "the log keeps growing"
+#>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
 #> Source: the built-in error reference
@@ -90,6 +98,8 @@ callboard explain "$(printf 'z%.0s' $(seq 60))" | cut -d';' -f1
 #> [exit 4]
 callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
+#>
+#> Note     you can also describe a symptom, such as "the AG did not fail over" or "the log keeps growing"
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
@@ -117,6 +127,8 @@ found 'it ended with error5'
 ## A hexadecimal number is never an event
 callboard explain 0x46f | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
+#>
+#> Note     you can also describe a symptom, such as "the AG did not fail over" or "the log keeps growing"
 #>
 #> Next     give `callboard explain` SQL Server's ERRORLOG files and cluster.log
 #>            Get-ClusterLog -UseLocalTime -Destination .
@@ -162,7 +174,7 @@ found quorum
 #> event 1177       the Cluster service stopped because quorum was lost
 #> event 5396       the Cluster service stopped because other nodes were started with forced quorum
 found cluster
-#> 139 MESSAGES  mention "cluster". Which one did you get?
+#> 141 MESSAGES  mention "cluster". Which one did you get?
 #> ID                           MEANING
 #> setup: cluster verification  SQL Server Setup finds no successful cluster validation
 #> setup: resource offline      SQL Server Setup could not bring a cluster resource online
@@ -179,7 +191,7 @@ found cluster
 #> SQL error 41093              a replica went offline because its cluster resource did
 #> SQL error 41105              the cluster does not know the resource type for availability groups
 #> SQL error 41131              the cluster could not bring the availability group online
-#> ... and 124 more rows (-v)
+#> ... and 126 more rows (-v)
 
 ## A few words find a title only if it has all of them
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
