@@ -28,7 +28,7 @@ first alma.collected.json ALMA1_cluster.log --newest 2
 first alma.collected.json ALMA1_cluster.log --newest 1
 first alma.collected.json linked-server.toml --newest 1
 first linked-server.toml alma.collected.json --newest 1
-#> "explain","pasted.txt"]]
+#> "explain","pasted.txt","estate/estate.toml"]]
 #> "report","estate/estate.toml","-o","report.html"]]
 #> "report","estate/estate.toml","-o","report.html"]]
 #> "explain","ALMA1_cluster.log","estate/estate.toml","-o","history.html"]]
