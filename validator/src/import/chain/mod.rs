@@ -30,7 +30,8 @@ const CHAIN_STATE_FILE_NAME: &str = "last-chain.state";
 pub(super) enum ChainPart {
     /// The text of the user's estate with clients, services and calls.
     Description(String),
-    Facts(Box<Facts>),
+    /// One item for each output in the file.
+    Facts(Vec<Facts>),
 }
 
 /// Imports the files about a chain, and has `import_others` import all other files before them.
@@ -51,7 +52,9 @@ pub(super) fn import(
             notes.push_unreliable_data_finding(&export.name, text);
         }
         match export.chain {
-            Some(ChainPart::Facts(read)) => facts.push((export.name, *read)),
+            Some(ChainPart::Facts(read)) => {
+                facts.extend(read.into_iter().map(|one| (export.name.clone(), one)))
+            }
             Some(ChainPart::Description(_)) if !described.0.is_empty() => {
                 return Err(ImportError::Refused(
                     "two estates or chain files are named; import one at a time".into(),

@@ -1,5 +1,8 @@
 //! Reads what the questions of `hop --error` print: lines of the form `name: value` between two marks.
 
+use std::collections::BTreeMap;
+
+use super::pasted::{parse_port, restore, split_field, unquoted_lines};
 use super::{is_auth_scheme, is_collected, is_klist};
 use crate::import::chain::facts::{
     Account, BrowserPolicy, CallFacts, CredentialGuard, Domain, Facts, Gap, LoginMapping, SpnSearch, Zone,
@@ -33,34 +36,57 @@ impl ChainQuestion {
         }
     }
 
-    /// Returns the question that a text answers.
+    /// Returns the question that a text answers; of several, the one that is asked last.
     pub fn answered_by(text: &str) -> Option<Self> {
-        match find_output(text) {
-            Some((question, _)) => Some(question),
-            None if is_collected(text) => Some(Self::Directory),
-            None => (is_klist(text) || is_auth_scheme(text)).then_some(Self::Protocol),
+        Self::all_answered_by(text).pop()
+    }
+
+    /// Lists the questions that a text answers, in the order in which they are asked.
+    #[doc(hidden)]
+    pub fn all_answered_by(text: &str) -> Vec<Self> {
+        let outputs = find_outputs(text);
+        if !outputs.is_empty() {
+            outputs.into_keys().collect()
+        } else if is_collected(text) {
+            vec![Self::Directory]
+        } else {
+            Vec::from_iter((is_klist(text) || is_auth_scheme(text)).then_some(Self::Protocol))
         }
+    }
+
+    /// Lists the hosts whose SPNs the answer about the directory in a text has searched for.
+    #[doc(hidden)]
+    pub fn searched_hosts(text: &str) -> Vec<String> {
+        let searches = parse(text).into_iter().flatten().flat_map(|facts| facts.spn_searches);
+        searches
+            .flat_map(|search| search.starts)
+            .filter_map(|spn| Some(spn.split_once('/')?.1.to_owned()))
+            .collect()
     }
 }
 
 /// Whether an answer shows that a linked server has no security context for the user.
 pub fn shows_missing_login_mapping(text: &str) -> bool {
-    parse(text).is_ok_and(|facts| facts.calls.iter().any(|call| call.mapping == Some(LoginMapping::Missing)))
+    let mut calls = parse(text).into_iter().flatten().flat_map(|facts| facts.calls);
+    calls.any(|call| call.mapping == Some(LoginMapping::Missing))
 }
 
 type Field<'a> = (&'a str, &'a str);
 
-/// Returns the last output in a text, because a console also has the block itself and earlier attempts.
-pub(super) fn find_output(text: &str) -> Option<(ChainQuestion, Vec<Field<'_>>)> {
-    if !text.contains(MARK) {
-        return None;
+fn question_started_by(line: &str) -> Option<ChainQuestion> {
+    ChainQuestion::ALL.into_iter().find(|one| split_field(line) == Some((MARK, one.name())))
+}
+
+/// Returns the last output of each question, because a console also has the blocks and earlier attempts.
+pub(super) fn find_outputs(text: &str) -> BTreeMap<ChainQuestion, Vec<&str>> {
+    let mut outputs = BTreeMap::new();
+    if text.contains(MARK) {
+        let lines: Vec<&str> = unquoted_lines(text).collect();
+        for output in lines.chunk_by(|_, next| question_started_by(next).is_none()) {
+            outputs.extend(question_started_by(output[0]).map(|question| (question, output[1..].to_vec())));
+        }
     }
-    let fields = text.split(['\r', '\n']).filter_map(|line| line.split_once(':'));
-    let mut fields: Vec<Field<'_>> = fields.map(|(name, value)| (name.trim(), value.trim())).collect();
-    let (at, question) = fields.iter().enumerate().rev().find_map(|(at, field)| {
-        Some((at, ChainQuestion::ALL.into_iter().find(|one| *field == (MARK, one.name()))?))
-    })?;
-    Some((question, fields.split_off(at + 1)))
+    outputs
 }
 
 fn values<'a>(fields: &[Field<'a>], wanted: &str) -> Vec<&'a str> {
@@ -84,19 +110,28 @@ fn sections<'a, 'b>(fields: &'a [Field<'b>], first: &str) -> Vec<&'a [Field<'b>]
     fields.chunk_by(|_, next| next.0 != first).filter(|section| section[0].0 == first).collect()
 }
 
-pub(super) fn parse(text: &str) -> Result<Facts, String> {
-    let (question, fields) = find_output(text).ok_or("it is not the output of a question")?;
+pub(super) fn parse(text: &str) -> Result<Vec<Facts>, String> {
+    find_outputs(text).into_iter().map(|(question, lines)| parse_output(question, &lines)).collect()
+}
+
+fn parse_output(question: ChainQuestion, lines: &[&str]) -> Result<Facts, String> {
     // What is absent from half an output must not count as absent from the directory.
-    let end = fields.iter().position(|field| *field == (MARK, "end")).ok_or(
+    let end = lines.iter().position(|line| split_field(line) == Some((MARK, "end"))).ok_or(
 "its last line, `callboard-answer: end`, is missing: the block failed, or its output was not copied in full")?;
-    let fields = &fields[..end];
+    let restored = restore(question, &lines[..end])?;
+    let fields = &Vec::from_iter(restored.iter().filter_map(|line| split_field(line)));
     let mut facts = Facts {
         calls: sections(fields, "call").into_iter().filter_map(read_call).collect(),
         ..Facts::default()
     };
     match question {
         ChainQuestion::Directory => read_directory(fields, &mut facts),
-        ChainQuestion::Protocol => read_client(text, fields, &mut facts),
+        ChainQuestion::Protocol => {
+            read_client(fields, &mut facts);
+            // The output of klist can arrive after the last mark.
+            let later = lines[end..].iter().map(ToString::to_string);
+            facts.tickets = restored.iter().cloned().chain(later).collect();
+        }
         ChainQuestion::Names => {}
     }
     Ok(facts)
@@ -150,13 +185,12 @@ fn read_directory(fields: &[Field<'_>], facts: &mut Facts) {
     facts.domains.push(Domain { name: domain.clone(), netbios_name: String::new(), forest: domain });
 }
 
-fn read_client(text: &str, fields: &[Field<'_>], facts: &mut Facts) {
+fn read_client(fields: &[Field<'_>], facts: &mut Facts) {
     facts.computer.name = value(fields, "computer").unwrap_or_default();
     facts.computer.user = value(fields, "user").unwrap_or_default();
     facts
         .credential_guard
         .extend(switch(fields, "credential-guard").map(|is_running| CredentialGuard { is_running }));
-    facts.tickets = text.lines().map(str::to_owned).collect();
     let policy = |line: &str| {
         let [browser, name, value] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else { return None };
         Some(BrowserPolicy { browser: browser.to_owned(), name: name.to_owned(), value: value.to_owned() })
@@ -180,7 +214,7 @@ fn read_call(fields: &[Field<'_>]) -> Option<CallFacts> {
         mapping: mapping.filter(|_| !typed.is_empty()),
         typed,
         canonical_host: value(fields, "dns"),
-        port: value(fields, "port"),
+        port: values(fields, "port").into_iter().find_map(parse_port),
         scheme: value::<String>(fields, "auth-scheme").map(|scheme| scheme.to_lowercase()),
         providers: texts(fields, "provider"),
         use_kernel_mode: switch(fields, "kernel-mode"),

@@ -5,6 +5,7 @@ mod auth_scheme;
 pub(super) mod checks;
 pub(super) mod klist;
 mod lookup;
+mod pasted;
 mod sqlcheck;
 mod table;
 
@@ -98,7 +99,7 @@ pub(in crate::import) fn read_checks(
 }
 
 pub(in crate::import) fn is_answer(start: &str) -> bool {
-    answer::find_output(start).is_some()
+    !answer::find_outputs(start).is_empty()
 }
 
 pub(in crate::import) fn read_answer(
@@ -106,7 +107,7 @@ pub(in crate::import) fn read_answer(
     text: &str,
     export: &mut ParsedExport,
 ) -> Result<(), String> {
-    keep(answer::parse(text)?, "answer to a question of hop", export)
+    answer::parse(text)?.into_iter().try_for_each(|facts| keep(facts, "answer to a question of hop", export))
 }
 
 pub(in crate::import) fn is_lookup(start: &str) -> bool {
@@ -143,6 +144,9 @@ fn keep(facts: Facts, format: &'static str, export: &mut ParsedExport) -> Result
             .push((1, format!("`{what}` could not be read: {}", gap.reason.trim_end_matches('.'))));
     }
     export.format = format;
-    export.chain = Some(ChainPart::Facts(Box::new(facts)));
+    match &mut export.chain {
+        Some(ChainPart::Facts(earlier)) => earlier.push(facts),
+        part => *part = Some(ChainPart::Facts(vec![facts])),
+    }
     Ok(())
 }
