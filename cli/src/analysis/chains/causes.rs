@@ -12,7 +12,7 @@ use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::TicketDecryptionAccount;
 
 use super::SimulatedChain;
-use crate::reference::symptoms::{CAUSES, Cause, Situation};
+use crate::reference::symptoms::{CAUSES, Cause, MISSING_SPN, Situation};
 
 pub(crate) struct RankedCause<'a> {
     /// The call that would give the message.
@@ -119,6 +119,10 @@ pub(crate) fn rank_causes<'a>(
     causes
 }
 
+pub(crate) fn has_causes(error: &ReportedError, answer: &ChainAnswer) -> bool {
+    answer.error_trace.as_ref().is_some_and(|trace| !rank_causes(error, answer, trace).is_empty())
+}
+
 /// Adds the rows that explain why a call was seen to use NTLM, and puts the other rows last.
 fn add_reasons_for_ntlm<'a>(found: &mut Vec<RankedCause<'a>>, call: Situation<'a>) {
     if !matches!(call.error.symptom, Symptom::Anonymous | Symptom::AccessDenied) {
@@ -165,7 +169,9 @@ fn fitting_rows<'a>(
     let mut causes = Vec::new();
     for hop in trace.hops.iter().copied().filter(is_reached) {
         let to = route.endpoint(hop, &answer.role_placement);
-        for row in CAUSES {
+        // A chain that gives the message as it is names its own faults.
+        let proved = trace.simulated_at.is_none().then_some(&MISSING_SPN);
+        for row in proved.into_iter().chain(CAUSES) {
             let call = Situation { error, route, hop, outcome: &trace.best_outcome.hops[hop], to };
             if let Some(odds) = row.odds(error.symptom)
                 && (row.applies)(&call)

@@ -4,6 +4,7 @@
 mod basis;
 pub(crate) mod causes;
 pub(crate) mod questions;
+pub(crate) mod readings;
 pub(crate) mod refresh;
 pub(crate) mod suspects;
 #[cfg(test)]

@@ -59,12 +59,15 @@ $iis = Get-WebConfiguration system.webServer/security/authentication/windowsAuth
 if ($site) { "kernel-mode: $($iis.useKernelMode)"; "pool-credentials: $($iis.useAppPoolCredentials)" }
 if ($iis.enabled) { $iis.providers.Collection.value -replace '^', 'provider: ' }"#;
 
-/// Needs `$instance` and `$user`. The user's own mapping comes before the one for all logins.
+/// Needs `$instance` and `$user`. The user's own mapping comes before the one for all logins. Everybody sees the
+/// server, but mappings can be hidden, so only a sysadmin can tell that there is none.
 const READ_LINKED_SERVER: &str = r#"$wanted = Read-Host 'Name of the linked server in the failing query'
-$all = Query $instance 'SELECT *, SUSER_NAME(NULLIF(local_principal_id, 0)) who FROM sys.servers s LEFT JOIN
-  sys.linked_logins l ON l.server_id = s.server_id ORDER BY who DESC' | Where-Object name -eq $wanted
+$all = Query $instance 'SELECT *, SUSER_NAME(NULLIF(local_principal_id, 0)) who, IS_SRVROLEMEMBER(''sysadmin'')
+  sa FROM sys.servers s LEFT JOIN sys.linked_logins l ON l.server_id = s.server_id ORDER BY who DESC' |
+  Where-Object name -eq $wanted
 $typed = @($all)[0].data_source; $map = @($all | Where-Object { "$($_.who)" -replace '.*\\' -in $user, '' })
-"uses-self: $($map[0].uses_self_credential -eq $true)"; "remote-login: $($map[0].remote_name)""#;
+if ($map -and "$($map[0].uses_self_credential)" -or @($all)[0].sa -eq 1) {
+  "uses-self: $($map[0].uses_self_credential -eq $true)"; "remote-login: $($map[0].remote_name)" }"#;
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_question(self, question: ChainQuestion) -> NextQuestionV1 {

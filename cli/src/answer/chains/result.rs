@@ -54,10 +54,13 @@ pub(crate) fn with_error(
     let others: Vec<StepV1> =
         other_faults(answer, trace).iter().map(|cause| wording.describe_cause(cause)).collect();
     let ranked = rank_causes(reported, answer, trace);
+    let mut causes = Vec::from_iter(ranked.iter().map(|cause| describe_ranked_cause(answer, cause)));
+    // What is proved comes before any guess.
+    causes.sort_by_key(|cause| !cause.is_stated);
     let error = ChainErrorV1 {
         hops: trace.hops.iter().map(|hop| hop + 1).collect(),
         simulated: trace.simulated_at.is_some(),
-        causes: ranked.iter().map(|cause| describe_ranked_cause(answer, cause)).collect(),
+        causes,
         other_faults: others.iter().map(cause_to_sentence).collect(),
     };
     if trace.outcome != answer.outcome {

@@ -39,7 +39,7 @@ pub(crate) fn error_answer(
     let meant = rank_by_error(chains);
     let mut answer = match meant.first() {
         _ if reported.symptom == Symptom::Unknown => unknown_message(),
-        None => no_such_call(reported),
+        None => unexplained_message(chains),
         Some((chain, error)) => {
             let mut answer = causes_answer(file, chain, error, reported.symptom, follow_up);
             let others =
@@ -68,14 +68,19 @@ pub(super) fn unknown_message() -> Answer {
     answer
 }
 
-fn no_such_call(reported: &ReportedError) -> Answer {
+/// Lists what the file shows, for a logon error that fits none of its calls.
+fn unexplained_message(chains: &[ChainV1]) -> Answer {
     let headline = Headline::new(ToneV1::Unknown, "UNKNOWN");
-    let mut answer = Answer::new(headline.saying("no call in the file can produce this message"));
-    if !reported.targets.is_empty() {
-        let kinds = join_list(reported.targets.iter().map(|kind| kind.properties().name.to_owned()), "or");
-        answer.state(LabelV1::Cause, [format!("it comes from a Windows logon to a service of kind {kinds}")]);
+    let mut answer =
+        Answer::new(headline.saying("the message is unexplained: no call in the file is known to give it"));
+    if let Some(chain) = chains.iter().min_by_key(|chain| chain.causes.is_empty()) {
+        statements::add_path(&mut answer, chain);
+        let faults = chain.causes.iter().map(|cause| {
+            vec![Statement::verbatim(LabelV1::Warning, format!("The file shows another problem. {cause}"))]
+        });
+        answer.add_first(MAX_CAUSES, faults.collect());
     }
-    answer.add(Statement::to_do("add the service that rejects the logon to the file, with the call to it"));
+    answer.suggest(Priority::Fetch, "see the usual causes of the message", "explain \"MESSAGE\"");
     answer
 }
 

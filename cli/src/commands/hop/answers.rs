@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use callboard_sim::call_chain::ChainAnswer;
+use callboard_sim::model::call::short_host_name;
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile, resolve};
 use callboard_validator::import::{self, ChainQuestion, ESTATE_FILE_NAME, ImportError, Options};
 
@@ -19,6 +21,28 @@ pub(super) struct Answers {
     /// What the import has to say about the newest answer. The user has seen the remarks on the others.
     pub(super) remarks: Vec<String>,
     pub(super) lacks_login_mapping: bool,
+    /// The hosts that the answers about the directory have searched for.
+    searched_hosts: Vec<String>,
+}
+
+impl Answers {
+    /// Leaves the question about the directory open if it was answered only for servers of other chains.
+    pub(super) fn set_aside_other_servers(&mut self, chains: &[ChainAnswer]) {
+        let Some(other) = self.searched_hosts.first() else { return };
+        if chains.is_empty()
+            || self.searched_hosts.iter().any(|host| chains.iter().any(|chain| calls(chain, host)))
+        {
+            return;
+        }
+        self.replies.retain(|reply| *reply != Reply::To(ChainQuestion::Directory));
+        self.remarks.insert(0, format!("the answer from the directory is about other servers, such as {other}, so its question stays open"));
+    }
+}
+
+fn calls(chain: &ChainAnswer, host: &str) -> bool {
+    let mut names =
+        (0..chain.route.legs.len()).map(|hop| chain.route.endpoint(hop, &chain.role_placement).full_name());
+    names.any(|name| short_host_name(&name).eq_ignore_ascii_case(short_host_name(host)))
 }
 
 /// Reads the answers in order. From then on, `io` reads the estate with their facts.
@@ -40,7 +64,8 @@ pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<
                 vec![format!("{name}: the user has no ticket; run kinit, and try the logon again")];
         } else {
             answers.remarks = merge(&name, estate, &mut folder, io.files.as_ref())?;
-            answers.replies.extend(ChainQuestion::answered_by(&text).map(Reply::To));
+            answers.replies.extend(ChainQuestion::all_answered_by(&text).into_iter().map(Reply::To));
+            answers.searched_hosts.extend(ChainQuestion::searched_hosts(&text));
             answers.lacks_login_mapping |= import::shows_missing_login_mapping(&text);
         }
         answers.files.push(name);

@@ -18,6 +18,8 @@ use clap::ValueEnum;
 use super::KdcOption;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
+use crate::analysis::chains::causes::has_causes;
+use crate::analysis::chains::readings::logon_errors_in;
 use crate::analysis::store_access::AssumedNames;
 use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
@@ -32,7 +34,7 @@ use crate::io::Io;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::LabelV1;
-use crate::reference::messages::logon::{recognize, recognize_for_ssis};
+use crate::reference::messages::logon::{SsisError, recognize_for_ssis};
 use crate::render;
 use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
 use crate::render::layout::LayoutWriter;
@@ -130,10 +132,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let name = inputs::resolve_estate(path, io)?;
     let message =
         args.error.as_ref().map(|argument| super::message::read(argument, &name, io)).transpose()?;
-    let answers = super::answers::apply(&args.answers, &name, io)?;
-    let mut error = message.as_deref().map(recognize);
-    if let Some(error) =
-        error.as_mut().filter(|error| error.symptom == Symptom::Anonymous && answers.lacks_login_mapping)
+    let mut answers = super::answers::apply(&args.answers, &name, io)?;
+    let mut errors = message.as_deref().map(logon_errors_in).unwrap_or_default();
+    let is_anonymous = errors.iter().any(|error| error.symptom == Symptom::Anonymous);
+    for error in
+        errors.iter_mut().filter(|error| error.symptom == Symptom::Anonymous && answers.lacks_login_mapping)
     {
         error.symptom = Symptom::NoLoginMapping;
     }
@@ -153,7 +156,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         AssumedNames::default()
     };
     let filter = HopFilter::new(&estate, has_stores, &args.clients, &args.targets)?;
-    let mut chains = simulate_chains(&estate, &filter, args, baseline, error.as_ref(), &name)?;
+    let (error, mut chains) =
+        first_that_fits(&errors, |error| simulate_chains(&estate, &filter, args, baseline, error, &name))?;
+    answers.set_aside_other_servers(&chains);
     // A message that no chain can produce is taken for one from the SSIS service.
     let ssis_message =
         message.as_deref().filter(|_| has_ssis && chains.iter().all(|chain| chain.error_trace.is_none()));
@@ -201,7 +206,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 &name,
                 answer,
                 &requests_of(&stated_clients, &hops),
-                recognize_for_ssis(message),
+                if is_anonymous { Some(SsisError::DoubleHop) } else { recognize_for_ssis(message) },
             );
         }
         stores_answer = Some(answer);
@@ -235,6 +240,22 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let request_failures = requests.into_iter().filter_map(HopFailOn::from_ssis_request);
     let mut results = hops.chains.iter().filter_map(HopFailOn::from_chain).chain(request_failures);
     Ok(if results.any(|result| args.fail_on.contains(&result)) { Exit::Failed } else { Exit::Ok })
+}
+
+/// Simulates the chains with the first error that has a cause on one of them, or else with the best match.
+fn first_that_fits(
+    errors: &[ReportedError],
+    simulate: impl Fn(Option<&ReportedError>) -> Result<Vec<ChainAnswer>, Error>,
+) -> Result<(Option<&ReportedError>, Vec<ChainAnswer>), Error> {
+    if errors.len() > 1 {
+        for error in errors {
+            let chains = simulate(Some(error))?;
+            if chains.iter().any(|chain| has_causes(error, chain)) {
+                return Ok((Some(error), chains));
+            }
+        }
+    }
+    Ok((errors.first(), simulate(errors.first())?))
 }
 
 /// Leaves out the clients that were added on each node, because they are not in the estate.

@@ -53,6 +53,23 @@ impl Cause {
     }
 }
 
+/// A fault that the directory has proved, and that gives a message only together with a fact that was not read.
+pub(crate) static MISSING_SPN: Cause = Cause {
+    id: "missing-spn",
+    gives: &[
+        (UntrustedDomain, Expected),
+        (Unauthorized, Expected),
+        (SspiContext, Expected),
+        (WrongKey, Expected),
+    ],
+    applies: |call| call.is_remote() && call.is_spn_proved_missing(),
+    only: "",
+    text: "the directory shows that {key} lacks the SPN {spn}, so Kerberos cannot work",
+    check: (Place::Anywhere, "setspn -F -Q {spn}"),
+    sign: "No such SPN found",
+    cure: "register the SPN; `callboard hop` without --error gives the steps and their risks",
+};
+
 /// Of two causes with the same odds, the earlier is listed first.
 pub(crate) const CAUSES: &[Cause] = &[
     Cause {
@@ -157,7 +174,7 @@ pub(crate) const CAUSES: &[Cause] = &[
     Cause {
         id: "service-password",
         gives: &[(SspiContext, Common), (WrongKey, Common), (Unauthorized, Rare)],
-        applies: |call| call.is_remote() && call.has_service_password(),
+        applies: |call| call.is_windows_logon() && call.has_service_password(),
         only: "",
         text: "the password of {key} was changed without a restart of the service, or the account is locked",
         check: (Place::Anywhere, "{get-key} -Properties PasswordLastSet, LockedOut"),
@@ -173,7 +190,7 @@ pub(crate) const CAUSES: &[Cause] = &[
             (UnknownSpn, Common),
             (Unauthorized, Rare),
         ],
-        applies: |call| call.is_remote() && !call.was_answered_by_stranger(),
+        applies: |call| call.is_windows_logon() && !call.was_answered_by_stranger(),
         only: "",
         text: "DNS, reverse DNS or a hosts file leads {host} to another name or server",
         check: (Place::Caller, "{resolve} {host}"),
@@ -225,7 +242,7 @@ pub(crate) const CAUSES: &[Cause] = &[
     Cause {
         id: "caller-without-controller",
         gives: &[(NoController, Usual), (SspiContext, Occasional), (UntrustedDomain, Rare), (UsesNtlm, Rare)],
-        applies: |call| call.is_remote(),
+        applies: |call| call.is_windows_logon(),
         only: "",
         text: "{caller} reaches no domain controller of the server's domain, or a trust is broken",
         check: (Place::Caller, "{get-ticket} {spn}"),
@@ -235,7 +252,7 @@ pub(crate) const CAUSES: &[Cause] = &[
     Cause {
         id: "clock",
         gives: &[(ClockSkew, Expected), (SspiContext, Rare)],
-        applies: |call| call.is_remote(),
+        applies: |call| call.is_windows_logon(),
         only: "",
         text: "the clocks of {caller}, {server} and the domain controllers differ by more than 5 minutes",
         check: (Place::Server, "w32tm /monitor"),
@@ -331,6 +348,19 @@ pub(crate) const CAUSES: &[Cause] = &[
         check: (Place::Server, READ_IIS_AUTHENTICATION),
         sign: "enabled=false",
         cure: "install and enable Windows Authentication in IIS",
+    },
+    Cause {
+        id: "local-driver-uses-ntlm",
+        gives: &[(Anonymous, Occasional), (AccessDenied, Occasional)],
+        applies: |call| call.follows_local_sql_client(),
+        only: "on the server itself",
+        text: "the program's driver logs on to {caller} with NTLM and a password, which leaves no credentials to pass on",
+        check: (
+            Place::Caller,
+            "Get-ChildItem -Recurse -Include *.config, *.json, *.js, *.properties | Select-String 'ntlm|domain'",
+        ),
+        sign: "a connection with a domain, a user and a password",
+        cure: "use a driver with integrated security, and run the program as that user",
     },
     Cause {
         id: "login-mapping",

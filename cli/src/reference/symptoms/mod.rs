@@ -4,5 +4,5 @@
 mod causes;
 mod situation;
 
-pub(crate) use causes::{CAUSES, Cause, Place, READ_IIS_AUTHENTICATION, TRACE_KERBEROS};
+pub(crate) use causes::{CAUSES, Cause, MISSING_SPN, Place, READ_IIS_AUTHENTICATION, TRACE_KERBEROS};
 pub(crate) use situation::Situation;

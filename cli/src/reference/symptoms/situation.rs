@@ -46,6 +46,32 @@ impl Situation<'_> {
         matches!(self.call().calling_account, Some(CallAccount::SqlLogin(_)))
     }
 
+    /// Whether Windows checks the caller. A local call over TCP also resolves a name and asks a domain controller.
+    pub(super) fn is_windows_logon(&self) -> bool {
+        !self.has_sql_login()
+    }
+
+    /// Whether a SQL Server makes the call for a program on its own computer.
+    pub(super) fn follows_local_sql_client(&self) -> bool {
+        let client = short_host_name(&self.route.client.computer);
+        self.hop == 1
+            && self.is_remote()
+            && matches!(self.call().calling_account, None | Some(CallAccount::OriginalCaller))
+            && self.route.legs[0].service.service_type.properties().has_sql_logins
+            && client.eq_ignore_ascii_case(short_host_name(&self.outcome.from_computer))
+    }
+
+    /// Whether a search has found no account with the SPN, and no HOST SPN of the service stands in for it.
+    pub(super) fn is_spn_proved_missing(&self) -> bool {
+        let Some((spn, key)) = self.outcome.spn.as_ref().zip(self.to.decrypting_account()) else {
+            return false;
+        };
+        let (found, holders) = self.route.spn_owners(spn);
+        self.route.states(&FactOwner::Spn(spn.clone()), ChainFact::SpnHolders)
+            && !self.may_be_outside_domain()
+            && (holders.is_empty() || found != *spn && !holders.contains(&key))
+    }
+
     /// Whether it is a Windows logon at another computer.
     pub(super) fn is_remote(&self) -> bool {
         !self.outcome.is_local && !self.has_sql_login()

@@ -14,6 +14,7 @@ mod hop_estate;
 mod hop_programs;
 mod hop_verify;
 mod lab;
+mod pasted;
 mod question_laws;
 mod questions;
 mod sequencers;

@@ -19,6 +19,9 @@ use super::error_laws::{faults, made_to_work, model, simulate};
 use super::errors::with_error;
 use super::questions::{after_answers, output};
 
+/// A known message that drivers put before the one which matters.
+const OUTER_MESSAGE: &str = "TCP Provider: An existing connection was forcibly closed by the remote host.";
+
 /// Returns the quoted items of the list that a block assigns to a variable.
 fn list_in<'a>(block: &'a str, variable: &str) -> Vec<&'a str> {
     let list = block.split_once(&format!("${variable} = @(")).unwrap().1.split_once(')').unwrap().0;
@@ -71,8 +74,10 @@ fn print_call(truth: &CallRoute, hop: usize) -> Vec<String> {
 fn print_client(truth: &CallRoute, block: &str) -> Vec<String> {
     let (settings, call, outcome) = (&truth.client.credentials, &truth.legs[0].call, simulate(truth));
     let mut lines = print_call(truth, 0);
-    lines
-        .push(format!("computer: WS1\nuser: CONTOSO\\anna\ncredential-guard: {}", settings.credential_guard));
+    lines.push(format!(
+        "computer: {}\nuser: CONTOSO\\anna\ncredential-guard: {}",
+        truth.client.computer, settings.credential_guard
+    ));
     if block.contains("auth-scheme") && outcome.stopped_at_hop != Some(0) {
         lines.push(format!(
             "auth-scheme: {}",
@@ -117,6 +122,7 @@ fn print_server(truth: &CallRoute, block: &str) -> Vec<String> {
 
 /// Returns the causes before the first answer, and after each.
 fn converse(file: &Value, truth: &CallRoute, message: &str) -> Vec<Vec<Value>> {
+    let message = &format!("{OUTER_MESSAGE}\n{message}");
     let mut file = file.clone();
     file["directory"]["account"] = json!([]);
     let (mut answers, mut lists) = (Vec::new(), Vec::new());
@@ -145,6 +151,11 @@ fn usual_estate(seed: u64) -> Value {
     let back = json!({ "kind": "sql-server", "account": r"CONTOSO\svc2" });
     let rights = dice.pick(&[json!({}), json!({ "user-account-control": ["TRUSTED_FOR_DELEGATION"] })]);
     estate(&json!({ "chain": [front, back], "accounts": { "anna": {}, "svc1": rights, "svc2": {} } }))
+}
+
+fn with_local_client(mut estate: Value) -> Value {
+    estate["client"][0]["computer"] = estate["service"][0]["computer"].clone();
+    estate
 }
 
 fn is_observable(truth: &Value, pointer: &str, key: &str) -> bool {
@@ -274,7 +285,8 @@ fn check_law(chains: usize, per_kind: usize) {
     let mut tally = Tally::default();
     let random = random_estates().filter(|estate| estate["directory"]["trust"].is_null());
     let mixed = (0..).map(usual_estate).zip(random).flat_map(<[Value; 2]>::from);
-    for sound in mixed.take(chains).filter_map(made_to_work) {
+    let local = (0..).map(usual_estate).map(with_local_client).take(chains / 16);
+    for sound in local.chain(mixed.take(chains)).filter_map(made_to_work) {
         for message in hide_faults(&sound, per_kind, &mut tally) {
             hide_other_causes(&sound, &message, per_kind, &mut tally);
         }

@@ -6,14 +6,14 @@ use callboard_tests::chains::{ESTATE, chains, estate, text};
 use callboard_tests::{Overlay, Said, laid_out, powershell};
 use serde_json::{Value, json};
 
-const ANONYMOUS: &str = "ANONYMOUS LOGON";
+pub(super) const ANONYMOUS: &str = "ANONYMOUS LOGON";
 const SPN: &str = "MSSQLSvc/C2.contoso.example:1433";
 
 pub(super) fn output(question: &str, lines: &str) -> String {
     format!("callboard-answer: {question}\n{lines}\ncallboard-answer: end\n")
 }
 
-fn answer(file: &Value, message: &str, answers: &[String], format: &str) -> Said {
+pub(super) fn answer(file: &Value, message: &str, answers: &[String], format: &str) -> Said {
     let names: Vec<String> = (1..=answers.len()).map(|number| format!("answer{number}.txt")).collect();
     let mut arguments = vec!["hop", ESTATE, "--error", message, "--format", format];
     arguments.extend(names.iter().flat_map(|name| ["--answer", name]));
@@ -27,13 +27,13 @@ pub(super) fn after_answers(file: &Value, message: &str, answers: &[String]) -> 
     serde_json::from_str::<Value>(&said.out).unwrap()["chains"][0].take()
 }
 
-fn through(kind: &str) -> Value {
+pub(super) fn through(kind: &str) -> Value {
     estate(
         &json!({ "chain": [{ "kind": kind, "account": r"CONTOSO\svc1" }, { "kind": "sql-server", "account": r"CONTOSO\svc2" }] }),
     )
 }
 
-fn ids(chain: &Value) -> Vec<&str> {
+pub(super) fn ids(chain: &Value) -> Vec<&str> {
     chain["error"]["causes"].as_array().unwrap().iter().map(|cause| cause["id"].as_str().unwrap()).collect()
 }
 
