@@ -76,6 +76,7 @@ foreach ($s in $Steps) {
 # ---- The run -----------------------------------------------------------------
 
 function Invoke-Plan {
+    if ($Plan.Refusal) { throw $Plan.Refusal }
     Assert-Place
     $settings = @((New-SettingTable $Changes).Values)
     if ($Plan.HasWork) { Read-Mark $Changes }

@@ -49,8 +49,15 @@ impl ApplyAnswer {
                 .with_commands([write])])
     }
 
-    pub(crate) fn written(script: &str) -> ApplyAnswer {
+    pub(crate) fn written(script: &str, plan: &PlanV1) -> ApplyAnswer {
         let clause = format!("the script is {script}, with checklist.md and ansible.yml beside it");
+        if let Some(notice) = plan.origin.placeholder_notice() {
+            let collect =
+                Statement::next(Priority::Fetch, "collect the real names with this read-only script")
+                    .with_commands([CommandV1::callboard("import --collector -o collect.ps1")]);
+            return ApplyAnswer::new(Applied::ScriptWritten, clause)
+                .with([Statement::verbatim(LabelV1::Caution, notice), collect]);
+        }
         let preview =
             Statement::next(Priority::Proceed, "copy it to a node, and start it in Windows PowerShell")
                 .with_commands([CommandV1::on_server(r".\apply.ps1 -WhatIf")]);

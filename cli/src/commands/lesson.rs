@@ -40,6 +40,9 @@ pub struct Args {
     /// Print the whole lesson, followed by the answers
     #[arg(long, requires = "name")]
     answers: bool,
+    /// Start at the first section whose heading has this word, such as `ssis`
+    #[arg(long, value_name = "WORD", requires = "name")]
+    from: Option<String>,
     /// Output format [default: text; for -o NAME.html, html]
     #[arg(long, value_enum)]
     format: Option<LessonFormat>,
@@ -72,7 +75,10 @@ impl Args {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(name) = &args.name else { return print_lesson_list(args.effective_format(), io) };
     let name = lessons::parse_lesson_name(name.trim());
-    let lesson = load_lesson(name)?;
+    let mut lesson = load_lesson(name)?;
+    if let Some(word) = &args.from {
+        skip_to_section(&mut lesson, word, args.effective_format())?;
+    }
     match args.effective_format() {
         LessonFormat::Html => write_interactive_page(name, &lesson, io)?,
         LessonFormat::Json => {
@@ -94,6 +100,20 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
     }
     Ok(Exit::Ok)
+}
+
+fn skip_to_section(lesson: &mut Lesson, word: &str, format: LessonFormat) -> Result<(), Error> {
+    if format == LessonFormat::Html {
+        return Err(Error::Usage {
+            what: "--from",
+            help: "the page has no sections; choose an experiment on it".to_owned(),
+        });
+    }
+    let headings = Vec::from_iter(lesson.steps.iter().map(|step| step.heading.as_str()));
+    let start = headings.iter().position(|heading| heading.to_lowercase().contains(&word.to_lowercase()));
+    let start = start.ok_or_else(|| Error::unknown_name("section", word, &headings))?;
+    lesson.steps.drain(..start);
+    Ok(())
 }
 
 fn print_lesson_list(format: LessonFormat, io: &mut Io<'_>) -> Result<Exit, Error> {

@@ -26,6 +26,18 @@ const MICROSOFT_SSIS_STEPS: [(&str, &str); 6] = [
     ("D1", "right-click the resource, **Bring Online**."),
 ];
 
+/// The parts of that procedure that the script leaves to a person.
+const MANUAL_SSIS_STEPS: [&str; 3] = [
+    "Copy the packages from the old package folder of each node to the one on the shared disk. Packages in msdb \
+     stay where they are.",
+    "On every node, grant DCOM permissions to the users who are not local administrators: in dcomcnfg, open \
+     Component Services, Computers, My Computer, DCOM Config, Microsoft SQL Server Integration Services, \
+     Properties, Security, and allow launch, activation and access. Add them to the local group Distributed COM \
+     Users, and restart SSIS.",
+    "Connect with Management Studio from a workstation, and open the stored packages. Repeat this after the \
+     first failover.",
+];
+
 /// Escapes Markdown, so that no viewer renders the text as a link, a tag or emphasis.
 fn escape_markdown(text: &str) -> String {
     let (text, mut plain) = (printable(text), String::new());
@@ -64,6 +76,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
             blocks.extend([format!("## {heading}"), body]);
         }
     };
+    section("Placeholder names", escape_markdown(&plan.origin.placeholder_notice().unwrap_or_default()));
     if !plan.gate.open {
         section(
             "Blocked: do not make this change",
@@ -130,6 +143,9 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     });
     section("Replica health", Vec::from_iter(health).join("\n\n"));
     section("Steps", plan.steps.iter().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
+    if !plan.phases.is_empty() {
+        section("Finish SSIS by hand", bullet_list("[ ] ", MANUAL_SSIS_STEPS.map(str::to_owned).into()));
+    }
     section(
         "Verification",
         bullet_list("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),

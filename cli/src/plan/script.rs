@@ -87,8 +87,10 @@ fn is_work(change: &PlanChangeV1) -> bool {
 }
 
 pub(crate) fn render_ansible_task(plan: &PlanV1) -> String {
-    let comments =
-        [plan.title.clone(), format!("Plan {}", plan.hash)].into_iter().chain(plan.safety_override_notice());
+    let comments = [plan.title.clone(), format!("Plan {}", plan.hash)]
+        .into_iter()
+        .chain(plan.safety_override_notice())
+        .chain(plan.origin.placeholder_notice());
     comments.map(|line| format!("# {}\n", escape_comment(&line))).chain([ANSIBLE_TASK.to_owned()]).collect()
 }
 
@@ -106,6 +108,7 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
         }
         lines.extend(texts.iter().map(|text| format!("  {}", escape_comment(text))));
     };
+    section("PLACEHOLDER NAMES", Vec::from_iter(plan.origin.placeholder_notice()));
     section(
         "OVERRIDE",
         plan.safety_override_notice().into_iter().chain(plan.gate.objections.iter().cloned()).collect(),
@@ -182,6 +185,7 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
         texts
             .into_iter()
             .chain(plan.gate.overridden.iter().map(|reason| ("Override", reason)))
+            .chain(plan.origin.placeholder_notice().iter().map(|notice| ("Refusal", notice)))
             .map(|(key, text)| format!("    {key:9} = {}", string_literal_for_script(text))),
     );
     lines.push(format!("    NotOn     = {}", list_literal(&plan.not_on)));

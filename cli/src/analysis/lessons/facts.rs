@@ -26,10 +26,15 @@ pub struct TimelineEntry {
 
 impl TimelineEntry {
     pub(super) fn from_record(estate: &Estate, record: &Record) -> TimelineEntry {
+        // The record of a request has the node that answers, but its sentence is about the client.
+        let node = match &record.what {
+            RecordKind::ClientAnswered { answer, .. } => estate.clients[answer.client].node.or(record.node),
+            _ => record.node,
+        };
         TimelineEntry {
             at_ms: record.at.0,
             at: record.at.human_readable(),
-            node: record.node.map_or(String::new(), |node| estate.cluster.nodes[node].name.clone()),
+            node: node.map_or(String::new(), |node| estate.cluster.nodes[node].name.clone()),
             text: record_text::sentence(estate, record),
             rules: record.rules().to_vec(),
         }

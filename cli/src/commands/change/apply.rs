@@ -156,7 +156,7 @@ fn run_backend(
         if args.backend == ApplyBackend::Powershell {
             return Ok((powershell::run_change_script(&script, plan, &args.switches, io)?, None));
         }
-        ApplyAnswer::written(&portable_file_name(&script)).with(kept)
+        ApplyAnswer::written(&portable_file_name(&script), plan).with(kept)
     };
     let progress =
         args.current.is_some().then(|| Statement::new(LabelV1::Note, stored.describe_progress(done)));

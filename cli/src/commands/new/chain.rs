@@ -3,7 +3,7 @@
 use callboard_sim::model::service_type::{ServiceType, TicketDecryptionAccount};
 use callboard_sim::model::version::WindowsVersion;
 use clap::ValueEnum;
-use clap::builder::PossibleValue;
+use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 
 use super::draft::Draft;
 use super::invalid;
@@ -25,7 +25,7 @@ pub(crate) struct ChainAnswers {
     #[arg(long, value_parser = [PossibleValue::new("windows").help("Windows"), PossibleValue::new("linux").help("Linux or macOS")])]
     system: Option<String>,
     /// Which service, if any, is in the middle? For a linked server, it is the first SQL Server
-    #[arg(long, value_enum, value_name = "KIND")]
+    #[arg(long, value_parser = KindParser, value_name = "KIND")]
     via: Option<ServiceKind>,
     /// On which server is the service in the middle?
     #[arg(long, value_name = "WEB1")]
@@ -37,7 +37,7 @@ pub(crate) struct ChainAnswers {
     #[arg(long, value_name = "shop.corp.example")]
     via_alias: Option<String>,
     /// Which service is at the end?
-    #[arg(long, value_enum, value_name = "KIND")]
+    #[arg(long, value_parser = KindParser, value_name = "KIND")]
     to: Option<ServiceKind>,
     /// On which server is the service at the end? Add its instance or port, if it has one
     #[arg(long, value_name = r"DB1\SALES,50001")]
@@ -55,6 +55,32 @@ pub(crate) struct ChainAnswers {
 struct ServiceKind(ServiceType, &'static str);
 
 const SQL_SERVER: ServiceKind = ServiceKind(ServiceType::SqlServer, "SQL Server");
+
+/// Keeps clap from suggesting the catalog to somebody who may mean the SSIS service.
+#[derive(Clone)]
+struct KindParser;
+
+impl TypedValueParser for KindParser {
+    type Value = ServiceKind;
+
+    fn parse_ref(
+        &self,
+        command: &clap::Command,
+        option: Option<&clap::Arg>,
+        value: &std::ffi::OsStr,
+    ) -> Result<ServiceKind, clap::Error> {
+        if value.eq_ignore_ascii_case("ssis") {
+            let help = "SSIS has two components: for the service that Management Studio connects to, use \
+                        `callboard new cluster --ssis`; for packages that run from SSISDB, write `ssis-catalog`\n";
+            return Err(clap::Error::raw(clap::error::ErrorKind::ValueValidation, help));
+        }
+        EnumValueParser::new().parse_ref(command, option, value)
+    }
+
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        Some(Box::new(ServiceKind::value_variants().iter().filter_map(ValueEnum::to_possible_value)))
+    }
+}
 
 impl ValueEnum for ServiceKind {
     fn value_variants<'a>() -> &'a [Self] {

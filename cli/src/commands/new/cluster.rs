@@ -63,10 +63,10 @@ pub(crate) struct ClusterAnswers {
     /// What is the SQL Server role called there, if not like its network name?
     #[arg(long, value_name = "SQL Server (MSSQLSERVER)")]
     sql_role: Option<String>,
-    /// If SSIS gets its own role, what is its network name?
+    /// Which network name does SSIS get? In the SQL Server role it is optional
     #[arg(long, value_name = "SSIS1")]
     ssis_name: Option<String>,
-    /// If SSIS gets its own role, what is its IP address?
+    /// Which IP address does that name get?
     #[arg(long, value_name = "10.0.0.20")]
     ssis_address: Option<String>,
 }
@@ -135,7 +135,8 @@ impl Answers for ClusterAnswers {
             "--servers" => None,
             "--role" => Some("availability group"),
             "--sql-role" => Some("its network name"),
-            "--name" | "--ssis-disk" | "--ssis-name" | "--ssis-address" => Some("a placeholder"),
+            "--ssis-name" => Some("none, or a placeholder in its own role"),
+            "--name" | "--ssis-disk" | "--ssis-address" => Some("a placeholder"),
             "--ssis" => Some("no"),
             "--ssis-version" => Some(ssis::DEFAULT_VERSION),
             "--ssis-drive" => Some(ssis::DEFAULT_DRIVE),
@@ -151,7 +152,8 @@ impl Answers for ClusterAnswers {
             "--far" => self.role != Some(Role::FileServer),
             "--ssis" => self.role == Some(Role::ClusteredInstance) && split(self.far.as_deref()).is_empty(),
             "--ssis-version" | "--ssis-drive" | "--ssis-disk" | "--sql-role" => self.has_ssis(),
-            "--ssis-name" | "--ssis-address" => self.ssis == Some(Layout::OwnRole),
+            "--ssis-name" => matches!(self.ssis, Some(Layout::OwnRole | Layout::SameRole)),
+            "--ssis-address" => self.ssis == Some(Layout::OwnRole) || self.ssis_name.is_some(),
             "--failover" => self.role.is_none_or(|role| role == Role::AvailabilityGroup),
             _ => true,
         }
@@ -161,7 +163,7 @@ impl Answers for ClusterAnswers {
         let ssis = self.checked_ssis()?;
         let mut draft = self.describe(release, ssis)?;
         if let Some(ssis) = ssis {
-            let before = self.describe(release, Some(Ssis { is_clustered: false, ..ssis }))?;
+            let before = self.describe(release, Some(Ssis { is_configured: false, ..ssis }))?;
             draft.before = Some(before.to_text());
             draft.attachments.extend(before.attachments);
         }
@@ -208,13 +210,15 @@ impl ClusterAnswers {
         if address.parse::<std::net::Ipv4Addr>().is_err() {
             return Err(invalid("--ssis-address", "give an IPv4 address, such as 10.0.0.20"));
         }
-        if self.ssis == Some(Layout::SameRole) && (self.ssis_name.is_some() || self.ssis_address.is_some()) {
-            return Err(invalid("--ssis", "--ssis-name and --ssis-address go with own-role"));
+        let layout = self.ssis.unwrap_or(Layout::None);
+        let is_named = self.ssis_name.is_some() || self.ssis_address.is_some();
+        if layout == Layout::NotClustered && is_named {
+            return Err(invalid("--ssis", "--ssis-name and --ssis-address go with same-role or own-role"));
         }
-        let own_role = (self.ssis == Some(Layout::OwnRole)).then_some((name, address));
+        let own_name = (is_named || layout == Layout::OwnRole).then_some((name, address));
         let disk = self.ssis_disk.as_deref().map(str::trim);
         let sql_role = self.sql_role.as_deref().map(str::trim);
-        Ok(Some(Ssis { version, drive, disk, sql_role, own_role, is_clustered: true }))
+        Ok(Some(Ssis { version, drive, disk, sql_role, layout, own_name, is_configured: true }))
     }
 
     fn describe(&self, release: Option<WindowsVersion>, ssis: Option<Ssis<'_>>) -> Result<Draft, Error> {
@@ -316,7 +320,7 @@ impl<'a> Cluster<'a> {
                 self.draft.set("node-weight", 0);
             }
             if let Some(ssis) = self.ssis {
-                ssis.add_to_node(&mut self.draft);
+                ssis.add_to_node(&mut self.draft, self.name);
             }
         }
         if no_vote.is_empty() {
@@ -383,7 +387,7 @@ impl<'a> Cluster<'a> {
         let network = self.sites().first().map(|(site, _)| format!("{site} network"));
         self.add_group(role);
         self.draft.resource(role, disk, "Physical Disk").set_if_given("possible-owners", owners.clone());
-        if let Some(ssis) = self.ssis.filter(|ssis| ssis.own_role.is_none()) {
+        if let Some(ssis) = self.ssis.filter(|ssis| ssis.layout != Layout::OwnRole) {
             ssis.add_to_disk(&mut self.draft, name);
         }
         self.draft.resource(role, "IP address", "IP Address").set_if_given("network", network);
@@ -398,7 +402,10 @@ impl<'a> Cluster<'a> {
     }
 
     fn shared_disk(&self) -> &'a str {
-        self.ssis.filter(|ssis| ssis.own_role.is_none()).and_then(|ssis| ssis.disk).unwrap_or(SHARED_DISK)
+        self.ssis
+            .filter(|ssis| ssis.layout != Layout::OwnRole)
+            .and_then(|ssis| ssis.disk)
+            .unwrap_or(SHARED_DISK)
     }
 
     fn add_instance(&mut self) {

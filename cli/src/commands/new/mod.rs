@@ -76,7 +76,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if path != Path::new(STANDARD_INPUT) {
         let quoted = |path: &Path| quote_argument(&portable_file_name(path));
         let (purpose, next) = match draft.before {
-            Some(_) => ("get the steps that cluster SSIS", format!("plan {}", quoted(&path_of_before(path)))),
+            Some(_) => ("get the steps that set up SSIS", format!("plan {}", quoted(&path_of_before(path)))),
             None => (purpose, next.to_owned()),
         };
         let command = CommandV1::callboard(format!("{next} {}", quoted(path)));

@@ -20,6 +20,9 @@ pub(super) enum Layout {
     SameRole,
     /// Yes, in its own role, with its own disk and network name
     OwnRole,
+    /// No, but run it on each node outside the cluster, as Microsoft recommends
+    #[value(alias = "stand-alone")]
+    NotClustered,
 }
 
 #[derive(Clone, Copy)]
@@ -29,22 +32,27 @@ pub(super) struct Ssis<'a> {
     /// The disk resource of that drive.
     pub(super) disk: Option<&'a str>,
     pub(super) sql_role: Option<&'a str>,
-    /// The network name and the IP address of its own role; `None` in the role of SQL Server.
-    pub(super) own_role: Option<(&'a str, &'a str)>,
+    pub(super) layout: Layout,
+    /// Its own network name and IP address.
+    pub(super) own_name: Option<(&'a str, &'a str)>,
     /// False for the cluster as it is before the procedure.
-    pub(super) is_clustered: bool,
+    pub(super) is_configured: bool,
 }
 
 impl Ssis<'_> {
+    fn is_clustered(self) -> bool {
+        self.is_configured && self.layout != Layout::NotClustered
+    }
+
     fn shared_configuration(self) -> String {
         format!(r"{}:\SSIS\MsDtsSrvr.ini.xml", self.drive)
     }
 
     /// Continues the table of a node.
-    pub(super) fn add_to_node(self, draft: &mut Draft) {
+    pub(super) fn add_to_node(self, draft: &mut Draft, server: &str) {
         let names = self.version.ssis_names();
         let local = self.version.default_configuration_file();
-        let (variant, path, start_type) = if self.is_clustered {
+        let (variant, path, start_type) = if self.is_clustered() {
             (self.drive.to_string(), self.shared_configuration(), "Manual")
         } else {
             ("default".to_owned(), local.clone(), "Automatic")
@@ -60,7 +68,20 @@ impl Ssis<'_> {
             .set("start-type", start_type)
             .set("account", self.account());
         draft.table("[[node.file]]").set("path", local);
-        draft.attach("from", "ssis-default.ini.xml".to_owned(), configuration(".", r"..\Packages"));
+        if self.is_configured && !self.is_clustered() {
+            self.attach_configuration(draft, server);
+        } else {
+            draft.attach("from", "ssis-default.ini.xml".to_owned(), configuration(".", r"..\Packages"));
+        }
+    }
+
+    fn package_folder(self) -> String {
+        format!(r"{}:\Packages", self.drive)
+    }
+
+    fn attach_configuration(self, draft: &mut Draft, server: &str) {
+        let name = format!("ssis-{server}-{}.ini.xml", self.drive);
+        draft.attach("from", name, configuration(server, &self.package_folder()));
     }
 
     fn account(self) -> String {
@@ -70,14 +91,16 @@ impl Ssis<'_> {
     /// Continues the table of the disk that gets the configuration and the packages.
     pub(super) fn add_to_disk(self, draft: &mut Draft, server: &str) {
         draft.set("volumes", vec![format!("{}:", self.drive)]);
-        if !self.is_clustered {
+        if self.is_clustered() {
+            draft.table("[[resource.file]]").set("path", self.shared_configuration());
+            self.attach_configuration(draft, server);
+        } else {
             draft.set("file", Vec::<String>::new());
+        }
+        if !self.is_configured {
             return;
         }
-        let folder = format!(r"{}:\Packages", self.drive);
-        draft.table("[[resource.file]]").set("path", self.shared_configuration());
-        draft.attach("from", format!("ssis-{server}-{}.ini.xml", self.drive), configuration(server, &folder));
-        draft.table("[[resource.folder]]").set("path", folder);
+        draft.table("[[resource.folder]]").set("path", self.package_folder());
         for account in [self.account().as_str(), ADMINISTRATORS] {
             draft.table("[[resource.folder.grant]]").set("to", account).set("rights", vec!["Modify"]);
         }
@@ -87,40 +110,53 @@ impl Ssis<'_> {
     /// Adds the service and its user. `server` is the network name of SQL Server.
     pub(super) fn add_service(self, draft: &mut Draft, server: &str, owner: &str, disk: &str) {
         draft.named("client", "WORKSTATION").set("user", "dba").set("groups", vec![ADMINISTRATORS]);
-        if !self.is_clustered {
+        if !self.is_configured {
             return;
         }
-        let (role, providers) = match self.own_role {
+        let names = self.version.ssis_names();
+        if self.is_clustered() {
+            self.add_resources(draft, server, owner, disk);
+        } else {
+            draft.summary += ", and SSIS on each node outside the cluster";
+        }
+        draft.assume(format!("SSIS {} is installed on every server, its files go on drive {}:, and SQL Server is a default instance", names.name, self.drive));
+    }
+
+    fn add_resources(self, draft: &mut Draft, server: &str, owner: &str, disk: &str) {
+        let own_role = self.own_name.filter(|_| self.layout == Layout::OwnRole);
+        let (role, mut providers) = match own_role {
             None => (self.sql_role.unwrap_or(server), vec!["SQL Server", disk]),
-            Some((name, address)) => {
+            Some((name, _)) => {
                 draft.named("group", name).set("owner-node", owner);
                 let disk = self.disk.unwrap_or(OWN_DISK);
                 draft.resource(name, disk, "Physical Disk");
                 self.add_to_disk(draft, server);
-                draft.resource(name, "SSIS IP address", "IP Address").set("address", address);
-                draft
-                    .resource(name, OWN_NAME, "Network Name")
-                    .set("dns-name", name)
-                    .set("depends-on", vec!["SSIS IP address"]);
-                (name, vec![disk, OWN_NAME])
+                (name, vec![disk])
             }
         };
+        // A failure of SSIS must not fail SQL Server over.
+        let restart_action = own_role.is_none().then_some(1);
+        if let Some((name, address)) = self.own_name {
+            draft
+                .resource(role, "SSIS IP address", "IP Address")
+                .set("address", address)
+                .set_if_given("restart-action", restart_action);
+            draft
+                .resource(role, OWN_NAME, "Network Name")
+                .set("dns-name", name)
+                .set("depends-on", vec!["SSIS IP address"])
+                .set_if_given("restart-action", restart_action);
+            providers.push(OWN_NAME);
+        }
         let names = self.version.ssis_names();
         draft
             .resource(role, RESOURCE, "Generic Service")
             .set("service-name", names.service_name)
-            .set("depends-on", providers);
-        if self.own_role.is_none() {
-            // A failure of SSIS must not fail SQL Server over.
-            draft.set("restart-action", 1);
-        }
+            .set("depends-on", providers)
+            .set_if_given("restart-action", restart_action);
         draft.table("[[checkpoint]]").set("resource", RESOURCE).set("key", names.configuration_key);
-        draft.summary += if self.own_role.is_some() {
-            ", and SSIS in its own role"
-        } else {
-            ", and SSIS in the same role"
-        };
-        draft.assume(format!("SSIS {} is installed on every server, its files go on drive {}:, and SQL Server is a default instance", names.name, self.drive));
+        draft.summary +=
+            if own_role.is_some() { ", and SSIS in its own role" } else { ", and SSIS in the same role" };
     }
 }
 

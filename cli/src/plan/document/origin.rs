@@ -4,6 +4,7 @@
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Refusal};
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
+use callboard_validator::import::is_from_answers;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
 use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
@@ -51,6 +52,14 @@ impl EmbeddedEstateV1 {
 }
 
 impl PlanInputsV1 {
+    /// Returns the caution for the files of a plan whose cluster was described, and not imported.
+    pub(crate) fn placeholder_notice(&self) -> Option<String> {
+        let notice = "This plan rests on answers to 'callboard new', and the names that were not given there are \
+                      placeholders, so apply.ps1 refuses to run. Import the real cluster and plan again, or follow \
+                      checklist.md by hand with the real names.";
+        is_from_answers(&self.current.to_memory_files(), ESTATE_FILE).then(|| notice.to_owned())
+    }
+
     /// Returns the inputs of a patch night that is only rehearsed, and so needs no update and no time.
     pub(crate) fn for_patch_night(current: &ClusterDescription) -> PlanInputsV1 {
         PlanInputsV1 {

@@ -190,7 +190,11 @@ fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
 
 #[test]
 fn the_steps_for_ssis_use_the_names_that_were_given() {
-    for (layout, role) in [("same-role", "'Payroll'"), ("own-role --ssis-name ETL", "'ETL'")] {
+    for (layout, role) in [
+        ("same-role", "'Payroll'"),
+        ("same-role --ssis-name ETL", "'ETL'"),
+        ("own-role --ssis-name ETL", "'ETL'"),
+    ] {
         let folder = Change::between("", "");
         let names = "--servers A,B --name PAYSQL --sql-role Payroll --ssis-disk Disk7";
         assert_eq!(
@@ -203,8 +207,8 @@ fn the_steps_for_ssis_use_the_names_that_were_given() {
 }
 
 #[test]
-fn a_name_for_ssis_in_the_role_of_sql_server_is_refused_and_not_ignored() {
-    let line = "new cluster --servers A,B --name PAYSQL --ssis same-role --ssis-name ETL -o @c.toml";
+fn a_name_for_ssis_outside_the_cluster_is_refused_and_not_ignored() {
+    let line = "new cluster --servers A,B --name PAYSQL --ssis not-clustered --ssis-name ETL -o @c.toml";
     let said = Change::between("", "").run(line);
     assert!(said.code == 2 && said.err.contains("go with own-role"), "{said:?}");
 }
