@@ -11,6 +11,7 @@ pub(crate) mod recovery;
 pub(crate) mod replay;
 pub(crate) mod sampling;
 pub(crate) mod single_failures;
+pub(crate) mod ssis_after_run;
 pub(crate) mod store_access;
 pub(crate) mod sweep;
 pub(crate) mod sweep_rows;

@@ -14,14 +14,18 @@ use callboard_validator::words::names::same_name;
 use super::phrases::wording::format_nodes;
 use super::phrases::{risks, validation};
 use super::simulation::AssessedRun;
+use super::simulation::ssis_service::describe_ssis;
 use super::{Answer, Priority, Statement, checkup};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
+use crate::analysis::ssis_after_run::taken_over;
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::plan::{PlanV1, WarningWeight};
 use crate::text::phrases::{quote_argument, quoted_name};
+
+const MAX_SSIS_SERVICES: usize = 2;
 
 /// What is known of the estate of a what-if without its run.
 #[derive(Clone, Copy)]
@@ -62,6 +66,10 @@ pub(crate) fn what_if_answer(
             script.iter().find_map(|step| restart_note(estate, outcome, &step.action)),
         );
     }
+    let last_estate = scenario.estate_version(outcome.run.last.estate);
+    let services = taken_over(last_estate, &outcome.before, &outcome.run.last);
+    let clauses = Vec::from_iter(services.iter().filter_map(|service| describe_ssis(last_estate, service)));
+    answer.state_first(MAX_SSIS_SERVICES, LabelV1::Effect, clauses);
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
         answer.add(risks::describe_no_new_risk(estate));
     }

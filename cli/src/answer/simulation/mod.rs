@@ -8,6 +8,7 @@ mod membership;
 mod notes;
 mod run_verdict;
 mod side_effects;
+pub(crate) mod ssis_service;
 pub(crate) mod timeline;
 pub(crate) mod uncertainty;
 mod upgrade;
