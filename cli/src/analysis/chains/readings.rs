@@ -1,6 +1,7 @@
 //! Lists the logon errors in a pasted text, which often has several messages.
 
 use callboard_sim::call_chain::{ReportedError, Symptom};
+use callboard_sim::model::service_type::ServiceType;
 
 use crate::reference::messages::find::search_messages;
 use crate::reference::messages::logon::recognize;
@@ -29,5 +30,11 @@ pub(crate) fn logon_errors_in(text: &str) -> Vec<ReportedError> {
             errors.push(error);
         }
     }
+    errors.sort_by_key(is_dropped_connection);
     errors
+}
+
+/// Analysis Services refuses an anonymous caller by closing the connection, which says less than any other error.
+fn is_dropped_connection(error: &ReportedError) -> bool {
+    error.symptom == Symptom::Anonymous && error.targets == [ServiceType::AnalysisServices]
 }

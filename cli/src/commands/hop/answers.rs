@@ -53,6 +53,7 @@ pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<
     }
     io.cache_standard_input();
     let mut folder = BTreeMap::from([(ESTATE_FILE_NAME.to_owned(), inputs::read_file_bytes(estate, io)?)]);
+    let mut merged = Vec::new();
     for name in paths.iter().map(|path| portable_file_name(path)) {
         let text = inputs::read_text(&name, FileNameOrigin::Typed, io)?;
         if text.trim().is_empty() {
@@ -66,9 +67,16 @@ pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<
             answers.remarks = merge(&name, estate, &mut folder, io.files.as_ref())?;
             answers.replies.extend(ChainQuestion::all_answered_by(&text).into_iter().map(Reply::To));
             answers.searched_hosts.extend(ChainQuestion::searched_hosts(&text));
+            merged.push(name.clone());
             answers.lacks_login_mapping |= import::shows_missing_login_mapping(&text);
         }
         answers.files.push(name);
+    }
+    // The search of the directory also covers the SPN with a port that only a later answer gives.
+    if !answers.searched_hosts.is_empty() && answers.replies.len() > 1 {
+        for name in &merged {
+            merge(name, estate, &mut folder, io.files.as_ref())?;
+        }
     }
     let others = std::mem::replace(&mut io.files, Box::new(DiskFiles));
     let bytes = folder.remove(ESTATE_FILE_NAME).unwrap_or_default();

@@ -34,7 +34,7 @@ use crate::io::Io;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::LabelV1;
-use crate::reference::messages::logon::{SsisError, recognize_for_ssis};
+use crate::reference::messages::logon::recognize_for_ssis;
 use crate::render;
 use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
 use crate::render::layout::LayoutWriter;
@@ -134,7 +134,6 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.error.as_ref().map(|argument| super::message::read(argument, &name, io)).transpose()?;
     let mut answers = super::answers::apply(&args.answers, &name, io)?;
     let mut errors = message.as_deref().map(logon_errors_in).unwrap_or_default();
-    let is_anonymous = errors.iter().any(|error| error.symptom == Symptom::Anonymous);
     for error in
         errors.iter_mut().filter(|error| error.symptom == Symptom::Anonymous && answers.lacks_login_mapping)
     {
@@ -206,7 +205,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 &name,
                 answer,
                 &requests_of(&stated_clients, &hops),
-                if is_anonymous { Some(SsisError::DoubleHop) } else { recognize_for_ssis(message) },
+                recognize_for_ssis(message),
             );
         }
         stores_answer = Some(answer);

@@ -213,7 +213,7 @@ impl ClusterAnswers {
         let layout = self.ssis.unwrap_or(Layout::None);
         let is_named = self.ssis_name.is_some() || self.ssis_address.is_some();
         if layout == Layout::NotClustered && is_named {
-            return Err(invalid("--ssis", "--ssis-name and --ssis-address go with same-role or own-role"));
+            return Err(invalid("--ssis", "--ssis-name and --ssis-address go with own-role or same-role"));
         }
         let own_name = (is_named || layout == Layout::OwnRole).then_some((name, address));
         let disk = self.ssis_disk.as_deref().map(str::trim);

@@ -20,7 +20,7 @@ use super::errors::with_error;
 use super::questions::{after_answers, output};
 
 /// A known message that drivers put before the one which matters.
-const OUTER_MESSAGE: &str = "TCP Provider: An existing connection was forcibly closed by the remote host.";
+const OUTER_MESSAGE: &str = "Error 10054: An existing connection was forcibly closed by the remote host.";
 
 /// Returns the quoted items of the list that a block assigns to a variable.
 fn list_in<'a>(block: &'a str, variable: &str) -> Vec<&'a str> {
