@@ -308,7 +308,7 @@ class Cluster:
 def save(path: Path, tables: list[Table], read_at: datetime) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_bytes("".join(table.text() for table in tables).encode())
-    # The query has no column with the time, so the file's date must tell it.
+    # A result that is cut short may lack the time, so the date of the file tells it too.
     os.utime(path, (read_at.timestamp(), read_at.timestamp()))
 
 

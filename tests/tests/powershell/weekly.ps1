@@ -30,4 +30,7 @@ Set-Content alone.toml "windows-server = '2022'", "sql-server = '2022'", "node =
 Assert-Said (Invoke-Week 5 alone '') '^2 .*It answered, but it has no availability group'
 
 . "$env:TESTS/checker/compat.ps1"
-foreach ($file in "$PWD/weekly.ps1", "$env:TESTS/../../../.ci/real-cluster.ps1") { Assert-Same (Find-Incompatible ([IO.File]::ReadAllText($file))).What '' }
+Assert-Same (Find-Incompatible ([IO.File]::ReadAllText("$PWD/weekly.ps1"))).What ''
+# This one runs on a current Windows Server, and calls the scripts that it has written.
+$found = (Find-Incompatible ([IO.File]::ReadAllText("$env:TESTS/../../../.ci/real-cluster.ps1"))).What
+Assert-Same ($found -notmatch '^New-Cluster has no .* 2012$|^\.\\\w+\.ps1 ') ''

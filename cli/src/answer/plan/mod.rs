@@ -120,9 +120,13 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
     if !document.phases.is_empty() {
         add_stored(answer, LabelV1::Note, document.other_orders.first());
     }
-    let purpose = "put this hash into the change request; `callboard gate` checks it".to_owned();
-    let hash = Statement::verbatim(LabelV1::Approve, &document.hash).with_remarks([purpose]);
-    answer.add(hash.weighing(shown_if(matches!(place, PlanPlace::File(_)))));
+    let is_saved = matches!(place, PlanPlace::File(_));
+    answer.add(Statement::verbatim(LabelV1::Approve, &document.hash).weighing(shown_if(is_saved)));
+    if is_saved {
+        // A line without a sentence: the hash covers the sentences, and must not depend on `-o`.
+        let purpose = "put this hash into the change request; `callboard gate` checks it";
+        answer.add(Statement::new(LabelV1::Approve, purpose).weighing(Weight::Count));
+    }
 
     let apply = |file| CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
     answer.add(match place {

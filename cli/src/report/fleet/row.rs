@@ -11,6 +11,9 @@ use callboard_sim::model::verb::Action;
 use callboard_validator::words::names::{folded, same_name, short_computer_name};
 use jiff::Timestamp;
 
+use crate::json::parts::LabelV1;
+use crate::answer::phrases::unknown::describe_other_roles;
+use crate::answer::Statement;
 use crate::analysis::checkup::causes::Evidence;
 use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::checkup;
@@ -91,6 +94,10 @@ impl Row {
         row.json.warnings = problems.other_warnings;
         row.json.lacks_comparison = problems.not_compared.is_some();
         row.json.lines = parts.lines().cloned().collect();
+        // A row has no closing line in which to say so.
+        if let Some(scope) = describe_other_roles(estate) {
+            row.json.lines.extend(Statement::new(LabelV1::Note, scope).to_lines());
+        }
         row.add_readings_of(estate);
         row
     }

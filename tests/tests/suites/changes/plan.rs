@@ -113,7 +113,7 @@ fn a_failure_needs_a_way_on_or_back() {
     assert_plan(
         &Change::of("k2", "", NO_WITNESS),
         1,
-        "is lost in step 1, neither continuing nor rolling back",
+        "is lost in step 1, SQL Server and SSIS would stay offline until that is repaired",
     );
     assert_says(
         &Change::of("m2w", "", ONLY_N1),

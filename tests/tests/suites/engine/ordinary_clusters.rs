@@ -449,7 +449,7 @@ fn a_paused_partner_is_named_as_the_cause() {
 #[test]
 fn a_risk_ends_when_a_node_that_was_paused_from_the_start_is_resumed() {
     let estate = Changed::of("ag2w").with("node", "N1", "state = 'Paused'");
-    estate.says("what-if|patch|N1", "until N1 is back, the whole cluster would stop if N2");
+    estate.says("what-if|patch|N1", "while N1 is unavailable, the whole cluster would stop if N2");
     assert!(
         estate.ask("what-if|patch|N1")["answer"]["risks"]
             .as_array()

@@ -4,7 +4,6 @@
 
 use std::fmt::Write;
 
-use callboard_tests::answers::shown;
 use callboard_tests::changes::{Change, estate};
 use callboard_tests::drawn;
 use callboard_validator::import::{EXPORT_SCRIPT_TEXT, REPLICA_QUERY};
@@ -135,7 +134,7 @@ fn assert_query_suffices(seeds: std::ops::Range<u64>) {
         for node in (1..=running).map(|node| format!("N{node}")) {
             let [whole, read] = ["current.toml", "result.txt"].map(|file| lose(&change, file, &node));
             assert_eq!(outcome(&read), outcome(&whole), "seed {seed}, {node}:\n{text}\n{read:#}");
-            assert!(shown(&read).contains("other roles"), "{read}");
+            assert!(read["parts"]["closing"].as_str().unwrap().contains("availability groups only"), "{read}");
             verdicts.insert(outcome(&read).0.to_owned());
         }
     }

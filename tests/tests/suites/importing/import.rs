@@ -377,7 +377,7 @@ fn every_command_takes_an_export_or_a_folder_of_them() {
         &["explain", "state", &format!("{collected}/as-imported"), "SSIS"],
     ] {
         let said = callboard(line);
-        assert!(said.code == 0 && said.out.contains("as-imported"), "{line:?}: {said:?}");
+        assert!(said.code == 0 && said.out.contains(FOLDER), "{line:?}: {said:?}");
     }
     assert!(callboard(&["what-if", &registry, "lose", "ALMA3"]).err.contains("--windows-server 2019"));
     // The registry does not say which node has a role.

@@ -64,6 +64,8 @@ impl Case {
         collect(&self.answer["parts"], &mut Vec::new(), &mut commands);
         let text = ask(&self.question, &[], Some(width));
         for command in commands {
+            // A person gets the name that they typed.
+            let command = command.replace("/as-imported", "");
             let stands_alone =
                 |line: &str| line.get("Unknown  ".len()..).is_some_and(|rest| rest.trim() == command);
             assert!(text.lines().any(stands_alone), "{}: {command}\n{text}", self.question);

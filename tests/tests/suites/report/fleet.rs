@@ -52,11 +52,16 @@ impl Folder {
         self.read_json(file)
     }
 
-    /// Edits a file, and moves its date forward by some days.
+    /// Edits a file, and moves its dates forward by some days.
     fn edit(&self, name: &str, days: u64, edit: impl Fn(&str) -> String) {
         let path = self.path(name);
         let date = fs::metadata(&path).unwrap().modified().unwrap() + Duration::from_secs(days * 86_400);
-        fs::write(&path, edit(&fs::read_to_string(&path).unwrap())).unwrap();
+        let text = edit(&fs::read_to_string(&path).unwrap());
+        let later = |day: u64| match day + days {
+            day @ ..=31 => format!("2026-12-{day}T"),
+            day => format!("2027-01-{:02}T", day - 31),
+        };
+        fs::write(&path, text.replace("2026-12-28T", &later(28)).replace("2026-12-21T", &later(21))).unwrap();
         fs::File::options().write(true).open(path).unwrap().set_modified(date).unwrap();
     }
 }
