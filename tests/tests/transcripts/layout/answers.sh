@@ -3,6 +3,7 @@ callboard what-if shipped:k2d lose N2
 #> YES, IF  nothing else fails: the cluster survives when N2 loses power
 #>
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
+#> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended; packages in msdb from C1: denied (double hop), as before
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #>
 #> Next     bring N2 back; nothing else needs manual recovery
@@ -253,6 +254,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> yes-if: nothing else fails: the cluster survives when N2 loses power
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
+#> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended; packages in msdb from C1: denied (double hop), as before
 #> Next     bring N2 back; nothing else needs manual recovery
 
 ## A command that writes its result to a file says the verdict on standard error

@@ -140,6 +140,7 @@ callboard what-if shipped:m3 pause N3 | head -n 1
 callboard what-if shipped:k2d lose N2 --format brief
 #> yes-if: Yes, if nothing else fails: the cluster survives when N2 loses power.
 #> "ISG" is offline for about 30 s, N2 -> N1; "SQLG" stays online. The simulated downtime is 26.6 s.
+#> SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended; packages in msdb from C1: denied (double hop), as before.
 #> Risk: until N2 is back, the whole cluster would stop if N1 or the witness failed.
 #>    0 s  N2 loses power
 #>    5 s  N1 loses contact with N2
