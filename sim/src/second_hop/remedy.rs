@@ -103,9 +103,18 @@ fn try_client_on_ssis_node(denied: DeniedRequest<'_>) -> Option<Remedy> {
     let client = &mut changed.clients[denied.client];
     (client.node, client.computer) = (Some(node), name);
     let followed = simulate_store_access(&changed, denied.world, denied.mode, denied.client, denied.target);
-    let change =
-        "run Management Studio on the node that owns SSIS, for example through Remote Desktop".to_owned();
-    let side_effects = "the owner changes after a failover, and users must log on to a cluster node";
+    let mut services = denied.estate.services_on(node).filter(|service| denied.estate.is_ssis(*service));
+    let is_clustered =
+        services.any(|service| denied.world.services[service].is_some_and(|one| one.by.is_some()));
+    let (place, side_effects) = if is_clustered {
+        (
+            "the node that owns SSIS",
+            "the owner changes after a failover, and users must log on to a cluster node",
+        )
+    } else {
+        ("the node whose SSIS service you connect to", "users must log on to a cluster node")
+    };
+    let change = format!("run Management Studio on {place}, for example through Remote Desktop");
     remedy_if_allowed(&followed, change, side_effects)
 }
 

@@ -38,7 +38,7 @@ fn check_own_network_name(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&name.value, name.place, message)
-            .help("add an IP Address and a Network Name that only SSIS depends on, or acknowledge SSIS027")
+            .help("add an IP Address and a Network Name for SSIS alone, or acknowledge SSIS027: Microsoft's pages differ")
             .add_related(survey.resources[sql].name.place, "the SQL Server of the role");
     }
 }

@@ -205,6 +205,8 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool) 
     let is_settled = shows_checks && causes[0].is_stated;
     let is_shown = |cause: &&ErrorCauseV1| cause.odds > Odds::Remote && (cause.is_stated || !is_settled);
     let shown = causes.iter().take(MAX_CAUSES).take_while(is_shown).count().max(1);
+    // A count would take as much room as the one line that it hides.
+    let shown = if !shows_checks && causes.len() == shown + 1 { causes.len() } else { shown };
     let lead = match causes {
         _ if is_settled => "according to the facts that you gave",
         [_] => "the only one that fits",

@@ -130,10 +130,15 @@ impl<'a> WordSet<'a> {
         WordSet { words, hashes: words.iter().map(|word| word.hash).collect() }
     }
 
-    /// Returns the indexes of the words of a phrase. ` + ` joins parts that may stand anywhere.
+    /// Returns the indexes of the words of a phrase. ` + ` joins parts that may stand anywhere, and the part `\\`
+    /// is any UNC path.
     pub(super) fn find(&self, phrase: &str) -> Option<Vec<usize>> {
         let mut indexes = Vec::new();
         for part in phrase.split(" + ") {
+            if part == r"\\" {
+                indexes.push(self.words.iter().position(|word| word.preceding_separator.ends_with(part))?);
+                continue;
+            }
             let wanted = split_words(part);
             if !wanted.iter().all(|word| self.hashes.contains(&word.hash)) {
                 return None;

@@ -11,15 +11,15 @@ use callboard_sim::model::verb::Action;
 use callboard_validator::words::names::{folded, same_name, short_computer_name};
 use jiff::Timestamp;
 
-use crate::json::parts::LabelV1;
-use crate::answer::phrases::unknown::describe_other_roles;
-use crate::answer::Statement;
 use crate::analysis::checkup::causes::Evidence;
 use crate::analysis::checkup::{Checkup, Exam};
+use crate::answer::Statement;
 use crate::answer::checkup;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
+use crate::answer::phrases::unknown::describe_other_roles;
 use crate::json::checkup::{ProblemsV1, StatusV1};
 use crate::json::fleet::{ClusterCauseV1, ClusterReadingV1, ClusterRowV1, ShareWitnessV1};
+use crate::json::parts::LabelV1;
 use crate::json::parts::{LineV1, PartsV1, ToneV1};
 
 /// A row, with what its comparison with an earlier one needs.

@@ -134,7 +134,10 @@ fn assert_query_suffices(seeds: std::ops::Range<u64>) {
         for node in (1..=running).map(|node| format!("N{node}")) {
             let [whole, read] = ["current.toml", "result.txt"].map(|file| lose(&change, file, &node));
             assert_eq!(outcome(&read), outcome(&whole), "seed {seed}, {node}:\n{text}\n{read:#}");
-            assert!(read["parts"]["closing"].as_str().unwrap().contains("availability groups only"), "{read}");
+            assert!(
+                read["parts"]["closing"].as_str().unwrap().contains("availability groups only"),
+                "{read}"
+            );
             verdicts.insert(outcome(&read).0.to_owned());
         }
     }

@@ -212,3 +212,20 @@ fn a_name_for_ssis_outside_the_cluster_is_refused_and_not_ignored() {
     let said = Change::between("", "").run(line);
     assert!(said.code == 2 && said.err.contains("go with own-role"), "{said:?}");
 }
+
+#[test]
+fn each_layout_of_ssis_can_be_planned_and_its_files_warn_of_placeholders() {
+    for layout in ["same-role", "own-role", "not-clustered"] {
+        let change = Change::between("", "");
+        for line in [
+            &format!("new cluster --servers A,B --name PAYSQL --witness disk --ssis {layout} -o @c.toml"),
+            "plan @c-before.toml @c.toml -o @plan.json --override known",
+        ] {
+            let said = change.run(line);
+            assert_eq!(said.code, 0, "{layout}: {said:?}");
+        }
+        let checklist = change.run("plan @plan.json --format checklist").out;
+        assert!(checklist.contains("## Placeholder names"), "{checklist}");
+        assert!(layout == "not-clustered" || checklist.contains("DCOM permissions"), "{checklist}");
+    }
+}

@@ -10,6 +10,7 @@ mod logs;
 mod message_laws;
 mod reasons;
 mod replay_laws;
+mod symptom_causes;
 mod symptoms;
 mod takeovers;
 mod xel;

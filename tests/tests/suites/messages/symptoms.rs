@@ -7,8 +7,8 @@ use callboard::messages::find::find;
 use callboard_tests::callboard;
 use serde_json::Value;
 
-const SOUND: &str = include_str!("sound.toml");
-const DESCRIPTIONS: [(&str, &str); 18] = [
+pub(super) const SOUND: &str = include_str!("sound.toml");
+pub(super) const DESCRIPTIONS: [(&str, &str); 18] = [
     ("the AG didn't failvoer", "did not fail over"),
     ("it failed over and I don't know why", "nobody asked for"),
     ("our failover takes ten minutes", "takes long"),
@@ -34,7 +34,7 @@ fn explain(arguments: &[&str]) -> String {
     serde_json::from_str::<Value>(&said.out).unwrap()["parts"].to_string()
 }
 
-fn explain_with(text: &str, estate: &str) -> String {
+pub(super) fn explain_with(text: &str, estate: &str) -> String {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("estate.toml");
     std::fs::write(&path, estate).unwrap();
@@ -103,4 +103,10 @@ fn two_messages_give_the_same_answer_in_either_order() {
         }
     }
     assert_eq!(find(&format!("{}\n{}", texts[1], texts[0]))[0].id, "anonymous logon");
+}
+
+#[test]
+fn denied_access_in_a_remote_session_is_a_double_hop_only_with_a_share() {
+    assert_eq!(find("Invoke-Command Restart-Service: Access is denied")[0].id, "error 5");
+    assert_eq!(find(r"Invoke-Command { dir \\FS1\in }: Access is denied")[0].id, "remoting: share");
 }

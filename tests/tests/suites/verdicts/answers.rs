@@ -82,7 +82,11 @@ fn every_answer_fits_a_screen_and_is_the_same_in_every_format() {
         assert!(text.starts_with(&headline(answer)), "{line}\n{text}");
         assert!(
             // A next step that only points at a line above is left to JSON.
-            shown(answer).lines().filter(|line| *line != answer["parts"]["next"]["text"] || !line.contains(" above")).flat_map(|one| one.split("  ")).all(|part| text.contains(part)),
+            shown(answer)
+                .lines()
+                .filter(|line| *line != answer["parts"]["next"]["text"] || !line.contains(" above"))
+                .flat_map(|one| one.split("  "))
+                .all(|part| text.contains(part)),
             "{line}\n{text}"
         );
         assert_eq!(labelled(&brief, &["Next"]), labelled(&text, &["Next"]), "{line}");
