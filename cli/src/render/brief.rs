@@ -46,7 +46,8 @@ fn in_lines(answer: &AnswerV1) -> io::Result<String> {
     let headline = answer.headline().filter(|_| answer.verdict.is_none()).unwrap_or(&answer.parts.clause);
     after_verdict(answer, &|layout| {
         writeln!(layout.out, "{}", printable(headline))?;
-        print_lines(reasons(&answer.parts).into_iter().chain([&answer.parts.next]), layout)
+        let next = answer.parts.has_next_step().then_some(&answer.parts.next);
+        print_lines(reasons(&answer.parts).into_iter().chain(next), layout)
     })
 }
 

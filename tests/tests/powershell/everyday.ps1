@@ -1,4 +1,4 @@
-# Each everyday change of docs/plan.md on the German cluster, with what a person does at each stop.
+# Each everyday change on the German cluster, with what a person does at each stop.
 function Test-Witness {
     $share = "[[resource]]`nname = 'Zeuge'`ntype = 'File Share Witness'`ngroup = 'Cluster Group'`nshare-path = '\\WIT2\kiefer`$`$'`n`n"
     New-Change witness 'quorum-resource = .*', 'quorum-resource = "Zeuge"', '(name = "Clusterdatenträger 1"\n.*\ngroup = ).*', '$1"Available Storage"',

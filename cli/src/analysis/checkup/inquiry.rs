@@ -146,8 +146,13 @@ impl<'a> Inquiry<'a> {
                             || sign == Sign::PartnerNotSynchronized && replica.modes.is_automatic()
                     })
             }
-            Defect::Offline(_, resources) => {
-                let mut kinds = resources.iter().map(|one| &estate.resources[*one].kind);
+            Defect::Offline(role, resources) => {
+                // The defect names only the services, if they are down with their name.
+                let stopped = estate.groups[*role]
+                    .resources
+                    .iter()
+                    .filter(|one| !estate.resources[**one].starts_online && !estate.is_alternative(**one));
+                let mut kinds = resources.iter().chain(stopped).map(|one| &estate.resources[*one].kind);
                 sign == Sign::NameOffline
                     && kinds.any(|kind| {
                         matches!(kind, ResourceKind::NetworkName { .. } | ResourceKind::IpAddress { .. })

@@ -69,7 +69,7 @@ fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
         Symptom::Harm(_, harm) => match (harm.victim, cure.outage) {
             (HarmedObject::Role(role), Some(outage)) => {
                 format!(
-                    "with this fix, {} is back within {}",
+                    "with this fix, {} is back within {} of a failure",
                     format_role(estate, role),
                     rough_duration(outage)
                 )

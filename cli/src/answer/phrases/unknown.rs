@@ -129,7 +129,7 @@ pub(crate) fn describe_other_roles(estate: &Estate) -> Option<String> {
 /// Says the same in the closing line, and in whole under `-v`.
 pub(crate) fn add_scope(answer: &mut Answer, estate: &Estate) {
     if let Some(clause) = describe_other_roles(estate) {
-        answer.scope = Some("Covers availability groups only, with no node paused.");
+        answer.scope = Some("Covers availability groups only; paused nodes were not read.");
         answer.add(Statement::new(LabelV1::Note, clause).weighing(Weight::Verbose));
     }
 }

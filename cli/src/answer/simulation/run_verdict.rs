@@ -106,7 +106,9 @@ impl AssessedRun<'_> {
             let rows = recovered.iter().map(row).collect();
             answer.tables = Some(vec![TableV1::of(&["ROLE", "DOWNTIME", "NODE"], rows, MAX_LISTED_ROLES)]);
             let how = if self.has_manual_recovery() { "" } else { " automatically" };
-            if recovered.iter().any(|hit| self.upgrades_databases(hit)) {
+            if recovered.iter().any(|hit| self.is_not_working(hit)) {
+                format!("{} roles come online again, but not all of them work", recovered.len())
+            } else if recovered.iter().any(|hit| self.upgrades_databases(hit)) {
                 format!("{} roles come back{how}, once the database upgrade ends", recovered.len())
             } else {
                 let time = rough_duration(longest.downtime().unwrap_or_default());
@@ -135,7 +137,13 @@ impl AssessedRun<'_> {
     fn way(&self, hit: &RoleImpact) -> String {
         let before = format_node(self.estate(), self.initial_state.groups[hit.role].owner);
         let after = self.owner_name(hit);
-        if before == after { format!("back on {after}") } else { format!("{before} -> {after}") }
+        let way = if before == after { format!("back on {after}") } else { format!("{before} -> {after}") };
+        if self.is_not_working(hit) { way + ", then not working" } else { way }
+    }
+
+    fn is_not_working(&self, hit: &RoleImpact) -> bool {
+        let mut groups = self.effects().availability_group_effects.groups_not_working();
+        groups.any(|group| self.estate().resources[group].group == hit.role)
     }
 
     fn time_offline(&self, hit: &RoleImpact) -> String {

@@ -26,7 +26,8 @@ fn symptoms() -> Vec<(&'static str, Vec<Value>)> {
 fn holds(cause: &Value, answer: &str) -> bool {
     let text = json!(cause["text"].as_str()).to_string();
     let text = text.trim_matches('"');
-    answer.contains("\"FOUND\"") && ["ruled out:", "whether"].iter().all(|lead| !answer.contains(&format!("{lead} {text}")))
+    answer.contains("\"FOUND\"")
+        && ["ruled out:", "whether"].iter().all(|lead| !answer.contains(&format!("{lead} {text}")))
 }
 
 fn sign(cause: &Value) -> Option<&str> {
@@ -46,16 +47,23 @@ fn faults() -> Vec<(String, String)> {
     };
     vec![
         stopped("suspended-databases = ['Stock']", "suspended"),
-        stopped("endpoint-stopped = true", "disconnected"),
+        stopped("connect-error = 'timeout'", "disconnected"),
         stopped("missing-databases = ['Stock']", "not-joined"),
         stopped("reverting-databases = ['Stock']", "reverting"),
-        (format!("{SOUND}synchronization-state = 'SYNCHRONIZING'"), "behind partner-not-synchronized".to_owned()),
+        (
+            format!("{SOUND}synchronization-state = 'SYNCHRONIZING'"),
+            "behind partner-not-synchronized".to_owned(),
+        ),
         (format!("{SOUND}redo-time = 7200"), "long-redo".to_owned()),
         changed("AUTOMATIC", "MANUAL", "manual-failover"),
         changed(", \"VIEW SERVER STATE\"", "", "system-permissions"),
         changed("quorum = {", "# {", "quorum"),
         changed("share-path", "state = 'Failed', share-path", "witness-offline"),
-        changed("\"DB2\" }", "\"DB2\", state = 'Down' }", "node-down replica-down no-data partner-not-synchronized"),
+        changed(
+            "\"DB2\" }",
+            "\"DB2\", state = 'Down' }",
+            "node-down replica-down no-data partner-not-synchronized",
+        ),
         changed("depends-on", "state = 'Offline', depends-on", "name-offline"),
         missing("login"),
         missing("job"),
@@ -89,11 +97,12 @@ fn the_first_bad_example_of_a_rule_confirms_the_cause_that_names_it() {
         for cause in causes.iter().filter(|cause| sign(cause).is_none()) {
             for code in cause.get("rules").and_then(Value::as_array).into_iter().flatten() {
                 let rule = RULES.iter().find(|rule| code.as_str() == Some(rule.code)).unwrap();
-                let example = examples(rule.page).into_iter().find(|example| example[0].has("bad")).unwrap();
-                let (name, files) = as_estate(&example).unwrap();
-                let said = callboard_on(files, &["explain", text, &name, "--format", "json"]);
-                if !holds(cause, &said.out) {
-                    wrong.push(format!("{text}: {code} {}", said.err));
+                let examples = examples(rule.page);
+                let example = examples.iter().filter(|one| one[0].has("bad")).find_map(|one| as_estate(one));
+                let said = example
+                    .map(|(name, files)| callboard_on(files, &["explain", text, &name, "--format", "json"]));
+                if !said.as_ref().is_some_and(|said| holds(cause, &said.out)) {
+                    wrong.push(format!("{text}: {code} {:?}", said.map(|said| said.err)));
                 }
             }
         }

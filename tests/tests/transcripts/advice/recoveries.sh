@@ -2,7 +2,7 @@
 
 ## A replica whose network is down is not the one to go on with
 callboard what-if shipped:contoso network-cut "Head office LAN" | labelled Data
-#> Data     a failover to SQL3 can lose data in Orders: it is asynchronous, and is about 24.6 s behind, including the time the primary ran without it
+#> Data     a failover to SQL3 can lose data in Orders: it is asynchronous, and is about 25 s behind, including the time the primary ran without it
 
 ## After the loss of a site with the witness, two votes must come back; the forced way goes on to the way back
 two_sites
@@ -132,18 +132,18 @@ callboard what-if shipped:contoso lose "Head office" | labelled Recover Or
 to_do what-if shipped:k2 network-cut "Cluster Network 1"
 to_do what-if shipped:k2 disk-path-loss "Disk S"
 to_do what-if shipped:k2 ad-loss then restart SQLV1
-#> Recover  follow these steps; SQLG is then online (simulated):
-#>          1 repair network "Cluster Network 1"
-#>          2 bring SQLG online; run on N2:
-#>              Start-ClusterGroup -Name 'SQLG'
-#> Recover  follow these steps; SQLG is then online (simulated):
-#>          1 reconnect disk "Disk S"
-#>          2 bring SQLG online; run on N2:
-#>              Start-ClusterGroup -Name 'SQLG'
-#> Recover  follow these steps; SQLG is then online (simulated):
-#>          1 bring a domain controller back
-#>          2 bring SQLG online; run on N2:
-#>              Start-ClusterGroup -Name 'SQLG'
+#> Recover      follow these steps; SQLG is then online (simulated):
+#>              1 repair network "Cluster Network 1"
+#>              2 bring SQLG online; run on N2:
+#>                  Start-ClusterGroup -Name 'SQLG'
+#> Recover      follow these steps; SQLG is then online (simulated):
+#>              1 reconnect disk "Disk S"
+#>              2 bring SQLG online; run on N2:
+#>                  Start-ClusterGroup -Name 'SQLG'
+#> Recover      follow these steps; SQLG is then online (simulated):
+#>              1 bring a domain controller back
+#>              2 bring SQLG online; run on N2:
+#>                  Start-ClusterGroup -Name 'SQLG'
 
 ## A role that no repair brings back gets no recovery
 two_sites
@@ -175,8 +175,8 @@ callboard what-if hr.toml drain N1 | labelled Verdict Problem Cause 'To do' Next
 callboard what-if hr.toml move AG1 to=N2 | labelled Verdict Problem Cause 'To do' Next
 callboard explain placement hr.toml AG1 | labelled Verdict Table
 #> NO  you can't drain N1
-#> Problem  the drain fails: role AG1 can't move, because AG1 moves only with its instance "HR SQL"
-#> Next     first move role HR: AG1 follows its instance
+#> Problem      the drain fails: role AG1 can't move, because AG1 moves only with its instance "HR SQL"
+#> Next         first move role HR: AG1 follows its instance
 #> NO  you can't move role AG1 to N2
 #> Problem  the cluster refuses `move`, because AG1 moves only with its instance "HR SQL"
 #> Next     move role HR to N2: AG1 follows its instance

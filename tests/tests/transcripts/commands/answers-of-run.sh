@@ -21,7 +21,7 @@ callboard run wrong.toml | without_basis
 #>          wrong.toml:3 expects that N3 is Down at the end; found: Up
 #>          wrong.toml:3 expects that G is Failed at the end; found: Online on N1
 #>          wrong.toml:3 expects that App is Failed at the end; found: Online on N1
-#>          1 more (-v)
+#>          wrong.toml:3 expects that Cluster Group is Failed at the end; found: Online on N1
 #> Outage   no role is interrupted
 #>
 #> Next     the file and the simulation disagree: correct the expectation, or the cluster's settings

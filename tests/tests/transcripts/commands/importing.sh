@@ -16,7 +16,7 @@ callboard import groups.txt
 #> IMPORTED, WITH GAPS  a cluster: 1 role
 #>
 #> To do    no file names the version of Windows Server; import again with it, as in --windows-server 2019
-#> Unknown  some settings of the cluster, the quorum settings, the nodes, the networks, the roles and 5 more, at least in part
+#> Unknown  the settings that only the collector reads
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
@@ -91,14 +91,14 @@ printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\nN2   Up\n' 
 callboard validate - --windows-server 2019 --only CLU009 < nodes.txt | head -1
 #> NO ERRORS  in -/as-imported
 callboard validate nodes.txt/as-imported --windows-server 2019 --only CLU009 | head -1
-#> NO ERRORS  in nodes.txt/as-imported
+#> NO ERRORS  in nodes.txt
 
 ## An estate of one's own may be named `as-imported`
 mkdir prod
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\nN2   Up\n' > prod/nodes.txt
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/as-imported
 callboard validate prod/as-imported --only CLU009 | head -1
-#> 1 WARNING  in prod/as-imported
+#> 1 WARNING  in prod
 
 ## In a folder of exports, configuration files are checked by themselves, and the cluster's own exports are not
 mkdir exports && cd exports

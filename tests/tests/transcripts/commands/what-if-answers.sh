@@ -79,9 +79,9 @@ group = [{ name = 'Shop' }]
 resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop' }]
 END
 callboard what-if estate.toml lose N5 then patch N1 N2 N3 N4 | labelled Risk
-#> Risk     until N1 and N5 are back, the whole cluster would stop if N2, N3 or N4 failed
-#>          until N2 and N5 are back, the whole cluster would stop if N1, N3 or N4 failed
-#>          until N3 and N5 are back, the whole cluster would stop if N1, N2 or N4 failed
+#> Risk     while N1 and N5 are unavailable, the whole cluster would stop if N2, N3 or N4 failed
+#>          while N2 and N5 are unavailable, the whole cluster would stop if N1, N3 or N4 failed
+#>          while N3 and N5 are unavailable, the whole cluster would stop if N1, N2 or N4 failed
 #>          1 more (--show risks)
 
 ## A coin toss says which of its two outcomes follows
@@ -143,7 +143,7 @@ estate 2008 | ask service-hang SQL
 #> Unknown  whether the cluster detects that SQL hangs; callboard does not know the health check of SQL Server 2008
 estate 2008 | ask move DB
 #> YES  you can move role DB
-#> Outage   DB is offline for about 20 s, N1 -> N2
+#> Outage       DB is offline for about 20 s, N1 -> N2
 estate 2012 | ask service-hang SQL
 #> NO  you must recover manually if SQL hangs
 #> Problem  role DB (SQL) stays offline until you act
@@ -262,7 +262,6 @@ callboard what-if shipped:k2d fail SSIS then fail SSIS --show after | sed -n '/^
 
 ## The section `after` tells of a role that ran on both sides, and of a lost package
 callboard what-if shipped:m3 node-hang N1 lasts=60s --show after | grep -e outage -e split
-#> Impact   split brain: both sides run G for 5.6 s, because N1 does not know about the other owner
 #>   outage  App from 0 s to 6.6 s, for 6.6 s
 #>   split   G also runs on N1 from 60 s to 1 min 5.6 s; online on both sides from 60 s
 callboard what-if shipped:k2d package-run SSIS package=CleanUp lasts=1h --then lose N2 at=10s --show after | grep ' lost '

@@ -116,4 +116,4 @@ END
 sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
 callboard diff a.toml b.toml | labelled Verdict Result
 #> PARTLY WORSE  b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
-#> Result   only in a.toml, for Sales on N2: authentication through the role breaks at a failover
+#> Result   Sales on N2 has an obstacle only in a.toml: authentication through the role breaks at a failover

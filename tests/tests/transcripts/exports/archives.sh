@@ -3,14 +3,14 @@
 ## Its files are named by their paths in it, and other types are passed over
 cp "$PROJECT/tests/tests/fuzzed/export_zip/deflated" support.zip
 import support.zip
-callboard validate support.zip --windows-server 2019 | labelled Verdict | grep -c support.zip/as-imported
+callboard validate support.zip --windows-server 2019 | labelled Verdict | grep -c support.zip
 
 #>   support.zip/../b.json: JSON
 #>   support.zip/dir/a.txt: console output
 #> [[node]]  name = "ALMA1"
 #> [[node]]  name = "ALMA2"  node-weight = 0
 #> [[group]]  name = "Sales"  owner-node = "ALMA1"
-#> 1
+#> 0
 ## Archives may be nested three deep
 cp "$PROJECT/tests/tests/fuzzed/export_zip/nested-too-deep" 0.zip
 notes_of 0.zip

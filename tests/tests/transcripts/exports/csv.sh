@@ -140,7 +140,7 @@ callboard validate exports | labelled Verdict Warning Unknown
 #> [[node]]  name = "N2"  node-id = 2  node-weight = 1
 #> [[import-warning]]  source = "exports/nodes.csv:4"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 #> unknown = ["checkpoint", "directory", "network", "node", "resource"]
-#> 1 WARNING  in exports/as-imported
+#> 1 WARNING  in exports
 #> Warning  CLU041 exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
 #> Unknown  the facts needed to check 1 rule fully (--show skipped)
 #>          to collect it, run the collector on any node and import its output:

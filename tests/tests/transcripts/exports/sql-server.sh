@@ -26,17 +26,16 @@ import all-results.txt
 #> [[replica]]  availability-group = "Sales EU"  replica-server-name = "N2"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  endpoint-url = "TCP://n2.alma.example:5022"  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZED"
 callboard what-if imported/estate.toml lose N1 | labelled Verdict Data Outage Caution Note
 #> YES, IF  nothing else fails: the cluster survives when N1 loses power
-#> Data     no committed data is lost: N2 was synchronized
-#> Outage   "Sales EU" is offline for about 35 s, N1 -> N2; "SQL Server (DR)" stays online
-#> Note     the transaction logs of N2 keep growing until N1 is back or removed from "Sales EU"
-#>          this covers availability groups only: SQL Server does not report other roles or paused nodes
+#> Data         no committed data is lost: N2 was synchronized
+#> Outage       "Sales EU" is offline for about 35 s, N1 -> N2; "SQL Server (DR)" stays online
+#> Note         the transaction logs of N2 keep growing until N1 is back or removed from "Sales EU"
 callboard report imported/estate.toml -o report.html | labelled Verdict Caution Unknown Note Table
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
-#> Unknown  whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing
-#> Note     this covers availability groups only: SQL Server does not report other roles or paused nodes
+#> Unknown      whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing
 #> FAILURE                                                          RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> subnet "192.0.2.0/24" or subnet "198.51.100.0/24" is lost        manual     until you act   none
-#> any one server or the witness is lost                            automatic  about 40 s      none
+#> N1 or N4 is lost                                                 automatic  about 40 s      none
+#> N2, N3 or the witness is lost                                    automatic  none            none
 #> network "192.0.2.0/24" fails or network "198.51.100.0/24" fails  manual     until you act   none
 #> the resource DLL of "File Share Witness" hangs                   unknown    unknown         unknown
 #> one of 10 other components fails                                 automatic  about 80 s      none
@@ -77,9 +76,9 @@ take tests/tests/replicas/all-results.txt
 sed -i '/^group_name/,/OFFLINE$/d' all-results.txt
 callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power
-#> Unknown  the resources; DynamicQuorum of the cluster
-#> Caution  this answer assumes Windows defaults for what was not collected
-#> Outage   "Sales EU" is offline for about 30 s, N1 -> N2; "SQL Server (DR)" stays online
+#> Unknown      the resources
+#> Caution      this answer assumes Windows defaults for what was not collected
+#> Outage       "Sales EU" is offline for about 30 s, N1 -> N2; "SQL Server (DR)" stays online
 
 ## The current votes decide which loss stops two nodes without a witness
 members() { echo member_name,member_type_desc,member_state_desc,number_of_quorum_votes,number_of_current_votes; printf '%s\n' "$@"; }

@@ -7,10 +7,10 @@ answer() { { dba_replicas; cat; } > dba.txt && callboard what-if dba.txt --windo
 #> Cause    N1 is down, and no replica of Sales takes over: N2 has not joined the database Audit
 #> Data     a failover to N2 can lose data in Sales: it has not joined Audit, so all of it would be missing
 { dba_database N1 Orders Audit; dba_database N2 Audit Orders; } | answer
-#> Data     no committed data is lost: N2 was synchronized
+#> Data         no committed data is lost: N2 was synchronized
 # An instance that was not asked lacks nothing.
 dba_database N1 Orders Audit | answer
-#> Data     no committed data is lost: N2 was synchronized
+#> Data         no committed data is lost: N2 was synchronized
 # Without the listing of the primary, that of another replica tells.
 { dba_replica N3 Secondary; dba_database N3 Orders Audit; dba_database N2 Orders; } | answer | grep ^warning
 #> warning: dba.txt:37: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
@@ -19,8 +19,8 @@ dba_database N1 Orders Audit | answer
 results '/^N1 .*Old bills/ s/CONNECTED 0 1/CONNECTED 1 1/'
 callboard report results.txt -o page.html | grep -e ^warning -e ^Problem -e '^NOTHING TO FIX'
 #> warning: results.txt:4: on replica `N1` of `Sales EU`, data movement is suspended for database `Old bills`
-#> Problem  broken now: replica "FCI1\DR" of "Sales EU" is not synchronizing, and is at least 4 s behind
-#> Problem  broken now: replica N2 of "Sales EU" is not synchronizing
+#> Problem      broken now: replica "FCI1\DR" of "Sales EU" is not synchronizing, and is at least 4 s behind
+#> Problem      broken now: replica N2 of "Sales EU" is not synchronizing
 verdict results.txt
 #> no
 
@@ -30,11 +30,11 @@ headline ''
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
 headline '/^N1 .*Old bills/ s/SYNCHRONIZED/NOT SYNCHRONIZING/'
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
-#> Caution  import warning at results.txt:4: the primary replica `N1` of `Sales EU` shows database `Old bills` as NOT SYNCHRONIZING
-#> Warning  replica N1 of "Sales EU" is NOT SYNCHRONIZING, so it gets no changes (CLU040)
+#> Caution      import warning at results.txt:4: the primary replica `N1` of `Sales EU` shows database `Old bills` as NOT SYNCHRONIZING
+#> Warning      replica N1 of "Sales EU" is NOT SYNCHRONIZING, so it gets no changes (CLU040)
 headline s/NORMAL_QUORUM/FORCED_QUORUM/
 #> BROKEN NOW  CLU1 has 1 active problem
-#> Problem  broken now: the cluster runs with forced quorum
+#> Problem      broken now: the cluster runs with forced quorum
 grep -q 'forced quorum' page.html && echo 'The page says so.'
 #> The page says so.
 callboard plan results.txt --change fix | labelled Verdict Caution Problem
@@ -52,12 +52,12 @@ done
 #> CLU040 results.txt/as-imported:111: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
 #> CLU040
 #> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
-#> Problem  broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
+#> Problem      broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
 #> CLU040 results.txt/as-imported:90: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
 #> CLU040
 #> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
-#> Problem  broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
+#> Problem      broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
 
 ## A distributed listener is named as its port, and only the port of the instance is unfit
@@ -66,9 +66,9 @@ for port in 6789 1433; do
     callboard validate results.txt | labelled Verdict Warning
     verdict results.txt
 done
-#> NO ERRORS  in results.txt/as-imported, and 1 note
+#> NO ERRORS  in results.txt, and 1 note
 #> yes-if
-#> 1 WARNING  in results.txt/as-imported, and 1 note
+#> 1 WARNING  in results.txt, and 1 note
 #> Warning  CLU051 results.txt/as-imported:74: the distributed network name `1433` is not named as a free port, which SQL Server reads from its name
 #> unknown
 
@@ -172,15 +172,15 @@ done
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 is NOT SYNCHRONIZING
 #> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
 #> Next     see all problems and their fixes:
-#>            callboard report results.txt/as-imported
+#>            callboard report results.txt
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: database Old bills is REVERTING on N2, and would not start after a forced failover
 #> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
 #> Next     see all problems and their fixes:
-#>            callboard report results.txt/as-imported
+#>            callboard report results.txt
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 has not joined the database Old bills
 #> To do    join the missing databases on N2 and wait until it is synchronized (not simulated)
 #> Next     see all problems and their fixes:
-#>            callboard report results.txt/as-imported
+#>            callboard report results.txt
 
 ## Every command says what the result of a failed query is, and explain knows the missing permission
 printf '%s\n' 'Msg 300, Level 14, State 1, Line 4' \

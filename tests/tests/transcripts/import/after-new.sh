@@ -12,7 +12,7 @@ callboard report prod | labelled Verdict
 #> Next     see whether it would survive a failure:
 #>            callboard report prod/estate.toml
 #> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness
-#> Note     this is based on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it
+#> Note         this is based on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it
 #> name = "billing_app"
 #> missing-on = ["N2"]
 #> # Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.
@@ -35,7 +35,7 @@ done
 callboard new cluster --servers N1,N2 --witness cloud > /dev/null
 callboard what-if cluster.toml lose N1 | labelled Caution
 callboard plan cluster.toml --change patch | labelled Caution
-#> Caution  this is based on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it
+#> Caution      this is based on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it
 #> Caution  this is based on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it
 
 ## An export adds to an estate that was written by hand

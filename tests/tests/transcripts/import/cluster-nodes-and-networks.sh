@@ -10,7 +10,7 @@ END
 callboard import nodes.txt | labelled Verdict Warning Unknown Next
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes
 #> Warning  nodes.txt:4: node `N2` is Down
-#> Unknown  some settings of the cluster, the quorum settings, the nodes, the networks, the resources and 4 more, at least in part
+#> Unknown  the settings that only the collector reads
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All

@@ -146,7 +146,7 @@ sed -i 's/svc-sql/svc-old/; s/4135.4/4003.1/; s/BACKUP\t-\t7/BACKUP\t-\t4400/' r
 sed -i '/HAS_SERVICE/i N2\tHAS_DIRECT_CLIENT\t5F0C1A2B-1111-4000-8000-0000000000A4\t-\tREPORTS1' r/n2.txt
 compare r > /dev/null
 grep -E '^(account|product-version|log-backups|readers) ' prod/estate.toml
-callboard report prod | labelled Problem
+callboard report prod | labelled Problem Cause
 callboard what-if prod lose N2 | grep -o 'readers on.*'
 callboard redact prod -o hidden > /dev/null
 grep -E '^(product-version|text) |0x|REPORTS1' hidden/estate.toml
@@ -157,7 +157,8 @@ grep -E '^(product-version|text) |0x|REPORTS1' hidden/estate.toml
 #> log-backups = []
 #> product-version = "16.0.4003.1"
 #> readers = ["REPORTS1"]
-#> Cause    login "billing_app" is missing
+#> Problem      if N1 fails, Sales is Online on N2, but not working
+#> Problem      in Sales, no replica has backed up the log of Orders in the last 24 hours (CLU076)
 #> readers on REPORTS1 lose their connections to N2
 #> product-version = "16.0.4135.4"
 #> product-version = "16.0.4003.1"
@@ -192,14 +193,14 @@ pair closed && sed -i /HAS_USER/d closed/n1.txt
 callboard diff before closed | labelled Verdict
 callboard diff closed before | labelled Verdict
 callboard report unread | labelled 'Not checked'
-#> UNKNOWN  whether unread/as-imported is better: it lacks facts that before/as-imported has
-#> Problem  in before/as-imported, Sales would not work on N2: login "billing_app" is missing; that was not checked in unread/as-imported
-#> Not checked  in unread/as-imported, on N2: logins, jobs, linked servers, credentials, databases in no group and 2 more
-#> UNKNOWN  whether before/as-imported is worse: it has a problem that was not checked in unread/as-imported
-#> BETTER  only in before/as-imported, Sales would not work on N2: login "billing_app" is missing
-#> UNKNOWN  whether closed/as-imported is better: it lacks facts that before/as-imported has
-#> UNKNOWN  whether before/as-imported is worse: it has a problem that was not checked in closed/as-imported
-#> Not checked  whether logins, jobs and other server objects match on all replicas
+#> UNKNOWN  whether unread is better: it lacks facts that before has
+#> Problem      in before, Sales would not work on N2: login "billing_app" is missing; that was not checked in unread
+#> Not checked  in unread, on N2: logins, jobs, linked servers, credentials, databases in no group and 2 more
+#> UNKNOWN  whether before is worse: it has a problem that was not checked in unread
+#> BETTER  only in before, Sales would not work on N2: login "billing_app" is missing
+#> UNKNOWN  whether closed is better: it lacks facts that before has
+#> UNKNOWN  whether before is worse: it has a problem that was not checked in closed
+#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #> Not checked  no complete, current list from N2; run the replica query there, with the rights that it names
 #> Not checked  log backups on N2
 #> Not checked  database settings, SYSTEM's permissions, endpoints, database states and open transactions on N1; `callboard import --query` reads them

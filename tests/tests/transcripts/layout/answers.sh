@@ -13,22 +13,22 @@ callboard what-if shipped:k2d lose N2
 callboard what-if shipped:two-data-centers patch
 #> YES, IF  nothing else fails: you can start a rolling patch of N3, N2 and N1
 #>
-#> Data     no committed data is lost
-#> Outage   Orders is offline for about 10 s, N1 -> N2
-#> Risk     until N2 is back, a forced failover could lose data if N1 failed
-#>          until N1 is back, a forced failover could lose data if N2 failed
-#>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
-#> Steps    1 set N1 and N2 to manual failover
-#>          2 drain, patch, restart and resume N3, then N2
-#>          3 when N2 is SYNCHRONIZED, fail over; run on N2:
-#>              ALTER AVAILABILITY GROUP [Orders AG] FAILOVER
-#>          4 drain, patch, restart and resume N1
-#>          5 finally, set N1 and N2 back to automatic failover
-#> Assumed  a restart takes 60 s, not counting updates and resynchronization
-#> Not checked  whether logins, jobs and other server objects match on all replicas
+#> Data         no committed data is lost
+#> Outage       Orders is offline for about 10 s, N1 -> N2
+#> Risk         while N2 is unavailable, a forced failover could lose data if N1 failed
+#>              while N1 is unavailable, a forced failover could lose data if N2 failed
+#>              automatic failover is off during patching: if the primary fails, Orders stays offline until you act
+#> Steps        1 set N1 and N2 to manual failover
+#>              2 drain, patch, restart and resume N3, then N2
+#>              3 when N2 is SYNCHRONIZED, fail over; run on N2:
+#>                  ALTER AVAILABILITY GROUP [Orders AG] FAILOVER
+#>              4 drain, patch, restart and resume N1
+#>              5 finally, set N1 and N2 back to automatic failover
+#> Assumed      a restart takes 60 s, not counting updates and resynchronization
+#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #>
-#> Next     plan the rolling patch of all nodes:
-#>            callboard plan shipped:estates/two-data-centers.toml --change patch
+#> Next         plan the rolling patch of all nodes:
+#>                callboard plan shipped:estates/two-data-centers.toml --change patch
 #> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 11 values. More: -v
 
 ## A forced failover has its warning about data, and its steps in order
@@ -49,52 +49,52 @@ callboard what-if shipped:two-data-centers lose Main
 #>              (Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0
 #>          for the failback steps, add --show recovery
 #>
-#> Next     if this happens, follow the recovery above
 #> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 3 values. More: -v
 
 ## A service that comes back wrong is the problem, although it shows Online
 callboard what-if shipped:contoso patch SQL1
 #> NO  do not patch SQL1 yet
 #>
-#> Problem  "Import service" starts on SQL2 with the wrong configuration, yet shows Online
-#> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
-#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          with this fix, Finance is back within about 50 s (simulated)
-#> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
-#> Risk     until SQL1 is back, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
-#>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
-#> Assumed  a restart takes 60 s, not counting updates and resynchronization
+#> Problem      "Import service" starts on SQL2 with the wrong configuration, yet shows Online
+#> Cause        "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#>              with this fix, Finance is back within about 50 s (simulated)
+#> Outage       Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
+#> Risk         while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
+#>              automatic failover is off during patching: if the primary fails, Orders stays offline until you act
+#> Assumed      a restart takes 60 s, not counting updates and resynchronization
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
-#> Next     plan the fix:
-#>            callboard plan shipped:estates/contoso.toml --change fix
+#> Next         plan the fix:
+#>                callboard plan shipped:estates/contoso.toml --change fix
 #> Simulated from shipped:estates/contoso.toml; your cluster was not touched. Assumed: 14 values. More: -v
 
 ## A report has each problem once with its cause and its fix, the data at risk, and what else was tried
 callboard report shipped:contoso
 #> FIX NEEDED  Contoso does not survive the loss of SQL1
 #>
-#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
-#> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
-#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          with this fix, Finance is back within about 50 s (simulated)
-#> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
-#>          if network "Head office LAN" fails: a failover to SQL3 can lose about 24.6 s of data in Orders
-#> Not checked  whether logins, jobs and other server objects match on all replicas
+#> Problem      "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
+#> Cause        "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#>              with this fix, Finance is back within about 50 s (simulated)
+#> Data         if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
+#>              if network "Head office LAN" fails: a failover to SQL3 can lose about 25 s of data in Orders
+#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
 #> FAILURE                                               RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
 #> SQL1 is lost                                          Online, but not working  until you act   none
 #> site "Head office" is lost                            forced failover to SQL3  until you act   about 4 s
-#> SQL2, SQL3, the witness or site Branch is lost        automatic                about 35 s      none
-#> network "Head office LAN" fails                       forced failover to SQL3  until you act   about 24.6 s
+#> SQL2 is lost                                          automatic                about 35 s      none
+#> SQL3, the witness or site Branch is lost              automatic                none            none
+#> network "Head office LAN" fails                       forced failover to SQL3  until you act   about 25 s
 #> one of 4 disks fails                                  manual                   until you act   since last backup
 #> "Import service" hangs                                manual                   until you act   none
 #> "Network of SQL1" or "Cluster service of SQL1" fails  Online, but not working  until you act   none
 #> one of 15 other components fails                      automatic                about 80 s      none
 #>
-#> Next     plan the fix:
-#>            callboard plan shipped:estates/contoso.toml --change fix
+#> Next         plan the fix:
+#>                callboard plan shipped:estates/contoso.toml --change fix
 #> Simulated from shipped:estates/contoso.toml; your cluster was not touched. More: -v
 #> Wrote contoso.html; open it in a browser.
 
@@ -102,14 +102,15 @@ callboard report shipped:contoso
 callboard report shipped:replica-pair
 #> NOTHING TO FIX  "Replica pair" survives the loss of any one server or the witness
 #>
-#> Not checked  whether logins, jobs and other server objects match on all replicas
+#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #>
-#> FAILURE                                RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
-#> any one server or the witness is lost  automatic  about 30 s      none
-#> network "Cluster Network 1" fails      manual     until you act   none
-#> one of 6 other components fails        automatic  about 80 s      none
+#> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
+#> N1 is lost                         automatic  about 30 s      none
+#> N2 or the witness is lost          automatic  none            none
+#> network "Cluster Network 1" fails  manual     until you act   none
+#> one of 6 other components fails    automatic  about 80 s      none
 #>
-#> Next     open the HTML report for the manual recovery steps
+#> Next         open the HTML report for the manual recovery steps
 #> Simulated from shipped:estates/replica-pair.toml; your cluster was not touched. More: -v
 #> Wrote replica-pair.html; open it in a browser.
 
@@ -129,7 +130,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
-#>          It was not checked whether logins, jobs and other server objects match on all replicas.
+#>          It was not checked whether logins, jobs and other server objects match on all replicas (run the replica query).
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
@@ -156,12 +157,12 @@ callboard import "$PROJECT/tests/tests/exports/alma.collected.json" -o prod
 callboard what-if prod lose ALMA1
 #> UNKNOWN  whether the cluster survives if ALMA1 loses power
 #>
-#> Unknown  where Orders can fail over to, and whether that loses data; the state of the replicas of Orders
-#> Caution  this answer assumes Windows defaults for what was not collected
-#>          the replicas of role Orders were not collected; this answer assumes a synchronized replica with automatic failover on every node
-#> Outage   3 roles come back automatically within about 45 s; 2 roles stay online
-#> Risk     until ALMA1 is back, the whole cluster would stop if ALMA2 or the witness failed
-#> To do    bring ALMA1 back
+#> Unknown      where Orders can fail over to, and whether that loses data; the state of the replicas of Orders
+#> Caution      this answer assumes Windows defaults for what was not collected
+#>              the replicas of role Orders were not collected; this answer assumes a synchronized replica with automatic failover on every node
+#> Outage       3 roles come back automatically within about 45 s; 2 roles stay online
+#> Risk         until ALMA1 is back, the whole cluster would stop if ALMA2 or the witness failed
+#> To do        bring ALMA1 back
 #> Not checked  SQL Server's account, tempdb folders and certificate on ALMA2
 #>
 #> ROLE                        DOWNTIME    NODE
@@ -169,8 +170,8 @@ callboard what-if prod lose ALMA1
 #> ALMADTC                     about 35 s  ALMA1 -> ALMA2
 #> Orders                      about 30 s  ALMA1 -> ALMA2
 #>
-#> Next     to collect it, run the replica query on the primary and import the result:
-#>            callboard import --query -o replicas.sql
+#> Next         to collect it, run the replica query on the primary and import the result:
+#>                callboard import --query -o replicas.sql
 #> Simulated from prod/estate.toml; your cluster was not touched. Assumed: 13 values. More: -v
 
 ## Notes are only counted beside errors, and the reason of an accepted finding is said once

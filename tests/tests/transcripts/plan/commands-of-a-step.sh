@@ -36,19 +36,19 @@ callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Ap
 #> To do    Afterwards Role runs on N2. The plan does not move it back.
 #>          Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
 #> Time     about 8 s, not counting manual work and waits in steps 1, 2, 4, 5, 7 and 8
-#>          before step 3, wait until N2 is in sync, if it hosts a replica
-#>          before step 6, wait until N3 is in sync, if it hosts a replica
-#>          before step 9, wait until N1 is in sync, if it hosts a replica
-#> #  STEP                   HOW           INTERRUPTS  ROLLBACK
-#> 1  Drain N2               manual        -           resume it
-#> 2  Update and restart N2  manual on N2  -           remove it, by hand
-#> 3  Resume N2              script        -           drain it again, by hand
-#> 4  Drain N3               manual        -           resume it
-#> 5  Update and restart N3  manual on N3  -           remove it, by hand
-#> 6  Resume N3              script        -           drain it again, by hand
-#> 7  Drain N1               manual        AG (2 s)    resume it
-#> 8  Update and restart N1  manual on N1  -           remove it, by hand
-#> 9  Resume N1              script        -           drain it again, by hand
+#> #  STEP                                             HOW           INTERRUPTS  ROLLBACK
+#> 1  Drain N2                                         manual        -           resume it
+#> 2  Update and restart N2                            manual on N2  -           remove it, by hand
+#>    wait until N2 is in sync, if it hosts a replica
+#> 3  Resume N2                                        script        -           drain it again, by hand
+#> 4  Drain N3                                         manual        -           resume it
+#> 5  Update and restart N3                            manual on N3  -           remove it, by hand
+#>    wait until N3 is in sync, if it hosts a replica
+#> 6  Resume N3                                        script        -           drain it again, by hand
+#> 7  Drain N1                                         manual        AG (2 s)    resume it
+#> 8  Update and restart N1                            manual on N1  -           remove it, by hand
+#>    wait until N1 is in sync, if it hosts a replica
+#> 9  Resume N1                                        script        -           drain it again, by hand
 sed '/^name = "Role"/,/^$/s/owner-node.*/owner-node = "N2"\npreferred-owners = ["N2"]/' ag3.toml > new.toml
 callboard plan ag3.toml new.toml --format checklist | grep -e 'SQL Server' -e FAILOVER -e '^Failover'
 #> Failover Cluster Manager: Roles, Role, Properties, General.

@@ -334,7 +334,7 @@ callboard plan now.toml new.toml --override 'in a hurry' --show gate | sed -n '/
 ## No way out of a failure counts on the node that was lost
 callboard plan shipped:m2 --change patch --update KB1 --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   If N1 is lost in step 4, neither continuing nor rolling back brings App online.
+#>   If N1 is lost in step 4, App would stay offline until that is repaired. Make sure first that another node can take over.
 #>   Warning: While N2 is paused or down, the whole cluster could stop if N1 fails.
 #>   Warning: While N1 is paused or down, the whole cluster could stop if N2 fails.
 #>   Not included: Afterwards G runs on N2. The plan does not move it back.
@@ -352,7 +352,7 @@ take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 printf '%s\n' '[[promise]]' "client = 'C1'" "can = 'list-file-system'" "after = 'any-one-loss'" >> k2d.toml
 sed "/^name = \"SSIS\"/a possible-owners = ['N2']" k2d.toml > new.toml
 callboard plan k2d.toml new.toml --show failures | grep -A1 'If you stop here'
-#>      If you stop here: Nothing is interrupted. The cluster has 3 of 3 votes, and needs 2.
+#>      If you stop here: Nothing is offline. The cluster has 3 of 3 votes, and needs 2.
 #>        A recovery objective is missed: C1 can list packages in the package folder eventually after losing a node.
 
 ## An error that a plan brings names the file as the user knows it

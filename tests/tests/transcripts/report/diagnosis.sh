@@ -3,11 +3,12 @@ cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 diagnose
 callboard validate e.toml --only CLU007 | labelled Note Fix
 #> NOTHING TO FIX  "Two data centers" survives the loss of any one server, the witness or site Recovery
-#> FAILURE                                               RECOVERY               DOWNTIME (RTO)  DATA LOSS (RPO)
-#> site Main is lost                                     forced failover to N3  until you act   about 4 s
-#> any one server, the witness or site Recovery is lost  automatic              about 30 s      none
-#> network "Main network" fails                          forced failover to N3  until you act   about 24.6 s
-#> one of 5 other components fails                       automatic              about 80 s      none
+#> FAILURE                                       RECOVERY               DOWNTIME (RTO)  DATA LOSS (RPO)
+#> site Main is lost                             forced failover to N3  until you act   about 4 s
+#> N1 is lost                                    automatic              about 30 s      none
+#> N2, N3, the witness or site Recovery is lost  automatic              none            none
+#> network "Main network" fails                  forced failover to N3  until you act   about 25 s
+#> one of 5 other components fails               automatic              about 80 s      none
 #> Note     CLU007 e.toml:8: the cluster can stop if it loses site `Main`
 #> Fix      that is by design, since no role can fail over from there by itself: practice forcing quorum
 
@@ -15,12 +16,13 @@ callboard validate e.toml --only CLU007 | labelled Note Fix
 pair 's/{ name = "N1" }/{ name = "N1", site = "A" }, { name = "N3", site = "A" }/' 's/{ name = "N2" }/{ name = "N2", site = "B" }/' '/Witness/d'
 diagnose
 #> FIX NEEDED  "e" does not survive the loss of site A
-#> Problem  the whole cluster can stop if site A fails
-#> Cause    too few votes are left for quorum, and there is no witness
-#> Fix      decide whether the other site must take over automatically; if so, give both sites the same number of votes, with a witness in a third site; if not, acknowledge CLU007 (not simulated)
+#> Problem      the whole cluster can stop if site A fails
+#> Cause        too few votes are left for quorum, and there is no witness
+#> Fix          decide whether the other site must take over automatically; if so, give both sites the same number of votes, with a witness in a third site; if not, acknowledge CLU007 (not simulated)
 #> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> site A is lost                     manual     until you act   none
-#> any one server or site B is lost   automatic  about 30 s      none
+#> N1 is lost                         automatic  about 30 s      none
+#> N3, N2 or site B is lost           automatic  none            none
 #> network "Cluster Network 1" fails  manual     until you act   none
 #> disk Disk is lost                  manual     until you act   since last backup
 #> one of 4 other components fails    automatic  about 75 s      none
@@ -30,24 +32,25 @@ cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 sed -i 's/^estimated-data-loss = .*/estimated-data-loss = "9d"\nsynchronization-state = "NOT SYNCHRONIZING"/' e.toml
 diagnose
 #> BROKEN NOW  "Two data centers" has 1 active problem
-#> Problem  broken now: replica N3 of Orders is not synchronizing, and is at least 9 days behind
-#> Fix      find out why N3 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
-#> Risk     the primary's log cannot be truncated, and grows until N3 synchronizes again
-#> FAILURE                                               RECOVERY               DOWNTIME (RTO)  DATA LOSS (RPO)
-#> site Main is lost                                     forced failover to N3  until you act   about 9 days
-#> any one server, the witness or site Recovery is lost  automatic              about 30 s      none
-#> network "Main network" fails                          forced failover to N3  until you act   about 9 days
-#> one of 5 other components fails                       automatic              about 80 s      none
+#> Problem      broken now: replica N3 of Orders is not synchronizing, and is at least 9 days behind
+#> Fix          find out why N3 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
+#> Risk         the primary's log cannot be truncated, and grows until N3 synchronizes again
+#> FAILURE                                       RECOVERY               DOWNTIME (RTO)  DATA LOSS (RPO)
+#> site Main is lost                             forced failover to N3  until you act   about 9 days
+#> N1 is lost                                    automatic              about 30 s      none
+#> N2, N3, the witness or site Recovery is lost  automatic              none            none
+#> network "Main network" fails                  forced failover to N3  until you act   about 9 days
+#> one of 5 other components fails               automatic              about 80 s      none
 
 ## A suspended partner is no mistake of the setup, and a patch plan names it
 pair '/server-name = "N2"/s/ }/, synchronization-state = "NOT SYNCHRONIZING" }/'
 diagnose
 callboard plan e.toml --change patch | labelled Problem Cause
 #> BROKEN NOW  "e" has 1 active problem
-#> Problem  broken now: replica N2 of Sales is not synchronizing
-#> Fix      find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
-#> Risk     until that is repaired, the cluster does not survive the loss of N1
-#> Risk     the primary's log cannot be truncated, and grows until N2 synchronizes again
+#> Problem      broken now: replica N2 of Sales is not synchronizing
+#> Fix          find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
+#> Risk         until that is repaired, the cluster does not survive the loss of N1
+#> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                            RECOVERY               DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                         forced failover to N2  until you act   possible
 #> N2 or the witness is lost          automatic              none            none
@@ -63,14 +66,14 @@ callboard plan e.toml --change patch | labelled Problem Cause
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }/' 's/"IP Address"/&, possible-owners = ["N1"]/'
 diagnose
 #> BROKEN NOW  "e" has 1 active problem
-#> Problem  broken now: server N2 is down
-#> Fix      find out why N2 is down, and start it (not simulated)
-#> Problem  Files stays offline if N1 fails
-#> Cause    the possible owners of IP are limited to N1
-#> Fix      add N2 as a possible owner of IP
-#>          with this fix, Files is back within about 40 s (simulated)
-#> Risk     until that is repaired, the cluster does not survive the loss of N1 or the witness
-#> Risk     the primary's log cannot be truncated, and grows until N2 synchronizes again
+#> Problem      broken now: server N2 is down
+#> Fix          find out why N2 is down, and start it (not simulated)
+#> Problem      Files stays offline if N1 fails
+#> Cause        the possible owners of IP are limited to N1
+#> Fix          add N2 as a possible owner of IP
+#>              with this fix, Files is back within about 40 s (simulated)
+#> Risk         until that is repaired, the cluster does not survive the loss of N1 or the witness
+#> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                                                       RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                                                    manual     until you act   possible
 #> the witness is lost                                           manual     until you act   none
@@ -83,8 +86,8 @@ diagnose
 pair 's/"Cloud Witness"/&, state = "Failed"/'
 diagnose | labelled Verdict Problem Risk
 #> BROKEN NOW  "e" has 1 active problem
-#> Problem  broken now: the witness Witness is not online, so it has no vote
-#> Risk     until that is repaired, the cluster does not survive the loss of N1 or N2
+#> Problem      broken now: the witness Witness is not online, so it has no vote
+#> Risk         until that is repaired, the cluster does not survive the loss of N1 or N2
 
 ## A role whose resources all have one owner is meant for one node
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/'
@@ -100,20 +103,20 @@ diagnose
 ## A role for one node does not hide that the cluster needs a witness
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
 diagnose | labelled Problem Cause Fix
-#> Problem  the whole cluster can stop if N1 or N2 fails
-#> Cause    too few votes are left for quorum, and there is no witness
-#> Fix      manual step: add a file share or cloud witness outside the cluster's servers and sites
-#>          the cluster then keeps quorum (simulated)
+#> Problem      the whole cluster can stop if N1 or N2 fails
+#> Cause        too few votes are left for quorum, and there is no witness
+#> Fix          manual step: add a file share or cloud witness outside the cluster's servers and sites
+#>              the cluster then keeps quorum (simulated)
 
 ## Manual failover is a mistake until it is acknowledged
 pair '/server-name = "N2"/s/AUTOMATIC/MANUAL/'
 diagnose | labelled Problem Cause Fix
 echo 'acknowledge = [{ rule = "CLU042", reason = "the DBA decides" }]' >> e.toml
 diagnose
-#> Problem  Sales stays offline if N1 fails
-#> Cause    replica N2 is set to manual failover
-#> Fix      set replica N2 of Sales to automatic failover
-#>          with this fix, Sales is back within about 30 s (simulated)
+#> Problem      Sales stays offline if N1 fails
+#> Cause        replica N2 is set to manual failover
+#> Fix          set replica N2 of Sales to automatic failover
+#>              with this fix, Sales is back within about 30 s (simulated)
 #> NOTHING TO FIX  "e" survives the loss of N2 or the witness
 #> FAILURE                                                       RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                                                    manual     until you act   none
@@ -145,8 +148,8 @@ pair 's/"IP Address"/&, unknown = ["possible-owners"]/'
 diagnose
 callboard plan e.toml --change fix | labelled Verdict Caution Unknown
 #> UNKNOWN  no problem found in "e", but some facts are missing
-#> Unknown  whether the cluster survives the loss of N1
-#>          the possible owners of IP
+#> Unknown      whether the cluster survives the loss of N1
+#>              the possible owners of IP
 #> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                         unknown    unknown         unknown
 #> N2 or the witness is lost          automatic  none            unknown
@@ -174,6 +177,6 @@ diagnose | labelled Verdict Problem Cause
 sed -i 's/owner-node = "N1"/owner-node = "N2"/' e.toml
 diagnose | labelled Verdict Problem Cause
 #> FIX NEEDED  "e" does not survive the loss of N1
-#> Problem  authentication breaks if N1 fails: with Sales on N2, Anna cannot log on to Orders on N2
+#> Problem      authentication breaks if N1 fails: with Sales on N2, Anna cannot log on to Orders on N2
 #> BROKEN NOW  "e" has 1 active problem
-#> Problem  broken now: 1 authentication path fails
+#> Problem      broken now: 1 authentication path fails

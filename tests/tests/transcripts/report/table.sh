@@ -48,21 +48,22 @@ sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine
 callboard what-if estate.toml network-cut N1 lasts=60s then fail IP at=40s | labelled Verdict Outage
 callboard sweep estate.toml --only nodes,networks,resources --faults 2 --max-states 300 | grep -c panicked
 #> YES, IF  nothing else fails: the cluster survives when the network of N1 fails, IP fails and the network of N1 is back
-#> Outage   Sales is offline for about 65 s, N1 -> N2
+#> Outage       Sales is offline for about 65 s, N1 -> N2
 #> 0
 
 ## A role with a virtual machine fails over if its address is being restarted when its node is cut off
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
 callboard what-if estate.toml network-cut N1 | labelled Verdict Outage
 #> YES, IF  nothing else fails: the cluster survives when the network of N1 fails
-#> Outage   Sales is offline for about 45 s, N1 -> N2
+#> Outage       Sales is offline for about 45 s, N1 -> N2
 
 ## The downtime of every failover includes the redo, in the answer and on the page
 sed 's/replica-server-name = "N2"/&\nredo-time = 200/' "$PROJECT/scenarios/estates/replica-pair.toml" > estate.toml
 callboard report estate.toml | labelled Table
 grep -o 'Downtime (RTO)"><b>[^<]*' estate.html
-#> FAILURE                                RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
-#> any one server or the witness is lost  automatic  about 4 min     none
-#> network "Cluster Network 1" fails      manual     until you act   none
-#> one of 6 other components fails        automatic  about 5 min     none
+#> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
+#> N1 is lost                         automatic  about 4 min     none
+#> N2 or the witness is lost          automatic  none            none
+#> network "Cluster Network 1" fails  manual     until you act   none
+#> one of 6 other components fails    automatic  about 5 min     none
 #> Downtime (RTO)"><b>about 4 min

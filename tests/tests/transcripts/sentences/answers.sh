@@ -24,10 +24,10 @@ callboard report shipped:m2 -o report.html
 #> To do: Manual step: add a file share or cloud witness outside the cluster's servers and sites. The cluster then keeps quorum (simulated).
 #> Unknown: which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0; run this on any node: Get-ClusterNode | Format-Table Name, DynamicWeight
 #>
-#> FAILURE                             RECOVERY       DOWNTIME (RTO)  DATA LOSS (RPO)
-#> any one server is lost              may be manual  until you act   none
-#> one of 4 other components fails     unknown        unknown         none
-#> "Cluster Network 1" or "App" fails  automatic      about 2 s       none
+#> FAILURE                                           RECOVERY       DOWNTIME (RTO)  DATA LOSS (RPO)
+#> any one server is lost                            may be manual  until you act   none
+#> "Network of N1", "Network of N2" or 2 more fails  unknown        unknown         none
+#> "Cluster Network 1" or "App" fails                automatic      about 2 s       none
 #>
 #> Simulated from shipped:estates/m2.toml; your cluster was not touched.
 #> Wrote report.html; open it in a browser.
@@ -38,7 +38,7 @@ callboard validate shipped:k2
 #> Warning: SSIS001 shipped:estates/k2.toml:106: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> Fix: run SSIS on each node outside the cluster, or accept it with [[acknowledge]] rule = "SSIS001"
 #> Warning: SSIS027 shipped:estates/k2.toml:106: `SSIS` has no network name of its own. Microsoft asks for one in the role of `SQL Server`.
-#> Fix: add an IP Address and a Network Name that only SSIS depends on, or acknowledge SSIS027
+#> Fix: add an IP Address and a Network Name for SSIS alone, or acknowledge SSIS027: Microsoft's pages differ
 #> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
 #> Fix: check your licenses; include passive nodes, and nodes that only run packages
 #> SSIS029 shipped:estates/k2.toml:106: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
@@ -56,7 +56,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: about 6 s, not counting manual work and waits in steps 2 and 5.
-#> Hash to approve: 4c24d19f75e6aa6b7a63e1bf7b3284d86ccbb3234cc52e7a981c93eeaa5c1900
+#> Hash to approve: e0fa7da1103e8479c77a33a19be1f1661b421b5bf30743eb2b2dfc3c4e7cd801
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        Afterwards G runs on N2. The plan does not move it back.
 #>

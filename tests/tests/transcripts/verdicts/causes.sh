@@ -10,7 +10,7 @@ callboard what-if job-missing-in-dr.toml failover Shop to=DR1 | labelled Problem
 ## A lost backup disk does not hide the restart of SQL Server, and does not come back by itself
 take tests/tests/fixtures/backup-disk.toml
 callboard what-if backup-disk.toml lose Backups | labelled Problem Outage
-#> Problem  Backups in ERP stays offline until you act
-#> Outage   "SQL Server" in ERP is offline for about 25 s, N1 -> N2
+#> Problem      Backups in ERP stays offline until you act
+#> Outage       "SQL Server" in ERP is offline for about 25 s, N1 -> N2
 callboard report backup-disk.toml | labelled Table | grep disk
 #> disk Data or Backups is lost                                  manual     until you act   since last backup

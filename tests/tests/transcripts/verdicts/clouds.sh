@@ -24,13 +24,13 @@ take scenarios/estates/replica-pair.toml
 sed -i '1i platform = "azure"' replica-pair.toml
 callboard what-if replica-pair.toml failover Sales to=N2 | labelled Verdict Problem Cause Recover Fix
 #> NO  do not fail over Sales to N2 yet
-#> Problem  role Sales is Online, but not working, until you act
-#> Cause    Azure does not route its address to N2, so clients time out
-#> Fix      set up a load balancer with a probe port, a distributed network name, or a subnet for each node (not simulated)
-#> Recover  follow these steps; Sales is then online with no data loss (simulated):
-#>          1 fail over Sales to N1; run on N1:
-#>              ALTER AVAILABILITY GROUP [Sales AG] FAILOVER
-#> Fix      use a load balancer with a probe port, a distributed network name, or a subnet for each node (not simulated)
+#> Problem      role Sales is Online, but not working, until you act
+#> Cause        Azure does not route its address to N2, so clients time out
+#> Fix          set up a load balancer with a probe port, a distributed network name, or a subnet for each node (not simulated)
+#> Recover      follow these steps; Sales is then online with no data loss (simulated):
+#>              1 fail over Sales to N1; run on N1:
+#>                  ALTER AVAILABILITY GROUP [Sales AG] FAILOVER
+#> Fix          use a load balancer with a probe port, a distributed network name, or a subnet for each node (not simulated)
 
 ## A failover cluster instance needs an address for each node, or a distributed name
 cat > fci.toml <<'END'
@@ -52,12 +52,12 @@ callboard what-if two.toml node-power-off N1 | grep -i -e ^Outage -e clients
 sed '$i { name = "DNN", type = "Distributed Network Name", group = "SQL", dns-name = "SQLDNN" },' fci.toml > dnn.toml
 callboard what-if dnn.toml move SQL to=N3 | grep -i -e ^Outage -e clients
 #> Warning  CLU050 fci.toml:8: clients cannot reach `SQLV1` after a failover to N2 or N3: `IP B` belongs to one machine, and AWS does not move it
-#> Outage   SQL is offline for about 45 s, N1 -> N2
-#> Impact   SQLV1 gets a new IP address; clients reconnect at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
-#> Note     clients reach SQL only if AWS has assigned its address to the new node (not checked)
-#> Outage   SQL is offline for about 25 s, N1 -> N3
-#> Impact   SQLV1 gets a new IP address; clients reconnect at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
-#> Note     clients reach SQL only by its distributed network name, with MultiSubnetFailover=True
+#> Outage       SQL is offline for about 45 s, N1 -> N2
+#> Impact       SQLV1 gets a new IP address; clients reconnect at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
+#> Note         clients reach SQL only if AWS has assigned its address to the new node (not checked)
+#> Outage       SQL is offline for about 25 s, N1 -> N3
+#> Impact       SQLV1 gets a new IP address; clients reconnect at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
+#> Note         clients reach SQL only by its distributed network name, with MultiSubnetFailover=True
 
 ## Patch day is refused while the listener works on one node only, and planned once it has a probe port
 take scenarios/estates/replica-pair.toml

@@ -5,13 +5,13 @@ callboard what-if estate.toml service-hang ClusSvc node=N1 | without_basis
 key_events estate.toml service-hang ClusSvc node=N1
 #> YES, IF  nothing else fails: the cluster survives when the Cluster service hangs on N1
 #>
-#> Outage   Sales is offline for about 35 s, N1 -> N2
-#> Impact   after 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
-#> Risk     until N1 is back, the whole cluster would stop if N2 or the witness failed
+#> Outage       Sales is offline for about 35 s, N1 -> N2
+#> Impact       after 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
+#> Risk         while N1 is unavailable, the whole cluster would stop if N2 or the witness failed
 #> Not checked  SQL Server's account, tempdb folders and certificate on N2
 #>
-#> Next     check every single failure:
-#>            callboard report estate.toml
+#> Next         check every single failure:
+#>                callboard report estate.toml
 #> 0 s the Cluster service hangs on N1
 #> 60 s Windows stops N1 with a bugcheck (0x9E) and restarts it
 #> 70 s N2 loses contact with N1
@@ -22,7 +22,7 @@ verdict estate.toml service-hang ClusSvc node=N2
 #> YES, IF  nothing else fails: the cluster survives when the Cluster service hangs on N2
 #> Outage   no role is interrupted
 #> Impact   after 60 s, Windows stops N2 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
-#> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
+#> Risk     while N2 is unavailable, the whole cluster would stop if N1 or the witness failed
 
 ## The end of a Resource Hosting Subsystem is named
 pair
@@ -70,7 +70,7 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #> Outage   no role is interrupted
 #> Impact   replica N2 is not synchronizing: its SQL Server is not running, and does not start at boot (startup type Manual)
 #> Risk     afterwards, Orders could stay offline and a forced failover could lose data if N1 or site Main failed
-#>          until N2 is back, Orders would stay offline if N1 failed
+#>          while N2 is unavailable, Orders would stay offline if N1 failed
 #> To do    start SQL Server on N2; the cluster will not do it for you
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
 #> Note     the transaction logs of N1 keep growing until N2 is back or removed from Orders
@@ -150,7 +150,7 @@ pair
 add resource '{ name = "Sync", type = "Generic Service", group = "Sales", service-name = "Sync" }'
 sed -i 's/{ name = "N1" }/{ name = "N1", service = [{ name = "Sync", start-type = "Manual" }] }/; s/{ name = "N2" }/{ name = "N2", unknown = ["service", "node-weight"] }/' estate.toml
 callboard what-if estate.toml lose N1 | labelled Unknown Next
-#> Unknown  NodeWeight of N2; the services of N2
-#> Next     to collect it, run the collector on N2 and import its output:
-#>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#> Unknown      NodeWeight of N2; the services of N2
+#> Next         to collect it, run the collector on N2 and import its output:
+#>                callboard import --collector -o collect.ps1
+#>                .\collect.ps1 -All

@@ -3,14 +3,14 @@ take scenarios/estates/clustered-replica.toml
 sed '/^possible-owners/d; /^name = "Instance"/a preferred-owners = ["N1", "N2"]' clustered-replica.toml > estate.toml
 callboard what-if estate.toml move Instance to=N3 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether you can safely move role Instance to N3
-#> Caution  role Sales may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047)
-#> Outage   2 roles come back automatically within about 25 s
-#> Next     see all problems and their fixes:
-#>            callboard report estate.toml
+#> Caution      role Sales may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047)
+#> Outage       2 roles come back automatically within about 25 s
+#> Next         see all problems and their fixes:
+#>                callboard report estate.toml
 verdict estate.toml move Instance to=N2
 #> YES, IF  nothing else fails: you can move role Instance to N2
-#> Outage   2 roles come back automatically within about 25 s
-#> Risk     afterwards, Sales would stay offline if N2 failed
+#> Outage       2 roles come back automatically within about 25 s
+#> Risk         afterwards, Sales would stay offline if N2 failed
 callboard plan clustered-replica.toml estate.toml | labelled Verdict Problem
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Problem  The plan introduces the warning CLU047: N3 is a possible owner for both replicas `SQLV1` and `N3` of `Sales AG` (19405).
@@ -20,14 +20,14 @@ take scenarios/estates/clustered-replica.toml
 sed '/^possible-owners/d' clustered-replica.toml > estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether the cluster survives if N1 loses power
-#> Caution  role Sales may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047)
-#> Outage   2 roles come back automatically within about 50 s
-#> Next     see all problems and their fixes:
-#>            callboard report estate.toml
+#> Caution      role Sales may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047)
+#> Outage       2 roles come back automatically within about 50 s
+#> Next         see all problems and their fixes:
+#>                callboard report estate.toml
 callboard report estate.toml -o report.html | labelled Verdict Unknown Problem Table
 #> FIX NEEDED  "Clustered replica" has 1 problem
-#> Problem  N3 is a possible owner for both replicas SQLV1 and N3 of "Sales AG" (19405) (CLU047)
-#> Unknown  whether the cluster survives the loss of N1: `callboard what-if` shows what is missing
+#> Problem      N3 is a possible owner for both replicas SQLV1 and N3 of "Sales AG" (19405) (CLU047)
+#> Unknown      whether the cluster survives the loss of N1: `callboard what-if` shows what is missing
 #> FAILURE                                           RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                                        unknown    unknown         unknown
 #> N2 or N3 is lost                                  automatic  none            none
@@ -45,19 +45,19 @@ verdict estate.toml lose N1 | head -1
 sed -i "/^replica-server-name = \"N2\"/{n;s/sql/other/}" estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether the cluster survives if N1 loses power
-#> Caution  Kerberos logons to the listener of role Orders may fail: replica N2 runs under a different account than N1 (CLU045)
-#> Outage   Orders is offline for about 30 s, N1 -> N2
-#> Next     first run every replica under the account that holds the listener's SPN
+#> Caution      Kerberos logons to the listener of role Orders may fail: replica N2 runs under a different account than N1 (CLU045)
+#> Outage       Orders is offline for about 30 s, N1 -> N2
+#> Next         first run every replica under the account that holds the listener's SPN
 
 ## SQL Server without a dependency on its disk may not survive a move, unless that is acknowledged
 pair
 sed -i 's/\["SQLV1", "Data"\]/["SQLV1"]/' estate.toml
 callboard what-if estate.toml move Sales | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether you can safely move role Sales
-#> Caution  role Sales may not work on N2: "SQL Server" depends on no disk, so it can start before Data and lose its databases at a move (CLU035)
-#> Outage   Sales is offline for about 25 s, N1 -> N2
-#> Next     see all problems and their fixes:
-#>            callboard report estate.toml
+#> Caution      role Sales may not work on N2: "SQL Server" depends on no disk, so it can start before Data and lose its databases at a move (CLU035)
+#> Outage       Sales is offline for about 25 s, N1 -> N2
+#> Next         see all problems and their fixes:
+#>                callboard report estate.toml
 echo 'acknowledge = [{ rule = "CLU035", reason = "the databases are on a share" }]' >> estate.toml
 verdict estate.toml move Sales | head -1
 #> YES  you can move role Sales
@@ -68,9 +68,9 @@ add resource '{ name = "Log", type = "Physical Disk", group = "Sales", volumes =
 sed -i 's|E:/Log|E:\\\\Log|; s/"SQLV1", "Data"/&, "Log"/' estate.toml
 callboard what-if estate.toml move Sales | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether you can safely move role Sales
-#> Caution  role Sales may not work on N2: Log is mounted at "E:\Log" on Data, but does not depend on it, so its path can be missing while it is online (CLU037)
-#> Outage   Sales is offline for about 25 s, N1 -> N2
-#> Next     first make the mounted disk depend on the disk that holds its folder
+#> Caution      role Sales may not work on N2: Log is mounted at "E:\Log" on Data, but does not depend on it, so its path can be missing while it is online (CLU037)
+#> Outage       Sales is offline for about 25 s, N1 -> N2
+#> Next         first make the mounted disk depend on the disk that holds its folder
 
 ## A recommendation changes no verdict
 pair

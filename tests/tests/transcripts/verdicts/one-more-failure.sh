@@ -4,7 +4,7 @@ verdict estate.toml patch A3
 callboard what-if estate.toml shutdown A3 --show risks | grep '^risk'
 #> YES, IF  nothing else fails: you can patch A3
 #> Outage   no role is interrupted
-#> Risk     until A3 is back, the whole cluster would stop if site Far or the link to site Far failed
+#> Risk     while A3 is unavailable, the whole cluster would stop if site Far or the link to site Far failed
 #> risk  site-loss Far; without A3; offline: Mail
 #> risk  network-cut between=A1+A2+A3,B1+B2; without A3; offline: Mail
 
@@ -21,7 +21,7 @@ sed -i '/dynamic-quorum/d' estate.toml
 verdict estate.toml patch A3
 #> YES, IF  nothing else fails: you can patch A3
 #> Outage   no role is interrupted
-#> Risk     until A3 is back, the whole cluster would stop if site Far failed
+#> Risk     while A3 is unavailable, the whole cluster would stop if site Far failed
 
 ## Without sites, the link between two subnets is tried
 two_sites
@@ -51,7 +51,7 @@ verdict estate.toml patch N2
 verdict estate.toml lose witness
 #> YES, IF  nothing else fails: you can patch N2
 #> Outage   no role is interrupted
-#> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
+#> Risk     while N2 is unavailable, the whole cluster would stop if N1 or the witness failed
 #> YES, IF  nothing else fails: the cluster survives when the witness fails
 #> Outage   no role is interrupted
 #> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
@@ -83,5 +83,5 @@ callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
 #>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
-#>          It was not checked whether logins, jobs and other server objects match on all replicas.
+#>          It was not checked whether logins, jobs and other server objects match on all replicas (run the replica query).
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
