@@ -1,7 +1,16 @@
-//! The simulated cluster behind the PowerShell module. `docs/contributing/serve-protocol.md` has the protocol.
+//! The simulated cluster behind the PowerShell module.
 //!
-//! The module caches every object, and each response contains the objects that changed. All decisions are
-//! made here.
+//! The module starts `callboard serve ESTATE` and exchanges one line of JSON each way on standard input and
+//! output. No port is opened, and the process ends when its input does. The protocol is private to a module and
+//! the program that wrote it, and can change.
+//!
+//! ```json
+//! {"do":"move","name":"SQLG","to":"N2","wait":-1,"on":"N1","elapsed":12}
+//! {"clock":52012,"changed":{"ClusterGroup/ID":{"Name":"SQLG","OwnerNode":"N2"}},"result":null}
+//! ```
+//!
+//! The module caches every object, and `changed` has those that differ from the last response, so reading needs no
+//! request. A refusal has `error` instead of `result`. All decisions are made here.
 
 mod directory;
 mod installations;

@@ -81,7 +81,7 @@ pub(crate) fn find<'a>(steps: impl IntoIterator<Item = &'a PlanStep>) -> Vec<Vec
                     .last()
                     .is_some_and(|last| last.steps.end == turn.steps.start && last.work == turn.work) =>
             {
-                series.push(turn)
+                series.push(turn);
             }
             _ => all.push(vec![turn]),
         }

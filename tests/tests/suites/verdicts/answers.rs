@@ -89,7 +89,9 @@ fn every_answer_fits_a_screen_and_is_the_same_in_every_format() {
                 .all(|part| text.contains(part)),
             "{line}\n{text}"
         );
-        assert_eq!(labelled(&brief, &["Next"]), labelled(&text, &["Next"]), "{line}");
+        // The column of the labels is as wide as the longest one of each form.
+        let [short, long] = [&brief, &text].map(|form| labelled(form, &["Next"]));
+        assert!(short.split_whitespace().eq(long.split_whitespace()), "{line}\n{short}{long}");
         all += &format!("$ {line}\n{text}\n");
     }
     assert_golden("answers", &all);

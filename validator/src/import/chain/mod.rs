@@ -53,7 +53,7 @@ pub(super) fn import(
         }
         match export.chain {
             Some(ChainPart::Facts(read)) => {
-                facts.extend(read.into_iter().map(|one| (export.name.clone(), one)))
+                facts.extend(read.into_iter().map(|one| (export.name.clone(), one)));
             }
             Some(ChainPart::Description(_)) if !described.0.is_empty() => {
                 return Err(ImportError::Refused(

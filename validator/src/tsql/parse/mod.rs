@@ -7,7 +7,7 @@ mod options;
 mod select;
 mod server;
 
-use super::statement::Statement;
+use super::statement::{Control, Statement};
 use super::tokens::{Kind, MAX_NAME_LENGTH, Token};
 use super::{Error, Origin};
 
@@ -41,7 +41,15 @@ pub(super) fn statements(tokens: &[Token], origin: Origin) -> Vec<(usize, Parsed
         while parser.eat(";") {}
         let Some(first) = parser.peek() else { return all };
         let (name, before) = (parser.statement_name(), parser.rest.len());
-        let known = parser.statement().and_then(|known| match known {
+        let known = parser.statement();
+        // THROW is no reserved word, and needs a semicolon before it except at the start of a block.
+        if let Ok(Some(opening @ Statement::Control(Control::BeginTry | Control::BeginCatch))) = &known
+            && parser.peek().is_some_and(|next| next.text.eq_ignore_ascii_case(Control::THROW))
+        {
+            all.push((first.line, Ok(opening.clone())));
+            continue;
+        }
+        let known = known.and_then(|known| match known {
             Some(_) if !parser.is_at_end() => Err(parser.expected("the end of the statement")),
             _ => Ok(known),
         });
