@@ -9,7 +9,7 @@ use callboard_validator::document::keys::{TableKind, ValueType};
 use serde_json::Value;
 
 fn page() -> String {
-    ["docs/double-hop.md", "docs/chains.md"]
+    ["docs/double-hop.md", "docs/reference/chains.md"]
         .map(|page| std::fs::read_to_string(workspace().join(page)).unwrap())
         .concat()
 }
