@@ -106,7 +106,8 @@ fn skip_to_section(lesson: &mut Lesson, word: &str, format: LessonFormat) -> Res
     if format == LessonFormat::Html {
         return Err(Error::Usage {
             what: "--from",
-            help: "the page has no sections; choose an experiment on it".to_owned(),
+            help: "the page has no sections; leave out `--from`, and choose an experiment on the page"
+                .to_owned(),
         });
     }
     let headings = Vec::from_iter(lesson.steps.iter().map(|step| step.heading.as_str()));

@@ -151,6 +151,7 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
         $env:CALLBOARD_SQL_FAULTS = ''
         Invoke-Block 1
         Assert-Same (Get-Owner) N3
+        $People['^The cluster is in the middle of this DR test'] = { }
         Assert-End (Invoke-Trip -RunSql) 0 '^DONE'
         Assert-Same (Get-Owner) N1"#,
     );

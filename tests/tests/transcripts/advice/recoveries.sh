@@ -151,7 +151,7 @@ sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
 to_do what-if sites.toml restart AG1
 #> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica A2 of AG1:
 #>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
-#>          with this fix, AG1 is back within about 30 s (simulated)
+#>          with this fix, AG1 is back within about 30 s of a failure (simulated)
 #> Recover  follow these steps; AG1 is then online with no data loss (simulated):
 #>          1 grant NT AUTHORITY\SYSTEM its permissions on A2; run on A2:
 #>              GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]

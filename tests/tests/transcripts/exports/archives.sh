@@ -10,7 +10,7 @@ callboard validate support.zip --windows-server 2019 | labelled Verdict | grep -
 #> [[node]]  name = "ALMA1"
 #> [[node]]  name = "ALMA2"  node-weight = 0
 #> [[group]]  name = "Sales"  owner-node = "ALMA1"
-#> 0
+#> 1
 ## Archives may be nested three deep
 cp "$PROJECT/tests/tests/fuzzed/export_zip/nested-too-deep" 0.zip
 notes_of 0.zip

@@ -158,6 +158,7 @@ grep -E '^(product-version|text) |0x|REPORTS1' hidden/estate.toml
 #> product-version = "16.0.4003.1"
 #> readers = ["REPORTS1"]
 #> Problem      if N1 fails, Sales is Online on N2, but not working
+#> Cause        login "billing_app" is missing
 #> Problem      in Sales, no replica has backed up the log of Orders in the last 24 hours (CLU076)
 #> readers on REPORTS1 lose their connections to N2
 #> product-version = "16.0.4135.4"

@@ -58,7 +58,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Problem      "Import service" starts on SQL2 with the wrong configuration, yet shows Online
 #> Cause        "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>              with this fix, Finance is back within about 50 s (simulated)
+#>              with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Outage       Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
 #> Risk         while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
 #>              automatic failover is off during patching: if the primary fails, Orders stays offline until you act
@@ -76,7 +76,7 @@ callboard report shipped:contoso
 #> Problem      "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
 #> Cause        "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>              with this fix, Finance is back within about 50 s (simulated)
+#>              with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Data         if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #>              if network "Head office LAN" fails: a failover to SQL3 can lose about 25 s of data in Orders
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
@@ -121,7 +121,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Problem  In step 6, Import service comes online on SQL2 with a wrong configuration.
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          with this fix, Finance is back within about 50 s (simulated)
+#>          with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Outage   "Import service" is offline twice, for about 60 s in total
 #>          "Finance SQL Server" is offline twice, for about 50 s in total
 #>          "Documents file server" is offline for about 15 s
@@ -250,7 +250,6 @@ callboard what-if shipped:two-data-centers lose Main --format brief
 #> Cause    the cluster has no quorum
 #> Data     a failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured
 #> Recover  bring N1 back; Orders is then online with no data loss (simulated)
-#> Next     if this happens, follow the recovery above
 callboard what-if shipped:k2d lose N2 --format brief
 #> yes-if: nothing else fails: the cluster survives when N2 loses power
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed

@@ -49,6 +49,7 @@ sed 's/owner-node = "N1"/owner-node = "N2"/' now.toml > moved.toml
 callboard plan now.toml moved.toml | labelled Verdict Problem Cause Next
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Problem  From step 1 on, Sales is Online on N2, but not working
+#> Cause    job "cdc.Orders_capture" is missing there, so its work is not done. That can be fixed only after the failover, on N2: USE [Orders]; EXEC sys.sp_cdc_add_job @job_type = N'capture'
 #> Next     plan the fix:
 #>            callboard plan now.toml --change fix
 

@@ -71,7 +71,7 @@ diagnose
 #> Problem      Files stays offline if N1 fails
 #> Cause        the possible owners of IP are limited to N1
 #> Fix          add N2 as a possible owner of IP
-#>              with this fix, Files is back within about 40 s (simulated)
+#>              with this fix, Files is back within about 40 s of a failure (simulated)
 #> Risk         until that is repaired, the cluster does not survive the loss of N1 or the witness
 #> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                                                       RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
@@ -116,7 +116,7 @@ diagnose
 #> Problem      Sales stays offline if N1 fails
 #> Cause        replica N2 is set to manual failover
 #> Fix          set replica N2 of Sales to automatic failover
-#>              with this fix, Sales is back within about 30 s (simulated)
+#>              with this fix, Sales is back within about 30 s of a failure (simulated)
 #> NOTHING TO FIX  "e" survives the loss of N2 or the witness
 #> FAILURE                                                       RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
 #> N1 is lost                                                    manual     until you act   none
@@ -133,7 +133,7 @@ callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix
 #> Problem  needs a manual fix: Sales stays offline if N1 fails
 #> Cause    replica N2 is asynchronous
 #> Fix      manual step: set replica N2 of Sales to synchronous commit; then set replica N2 of Sales to automatic failover
-#>          with this fix, Sales is back within about 30 s (simulated)
+#>          with this fix, Sales is back within about 30 s of a failure (simulated)
 #>          side effect: commit latency rises, because commits wait for the secondary
 
 ## Quorum counts in a cluster without roles
@@ -165,7 +165,7 @@ pair 's/"IP Address"/&, possible-owners = ["N1"]/'
 echo 'promise = [{ group = "Files", is = "Online", after = "any-one-loss" }]' >> e.toml
 callboard sweep e.toml | labelled Fix 'To do' Next
 #> Fix      add N2 as a possible owner of IP
-#>          with this fix, Files is back within about 40 s (simulated)
+#>          with this fix, Files is back within about 40 s of a failure (simulated)
 #> To do    start with the first missed objective:
 #>            callboard what-if e.toml node-power-off N1
 #> Next     plan the fix:
