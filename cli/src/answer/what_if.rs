@@ -137,7 +137,7 @@ pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
             .gate
             .reasons
             .iter()
-            .filter(|one| one.clauses.is_empty() || !answer.has_label(LabelV1::Problem));
+            .filter(|one| !one.repeats_what_if || !answer.has_label(LabelV1::Problem));
         let blockers = reasons.map(|reason| reason.to_statement(label));
         blockers.map(|one| one.introduced_by("the patch plan is blocked: ")).collect()
     };

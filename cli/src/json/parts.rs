@@ -176,7 +176,7 @@ impl LabelV1 {
 }
 
 impl PartsV1 {
-    /// The texts of `next` where the step has a line of its own. Only a short form of the answer needs them.
+    /// The texts of `next` that only point at a line above. JSON has them, and the terminal leaves them out.
     pub(crate) const SEE_FIX: &str = "start with the first fix above, then check again";
     pub(crate) const SEE_RECOVERY: &str = "if this happens, follow the recovery above";
     pub(crate) const SEE_TASK: &str = "start with the first task above";

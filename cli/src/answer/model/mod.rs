@@ -86,7 +86,9 @@ impl Answer {
         groups.retain(|group| !group.is_empty());
         groups.dedup();
         // A count would take as much room as the one line that it hides.
-        let hides_one_line = matches!(groups.get(limit..), Some([last]) if matches!(&last[..], [only] if only.to_lines().len() == 1 && only.commands.is_empty()));
+        let hidden = Vec::from_iter(groups.iter().skip(limit).flatten());
+        let hides_one_line =
+            matches!(hidden[..], [only] if only.to_lines().len() == 1 && only.commands.is_empty());
         let rest = groups.split_off(if hides_one_line { groups.len() } else { limit.min(groups.len()) });
         groups.into_iter().for_each(|group| self.add_group(group));
         let Some(label) = rest.first().map(|group| group[0].label) else { return };

@@ -126,7 +126,7 @@ pub(crate) fn describe_other_roles(estate: &Estate) -> Option<String> {
     estate.has_only_availability_groups.then(|| clause.to_owned())
 }
 
-/// Says the same in the closing line, and in whole under `-v`.
+/// Says in the closing line that only availability groups are covered, and under `-v` why.
 pub(crate) fn add_scope(answer: &mut Answer, estate: &Estate) {
     if let Some(clause) = describe_other_roles(estate) {
         answer.scope = Some("Covers availability groups only; paused nodes were not read.");

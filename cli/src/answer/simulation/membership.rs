@@ -13,14 +13,15 @@ use crate::answer::{Answer, Statement, Weight};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_duration, join_list};
 
-/// Whether a node that still takes itself for the owner of a role can serve nobody: it is frozen, or the disks have
-/// gone with the role.
+/// Whether a node that still takes itself for the owner of a role can serve nobody: the disks have gone with the
+/// role, or the lease of an availability group has expired in a freeze. Any other role runs on when its node wakes.
 fn is_fenced(assessed: &AssessedRun<'_>, role: GroupId, node: NodeId) -> bool {
     let estate = assessed.estate();
     let mut actions = assessed.injected_actions.iter();
+    let was_frozen =
+        actions.any(|(_, action)| action.verb() == Verb::NodeHang && action.target().0 == Object::Node(node));
     estate.groups[role].resources.iter().any(|id| estate.resources[*id].is_disk())
-        || actions
-            .any(|(_, action)| action.verb() == Verb::NodeHang && action.target().0 == Object::Node(node))
+        || was_frozen && estate.availability_group_in_role(role).is_some()
 }
 
 pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answer) {

@@ -140,6 +140,9 @@ pub(crate) struct SafetyCheckProblemV1 {
     /// The parts of a `text` that has the words of `what-if`: the problem, and then its causes.
     #[serde(skip)]
     pub(crate) clauses: Vec<String>,
+    /// Whether `text` says only what `what-if` says of the same move.
+    #[serde(skip)]
+    pub(crate) repeats_what_if: bool,
 }
 
 /// A resource or service that the plan takes offline.

@@ -58,6 +58,8 @@ pub(super) fn describe_refusal(title: &str, harm: &MoveHarm, wording: Wording) -
     let refusal = format!("the step \"{title}\" cannot be done");
     problem.text = format!("{} {}", to_sentence(&refusal), problem.text);
     problem.clauses.insert(0, refusal);
+    // A what-if drains the node, and may fail in another way than the plan's step.
+    problem.repeats_what_if = false;
     problem
 }
 
@@ -72,5 +74,10 @@ fn with_words_of_what_if(
     if let Some(first) = clauses.first_mut() {
         first.insert_str(0, lead);
     }
-    SafetyCheckProblemV1 { text: to_sentence(&clauses.join(". Cause: ")), clauses, ..problem }
+    SafetyCheckProblemV1 {
+        text: to_sentence(&clauses.join(". Cause: ")),
+        clauses,
+        repeats_what_if: true,
+        ..problem
+    }
 }

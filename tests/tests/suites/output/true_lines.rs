@@ -81,7 +81,7 @@ fn each_risk_is_true_of_its_run() {
 }
 
 #[test]
-fn a_frozen_node_is_no_split_brain_and_a_database_may_be_named_like_its_role() {
+fn a_frozen_instance_is_no_split_brain_and_a_database_may_be_named_like_its_role() {
     let change = Change::between(&estate("k2", &[]), &estate("replica-pair", &[]));
     let answer = ask(&change, "node-hang N1 lasts=30s");
     assert!(
@@ -90,4 +90,17 @@ fn a_frozen_node_is_no_split_brain_and_a_database_may_be_named_like_its_role() {
     );
     assert!(labelled(&change.run("what-if @current.toml reboot N1").out, &["Risk"]).contains("while N1 is"));
     assert!(change.run("what-if @desired.toml lose Sales").out.contains("database"));
+}
+
+#[test]
+fn a_frozen_role_without_a_disk_or_a_lease_runs_on_both_sides() {
+    let answer = ask(&Change::between(&estate("m3", &[]), ""), "node-hang N1 lasts=60s");
+    assert!(shown_under(&answer, &["effect"]).contains("split brain"), "{answer}");
+}
+
+#[test]
+fn the_outage_of_a_role_that_comes_online_without_its_login_says_so() {
+    let login = "server-object = [{ kind = 'login', name = 'app', availability-group = 'Sales AG', missing-on = ['N2'] }]";
+    let answer = ask(&Change::between(&estate("replica-pair", &[login]), ""), "lose N1");
+    assert!(shown_under(&answer, &["outage"]).contains("then not working"), "{answer}");
 }

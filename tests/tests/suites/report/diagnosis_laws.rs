@@ -271,18 +271,6 @@ fn a_patch_night_has_one_verdict() {
             assert_eq!(asked["answer"]["verdict"], plan["answer"]["verdict"], "{context}");
         } else {
             let reason = string(&plan["gate"]["reasons"][0]["text"]);
-            // Only the plan has steps with titles, and says where a refused step leaves the role.
-            let reason = reason
-                .split_once("\" cannot be done. ")
-                .map_or(reason, |(_, harm)| harm.split("; ").next().unwrap());
-            // The plan moves a role that the what-if drains, so the commands differ and the cause is the same.
-            let reason = match reason.split_once(", because ") {
-                Some((order, cause)) if order.contains(" does not stay on ") => {
-                    assert_eq!(asked["answer"]["verdict"], "no", "{context}");
-                    cause
-                }
-                _ => reason,
-            };
             let said = shown(&asked["answer"]);
             assert!(plain_words(&said).contains(&plain_words(reason)), "{context}: {reason}\n{said}");
         }

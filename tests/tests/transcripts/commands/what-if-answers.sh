@@ -262,6 +262,7 @@ callboard what-if shipped:k2d fail SSIS then fail SSIS --show after | sed -n '/^
 
 ## The section `after` tells of a role that ran on both sides, and of a lost package
 callboard what-if shipped:m3 node-hang N1 lasts=60s --show after | grep -e outage -e split
+#> Impact   split brain: both sides run G for 5.6 s, because N1 does not know about the other owner
 #>   outage  App from 0 s to 6.6 s, for 6.6 s
 #>   split   G also runs on N1 from 60 s to 1 min 5.6 s; online on both sides from 60 s
 callboard what-if shipped:k2d package-run SSIS package=CleanUp lasts=1h --then lose N2 at=10s --show after | grep ' lost '

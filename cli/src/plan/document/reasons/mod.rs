@@ -107,6 +107,7 @@ pub(super) fn plan_wide_safety_problem(
         text,
         instruction: None,
         clauses: Vec::new(),
+        repeats_what_if: false,
     }
 }
 
