@@ -172,8 +172,19 @@ impl GroupSideEffect {
 
 /// Lists what is worse in the second state than in the first, for each group that is online in the second.
 pub fn side_effects(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<GroupSideEffect> {
+    side_effects_where(before, after, &|_| true)
+}
+
+/// Lists the side effects on some of the groups.
+pub(crate) fn side_effects_where(
+    before: (&Estate, &World),
+    after: (&Estate, &World),
+    is_wanted: &dyn Fn(AvailabilityGroupView<'_>) -> bool,
+) -> Vec<GroupSideEffect> {
     let mut all = Vec::new();
-    for now in AvailabilityGroupView::all(after.0, after.1).filter(|view| view.has_active_primary()) {
+    for now in AvailabilityGroupView::all(after.0, after.1)
+        .filter(|view| is_wanted(*view) && view.has_active_primary())
+    {
         let name = &now.estate.resources[now.group.resource].name;
         let Some(resource) = find_group(before.0, name, now.group.resource) else { continue };
         let Some(group) = before.0.availability_group(resource) else { continue };

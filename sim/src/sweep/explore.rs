@@ -10,6 +10,7 @@ use super::fault_injection::keep_earliest_violation;
 use super::fault_injection::{
     FaultInjectionContext, FaultInjectionResults, ReachedState, inject_fault, is_visited, visited_state_tag,
 };
+use super::interchangeable::like_faults::LikeFaults;
 use super::limits::JobBudget;
 use super::outcome_cache::{HistoryFreeStateId, OutcomeCache};
 use super::path::{Path, SearchNode, initial_states_up_to};
@@ -49,6 +50,15 @@ pub(super) fn run_search(sweep: &mut Sweep<'_>) -> Exploration {
     let mut search = SweepSearch::default();
     search.add_initial_states(sweep);
     let scenario = sweep.scenario;
+    // A promise or a second fault tells like groups apart.
+    if let [start] = &sweep.initial_states[..]
+        && sweep.settings.remember
+        && sweep.settings.faults == 1
+        && scenario.estate.promises.is_empty()
+    {
+        let faults = scenario.script.iter().map(|step| &step.action);
+        sweep.like_faults = LikeFaults::find(&scenario.estate, &start.world, faults);
+    }
     let mut workers: Vec<SweepWorker<'_>> = (0..sweep.settings.threads.clamp(1, BATCH_SIZE))
         .map(|_| SweepWorker::new(scenario, sweep.settings.textbook))
         .collect();
@@ -291,12 +301,13 @@ impl<'a> SweepWorker<'a> {
         let watch =
             (faults == 0).then(|| OutageWatch::new(&sweep.scenario.estate, &sweep.watched_resources, world));
         let spare_watch = Cell::new(None);
-        for fault in &job.faults {
+        for fault in job.faults.iter().filter(|fault| !sweep.like_faults.is_copy(usize::from(**fault))) {
             let action = &sweep.scenario.script[usize::from(*fault)].action;
             if !classes.is_representative(action) {
                 found.faults_skipped_by_symmetry += 1;
             } else if found.work_units_used > budget.max_work_units {
-                found.skipped_at_limit_count += 1;
+                found.skipped_at_limit_count +=
+                    1 + sweep.like_faults.copies_of(usize::from(*fault)).len() as u64;
             } else if let Some(outcome) = outcome(fault) {
                 found.count_outcome(outcome);
             } else {
@@ -311,8 +322,10 @@ impl<'a> SweepWorker<'a> {
                     equivalent_fault_count: alike,
                     budget,
                 };
+                let before = found.counts().map(|count| *count);
                 let outcome =
                     inject_fault(sweep, &place, *fault, known.visited_states, &mut self.run, &mut found);
+                found.repeat_for_like_groups(sweep, *fault, before);
                 found.cacheable_outcomes.extend(outcome.map(|outcome| (*fault, outcome)));
             }
         }

@@ -14,7 +14,7 @@ use super::timing::Timeline;
 use super::visited::Visited;
 use super::weak_points::keep_worst_weak_points;
 use super::weak_points::{OutageWatch, WeakPoint};
-use super::{Mode, Sweep};
+use super::{Mode, RequestedResults, Sweep};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::fault_class::FaultClass;
 use crate::model::ids::GroupId;
@@ -77,6 +77,37 @@ pub(super) struct ReachedState {
 }
 
 impl FaultInjectionResults {
+    /// Returns the counts that a last fault adds to.
+    pub(super) fn counts(&mut self) -> [&mut u64; 4] {
+        [
+            &mut self.faults_injected,
+            &mut self.run_count,
+            &mut self.unsettled_run_count,
+            &mut self.partly_simulated_fault_count,
+        ]
+    }
+
+    /// Gives the copies of a fault its results. `before` holds the counts from before it was injected.
+    pub(super) fn repeat_for_like_groups(&mut self, sweep: &Sweep<'_>, fault: u16, before: [u64; 4]) {
+        let copies = sweep.like_faults.copies_of(usize::from(fault));
+        if copies.is_empty() {
+            return;
+        }
+        for (count, before) in self.counts().into_iter().zip(before) {
+            *count += (*count - before) * copies.len() as u64;
+        }
+        let mut own = Vec::from_iter(self.weak_points.iter().filter(|point| point.fault == fault).copied());
+        own.retain(|point| point.is_lasting() || sweep.requested_results != RequestedResults::LastingHarm);
+        for copy in copies {
+            let fault = u16::try_from(copy.position).expect("a script has as many lines");
+            self.weak_points.extend(own.iter().map(|point| WeakPoint {
+                fault,
+                resource: copy.swap(&sweep.scenario.estate, point.resource),
+                ..*point
+            }));
+        }
+    }
+
     /// Counts the outcome of a fault, whether it was simulated or cached.
     pub(super) fn count_outcome(&mut self, outcome: FaultOutcome) {
         self.assumptions.extend(outcome.assumptions);

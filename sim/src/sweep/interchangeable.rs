@@ -19,6 +19,7 @@ use crate::world::World;
 
 mod availability_groups;
 mod groups;
+pub(crate) mod like_faults;
 mod nodes;
 
 #[doc(hidden)]

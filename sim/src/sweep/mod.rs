@@ -36,6 +36,7 @@ use crate::model::ids::{GroupId, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::world::World;
 use encoding::StateEncoder;
+use interchangeable::like_faults::LikeFaults;
 use path::{Path, SweepInitialState};
 use promise_checker::PromiseViolation;
 use weak_points::WeakPoint;
@@ -103,6 +104,8 @@ enum RequestedResults {
     Everything,
     PromisesOnly,
     CompleteOrNothing,
+    /// The promises, and the outages that do not end.
+    LastingHarm,
 }
 
 /// The inputs and precomputed data of one sweep, an exhaustive search over fault sequences.
@@ -116,6 +119,7 @@ pub(crate) struct Sweep<'a> {
     initial_states: Vec<SweepInitialState>,
     watched_resources: Vec<ResourceId>,
     interchangeable_parts: interchangeable::InterchangeableParts,
+    like_faults: LikeFaults,
     role_coupling: coupling::RoleCoupling,
     state_encoder: StateEncoder<'a>,
     /// For each promise of the estate, whether no shorter fault sequence has violated it.
@@ -206,6 +210,15 @@ pub fn explore(scenario: &Scenario, settings: &Settings, stop: &AtomicBool) -> E
     run_sweep(scenario, settings, RequestedResults::Everything, stop, &|_| {})
 }
 
+/// Searches like [`explore()`], but may leave out outages that end by themselves.
+pub(crate) fn explore_lasting_harm(
+    scenario: &Scenario,
+    settings: &Settings,
+    stop: &AtomicBool,
+) -> Exploration {
+    run_sweep(scenario, settings, RequestedResults::LastingHarm, stop, &|_| {})
+}
+
 /// Searches all fault sequences only for violations of promises. It omits the outages of single faults and an
 /// exact count of what is skipped, which take half of the time in a large cluster.
 pub fn explore_promises(scenario: &Scenario, settings: &Settings) -> Exploration {
@@ -257,6 +270,7 @@ fn run_sweep(
         } else {
             interchangeable::InterchangeableParts::default()
         },
+        like_faults: LikeFaults::default(),
         role_coupling: coupling::RoleCoupling::from_estate(estate),
         state_encoder: StateEncoder::of(estate),
         unbroken_promise_flags: vec![true; estate.promises.len()],

@@ -37,6 +37,10 @@ pub struct WeakPoint {
 }
 
 impl WeakPoint {
+    pub(crate) fn is_lasting(&self) -> bool {
+        self.outage.is_none() || self.wrong.is_some()
+    }
+
     /// Returns a sort key, worst first: a wrong configuration, then a permanent outage, then by outage
     /// length.
     pub fn rank(&self) -> impl Ord + use<> {

@@ -12,7 +12,7 @@ use crate::model::ids::{EstateId, GroupId, Id, NodeId, NodeSet, ReplicaId, Resou
 use crate::world::diagnostics::HealthCheckMode;
 use crate::world::links::Links;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld};
-use crate::world::{NodeWorld, ResourceState, RunningService, World};
+use crate::world::{GroupState, NodeWorld, ResourceState, RunningService, World};
 
 /// A cache that changes no result. Groups go by their position in [`Estate::availability_groups`].
 #[derive(Debug, Clone, Default)]
@@ -72,20 +72,37 @@ struct RoleInputs {
     is_hung: bool,
     is_commit_blocked: bool,
     group: AvailabilityGroupWorld,
+    /// Read only during a manual failover.
+    destination: Option<NodeId>,
+}
+
+/// Returns the node that a role is headed for, as long as it is moving, starting or stopping.
+pub(crate) fn pending_destination(estate: &Estate, world: &World, role: GroupId) -> Option<NodeId> {
+    let state = &world.groups[role];
+    let is_pending = state.moving.is_some() || world.group_state(estate, role) == GroupState::Pending;
+    is_pending.then(|| state.moving.map_or(state.owner, |moving| moving.to))
 }
 
 impl RoleInputs {
     #[inline]
-    fn read(world: &World, at: usize, group: &AvailabilityGroup, role: GroupId) -> RoleInputs {
+    fn read(
+        estate: &Estate,
+        world: &World,
+        at: usize,
+        group: &AvailabilityGroup,
+        role: GroupId,
+    ) -> RoleInputs {
         let resource = &world.resources[group.resource];
         let stored = world.replication.availability_groups.get_at(at, group.resource);
+        let stored = *stored.unwrap_or_else(|| world.availability_group(group.resource));
         RoleInputs {
             owner: world.groups[role].owner,
             state: resource.state,
             is_broken: resource.broken,
             is_hung: resource.diagnostics.hung,
             is_commit_blocked: resource.faults.is_commit_blocked,
-            group: *stored.unwrap_or_else(|| world.availability_group(group.resource)),
+            group: stored,
+            destination: stored.failover_request.and_then(|_| pending_destination(estate, world, role)),
         }
     }
 }
@@ -112,16 +129,14 @@ impl IdleGroups {
         }
         let groups = &estate.availability_groups;
         let position = |resource: &ResourceId| groups.binary_search_by_key(resource, |one| one.resource).ok();
-        for role in world.groups.take_writes(&mut self.readers.roles) {
-            for at in estate.groups[GroupId::from_index(role)].resources.iter().filter_map(position) {
-                self.wake_if_changed(estate, world, at);
-            }
-        }
-        let resources = world.resources.take_writes(&mut self.readers.resources);
-        if !resources.is_empty() {
-            let first_from = |index: usize| groups.partition_point(|one| one.resource.index() < index);
-            for at in first_from(resources.start)..first_from(resources.end) {
-                self.wake_if_changed(estate, world, at);
+        let roles = world.groups.take_writes(&mut self.readers.roles).map(GroupId::from_index);
+        let resources = world.resources.take_writes(&mut self.readers.resources).map(ResourceId::from_index);
+        let mut last = None;
+        for role in roles.chain(resources.map(|id| estate.resources[id].group)) {
+            if last.replace(role) != Some(role) {
+                for at in estate.groups[role].resources.iter().filter_map(position) {
+                    self.wake_if_changed(estate, world, at);
+                }
             }
         }
         // The world has a state for each group and replica, in the order of the estate.
@@ -180,7 +195,7 @@ impl IdleGroups {
     fn has_same_inputs(&self, estate: &Estate, world: &World, at: usize) -> bool {
         let group = &estate.availability_groups[at];
         let known = &self.groups[at];
-        known.role.is_some_and(|(role, inputs)| inputs == RoleInputs::read(world, at, group, role))
+        known.role.is_some_and(|(role, inputs)| inputs == RoleInputs::read(estate, world, at, group, role))
             && known.replicas.iter().all(|(id, state)| world.replica(*id) == state)
     }
 
@@ -189,7 +204,7 @@ impl IdleGroups {
         let group = &estate.availability_groups[at];
         let role = estate.resources[group.resource].group;
         let known = &mut self.groups[at];
-        known.role = Some((role, RoleInputs::read(world, at, group, role)));
+        known.role = Some((role, RoleInputs::read(estate, world, at, group, role)));
         known.replicas.clear();
         known.replicas.extend(group.replicas.iter().map(|id| (*id, *world.replica(*id))));
         known.update_count += 1;

@@ -26,6 +26,13 @@ impl Origin {
         if let Some((own, other)) = self.time.zip(other.time) {
             return Some(own.saturating_sub(other));
         }
+        if std::ptr::eq(self, other) {
+            return (!self.commits.is_empty()).then_some(0);
+        }
+        // A secondary knows only its own commits, which are far fewer to look up.
+        if other.commits.len() < self.commits.len() {
+            return other.seconds_after(self).map(i64::saturating_neg);
+        }
         let difference =
             |(replica, own): (&String, &i64)| Some(own.saturating_sub(*other.commits.get(replica)?));
         self.commits.iter().filter_map(difference).max_by_key(|seconds| seconds.unsigned_abs())

@@ -25,9 +25,10 @@ pub(super) fn sql_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Option<
     let actions = || changes().flat_map(|change| change.sql.iter().chain(&change.undo_sql));
     let seeded: BTreeSet<&str> = actions().filter_map(|one| one.starts_seeding.as_deref()).collect();
     let mut rights = rights_by_instance(changes());
+    let clusters = clusters(plan);
     let groups: Vec<SqlGroupV1> = (watched_groups(plan).into_iter())
         .map(|name| SqlGroupV1 {
-            servers: distinct(clusters(plan).flat_map(|cluster| replica_names(cluster, name))),
+            servers: distinct(clusters.iter().flat_map(|cluster| replica_names(cluster, name))),
             query: tsql::replica_health_query(name),
             seeding_query: seeded.contains(name).then(|| tsql::failed_seeding_query(name)),
             name: name.to_owned(),
@@ -70,8 +71,12 @@ fn rights_by_instance<'a>(
     all
 }
 
-fn clusters(plan: &Plan) -> impl Iterator<Item = &LiveCluster> {
-    [&plan.initial_cluster].into_iter().chain(plan.steps.iter().map(|one| one.step.cluster_after()))
+/// Returns the first state of the cluster with each of its configurations.
+fn clusters(plan: &Plan) -> Vec<&LiveCluster> {
+    let mut all = vec![&plan.initial_cluster];
+    all.extend(plan.steps.iter().map(|one| one.step.cluster_after()));
+    all.dedup_by(|later, kept| std::ptr::eq(later.estate(), kept.estate()));
+    all
 }
 
 fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<String> {
@@ -99,7 +104,7 @@ fn instance_to_json(plan: &Plan, name: String, rights: Vec<SqlRightV1>) -> SqlIn
         let mut replicas = view.group.replicas.iter().copied();
         replicas.any(|id| same_name(&estate.replicas[id].server_name, &name) && view.is_replica_up(id))
     });
-    SqlInstanceV1 { clustered: clusters(plan).any(is_clustered), runs_at_start, rights, name }
+    SqlInstanceV1 { clustered: clusters(plan).into_iter().any(is_clustered), runs_at_start, rights, name }
 }
 
 /// Returns the groups for whose replicas some step waits.

@@ -23,11 +23,13 @@ fn release_of_databases(cluster: &LiveCluster, resource: ResourceId) -> Option<S
 impl PlanStep {
     pub(crate) fn database_upgrades(&self) -> Vec<DatabaseUpgrade> {
         let (before, after) = (self.cluster_before(), self.cluster_after());
+        let is_same_estate = std::ptr::eq(before.estate(), after.estate());
         let candidates =
             after.estate().resources.pairs().filter(|(_, one)| one.is_sql_instance_or_availability_group());
         candidates
             .filter_map(|(id, one)| {
-                let from = release_of_databases(before, before.resource(&one.name).ok()?)?;
+                let earlier = if is_same_estate { id } else { before.resource(&one.name).ok()? };
+                let from = release_of_databases(before, earlier)?;
                 let to = release_of_databases(after, id).filter(|to| *to > from)?;
                 Some(DatabaseUpgrade { resource: one.name.clone(), from, to })
             })

@@ -29,8 +29,11 @@ fn online_addresses(estate: &Estate, world: &World, listener: ResourceId) -> Vec
 /// (`ag:AG-80`).
 pub(crate) fn has_listener_address_on(estate: &Estate, availability_group: ResourceId, node: NodeId) -> bool {
     let fits = |resource: ResourceId| !estate.is_outside_subnet(resource, node);
-    let mut listeners =
-        estate.listeners.iter().filter(|listener| listener.availability_group == availability_group);
+    // The estate lists them in the order of their groups.
+    let first = estate.listeners.partition_point(|listener| listener.availability_group < availability_group);
+    let mut listeners = estate.listeners[first..]
+        .iter()
+        .take_while(|listener| listener.availability_group == availability_group);
     listeners.all(|listener| estate.resources[listener.resource].depends_on.satisfied(fits))
 }
 

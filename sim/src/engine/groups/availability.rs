@@ -6,6 +6,7 @@ use crate::engine::context::StepContext;
 use crate::engine::resources::replicas::{self, availability_group_view};
 use crate::model::availability_group::AvailabilityGroup;
 use crate::model::ids::{GroupId, NodeId};
+use crate::world::idle_groups::IdleGroups;
 use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
 use crate::world::{MoveCause, ResourceState};
@@ -28,7 +29,12 @@ fn update_replicas_and_move_roles(cx: &mut StepContext<'_>) -> bool {
             None => move_role_to_primary(cx, group),
         };
         // The move of one role can change what the others depend on.
-        at = if began { at + 1 } else { cx.idle_groups().skip_idle(at + 1) };
+        if began && IdleGroups::applies(cx.estate, cx.world) {
+            let mut idle = std::mem::take(cx.idle_groups());
+            idle.wake_changed(cx.estate, cx.world);
+            *cx.idle_groups() = idle;
+        }
+        at = cx.idle_groups().skip_idle(at + 1);
     }
     began
 }

@@ -9,11 +9,12 @@ use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::catalog::{self, SsisdbTask};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::history::record::RecordKind;
-use crate::impact::{self, Gap, GroupSideEffect, SideEffect, UpgradedDatabases, side_effects};
+use crate::impact::{self, Gap, GroupSideEffect, SideEffect, UpgradedDatabases, side_effects_where};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ResourceId};
 use crate::run::{Failover, ListenerChange, MissingFailoverInput, Run};
+use crate::sweep::interchangeable::are_shortcuts_allowed;
 use crate::verdict::completed_run::CompletedRun;
 use crate::world::World;
 
@@ -78,7 +79,7 @@ impl AvailabilityGroupEffects {
         });
         let unplaced =
             all.iter().filter(|failover| failover.missing_fact == Some(MissingFailoverInput::Replicas));
-        let mut lasting = side_effects_until(run, world);
+        let mut lasting = side_effects_until(run, world, run.initial_world());
         let mut passing = Vec::new();
         if upgrade.is_some() || states.len() > 1 && all.len() > 1 {
             passing = passing_side_effects(run, states, &lasting);
@@ -138,10 +139,29 @@ impl AvailabilityGroupEffects {
     }
 }
 
-fn side_effects_until(run: &CompletedRun<'_>, state: &World) -> Vec<GroupSideEffect> {
+/// Returns the side effects in a state, without those of the groups that are still as in `known`.
+fn side_effects_until(run: &CompletedRun<'_>, state: &World, known: &World) -> Vec<GroupSideEffect> {
     let [before, after] =
         [run.initial_world(), state].map(|world| (run.scenario.estate_version(world.estate), world));
-    side_effects(before, after)
+    let has_same_servers = are_shortcuts_allowed()
+        && (state.estate, state.alive, state.view) == (known.estate, known.alive, known.view)
+        && state.nodes == known.nodes
+        && state.services == known.services
+        && state.networks == known.networks
+        && state.links == known.links;
+    side_effects_where(before, after, &|view| !has_same_servers || has_changed(view, known))
+}
+
+fn has_changed(view: AvailabilityGroupView<'_>, known: &World) -> bool {
+    let AvailabilityGroupView { estate, world, group } = view;
+    let role = &estate.groups[estate.resources[group.resource].group];
+    role.resources.iter().any(|id| world.resources[*id] != known.resources[*id])
+        || view.owner_node() != known.owner_of(estate, group.resource)
+        || world.availability_group(group.resource) != known.availability_group(group.resource)
+        || group.replicas.iter().any(|id| {
+            world.replica(*id) != known.replica(*id)
+                || matches!(estate.replicas[*id].instance, ReplicaInstance::Clustered(_))
+        })
 }
 
 /// Returns the side effects of the states on the way that are over at the end.
@@ -151,7 +171,8 @@ fn passing_side_effects(
     lasting: &[GroupSideEffect],
 ) -> Vec<GroupSideEffect> {
     let mut passing: Vec<GroupSideEffect> = Vec::new();
-    for one in states.iter().flat_map(|state| side_effects_until(run, state)) {
+    let pairs = states.iter().zip([run.initial_world()].into_iter().chain(states));
+    for one in pairs.flat_map(|(state, previous)| side_effects_until(run, state, previous)) {
         if one.effect.matters_briefly() && !lasting.iter().chain(&passing).any(|known| known.is_like(&one)) {
             passing.push(one);
         }

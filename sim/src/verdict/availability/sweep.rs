@@ -3,7 +3,7 @@
 //! The general sweep keeps only what breaks a promise. This search keeps each result, with its data loss and
 //! recovery.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 
 use super::effects::{worst_data_loss, worst_failovers};
@@ -19,12 +19,14 @@ use crate::model::scenario::Scenario;
 use crate::model::time::Millis;
 use crate::model::verb::Action;
 use crate::run::Failover;
+use crate::sweep::interchangeable::like_faults::LikeFaults;
 use crate::sweep::{Mode, Settings};
 use crate::verdict::causes::{self, OfflineCause};
 use crate::verdict::completed_run::CompletedRun;
 use crate::verdict::evaluated::with_temporary_script;
 use crate::verdict::recovery::Recovery;
 use crate::verdict::trial::{Budget, Coverage, Harm, MAX_OUTCOMES, Outcome, Pace, Search, Trial};
+use crate::world::World;
 
 /// The effects of permanent faults on the availability groups with replicas.
 #[derive(Debug, Clone, Default)]
@@ -133,8 +135,7 @@ impl AvailabilityGroupSweep {
         let mut search =
             DowntimeSearch { trials: Search::new(estate, settings, stop), result: Self::default() };
         search.trials.budget.tries_each_node = false;
-        let single_fault_results: Vec<_> =
-            faults.iter().map(|fault| search.try_fault_sequence(&[fault], false, &[])).collect();
+        let single_fault_results = search.try_single_faults(fault_list, &faults);
         // Pairs of early faults come first, so that the budget goes to nodes and sites.
         for second in (0..faults.len()).filter(|_| settings.faults > 1) {
             for first in 0..=second {
@@ -186,6 +187,15 @@ fn hosts_replicas(estate: &Estate, role: GroupId) -> bool {
     })
 }
 
+/// Whether a replica of the second role needs more time for redo than its counterpart in the first.
+fn redoes_longer(estate: &Estate, roles: [GroupId; 2]) -> bool {
+    let [first, second] = roles.map(|role| {
+        let replicas = estate.availability_group_in_role(role).into_iter().flat_map(|group| &group.replicas);
+        replicas.map(|id| estate.replicas[*id].redo_time)
+    });
+    first.zip(second).any(|(first, second)| second > first)
+}
+
 type HarmByGroup = BTreeMap<ResourceId, Harm>;
 
 struct DowntimeSearch<'a> {
@@ -194,6 +204,31 @@ struct DowntimeSearch<'a> {
 }
 
 impl DowntimeSearch<'_> {
+    /// Returns the harm of each fault. One that leaves nothing down is not repeated for like groups.
+    fn try_single_faults(&mut self, fault_list: &Scenario, faults: &[&Action]) -> Vec<HarmByGroup> {
+        let estate = &fault_list.estate;
+        let like = LikeFaults::find(estate, &World::unscripted(fault_list), faults.iter().copied());
+        let mut harmless = BTreeSet::new();
+        let mut results = Vec::new();
+        for (position, fault) in faults.iter().enumerate() {
+            if harmless.contains(&position) {
+                self.result.tried_sequence_count += 1;
+                results.push(HarmByGroup::new());
+                continue;
+            }
+            let doubts = self.result.doubtful_count();
+            let harm = self.try_fault_sequence(&[fault], false, &[]);
+            if harm.is_empty() && self.result.doubtful_count() == doubts {
+                // A longer redo could make the longest outage longer.
+                let copies =
+                    like.copies_of(position).iter().filter(|copy| !redoes_longer(estate, copy.roles));
+                harmless.extend(copies.map(|copy| copy.position));
+            }
+            results.push(harm);
+        }
+        results
+    }
+
     /// Simulates a fault sequence, and records each availability group that it can leave worse off than each
     /// of its faults does by itself (given in `alone`). Returns the worst harm for each group.
     fn try_fault_sequence(
@@ -298,6 +333,10 @@ impl AvailabilityGroupSweep {
             };
             down.into_iter().map(downtime).collect()
         })
+    }
+
+    fn doubtful_count(&self) -> usize {
+        self.skipped_sequence_count + self.partial_sequence_count
     }
 
     fn record_downtime(&mut self, new: AvailabilityGroupDowntime) {

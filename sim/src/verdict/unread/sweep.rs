@@ -18,7 +18,7 @@ use crate::model::promise::{Condition, Promise};
 use crate::model::scenario::Scenario;
 use crate::model::unknown::UnknownFact;
 use crate::run::run;
-use crate::sweep::{Exploration, Settings, explore};
+use crate::sweep::{Exploration, Settings, explore_lasting_harm};
 use crate::world::choices::Nominal;
 
 /// The limit on simulation runs times cluster resources, for repeating the search over all faults with other
@@ -188,7 +188,7 @@ impl SweepComparison<'_> {
         self.remaining_sweep_budget = self.remaining_sweep_budget.checked_sub(1)?;
         let mut varied = self.scenario_with_faults.clone();
         variant.apply(&mut varied.estate);
-        let other = explore(&varied, self.settings, self.cancel_flag);
+        let other = explore_lasting_harm(&varied, self.settings, self.cancel_flag);
         if other.starts.iter().all(|start| start.world.working_members().is_empty()) {
             return Some(SweepDifference::default());
         }
@@ -262,7 +262,7 @@ fn promise_concerns_roles(estate: &Estate, promise: &Promise, roles: &[GroupId])
 fn count_permanent_outages(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, usize> {
     let mut by_role = BTreeMap::new();
     for point in &found.weak_points {
-        if is_needed_by_clients(estate, point.resource) && (point.outage.is_none() || point.wrong.is_some()) {
+        if is_needed_by_clients(estate, point.resource) && point.is_lasting() {
             *by_role.entry(estate.resources[point.resource].group).or_default() += point.alike;
         }
     }

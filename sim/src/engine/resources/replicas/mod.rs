@@ -12,7 +12,7 @@ use crate::engine::context::StepContext;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::ids::ReplicaId;
 use crate::world::ResourceState;
-use crate::world::idle_groups::IdleGroups;
+use crate::world::idle_groups::{IdleGroups, pending_destination};
 
 /// Returns a read-only view of an availability group in the current simulation state.
 pub(crate) fn availability_group_view<'a>(
@@ -58,7 +58,7 @@ fn update_group(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
     sessions::update_sessions(cx, group)
 }
 
-/// Returns whether a group has no move ahead, and depends on no other role, no package and no time.
+/// Returns whether a group has no move to begin or end, and depends on no other role, no package and no time.
 fn is_self_contained(view: AvailabilityGroupView<'_>) -> bool {
     let AvailabilityGroupView { estate, world, group } = view;
     let state = world.availability_group(group.resource);
@@ -67,7 +67,13 @@ fn is_self_contained(view: AvailabilityGroupView<'_>) -> bool {
         _ => !group.has_ssisdb(),
     };
     is_settled
-        && state.failover_request.is_none()
+        && state.failover_request.is_none_or(|request| {
+            let target = request.target_replica;
+            request.has_begun
+                && view.is_replica_up(target)
+                && pending_destination(estate, world, estate.resources[group.resource].group)
+                    == Some(view.replica_node(target))
+        })
         && !state.is_move_to_primary_pending
         && state.primary_was_available == view.is_primary_available()
         && group
