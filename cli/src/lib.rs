@@ -234,6 +234,10 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
     done.and_then(|exit| cli.command.finish(io).map(|()| exit)).unwrap_or_else(|error| {
         match error {
             Error::ClosedPipe => Exit::CouldNot,
+            // The answer on the same terminal has just said so.
+            Error::NothingKnown { .. } if io.watched && io.width.is_some() && io.shown.get().is_some() => {
+                error.exit()
+            }
             error => {
                 let error = hints::suggest_shipped_file(error);
                 // If standard error is closed too, there is nowhere to report that.

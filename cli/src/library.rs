@@ -40,6 +40,13 @@ const SSIS_LAYOUTS: [(&str, &str, &str); 4] = [
     ("ssis-not-clustered", "estates/stand-alone.toml", "SSIS runs on each node, as Microsoft recommends."),
 ];
 
+/// Replaces the files of the SSIS layouts in a text by the names under which people know them.
+pub(crate) fn with_listed_names(text: String) -> String {
+    SSIS_LAYOUTS.iter().fold(text, |text, (name, path, _)| {
+        text.replace(&format!("{BUILT_IN_FILE_PREFIX}{path}"), &format!("{BUILT_IN_FILE_PREFIX}{name}"))
+    })
+}
+
 /// A file reader for the built-in files, named as `shipped:k2d` or as `scenarios/estates/k2d.toml`.
 #[derive(Debug, Clone, Copy)]
 pub struct BuiltInFileReader;

@@ -26,9 +26,12 @@ pub(crate) fn describe(complaints: &[&Complaint], facts: Option<&Facts<'_>>) -> 
     let rest = complaints.iter().filter(|one| one.title != chosen.title);
     answer.state(LabelV1::Note, rest.map(|one| format!("your words can also mean that {}", one.title)));
     if confirmed.is_none() {
-        answer.add(match chosen.collect {
-            Collection::Logs => collect(Collection::Logs),
-            Collection::Query | Collection::Collector => {
+        answer.add(match (&chosen.decided_by, chosen.collect) {
+            (Some(value), _) => {
+                Statement::next(Priority::Fetch, format!("read {value}, which names the cause"))
+            }
+            (None, Collection::Logs) => collect(Collection::Logs),
+            (None, Collection::Query | Collection::Collector) => {
                 Statement::next(Priority::Fetch, "go through what was not checked, from the top")
             }
         });

@@ -216,7 +216,7 @@ fn show_findings(answer: &mut Answer, reports: &[Report]) {
     let codes: BTreeSet<String> = notes.map(|note| note.code.to_owned()).collect();
     if has_worse && !codes.is_empty() {
         lines.push(
-            Statement::new(LabelV1::Note, format!("{} (-v)", join_list(codes, "and")))
+            Statement::new(LabelV1::Note, format!("for information only: {} (-v)", join_list(codes, "and")))
                 .weighing(Weight::Count),
         );
     }

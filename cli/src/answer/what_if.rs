@@ -75,7 +75,7 @@ pub(crate) fn what_if_answer(
     }
     if !answer.has_advice() && !lost_nodes.is_empty() {
         let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();
-        let more = if needs_no_help { "; nothing else needs manual recovery" } else { "" };
+        let more = if needs_no_help { "; this failure needs no other manual recovery" } else { "" };
         answer.add(Statement::to_do(format!("bring {} back{more}", format_nodes(estate, lost_nodes))));
     }
     let affected_roles: BTreeSet<_> =

@@ -131,7 +131,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     section("Replica health", health_queries(plan).join("\n\n"));
     let steps = plan.shown_steps();
     section("Steps", steps.iter().copied().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
-    if !plan.phases.is_empty() {
+    if plan.sets_up_ssis {
         section("Finish SSIS by hand", bullet_list("[ ] ", MANUAL_SSIS_STEPS.map(str::to_owned).into()));
     }
     section("Verification", bullet_list("[ ] ", fact_lines(plan, &plan.proofs, ":")));

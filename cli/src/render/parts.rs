@@ -9,6 +9,7 @@ use super::layout::LayoutWriter;
 use crate::cluster_exports::without_needless_suffix;
 use crate::io::Io;
 use crate::json::parts::{BlockV1, CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
+use crate::library::with_listed_names;
 use crate::text::printable;
 
 /// The width of the column of labels, with the gap after it.
@@ -56,7 +57,7 @@ pub(crate) fn print_answer(
     Ok(())
 }
 
-/// JSON has the name of an estate that was imported in memory. A person gets that of its exports.
+/// JSON has the file name of an estate that was imported in memory, or is built in. A person gets the name to type.
 fn with_typed_names(parts: &PartsV1) -> PartsV1 {
     let mut parts = parts.clone();
     let lines = parts.blocks.iter_mut().flat_map(|block| match block {
@@ -67,7 +68,7 @@ fn with_typed_names(parts: &PartsV1) -> PartsV1 {
         .chain([&mut parts.next])
         .flat_map(|line| line.commands.iter_mut().map(|command| &mut command.text).chain([&mut line.text]));
     for text in texts.chain([&mut parts.clause, &mut parts.closing]) {
-        *text = without_needless_suffix(text);
+        *text = with_listed_names(without_needless_suffix(text));
     }
     parts
 }

@@ -67,6 +67,10 @@ fn describe_recovery(estate: &Estate, recovery: RecoveryMode) -> String {
 fn describe_downtime(row: &Row<'_>) -> String {
     match row.recovery {
         RecoveryMode::Automatic if row.downtime == Millis::ZERO => "none".to_owned(),
+        // A row of several components has the longest of their times.
+        RecoveryMode::Automatic if row.components.len() > 1 => {
+            format!("up to {}", rough_duration(row.downtime))
+        }
         RecoveryMode::Automatic | RecoveryMode::AtRetry => rough_duration(row.downtime),
         RecoveryMode::Unknown => "unknown".to_owned(),
         _ => "until you act".to_owned(),

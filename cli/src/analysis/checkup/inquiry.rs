@@ -267,8 +267,27 @@ impl<'a> Inquiry<'a> {
         {
             return true;
         }
-        proof.role.is_some_and(|role| !self.names(&estate.groups[role].name))
-            && self.rows.iter().any(|row| self.names(&estate.groups[row.role].name))
+        proof.role.is_some_and(|role| !self.names_role(role))
+            && self.rows.iter().any(|row| self.names_role(row.role))
+    }
+
+    /// A database stands for its group only if the text calls it one, because many have everyday names.
+    fn names_role(&self, role: GroupId) -> bool {
+        let estate = &self.checkup.exam.estate;
+        let databases = estate.availability_group_in_role(role).and_then(|group| group.databases.as_ref());
+        let mut mentions = databases.into_iter().flatten().flat_map(|name| {
+            [
+                ("database ", ""),
+                ("db ", ""),
+                ("of ", ""),
+                ("", " database"),
+                ("", " db"),
+                ("'", "'"),
+                ("\"", "\""),
+            ]
+            .map(|(before, after)| format!("{before}{name}{after}"))
+        });
+        self.names(&estate.groups[role].name) || mentions.any(|mention| self.names(&mention))
     }
 
     fn names(&self, name: &str) -> bool {

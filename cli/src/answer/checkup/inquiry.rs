@@ -33,7 +33,9 @@ impl Facts<'_> {
         for cause in causes {
             match self.inquiry.judge(cause) {
                 Standing::Holds(found) => proofs.extend(found),
-                Standing::RuledOut => answer.state(LabelV1::Note, [format!("ruled out: {}", cause.text)]),
+                Standing::RuledOut => {
+                    answer.state(LabelV1::Note, [format!("it is ruled out that {}", cause.text)])
+                }
                 Standing::Open => {
                     let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
                     answer.state(LabelV1::NotChecked, [format!("whether {}{place}", cause.text)]);

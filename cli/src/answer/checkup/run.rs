@@ -16,11 +16,12 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
     }
     let mut causes = Vec::new();
     let mut warnings = Vec::new();
+    let mut broken = Vec::new();
     let mut unrelated = 0;
+    let warning = |lead: &str, text: &str| Statement::new(LabelV1::Warning, format!("{lead}{text}"));
     let mut is_fix_next = false;
     for problem in &checkup.problems {
         let words = || describe_problem(&checkup.exam, problem);
-        let warning = |lead: &str, text: &str| Statement::new(LabelV1::Warning, format!("{lead}{text}"));
         match harms.involvement(&checkup.exam.estate, problem) {
             Involvement::Cause(caused) => {
                 let words = words();
@@ -37,11 +38,13 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
                 warnings
                     .push([warning("a separate problem: ", &words.text)].into_iter().chain(fix).collect());
             }
-            Involvement::AlreadyBroken => warnings.push(vec![warning(BROKEN_NOW, &words().text)]),
+            Involvement::AlreadyBroken => broken.push(words()),
             Involvement::ReportedByRun => {}
             Involvement::Unrelated => unrelated += 1,
         }
     }
+    let broken = statements::merge_like_replicas(broken);
+    warnings.splice(..0, broken.iter().map(|one| vec![warning(BROKEN_NOW, &one.text)]));
     let has_more = unrelated > 0 || !warnings.is_empty();
     answer.add_first(MAX_LISTED, causes);
     answer.add_first(MAX_LISTED, warnings);

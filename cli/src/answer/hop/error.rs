@@ -10,6 +10,7 @@ use crate::answer::{Answer, Headline, Priority, Statement, Weight};
 use crate::json::advice::AdviceV1;
 use crate::json::chains::{ChainErrorV1, ChainV1, ErrorCauseV1, NextQuestionV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
+use crate::reference::messages::logon::is_known;
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument};
 
@@ -33,11 +34,13 @@ pub(crate) fn rank_by_error(chains: &[ChainV1]) -> Vec<(&ChainV1, &ChainErrorV1)
 pub(crate) fn error_answer(
     file: &str,
     chains: &[ChainV1],
+    message: &str,
     reported: &ReportedError,
     follow_up: &FollowUp,
 ) -> Answer {
     let meant = rank_by_error(chains);
     let mut answer = match meant.first() {
+        _ if reported.symptom == Symptom::Unknown && is_known(message) => unexplained_message(chains),
         _ if reported.symptom == Symptom::Unknown => unknown_message(),
         None => unexplained_message(chains),
         Some((chain, error)) => {
@@ -68,7 +71,7 @@ pub(super) fn unknown_message() -> Answer {
     answer
 }
 
-/// Lists what the file shows, for a logon error that fits none of its calls.
+/// Lists what the file shows, for a known message that fits none of its calls.
 fn unexplained_message(chains: &[ChainV1]) -> Answer {
     let headline = Headline::new(ToneV1::Unknown, "UNKNOWN");
     let mut answer =

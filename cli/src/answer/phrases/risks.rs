@@ -19,8 +19,14 @@ use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes the further failures that the cluster would not survive, in one clause per set of unavailable
 /// nodes. `until` is the opening phrase of the clause about risks that remain although all nodes are up.
-/// A risk that only some value of an unread setting brings is not certain.
-pub(crate) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str, is_certain: bool) -> Vec<String> {
+/// `running` holds the nodes that are up or paused at the end. A risk that only some value of an unread setting brings is not certain.
+pub(crate) fn describe_risks(
+    estate: &Estate,
+    risks: &[Risk],
+    running: NodeSet,
+    until: &str,
+    is_certain: bool,
+) -> Vec<String> {
     const MAX_RISK_CLAUSES: usize = 3;
     let mut node_sets: Vec<NodeSet> = Vec::new();
     for risk in risks.iter().rev() {
@@ -53,9 +59,14 @@ pub(crate) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str, is_ce
                 singular_or_plural(count, "is", "are")
             ),
             count => format!(
-                "until {} {} back",
+                "until {} {} {}",
                 format_nodes(estate, *away),
-                singular_or_plural(count, "is", "are")
+                singular_or_plural(count, "is", "are"),
+                match away.difference(running) {
+                    down if down.is_empty() => "resumed",
+                    down if down == *away => "back",
+                    _ => "available again",
+                }
             ),
         };
         let again =

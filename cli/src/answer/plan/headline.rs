@@ -41,7 +41,7 @@ fn summarize(plan: &PlanV1) -> String {
     let outage = if !plan.interruptions.is_empty() {
         "with an outage"
     } else if plan.steps.iter().all(|step| step.simulated) {
-        "no outage"
+        if plan.restarts_ssis { "restarts SSIS" } else { "no outage" }
     } else {
         "outage unknown"
     };

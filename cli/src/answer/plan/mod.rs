@@ -96,6 +96,9 @@ fn describe_basis(plan: &Plan, document: &PlanV1) -> String {
         0 => String::new(),
         count => format!(" {} met.", count_with_noun(count, "recovery objective")),
     };
+    if document.steps.is_empty() {
+        return format!("Your cluster was not touched.{met}");
+    }
     let but =
         document.steps_where(|step| !step.simulated).map(|steps| format!(" but {steps}")).unwrap_or_default();
     format!("Simulated: each step{but}, its failures and its rollback; your cluster was not touched.{met}")
@@ -116,7 +119,8 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
     let change = Statement::verbatim(LabelV1::Change, &document.title);
     answer.add(change.weighing(shown_if(document.steps.len() > 1 && !plan.is_patch_night())));
     let time = Statement::new(LabelV1::Time, document.describe_total_time());
-    answer.add(time.weighing(shown_if(headline::fixed_time(document).is_none())));
+    let has_time = document.steps.iter().any(|step| step.seconds > 0);
+    answer.add(time.weighing(shown_if(has_time && headline::fixed_time(document).is_none())));
     if !document.phases.is_empty() {
         add_stored(answer, LabelV1::Note, document.other_orders.first());
     }

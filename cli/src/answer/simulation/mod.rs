@@ -232,7 +232,13 @@ impl AssessedRun<'_> {
         let is_certain = unread.all(|one| one.influence != SettingInfluence::DecidesFurtherFailureRisk);
         answer.state(
             LabelV1::Risk,
-            risks::describe_risks(estate, in_upgrade.as_ref().unwrap_or(found), until, is_certain),
+            risks::describe_risks(
+                estate,
+                in_upgrade.as_ref().unwrap_or(found),
+                self.run.last.working_members(),
+                until,
+                is_certain,
+            ),
         );
         answer.risks = found.iter().map(|risk| risks::risk_to_json(estate, risk)).collect();
     }

@@ -215,6 +215,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Some(error) => Some(answer::hop::error::error_answer(
             &name,
             &hops.chains,
+            message.as_deref().unwrap_or_default(),
             error,
             &follow_up(args, message.as_deref().unwrap_or_default(), &answers.files),
         )),

@@ -154,6 +154,9 @@ impl Ssis<'_> {
             .set("service-name", names.service_name)
             .set("depends-on", providers)
             .set_if_given("restart-action", restart_action);
+        draft
+            .table("[ssis]")
+            .set("placement", if own_role.is_some() { "different-group" } else { "same-group" });
         draft.table("[[checkpoint]]").set("resource", RESOURCE).set("key", names.configuration_key);
         draft.summary +=
             if own_role.is_some() { ", and SSIS in its own role" } else { ", and SSIS in the same role" };

@@ -64,6 +64,12 @@ pub(crate) struct PlanV1 {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) sql: Option<PlanSqlV1>,
     pub(crate) origin: PlanInputsV1,
+    /// Whether it restarts SSIS outside the cluster, which `interruptions` does not cover.
+    #[serde(skip)]
+    pub(crate) restarts_ssis: bool,
+    /// Whether it sets up SSIS in any layout, which a person has to finish.
+    #[serde(skip)]
+    pub(crate) sets_up_ssis: bool,
     /// The steps that people are shown as one.
     #[serde(skip)]
     pub(crate) folds: Vec<Fold>,

@@ -98,6 +98,8 @@ impl PlanV1 {
                 .collect(),
             needs: facts::preconditions(plan, &origin),
             sql: sql::sql_to_json(plan, &steps),
+            restarts_ssis: procedure::restarts_unclustered_ssis(plan),
+            sets_up_ssis: procedure::sets_up_ssis(plan),
             folds: folds::find(plan, &steps),
             groups: availability_groups(&plan.initial_cluster)
                 .map(|group| availability_group_name(group).to_owned())
@@ -144,8 +146,13 @@ impl PlanV1 {
                 )
             }
         };
-        let lines =
-            self.fold(self.interruptions.iter().map(describe).chain(self.unsimulated_steps_sentence()));
+        let restart = "SSIS restarts outside the cluster, so its clients must connect again.";
+        let others = self
+            .restarts_ssis
+            .then(|| restart.to_owned())
+            .into_iter()
+            .chain(self.unsimulated_steps_sentence());
+        let lines = self.fold(self.interruptions.iter().map(describe).chain(others));
         if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
     }
 

@@ -21,6 +21,24 @@ pub(super) fn is_ssis(cluster: &LiveCluster, resource: &str) -> bool {
     cluster.resource(resource).is_ok_and(|id| cluster.estate().intended_config(id).is_some())
 }
 
+pub(super) fn restarts_unclustered_ssis(plan: &Plan) -> bool {
+    let estate = plan.initial_cluster.estate();
+    super::setting_changes(plan).any(|change| {
+        let Setting::Service { service, .. } = &change.setting else { return false };
+        change.to == Value::RUNNING
+            && plan.initial_cluster.read(&change.setting) == Value::RUNNING
+            && estate.services.pairs().any(|(id, one)| estate.is_ssis(id) && same_name(&one.name, service))
+    })
+}
+
+/// Outside the cluster, a new package folder shows that SSIS is being set up.
+pub(super) fn sets_up_ssis(plan: &Plan) -> bool {
+    let adds_folder =
+        |change: &SettingChange| matches!(change.setting, Setting::Folder(..)) && change.from == Value::None;
+    created_ssis_resource(plan).is_some()
+        || restarts_unclustered_ssis(plan) && super::setting_changes(plan).any(adds_folder)
+}
+
 /// Returns the name of the SSIS resource that the plan creates, if any.
 pub(super) fn created_ssis_resource(plan: &Plan) -> Option<&str> {
     super::setting_changes(plan).find_map(|change| match &change.setting {

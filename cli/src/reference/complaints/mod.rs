@@ -29,10 +29,12 @@ struct Table {
 }
 
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct Complaint {
     pub(crate) title: String,
     pub(crate) collect: Collection,
+    /// The one value that tells its causes apart, if there is one.
+    pub(crate) decided_by: Option<String>,
     causes: Vec<String>,
     patterns: Vec<Pattern>,
 }

@@ -15,6 +15,11 @@ pub fn recognize(message: &str) -> ReportedError {
     report(message, matches.iter().copied().filter(|entry| found.advice_applies(entry)).chain(hinted))
 }
 
+/// Whether a text has a known message, about a logon or not.
+pub(crate) fn is_known(message: &str) -> bool {
+    !matches!(search_messages(message).quality, MatchQuality::Topic | MatchQuality::None)
+}
+
 /// A message that somebody got from the SSIS service.
 #[derive(Clone, Copy)]
 pub(crate) enum SsisError {

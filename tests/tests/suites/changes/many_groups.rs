@@ -76,7 +76,9 @@ fn assert_for_drawn_cluster(seed: usize) {
     let count = 8 + genes[0] % 3;
     let odd =
         [(1 + genes[1] % count, seed % ODDITIES.len()), (genes[2] % (2 * count), genes[3] % ODDITIES.len())];
-    for (command, options) in [("plan", PATCH), ("plan", "--change dr-test --to N3"), ("report", "")] {
+    for (command, options) in
+        [("plan", PATCH), ("plan", "--change dr-test --to N3"), ("report", ""), ("sweep", "")]
+    {
         assert_shortcuts_change_nothing(&estate(count, &odd), command, options);
     }
 }
@@ -84,6 +86,7 @@ fn assert_for_drawn_cluster(seed: usize) {
 #[test]
 fn the_shortcuts_change_no_plan() {
     assert_shortcuts_change_nothing(&estate(6, &[(3, 3)]), "plan", PATCH);
+    assert_shortcuts_change_nothing(&estate(4, &[(3, 3)]), "sweep", "");
     if cfg!(feature = "thorough") {
         assert_for_drawn_cluster(0);
     }
@@ -155,4 +158,23 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
         Assert-End (Invoke-Trip -RunSql) 0 '^DONE'
         Assert-Same (Get-Owner) N1"#,
     );
+}
+
+#[test]
+fn a_server_that_lags_in_every_group_is_named_once() {
+    let change = Change::between(&estate(3, &[]).replace("# N3", "\nestimated-data-loss = 3600"), "");
+    let answer: serde_json::Value =
+        change.run("what-if @current.toml lose N1 --format json").out.parse().unwrap();
+    let shown = answer["answer"]["parts"].to_string();
+    assert!(shown.contains("replica N3 of G1, G2 and G3 was") && !shown.contains("N3 of G2"), "{shown}");
+}
+
+#[test]
+fn a_question_about_one_database_gets_no_cause_from_another_group() {
+    let change = Change::between(&estate(2, &[(2, 5)]), "");
+    for (database, word) in [("D1", "\"NO CAUSE FOUND\""), ("D2", "\"FOUND\"")] {
+        let said =
+            change.run(&format!("explain the log of {database} keeps growing @current.toml --format json"));
+        assert!(said.out.contains(word), "{said:?}");
+    }
 }

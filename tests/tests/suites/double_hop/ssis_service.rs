@@ -2,7 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::callboard;
+use callboard_tests::changes::Change;
+use callboard_tests::{callboard, powershell};
 
 #[test]
 fn both_layouts_of_new_cluster_have_a_plan_and_only_one_a_double_hop() {
@@ -96,4 +97,35 @@ fn an_error_in_a_shipped_file_says_how_to_copy_it() {
     let command =
         shown.lines().find_map(|line| line.trim().strip_prefix("callboard example ")).expect(&shown);
     assert!(callboard(&["example", command, "-o", "-"]).out.contains("<ServerName>SQLV1<"));
+}
+
+#[test]
+fn a_plan_outside_the_cluster_names_its_restart_and_its_script_refuses_placeholders() {
+    let change = Change::between("", "");
+    change.run("new cluster --servers A,B --name PAYSQL --witness disk --ssis not-clustered -o @c.toml");
+    change.run("plan @c-before.toml @c.toml -o @plan.json");
+    change.run("apply @plan.json --backend script -o @out");
+    let list = change.read("out/checklist.md");
+    assert!(
+        ["SSIS restarts", "DCOM", "Copy the packages"].iter().all(|words| list.contains(words)),
+        "{list}"
+    );
+    let Some(mut shell) = powershell::or_skip("the refusal of placeholders") else { return };
+    let done = shell.args(["-File", &change.path("out/apply.ps1")]).output().unwrap();
+    let said = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
+    assert!(!done.status.success() && said.contains("placeholders"), "{said}");
+}
+
+#[test]
+fn the_lesson_can_start_at_ssis() {
+    let lesson = callboard(&["lesson", "double-hop", "--from", "ssis"]).out;
+    assert!(lesson.contains("\n1. The same two hops in a cluster: SSIS"), "{lesson}");
+}
+
+#[test]
+fn a_known_message_that_is_no_logon_error_is_unexplained() {
+    for (message, is_known) in [("Msg 9002, Level 17", true), ("the widget is sad", false)] {
+        let said = callboard(&["hop", "shipped:iis-to-sql-server", "--error", message]).out;
+        assert_eq!(said.contains("is unexplained"), is_known, "{said}");
+    }
 }

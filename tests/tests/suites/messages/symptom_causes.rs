@@ -27,7 +27,7 @@ fn holds(cause: &Value, answer: &str) -> bool {
     let text = json!(cause["text"].as_str()).to_string();
     let text = text.trim_matches('"');
     answer.contains("\"FOUND\"")
-        && ["ruled out:", "whether"].iter().all(|lead| !answer.contains(&format!("{lead} {text}")))
+        && ["ruled out that", "whether"].iter().all(|lead| !answer.contains(&format!("{lead} {text}")))
 }
 
 fn sign(cause: &Value) -> Option<&str> {

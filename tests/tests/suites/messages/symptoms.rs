@@ -110,3 +110,18 @@ fn denied_access_in_a_remote_session_is_a_double_hop_only_with_a_share() {
     assert_eq!(find("Invoke-Command Restart-Service: Access is denied")[0].id, "error 5");
     assert_eq!(find(r"Invoke-Command { dir \\FS1\in }: Access is denied")[0].id, "remoting: share");
 }
+
+#[test]
+fn an_inner_code_or_the_name_of_a_service_picks_its_own_cause() {
+    let lookup = r"Could not obtain information about Windows NT group/user 'CORP\a', error code";
+    let ended = "service terminated with the following service-specific error: Access is denied.";
+    for (text, id) in [
+        (format!("{lookup} 0x5."), "SQL error 15404, access denied"),
+        (format!("{lookup} 0x534."), "SQL error 15404, account gone"),
+        (format!("{lookup} 0x54b."), "SQL error 15404, no domain controller"),
+        (format!("The SQL Server (MSSQLSERVER) {ended}"), "event 7024, access denied"),
+        (format!("The Cluster Service {ended}"), "event 7024, join refused"),
+    ] {
+        assert_eq!(find(&text)[0].id, id, "{text}");
+    }
+}

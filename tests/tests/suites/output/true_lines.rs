@@ -8,12 +8,13 @@ use callboard_tests::changes::{Change, estate};
 use callboard_tests::small_clusters::{SmallCluster, what_if};
 use serde_json::Value;
 
-const QUESTIONS: [&str; 6] = [
+const QUESTIONS: [&str; 7] = [
     "node-power-off N1",
     "node-hang N1 lasts=3s",
     "node-hang N1 lasts=30s",
     "reboot N1",
     "fail App",
+    "drain N1",
     "drain N2",
 ];
 

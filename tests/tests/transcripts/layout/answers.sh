@@ -6,7 +6,7 @@ callboard what-if shipped:k2d lose N2
 #> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended; packages in msdb from C1: denied (double hop), as before
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #>
-#> Next     bring N2 back; nothing else needs manual recovery
+#> Next     bring N2 back; this failure needs no other manual recovery
 #> Simulated from shipped:estates/k2d.toml; your cluster was not touched. Assumed: 1 value. More: -v
 
 ## A patch has the steps around it, and the statement of its failover on a line of its own
@@ -255,7 +255,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
 #> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended; packages in msdb from C1: denied (double hop), as before
-#> Next     bring N2 back; nothing else needs manual recovery
+#> Next     bring N2 back; this failure needs no other manual recovery
 
 ## A command that writes its result to a file says the verdict on standard error
 "$PROGRAM" validate shipped:contoso --format junit -o findings.xml 2>&1 > /dev/null

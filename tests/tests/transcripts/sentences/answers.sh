@@ -147,7 +147,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> 11.6 s  N1 wins the witness and keeps quorum
 #> 11.6 s  N1 takes over role "ISG"
 #> 26.6 s  "SSIS" is online
-#> To do: Bring N2 back; nothing else needs manual recovery.
+#> To do: Bring N2 back; this failure needs no other manual recovery.
 #> Simulated from shipped:estates/k2d.toml; your cluster was not touched. Assumed: 1 value.
 
 ## A brief answer has at most 2,000 characters: the ends of long sentences give way
