@@ -137,6 +137,17 @@ test("a pasted message and the names of the servers give the causes", () =>
     assert.match(await page.locator("#result .answer").innerText(), /svc-old/);
   }));
 
+test("a symptom gets its usual causes, and then those of the cluster that was dropped", () =>
+  usePage(async (page) => {
+    const ask = () => page.locator("#text").fill("the whole cluster went down").then(() => press(page, "Read it"));
+    await ask();
+    assert.match(await page.locator("#result .answer").innerText(), /LIKELY.*the cluster stops/s);
+    await give(page, EXPORT);
+    await idle(page);
+    await ask();
+    assert.match(await page.locator("#result .answer").innerText(), /FOUND.*your files/s);
+  }));
+
 test("the page asks for the release that a result lacks", () =>
   usePage(async (page) => {
     await give(page, project("tests/tests/replicas/ssms-grid.txt"));

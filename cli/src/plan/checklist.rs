@@ -7,7 +7,7 @@ use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, ScriptConditionV1, SqlActionV1, SqlFactV1,
 };
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
-use crate::text::phrases::to_sentence;
+use crate::text::phrases::{sort_naturally, to_sentence};
 use crate::text::printable;
 use crate::text::tsql::health_query_of_all_groups;
 
@@ -156,9 +156,11 @@ fn fact_lines(plan: &PlanV1, facts: &[ScriptConditionV1], verb: &str) -> Vec<Str
     for fact in facts {
         match fact.what.strip_prefix("State of ") {
             Some(name) if fact.is == "Online" && !plan.folds.is_empty() => online.push(name),
+            _ if fact.is == "none" => lines.push(format!("{}: none.", fact.what)),
             _ => lines.push(format!("{}{verb} {}.", fact.what, fact.is)),
         }
     }
+    sort_naturally(&mut online);
     let mut lines = plan.fold(lines);
     lines.extend(
         (!online.is_empty())

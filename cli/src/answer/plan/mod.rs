@@ -119,7 +119,7 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
     let change = Statement::verbatim(LabelV1::Change, &document.title);
     answer.add(change.weighing(shown_if(document.steps.len() > 1 && !plan.is_patch_night())));
     let time = Statement::new(LabelV1::Time, document.describe_total_time());
-    let has_time = document.steps.iter().any(|step| step.seconds > 0);
+    let has_time = document.steps.iter().any(|step| !step.is_manual());
     answer.add(time.weighing(shown_if(has_time && headline::fixed_time(document).is_none())));
     if !document.phases.is_empty() {
         add_stored(answer, LabelV1::Note, document.other_orders.first());

@@ -138,7 +138,7 @@ pub(super) fn update_confirmation(step: &PlanStep, origin: &PlanInputsV1) -> Opt
 /// are those that the simulation started from.
 pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
     let estate = plan.initial_cluster.estate();
-    let affected_roles: Vec<_> =
+    let affected_roles: BTreeSet<_> =
         setting_changes(plan).filter_map(|change| plan.initial_cluster.role(change.role()?).ok()).collect();
     let is_relevant = |id| {
         estate.cluster.witness.is_some_and(|witness| witness.resource == id)
@@ -150,9 +150,10 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
         .filter(|(id, _)| is_relevant(*id))
         .map(|(_, one)| Setting::State(one.name.clone()))
         .filter(|state| plan.initial_cluster.read(state) == Value::ONLINE);
+    let planned = BTreeSet::from_iter(plan.changed_settings.iter().map(Setting::identity));
     let is_unchanged = |setting: &Setting| {
         plan.initial_cluster.read(setting) == plan.final_cluster.read(setting)
-            && plan.changed_settings.iter().all(|planned| planned.identity() != setting.identity())
+            && !planned.contains(&setting.identity())
     };
     let nodes = plan.initial_cluster.description().names(Kind::Node).into_iter().map(Setting::Node);
     let unchanged = nodes.chain(states).filter(is_unchanged).map(|setting| {

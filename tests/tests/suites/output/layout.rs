@@ -65,7 +65,12 @@ impl Case {
         let text = ask(&self.question, &[], Some(width));
         for command in commands {
             // A person gets the name that they typed.
-            let command = command.replace("/as-imported", "");
+            let command = command
+                .replace("/as-imported", "")
+                .replace("shipped:estates/k2.toml", "shipped:ssis-same-role")
+                .replace("shipped:estates/k2d.toml", "shipped:ssis-own-role")
+                .replace("shipped:estates/k2-before.toml", "shipped:ssis-before")
+                .replace("shipped:estates/stand-alone.toml", "shipped:ssis-not-clustered");
             let stands_alone =
                 |line: &str| line.get("Unknown  ".len()..).is_some_and(|rest| rest.trim() == command);
             assert!(text.lines().any(stands_alone), "{}: {command}\n{text}", self.question);

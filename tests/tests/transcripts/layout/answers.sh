@@ -7,7 +7,7 @@ callboard what-if shipped:k2d lose N2
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #>
 #> Next     bring N2 back; this failure needs no other manual recovery
-#> Simulated from shipped:estates/k2d.toml; your cluster was not touched. Assumed: 1 value. More: -v
+#> Simulated from shipped:ssis-own-role; your cluster was not touched. Assumed: 1 value. More: -v
 
 ## A patch has the steps around it, and the statement of its failover on a line of its own
 callboard what-if shipped:two-data-centers patch
@@ -82,16 +82,16 @@ callboard report shipped:contoso
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
-#> FAILURE                                               RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
-#> SQL1 is lost                                          Online, but not working  until you act   none
-#> site "Head office" is lost                            forced failover to SQL3  until you act   about 4 s
-#> SQL2 is lost                                          automatic                about 35 s      none
-#> SQL3, the witness or site Branch is lost              automatic                none            none
-#> network "Head office LAN" fails                       forced failover to SQL3  until you act   about 25 s
-#> one of 4 disks fails                                  manual                   until you act   since last backup
-#> "Import service" hangs                                manual                   until you act   none
-#> "Network of SQL1" or "Cluster service of SQL1" fails  Online, but not working  until you act   none
-#> one of 15 other components fails                      automatic                about 80 s      none
+#> FAILURE                                               RECOVERY                 DOWNTIME (RTO)    DATA LOSS (RPO)
+#> SQL1 is lost                                          Online, but not working  until you act     none
+#> site "Head office" is lost                            forced failover to SQL3  until you act     about 4 s
+#> SQL2 is lost                                          automatic                about 35 s        none
+#> SQL3, the witness or site Branch is lost              automatic                none              none
+#> network "Head office LAN" fails                       forced failover to SQL3  until you act     about 25 s
+#> one of 4 disks fails                                  manual                   until you act     since last backup
+#> "Import service" hangs                                manual                   until you act     none
+#> "Network of SQL1" or "Cluster service of SQL1" fails  Online, but not working  until you act     none
+#> one of 15 other components fails                      automatic                up to about 80 s  none
 #>
 #> Next         plan the fix:
 #>                callboard plan shipped:estates/contoso.toml --change fix
@@ -104,11 +104,11 @@ callboard report shipped:replica-pair
 #>
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #>
-#> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
-#> N1 is lost                         automatic  about 30 s      none
-#> N2 or the witness is lost          automatic  none            none
-#> network "Cluster Network 1" fails  manual     until you act   none
-#> one of 6 other components fails    automatic  about 80 s      none
+#> FAILURE                            RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                         automatic  about 30 s        none
+#> N2 or the witness is lost          automatic  none              none
+#> network "Cluster Network 1" fails  manual     until you act     none
+#> one of 6 other components fails    automatic  up to about 80 s  none
 #>
 #> Next         open the HTML report for the manual recovery steps
 #> Simulated from shipped:estates/replica-pair.toml; your cluster was not touched. More: -v
@@ -183,7 +183,7 @@ callboard validate shipped:contoso | cut -c 1-100
 #> Fix      set the path on every node, then add a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Ser
 #> Error    SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
 #> Fix      set the same path on every node, and add a registry checkpoint
-#> Note     CLU007, CLU010, SSIS001, SSIS027, SSIS028 and SSIS033 (-v)
+#> Note     for information only: CLU007, CLU010, SSIS001, SSIS027, SSIS028 and SSIS033 (-v)
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:estates/contoso.toml --change fix

@@ -306,7 +306,7 @@ estate() {
 estate old "account = 'LocalSystem'" old "account = 'LocalSystem'" old "account = 'LocalSystem'" > now.toml
 estate new "account = 'LocalSystem'" new "account = 'NetworkService'" noted "account = 'LocalService'" > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> READY  11 steps, no outage, can be rolled back
+#> READY  11 steps, restarts SSIS, can be rolled back
 #> 1   Stop MsDtsServer130 on N1                                 script on N1  -           start it
 #> 2   Stop MsDtsServer130 on N2                                 script on N2  -           start it
 #> 3   Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  manual on N2  -           back to LocalSystem, by hand

@@ -61,9 +61,9 @@ callboard what-if estate.toml network-cut N1 | labelled Verdict Outage
 sed 's/replica-server-name = "N2"/&\nredo-time = 200/' "$PROJECT/scenarios/estates/replica-pair.toml" > estate.toml
 callboard report estate.toml | labelled Table
 grep -o 'Downtime (RTO)"><b>[^<]*' estate.html
-#> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
-#> N1 is lost                         automatic  about 4 min     none
-#> N2 or the witness is lost          automatic  none            none
-#> network "Cluster Network 1" fails  manual     until you act   none
-#> one of 6 other components fails    automatic  about 5 min     none
+#> FAILURE                            RECOVERY   DOWNTIME (RTO)     DATA LOSS (RPO)
+#> N1 is lost                         automatic  about 4 min        none
+#> N2 or the witness is lost          automatic  none               none
+#> network "Cluster Network 1" fails  manual     until you act      none
+#> one of 6 other components fails    automatic  up to about 5 min  none
 #> Downtime (RTO)"><b>about 4 min

@@ -24,10 +24,10 @@ callboard report shipped:m2 -o report.html
 #> To do: Manual step: add a file share or cloud witness outside the cluster's servers and sites. The cluster then keeps quorum (simulated).
 #> Unknown: which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0; run this on any node: Get-ClusterNode | Format-Table Name, DynamicWeight
 #>
-#> FAILURE                                           RECOVERY       DOWNTIME (RTO)  DATA LOSS (RPO)
-#> any one server is lost                            may be manual  until you act   none
-#> "Network of N1", "Network of N2" or 2 more fails  unknown        unknown         none
-#> "Cluster Network 1" or "App" fails                automatic      about 2 s       none
+#> FAILURE                                           RECOVERY       DOWNTIME (RTO)   DATA LOSS (RPO)
+#> any one server is lost                            may be manual  until you act    none
+#> "Network of N1", "Network of N2" or 2 more fails  unknown        unknown          none
+#> "Cluster Network 1" or "App" fails                automatic      up to about 2 s  none
 #>
 #> Simulated from shipped:estates/m2.toml; your cluster was not touched.
 #> Wrote report.html; open it in a browser.

@@ -267,7 +267,7 @@ END
 #> Fix      name the rule: `rule = "SSIS001"`
 #> Error    CLU016 s.toml:3: Network Name `Files` cannot come online, because it depends on no IP Address
 #> Fix      add an IP Address of the same role to its dependencies
-#> Note     CLU003 and SYN012 (-v)
+#> Note     for information only: CLU003 and SYN012 (-v)
 notes SYN012,CLU009,CLU016,CLU003
 #> info[SYN012]: the acknowledgment of CLU016 does not apply to an error
 #>  --> s.toml:6:14

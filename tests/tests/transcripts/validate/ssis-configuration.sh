@@ -163,7 +163,7 @@ with_rights "'List Folders', 'Write'"
 with_rights "'List Folders', 'Read'" "change.client = [{ name = 'C1', remove = true }]"
 #> Error    SSIS014 s.toml:7: nobody can save packages in `S:\Packages`: no account has both List Folders and Write
 #> Fix      grant List Folders, Read and Write on the folder to a domain group of the users
-#> Note     SSIS014 (-v)
+#> Note     for information only: SSIS014 (-v)
 
 ## Configuration files side by side are compared without the one that can't be read, which is reported once
 configuration a.ini.xml server=SQLV1
@@ -195,7 +195,7 @@ change.resource = [
 END
 #> Warning  CLU004 s.toml:4: with RestartAction 2, repeated failures of `SSIS` fail over its whole role and interrupt `SQL Server`
 #> Fix      set `restart-action = 1` for SSIS, or acknowledge CLU004 if you want the failover
-#> Note     SSIS028 (-v)
+#> Note     for information only: SSIS028 (-v)
 notes SSIS028
 #> info[SSIS028]: `SQL Server Agent` fails over the whole role when it reaches its restart threshold
 #>  --> s.toml:5:51

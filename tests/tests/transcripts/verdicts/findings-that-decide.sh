@@ -28,13 +28,13 @@ callboard report estate.toml -o report.html | labelled Verdict Unknown Problem T
 #> FIX NEEDED  "Clustered replica" has 1 problem
 #> Problem      N3 is a possible owner for both replicas SQLV1 and N3 of "Sales AG" (19405) (CLU047)
 #> Unknown      whether the cluster survives the loss of N1: `callboard what-if` shows what is missing
-#> FAILURE                                           RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
-#> N1 is lost                                        unknown    unknown         unknown
-#> N2 or N3 is lost                                  automatic  none            none
-#> network "Cluster Network 1" fails                 manual     until you act   none
-#> disk Data is lost                                 manual     until you act   since last backup
-#> "Network of N1" or "Cluster service of N1" fails  unknown    unknown         unknown
-#> one of 4 other components fails                   automatic  about 55 s      none
+#> FAILURE                                           RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                        unknown    unknown           unknown
+#> N2 or N3 is lost                                  automatic  none              none
+#> network "Cluster Network 1" fails                 manual     until you act     none
+#> disk Data is lost                                 manual     until you act     since last backup
+#> "Network of N1" or "Cluster service of N1" fails  unknown    unknown           unknown
+#> one of 4 other components fails                   automatic  up to about 55 s  none
 
 ## Another account matters only on the replica that has it
 take scenarios/estates/two-data-centers.toml

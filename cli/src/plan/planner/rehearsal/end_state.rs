@@ -6,6 +6,7 @@ use callboard_sim::model::cluster::FaultDomain;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::SiteId;
 use callboard_sim::model::scenario::Action;
+use callboard_sim::sweep::interchangeable::like_availability_groups;
 use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_validator::change::{Kind, LiveCluster};
 
@@ -54,7 +55,15 @@ fn find_bad_owners(cluster: &LiveCluster, roles: &BTreeSet<&str>) -> Vec<BadOwne
     let estate: &Estate = snapshot.as_deref().unwrap_or(cluster.estate());
     let mut grid = Grid::new(estate);
     let mut found = Vec::new();
+    let like = like_availability_groups(cluster.estate(), cluster.simulation().world());
+    // A group that runs on every node stands for those that are like it.
+    let mut sound = BTreeSet::new();
     for (role, group) in estate.groups.pairs().filter(|(_, group)| roles.contains(group.name.as_str())) {
+        let class = cluster.role(&group.name).ok().map(|live| like[live]);
+        if class.is_some_and(|class| sound.contains(&class)) {
+            continue;
+        }
+        let known = found.len();
         for (id, node) in estate.cluster.nodes.pairs() {
             let result = grid.try_move(role, id);
             let offline = result.offline.map(|one| (one, ProblemAfterMove::Offline));
@@ -66,6 +75,7 @@ fn find_bad_owners(cluster: &LiveCluster, roles: &BTreeSet<&str>) -> Vec<BadOwne
                 problem,
             }));
         }
+        sound.extend(class.filter(|_| found.len() == known));
     }
     found
 }
