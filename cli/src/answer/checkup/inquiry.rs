@@ -34,7 +34,7 @@ impl Facts<'_> {
             match self.inquiry.judge(cause) {
                 Standing::Holds(found) => proofs.extend(found),
                 Standing::RuledOut => {
-                    answer.state(LabelV1::Note, [format!("it is ruled out that {}", cause.text)])
+                    answer.state(LabelV1::Note, [format!("it is ruled out that {}", cause.text)]);
                 }
                 Standing::Open => {
                     let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
