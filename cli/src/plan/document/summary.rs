@@ -35,6 +35,7 @@ impl PlanV1 {
             Some(steps) if self.steps.iter().all(|step| !is_timed(step) || step.is_manual()) => {
                 format!("not estimated; it depends on your work in {steps}")
             }
+            Some(_) if !self.folds.is_empty() => format!("{time}, not counting manual work and waits"),
             Some(steps) => format!("{time}, not counting manual work and waits in {steps}"),
         }
     }
