@@ -114,9 +114,9 @@ fn places_of_hidden_faults(step: usize) -> Vec<usize> {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn a_hidden_fault_is_among_the_causes_of_its_message() {
-    assert!(places_of_hidden_faults(6).len() > 30);
+    let (step, least) = if cfg!(feature = "thorough") { (6, 30) } else { (24, 0) };
+    assert!(places_of_hidden_faults(step).len() > least);
 }
 
 #[test]
