@@ -196,6 +196,13 @@ impl Tally {
                 lists.last().unwrap().iter().take(2).map(|cause| cause["text"].clone()).collect();
             self.lost.push(format!("{kind:?} {places:?} {texts}\n  {truth}"));
         }
+        if let Some(place @ 1..) = last.filter(|_| kind.0) {
+            let list = lists.last().unwrap();
+            println!(
+                "{} at {place}: {}\n  after {}\n  {truth}",
+                kind.1, list[place]["text"], list[0]["text"]
+            );
+        }
         self.places.entry(kind).or_default().push(last.unwrap_or(usize::MAX));
     }
 

@@ -207,6 +207,11 @@ fn no_fault_is_lost_or_invented() {
 }
 
 #[test]
+fn an_old_result_without_log_backups_is_no_fault() {
+    assert_eq!(check(58, false), None);
+}
+
+#[test]
 #[ignore = "long: in .ci/full"]
 fn no_fault_is_lost_or_invented_with_any_mishap_in_any_format() {
     assert_laws(0..FORMATS.len() * MISHAPS.len());

@@ -175,6 +175,19 @@ pub(super) fn add_log_backups(group: &Group<'_>, inventory: &mut Inventory, note
             unread.push(replica.name.as_str());
             continue;
         };
+        // An old history says nothing about the last 24 hours.
+        let mut histories = group.instances().filter_map(|one| one.complete(Part::LogBackups));
+        if histories.any(|other| other.origin.outdates(&listing.origin)) {
+            set(
+                group,
+                replica,
+                "log-backups",
+                Fact { value: FactValue::LeftOut, at: listing.place() },
+                inventory,
+            );
+            unread.push(replica.name.as_str());
+            continue;
+        }
         // Of two results in unknown order, the worse counts.
         let rivals = replica.instance.into_iter().flat_map(|one| one.listings(Part::LogBackups));
         let rivals = rivals.filter(|other| other.completeness == listing.completeness);
