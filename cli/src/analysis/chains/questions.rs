@@ -22,6 +22,7 @@ pub(crate) fn next_question(
 ) -> Option<ChainQuestion> {
     if matches!(causes.first()?.evidence, Evidence::Simulated { is_stated: true, .. })
         && !causes.iter().any(casts_doubt)
+        && !may_have_protocol_transition(route, causes)
     {
         return None;
     }
@@ -29,6 +30,16 @@ pub(crate) fn next_question(
         causes.iter().any(|cause| cause.odds > Odds::Remote && bears_on(*question, route, cause))
     };
     first_unanswered(ChainQuestion::ALL.into_iter().filter(is_useful).collect(), replies)
+}
+
+/// A site that accepts only NTLM can still delegate, and only the directory says whether it may. Its account must be
+/// known, because the holder of an SPN that is not used proves nothing about that.
+fn may_have_protocol_transition(route: &CallRoute, causes: &[RankedCause<'_>]) -> bool {
+    let mut simulated = causes
+        .iter()
+        .filter(|cause| matches!(cause.evidence, Evidence::Simulated { service_without_account: None, .. }));
+    matches!(causes[0].evidence, Evidence::Simulated { fact: ChainFact::AcceptedProtocols, .. })
+        && simulated.any(|cause| bears_on(ChainQuestion::Directory, route, cause))
 }
 
 /// Whether a cause shows that a stated one may mislead. An empty list is normal with unconstrained delegation.

@@ -288,7 +288,8 @@ fn hide_other_causes(sound: &Value, message: &str, per_kind: usize, tally: &mut 
     }
 }
 
-fn check_law(chains: usize, per_kind: usize) {
+/// Returns the percentage of the observable faults that come first.
+fn check_law(chains: usize, per_kind: usize) -> usize {
     let mut tally = Tally::default();
     let random = random_estates().filter(|estate| estate["directory"]["trust"].is_null());
     let mixed = (0..).map(usual_estate).zip(random).flat_map(<[Value; 2]>::from);
@@ -303,6 +304,7 @@ fn check_law(chains: usize, per_kind: usize) {
     println!("overall: {} % first, {} % among three", tally.share(1, false), tally.share(3, false));
     assert!(tally.lost.is_empty(), "{} lost:\n{}", tally.lost.len(), tally.lost.join("\n"));
     assert!(tally.share(1, true) >= 80 && tally.share(3, true) >= 95);
+    tally.share(1, true)
 }
 
 #[test]
@@ -314,5 +316,5 @@ fn three_answers_lead_to_a_hidden_fault() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn three_answers_lead_to_a_hidden_fault_in_many_chains() {
-    check_law(160, 25);
+    assert!(check_law(160, 25) >= 97);
 }
