@@ -125,3 +125,17 @@ fn an_inner_code_or_the_name_of_a_service_picks_its_own_cause() {
         assert_eq!(find(&text)[0].id, id, "{text}");
     }
 }
+
+#[test]
+fn only_error_1117_on_a_url_is_the_limit_of_a_blob() {
+    let url = "https://a.blob.core.windows.net/b.bak";
+    let io_error = "1117(The request could not be performed because of an I/O device error.)";
+    for (target, error, is_limit) in [
+        (url, io_error, true),
+        (r"\\fs\blob\b.bak", io_error, false),
+        (url, "21(The device is not ready.)", false),
+    ] {
+        let text = format!("Msg 3202 Write on \"{target}\" failed: {error}");
+        assert_eq!(find(&text)[0].id == "SQL error 3202, blob limit", is_limit, "{text}");
+    }
+}
