@@ -2,7 +2,7 @@
 //! `W-Q-23`).
 
 use super::heartbeats;
-use super::{forming, joining, regroup, votes};
+use super::{forming, isolation, joining, regroup, votes};
 use crate::decisions::quorum;
 use crate::engine::context::StepContext;
 use crate::engine::groups::failover;
@@ -57,6 +57,7 @@ pub(crate) fn start_with_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
     if joining::joinable_partition(cx, node).is_some() {
         return joining::begin_join(cx, node);
     }
+    leave_frozen_cluster_behind(cx);
     let members = NodeSet::from_iter([node]);
     if cx.world.working_members().is_empty() {
         cx.world.before_force = Some((cx.world.database, cx.world.votes));
@@ -70,6 +71,35 @@ pub(crate) fn start_with_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
         Partition { nodes: members, view: members, votes, forced: true, unaware: false },
         Reason::Forced,
     );
+}
+
+/// Gives up a cluster whose members are all frozen, so that a forced node takes over its roles. If they
+/// continue, they are a cluster that does not know of the forced start.
+fn leave_frozen_cluster_behind(cx: &mut StepContext<'_>) {
+    let nodes = cx.world.working_members();
+    if !is_frozen(cx, nodes) {
+        return;
+    }
+    cx.world.others.push(Partition {
+        nodes,
+        view: nodes,
+        votes: cx.world.votes,
+        forced: false,
+        unaware: true,
+    });
+    cx.world.leaving = NodeSet::EMPTY;
+    isolation::end_all_isolation(cx);
+    for node in std::mem::take(&mut cx.world.view).iter() {
+        if nodes.contains(node) {
+            regroup::mark_node_removed(cx, node, Reason::RemovedFromView);
+            cx.world.nodes[node].stale_roles = regroup::running_roles(cx, node);
+        }
+        votes::mark_node_resources_offline(cx, node, Reason::NodeLost);
+    }
+}
+
+fn is_frozen(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
+    !nodes.is_empty() && nodes.difference(cx.world.links.frozen_nodes).is_empty()
 }
 
 /// Starts a second cluster alongside the running one (a split brain). The roles keep their owners in the
@@ -140,7 +170,8 @@ fn reaches_running_cluster(cx: &StepContext<'_>, partition: &Partition) -> bool 
 /// Stops a cluster that formed without knowing of a start with forced quorum, once it reconnects to the
 /// forced one (`wsfc:W-Q-23`) or loses its majority.
 pub(crate) fn stop_cluster_rivaling_forced_quorum(cx: &mut StepContext<'_>) {
-    let Some(partition) = cx.world.others.iter().copied().find(|partition| partition.unaware) else { return };
+    let can_notice = |partition: &Partition| partition.unaware && !is_frozen(cx, partition.nodes);
+    let Some(partition) = cx.world.others.iter().copied().find(can_notice) else { return };
     if reaches_running_cluster(cx, &partition) && cx.estate.cluster.windows.resolves_forced_partitions() {
         yield_to_forced_cluster(cx, partition.nodes);
     } else if !has_majority(cx, &partition, true) {

@@ -86,7 +86,7 @@ pub(super) fn wait_if_no_network(cx: &mut StepContext<'_>, node: NodeId) -> bool
 fn admit_node(cx: &mut StepContext<'_>, node: NodeId, partition: Partition) {
     cx.world.set_cluster_service(node, ClusterService::Member);
     cx.world.nodes[node].prevent_quorum = false;
-    let is_running_cluster = partition.view.intersection(cx.world.view) == partition.view;
+    let is_running_cluster = !cx.world.others.contains(&partition);
     let to = cx.world.member_state(node);
     let what = RecordKind::NodeStateChanged { node, from: NodeState::Joining, to };
     if !is_running_cluster {

@@ -250,7 +250,7 @@ pub(super) fn commit_membership(
     failover::assign_new_owners(cx, removed);
 }
 
-fn running_roles(cx: &StepContext<'_>, node: NodeId) -> Vec<GroupId> {
+pub(super) fn running_roles(cx: &StepContext<'_>, node: NodeId) -> Vec<GroupId> {
     let mut roles = cx.world.groups_of(NodeSet::of(node));
     roles.retain(|role| {
         cx.estate.groups[*role]
