@@ -68,9 +68,13 @@ fn simulate_event(
     if matches!(event, Event::ScriptStepDue(_) | Event::InterruptionEnded(_) | Event::QuarantineEnded(_)) {
         loops::resume(&mut cx);
     }
-    // The caller may have used `output` for another scenario before.
-    if matches!(event, Event::ScenarioStarted | Event::ScriptStepDue(_)) {
-        cx.idle_groups().wake_all();
+    match event {
+        // The caller may have used `output` for another scenario before.
+        Event::ScenarioStarted => cx.idle_groups().wake_all(),
+        Event::ScriptStepDue(line) => {
+            cx.idle_groups().before_script_step(line, &scenario.script[usize::from(line)].action);
+        }
+        _ => {}
     }
     dispatch_event(&mut cx, event);
     apply_immediate_consequences(&mut cx);

@@ -20,7 +20,8 @@ pub use roles::{
     RoleImpact, RoleOutage, downtime_beside_lasting_outages, downtime_per_role, is_needed_by_clients,
     lost_access, role_outages, services, wrong_configurations,
 };
-pub(crate) use side_effects::side_effects_where;
+#[doc(hidden)]
+pub use side_effects::side_effects_in;
 pub use side_effects::{Gap, GroupSideEffect, SideEffect, side_effects};
 pub(crate) use upgrades::upgraded_databases;
 pub use upgrades::{UpgradedDatabases, release_of_databases};

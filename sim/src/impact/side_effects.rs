@@ -13,6 +13,7 @@ use crate::model::ids::{ReplicaId, ResourceId};
 use crate::model::server_object::{CdcJob, Cost, Difference, ServerObjectKind};
 use crate::model::time::Millis;
 use crate::world::World;
+use crate::world::changes::ChangedRoles;
 
 /// An object that one replica does not have as the group needs it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -172,19 +173,19 @@ impl GroupSideEffect {
 
 /// Lists what is worse in the second state than in the first, for each group that is online in the second.
 pub fn side_effects(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<GroupSideEffect> {
-    side_effects_where(before, after, &|_| true)
+    side_effects_in(&ChangedRoles::All, before, after)
 }
 
-/// Lists the side effects on some of the groups.
-pub(crate) fn side_effects_where(
+/// Lists the side effects on the groups in some roles.
+pub fn side_effects_in(
+    roles: &ChangedRoles,
     before: (&Estate, &World),
     after: (&Estate, &World),
-    is_wanted: &dyn Fn(AvailabilityGroupView<'_>) -> bool,
 ) -> Vec<GroupSideEffect> {
     let mut all = Vec::new();
-    for now in AvailabilityGroupView::all(after.0, after.1)
-        .filter(|view| is_wanted(*view) && view.has_active_primary())
-    {
+    for now in AvailabilityGroupView::all(after.0, after.1).filter(|view| {
+        roles.has(view.estate.resources[view.group.resource].group) && view.has_active_primary()
+    }) {
         let name = &now.estate.resources[now.group.resource].name;
         let Some(resource) = find_group(before.0, name, now.group.resource) else { continue };
         let Some(group) = before.0.availability_group(resource) else { continue };

@@ -31,6 +31,7 @@ use crate::run::step_limit;
 use crate::world::World;
 use crate::world::choices::Nominal;
 use crate::world::event::Event;
+use crate::world::idle_groups::IdleGroups;
 use crate::world::queue::MAX_EVENT_TIME;
 use crate::world::reason::Reason;
 use crate::world::replicas::ReplicaSessionState;
@@ -67,6 +68,8 @@ pub struct Simulation {
     transitions: u64,
     quorum_loss_count: u32,
     surroundings: surroundings::Applied,
+    /// The availability groups that the next step must look at; `None` for all.
+    awake_groups: Option<Vec<usize>>,
 }
 
 fn scenario_without_time_limit(estate: Estate) -> Arc<Scenario> {
@@ -90,6 +93,7 @@ impl Simulation {
             transitions: 0,
             quorum_loss_count: 0,
             surroundings: surroundings::Applied::default(),
+            awake_groups: None,
         };
         simulation.run_engine_command(&votes::on_scenario_started);
         if simulation.estate().cluster.networks.iter().any(|network| !network.failed_adapters.is_empty()) {
@@ -131,7 +135,8 @@ impl Simulation {
     /// Starts a command or fault, or returns why it is refused. The action must not be a `Set` (a changed
     /// setting) or an `Interruption` (a temporary fault), because those work only in a scenario's script.
     pub fn start_action(&mut self, action: &Action) -> Result<(), Reason> {
-        let step = self.run_engine_command(&|cx| script::perform_script_action(cx, action));
+        let step = if IdleGroups::can_follow(action) { self.resumed_output() } else { StepOutput::default() };
+        let step = self.run_engine_command_into(step, &|cx| script::perform_script_action(cx, action));
         let refused = step
             .records
             .iter()
@@ -255,29 +260,50 @@ impl Simulation {
 
     fn advance_until(&mut self, timeout: Millis, is_done: &dyn Fn(&World) -> bool) {
         let end = SimTime(self.world.now.0.saturating_add(timeout.0)).min(MAX_EVENT_TIME);
-        let mut step = StepOutput::default();
+        let mut output = None;
         for _ in 0..step_limit(self.world.resources.len()) {
             if is_done(&self.world) {
-                return;
+                break;
             }
             if self.world.queue.next_due().is_none_or(|due| due > end) {
                 self.world.now = end;
-                return;
+                break;
             }
             let was_running = !self.world.view.is_empty();
-            step_into(&self.scenario, &mut self.world, &mut Nominal, &mut step);
-            self.record_step(&step, was_running);
+            let step = output.get_or_insert_with(|| self.resumed_output());
+            step_into(&self.scenario, &mut self.world, &mut Nominal, step);
+            self.record_step(step, was_running);
             self.end_failing_services();
+        }
+        if let Some(mut step) = output {
+            self.awake_groups = step.idle_groups.suspend(&self.scenario.estate, &mut self.world);
         }
     }
 
-    fn run_engine_command(&mut self, act: &dyn Fn(&mut StepContext<'_>)) -> StepOutput {
-        let (mut step, mut choices, was_running) =
-            (StepOutput::default(), Nominal, !self.world.view.is_empty());
+    /// Returns an empty output that knows which availability groups are idle.
+    fn resumed_output(&mut self) -> StepOutput {
+        let resume = |awake| IdleGroups::resume(awake, &self.scenario.estate, &mut self.world);
+        StepOutput {
+            idle_groups: self.awake_groups.take().map(resume).unwrap_or_default(),
+            ..StepOutput::default()
+        }
+    }
+
+    fn run_engine_command(&mut self, act: &dyn Fn(&mut StepContext<'_>)) {
+        self.run_engine_command_into(StepOutput::default(), act);
+    }
+
+    fn run_engine_command_into(
+        &mut self,
+        mut step: StepOutput,
+        act: &dyn Fn(&mut StepContext<'_>),
+    ) -> StepOutput {
+        let (mut choices, was_running) = (Nominal, !self.world.view.is_empty());
         let mut cx = StepContext::new(&self.scenario, &mut self.world, &mut choices, &mut step);
         loops::resume(&mut cx);
         act(&mut cx);
         apply_immediate_consequences(&mut cx);
+        self.awake_groups = step.idle_groups.suspend(&self.scenario.estate, &mut self.world);
         self.record_step(&step, was_running);
         self.end_failing_services();
         step

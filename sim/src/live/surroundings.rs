@@ -64,6 +64,7 @@ impl Simulation {
 
     /// Applies the surroundings to an estate that is as it was stated.
     pub(super) fn carry_surroundings_over(&mut self) {
+        self.awake_groups = None;
         let (estate, applied) = (&mut Arc::make_mut(&mut self.scenario).estate, &mut self.surroundings);
         let times =
             estate.replicas.ids().filter_map(|id| Some((id, applied.current.catch_up_time(estate, id)?)));

@@ -9,6 +9,8 @@ use crate::containers::write_log::LogReader;
 use crate::model::availability_group::AvailabilityGroup;
 use crate::model::estate::Estate;
 use crate::model::ids::{EstateId, GroupId, Id, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
+use crate::model::verb::Action;
+use crate::sweep::interchangeable::are_shortcuts_allowed;
 use crate::world::diagnostics::HealthCheckMode;
 use crate::world::links::Links;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld};
@@ -22,6 +24,7 @@ pub(crate) struct IdleGroups {
     /// The groups that are not idle, in ascending order.
     awake: Vec<usize>,
     readers: Readers,
+    last_script_line: Option<u16>,
     /// Whether no handler has run since the groups were last compared with their inputs.
     pub(crate) is_current: bool,
 }
@@ -58,6 +61,7 @@ struct SharedInputs {
 
 #[derive(Debug, Clone, Default)]
 struct GroupInputs {
+    /// `None` until the first update. Then any write to the group's inputs wakes it.
     role: Option<(GroupId, RoleInputs)>,
     replicas: Vec<(ReplicaId, ReplicaWorld)>,
     is_idle: bool,
@@ -113,6 +117,45 @@ impl IdleGroups {
     #[inline]
     pub(crate) fn applies(estate: &Estate, world: &World) -> bool {
         estate.availability_groups.len() > 1 && matches!(world.polls, HealthCheckMode::Skipped)
+    }
+
+    /// Returns whether an action writes only to the inputs that are compared here. Any other wakes all groups.
+    pub(crate) fn can_follow(action: &Action) -> bool {
+        matches!(
+            action,
+            Action::Failover { .. } | Action::ModifyReplica { .. } | Action::ResumeReplica { .. }
+        ) && are_shortcuts_allowed()
+    }
+
+    pub(crate) fn before_script_step(&mut self, line: u16, action: &Action) {
+        // Otherwise the cache can be that of another scenario.
+        let continues =
+            self.last_script_line.replace(line).is_some_and(|last| last.checked_add(1) == Some(line));
+        if !continues || !IdleGroups::can_follow(action) {
+            self.wake_all();
+        }
+    }
+
+    /// Reduces the cache to the groups that are awake, which is cheap to keep with each copy of a world.
+    pub(crate) fn suspend(&mut self, estate: &Estate, world: &mut World) -> Option<Vec<usize>> {
+        (IdleGroups::applies(estate, world) && are_shortcuts_allowed()).then(|| {
+            self.wake_changed(estate, world);
+            self.awake.clone()
+        })
+    }
+
+    /// Continues after [`Self::suspend`], with an estate and a world that have not changed since.
+    pub(crate) fn resume(awake: Vec<usize>, estate: &Estate, world: &mut World) -> IdleGroups {
+        let mut idle = IdleGroups::default();
+        idle.check_shared_inputs(estate, world);
+        idle.groups.iter_mut().for_each(|group| group.is_idle = true);
+        awake.iter().for_each(|at| idle.groups[*at].is_idle = false);
+        idle.awake = awake;
+        world.groups.take_writes(&mut idle.readers.roles);
+        world.resources.take_writes(&mut idle.readers.resources);
+        world.replication.availability_groups.take_writes(&mut idle.readers.groups);
+        world.replication.replicas.take_writes(&mut idle.readers.replicas);
+        idle
     }
 
     pub(crate) fn wake_all(&mut self) {

@@ -1,6 +1,8 @@
 //! The simulation state: everything that changes during a run. It is cheap to clone, comparable and hashable,
 //! and holds no strings.
 
+#[doc(hidden)]
+pub mod changes;
 pub mod choices;
 pub mod connectivity;
 mod copying;
@@ -488,7 +490,7 @@ impl World {
             |partition: &Partition| partition.is_second_cluster() && partition.nodes.contains(node);
         match self.nodes[node].cluster {
             _ if self.view.contains(node) && !self.nodes[node].dropped
-                || self.others.iter().any(runs_beside) =>
+                || self.others.iter().any(runs_beside) && !self.links.frozen_nodes.contains(node) =>
             {
                 self.member_state(node)
             }

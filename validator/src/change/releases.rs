@@ -89,12 +89,13 @@ impl ClusterDescription {
                 }
             }
         }
-        for table in list_items(self.value("", Key::Replicas)).to_vec() {
+        let replicas = list_items(self.value("", Key::Replicas)).to_vec();
+        for (at, table) in replicas.iter().enumerate() {
             let [group, name] =
                 [Key::ReplicaGroup, Key::ReplicaServerName].map(|key| text_or_empty(&table[key]));
             let host = short_computer_name(name.split('\\').next().unwrap_or(name));
             let of_node = self.value(host, Key::NodeSqlServer).clone();
-            let is_new = cluster.replica_table(group, name).is_null();
+            let is_new = cluster.replica_table_near(at, group, name).is_null();
             if is_new && table[Key::ReplicaSqlServer].is_null() && !of_node.is_null() {
                 self.set_replica_value(group, name, Key::ReplicaSqlServer.name(), of_node);
             }

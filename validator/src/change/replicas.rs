@@ -109,6 +109,14 @@ impl ClusterDescription {
         all.find(|table| is_table_of_replica(table, group, replica)).unwrap_or(&Json::Null)
     }
 
+    /// Like [`Self::replica_table`], but searches only if the table is not at the `likely` position.
+    #[doc(hidden)]
+    pub fn replica_table_near(&self, likely: usize, group: &str, replica: &str) -> &Json {
+        let table = list_items(self.value("", Key::Replicas)).get(likely);
+        let table = table.filter(|table| is_table_of_replica(table, group, replica));
+        table.unwrap_or_else(|| self.replica_table(group, replica))
+    }
+
     /// Returns true if the estate has only what SQL Server shows of the cluster.
     pub fn is_from_sql_server(&self) -> bool {
         Key::OnlyAvailabilityGroups.to_windows_number(self.value("", Key::OnlyAvailabilityGroups)) == Some(1)

@@ -1,5 +1,6 @@
 //! Where a result of the query comes from, and how old it is.
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
@@ -53,6 +54,25 @@ impl Origin {
 
     pub(super) fn place(&self, line: usize) -> String {
         format!("{}:{line}", self.file)
+    }
+}
+
+/// Compares each pair of results once. A comparison reads the commits of all groups, and each group asks for it.
+#[derive(Default)]
+pub(super) struct Ages(RefCell<BTreeMap<[*const Origin; 2], Option<i64>>>);
+
+impl Ages {
+    /// Like [`Origin::seconds_after`]. Origins go by their address, so they must not move while `self` is used.
+    pub(super) fn seconds_after(&self, new: &Origin, old: &Origin) -> Option<i64> {
+        *self
+            .0
+            .borrow_mut()
+            .entry([new, old].map(std::ptr::from_ref))
+            .or_insert_with(|| new.seconds_after(old))
+    }
+
+    pub(super) fn outdates(&self, new: &Origin, old: &Origin) -> bool {
+        self.seconds_after(new, old) > Some(MAX_SKEW)
     }
 }
 

@@ -5,6 +5,7 @@ use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::LiveCluster;
 
+use super::changed;
 use super::step::PlanStep;
 
 /// The upgrade of the databases of an availability group or a failover cluster instance.
@@ -24,10 +25,10 @@ impl PlanStep {
     pub(crate) fn database_upgrades(&self) -> Vec<DatabaseUpgrade> {
         let (before, after) = (self.cluster_before(), self.cluster_after());
         let is_same_estate = std::ptr::eq(before.estate(), after.estate());
-        let candidates =
-            after.estate().resources.pairs().filter(|(_, one)| one.is_sql_instance_or_availability_group());
-        candidates
-            .filter_map(|(id, one)| {
+        changed::database_hosts(after, before)
+            .into_iter()
+            .filter_map(|id| {
+                let one = &after.estate().resources[id];
                 let earlier = if is_same_estate { id } else { before.resource(&one.name).ok()? };
                 let from = release_of_databases(before, earlier)?;
                 let to = release_of_databases(after, id).filter(|to| *to > from)?;

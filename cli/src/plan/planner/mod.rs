@@ -13,6 +13,7 @@
 //! `cloud`, `protection` and `dr_test`. `verdict`, `position` and `recheck` read the finished [`Plan`].
 
 pub(crate) mod addresses;
+mod changed;
 pub(crate) mod cloud;
 pub(crate) mod databases;
 pub(crate) mod differences;

@@ -1,5 +1,6 @@
 //! How a secondary is reached and gets its databases, where the estates do not say.
 
+use callboard_sim::model::ids::Id;
 use callboard_validator::change::{Key, LiveCluster, SqlOption};
 use callboard_validator::words::keywords::same_word;
 
@@ -26,7 +27,10 @@ pub(crate) fn is_seeded_automatically(cluster: &LiveCluster, group: &str, replic
 /// Returns the stated ENDPOINT_URL of a replica, or else its host with the domain and port of another
 /// replica, or with the usual port.
 pub(crate) fn endpoint_url(cluster: &LiveCluster, group: &str, replica: &str) -> String {
-    let stated = |name: &str| cluster.description().replica_table(group, name)[Key::EndpointUrl].as_str();
+    let stated = |name: &str| {
+        let likely = cluster.find_replica(group, name).map_or(0, |(_, id)| id.index());
+        cluster.description().replica_table_near(likely, group, name)[Key::EndpointUrl].as_str()
+    };
     let after_host = |name: &String| {
         let (_, rest) = stated(name)?.split_once("://")?;
         rest.get(name.split('\\').next()?.len()..).filter(|rest| rest.starts_with(['.', ':']))

@@ -9,14 +9,14 @@ use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::catalog::{self, SsisdbTask};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::history::record::RecordKind;
-use crate::impact::{self, Gap, GroupSideEffect, SideEffect, UpgradedDatabases, side_effects_where};
+use crate::impact::{self, Gap, GroupSideEffect, SideEffect, UpgradedDatabases, side_effects_in};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ResourceId};
 use crate::run::{Failover, ListenerChange, MissingFailoverInput, Run};
-use crate::sweep::interchangeable::are_shortcuts_allowed;
 use crate::verdict::completed_run::CompletedRun;
 use crate::world::World;
+use crate::world::changes::ChangedRoles;
 
 /// The effects of one run on the availability groups. Each group is identified by its cluster resource.
 #[derive(Debug, Clone, Default)]
@@ -141,27 +141,9 @@ impl AvailabilityGroupEffects {
 
 /// Returns the side effects in a state, without those of the groups that are still as in `known`.
 fn side_effects_until(run: &CompletedRun<'_>, state: &World, known: &World) -> Vec<GroupSideEffect> {
-    let [before, after] =
-        [run.initial_world(), state].map(|world| (run.scenario.estate_version(world.estate), world));
-    let has_same_servers = are_shortcuts_allowed()
-        && (state.estate, state.alive, state.view) == (known.estate, known.alive, known.view)
-        && state.nodes == known.nodes
-        && state.services == known.services
-        && state.networks == known.networks
-        && state.links == known.links;
-    side_effects_where(before, after, &|view| !has_same_servers || has_changed(view, known))
-}
-
-fn has_changed(view: AvailabilityGroupView<'_>, known: &World) -> bool {
-    let AvailabilityGroupView { estate, world, group } = view;
-    let role = &estate.groups[estate.resources[group.resource].group];
-    role.resources.iter().any(|id| world.resources[*id] != known.resources[*id])
-        || view.owner_node() != known.owner_of(estate, group.resource)
-        || world.availability_group(group.resource) != known.availability_group(group.resource)
-        || group.replicas.iter().any(|id| {
-            world.replica(*id) != known.replica(*id)
-                || matches!(estate.replicas[*id].instance, ReplicaInstance::Clustered(_))
-        })
+    let [before, known, after] =
+        [run.initial_world(), known, state].map(|world| (run.scenario.estate_version(world.estate), world));
+    side_effects_in(&ChangedRoles::between(known, after), before, after)
 }
 
 /// Returns the side effects of the states on the way that are over at the end.

@@ -131,11 +131,14 @@ fn report_outdated(group: &Group<'_>, notes: &mut Notes) {
     let listings: Vec<&Listing> =
         group.instances().filter_map(|instance| instance.complete(Part::LOGINS)).collect();
     for old in &listings {
-        let Some(new) = listings.iter().find(|new| new.origin.outdates(&old.origin)) else { continue };
-        let age = match new.origin.seconds_after(&old.origin).unwrap_or_default() / SECONDS_PER_DAY {
-            1 => "a day".to_owned(),
-            days => format!("{days} days"),
+        let Some(new) = listings.iter().find(|new| group.ages.outdates(&new.origin, &old.origin)) else {
+            continue;
         };
+        let age =
+            match group.ages.seconds_after(&new.origin, &old.origin).unwrap_or_default() / SECONDS_PER_DAY {
+                1 => "a day".to_owned(),
+                days => format!("{days} days"),
+            };
         let text = format!(
             "the result of `{0}` is {age} older than that of `{1}` in {2}, so changes to logins and jobs since then were not checked; run the query on `{0}` again",
             old.server, new.server, new.origin.file

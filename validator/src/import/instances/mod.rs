@@ -27,6 +27,7 @@ use self::fact::InstanceFact;
 use self::merge::{Instance, Instances};
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
+use super::origin::Ages;
 use super::record::{ExportRecord, ObjectKind, ParsedExport};
 use super::replicas::{GROUP_ID_PROPERTY, PRIMARY_REPLICA_PROPERTY};
 use crate::words::names::{folded, same_name};
@@ -61,6 +62,7 @@ struct Group<'a> {
     databases: Vec<String>,
     /// The primary comes first.
     replicas: Vec<Replica<'a>>,
+    ages: &'a Ages,
 }
 
 struct Replica<'a> {
@@ -70,7 +72,12 @@ struct Replica<'a> {
 }
 
 impl<'a> Group<'a> {
-    fn new(object: &InventoryObject, inventory: &Inventory, instances: &'a Instances) -> Group<'a> {
+    fn new(
+        object: &InventoryObject,
+        inventory: &Inventory,
+        instances: &'a Instances,
+        ages: &'a Ages,
+    ) -> Group<'a> {
         let primary = object.text_fact(PRIMARY_REPLICA_PROPERTY);
         let replica = |replica: &InventoryObject| Replica {
             name: replica.name().to_owned(),
@@ -86,6 +93,7 @@ impl<'a> Group<'a> {
             is_contained: object.number_fact("contained") == Some(1),
             databases: object.list_fact("databases").unwrap_or_default().to_vec(),
             replicas,
+            ages,
         }
     }
 
@@ -115,8 +123,9 @@ pub(super) fn add_instances(
 ) -> Vec<Listing> {
     let mut instances = merge::merge(listings.into_iter());
     let objects = inventory.objects_of_kind(ObjectKind::AvailabilityGroup);
+    let ages = Ages::default();
     let groups: Vec<Group<'_>> =
-        objects.into_iter().map(|one| Group::new(one, inventory, &instances)).collect();
+        objects.into_iter().map(|one| Group::new(one, inventory, &instances, &ages)).collect();
     let strangers = gaps::report(&instances, &groups, notes);
     let evidence: Vec<_> = groups.iter().map(evidence::Evidence::of).collect();
     for (group, own) in groups.iter().zip(&evidence).filter(|(group, _)| group.instances().next().is_some()) {

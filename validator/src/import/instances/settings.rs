@@ -38,8 +38,9 @@ fn routing_list<'a>(routes: impl Iterator<Item = &'a InstanceFact>) -> Vec<Vec<S
 
 pub(super) fn add_routing(group: &Group<'_>, inventory: &mut Inventory) {
     let listings = group.instances().filter_map(|instance| instance.complete(Part::Routing));
-    let newest = listings
-        .reduce(|best, other| if other.origin.seconds_after(&best.origin) > Some(0) { other } else { best });
+    let newest = listings.reduce(|best, other| {
+        if group.ages.seconds_after(&other.origin, &best.origin) > Some(0) { other } else { best }
+    });
     let Some(listing) = newest else { return };
     let is_routed = listing.rows(Subject::Route).any(|route| same_name(&route.name, &group.name));
     for replica in &group.replicas {
@@ -177,7 +178,7 @@ pub(super) fn add_log_backups(group: &Group<'_>, inventory: &mut Inventory, note
         };
         // An old history says nothing about the last 24 hours.
         let mut histories = group.instances().filter_map(|one| one.complete(Part::LogBackups));
-        if histories.any(|other| other.origin.outdates(&listing.origin)) {
+        if histories.any(|other| group.ages.outdates(&other.origin, &listing.origin)) {
             set(
                 group,
                 replica,

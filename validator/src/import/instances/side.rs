@@ -42,7 +42,8 @@ impl<'a> Side<'a> {
         let origins: Vec<_> = sides.iter().map(|side| &side.objects.basis.origin).collect();
         for side in &mut sides {
             side.shows_absence |= has_only_lists;
-            side.is_outdated = origins.iter().any(|other| other.outdates(&side.objects.basis.origin));
+            side.is_outdated =
+                origins.iter().any(|other| group.ages.outdates(other, &side.objects.basis.origin));
         }
         sides
     }

@@ -6,6 +6,7 @@ use callboard_validator::change::{Key, LiveCluster, Setting};
 
 use super::SafetyGate;
 use super::reasons::{HardPlanBlocker, PlanWarning};
+use crate::plan::planner::changed::States;
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
 use crate::plan::planner::dr_test::DrTest;
 use crate::plan::planner::protection::Protection;
@@ -46,14 +47,13 @@ impl SafetyGate {
     fn check_remote_commits(&mut self, start: &LiveCluster, steps: &[PlanStep]) {
         let mut groups = Vec::new();
         let mut slow_steps = Vec::new();
+        let states = States::after(steps);
         for group in availability_groups(start).filter(|group| !Protection::of(*group).is_lossless_remotely())
         {
             let name = availability_group_name(group);
-            let is_slow = |step: &PlanStep| {
-                let then = step.cluster_after().availability_group(name);
-                then.is_some_and(|then| Protection::of(then).is_lossless_remotely())
-            };
-            if let Some((first, last)) = steps.iter().position(is_slow).zip(steps.iter().rposition(is_slow)) {
+            let slow = states
+                .span(name, |then| then.is_some_and(|then| Protection::of(then).is_lossless_remotely()));
+            if let Some((first, last)) = slow {
                 groups.push(name.to_owned());
                 slow_steps.extend([first + 1, last + 2]);
             }

@@ -10,6 +10,7 @@ use callboard_validator::words::names::same_name;
 
 use super::SafetyGate;
 use super::reasons::{GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
+use crate::plan::planner::changed::States;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
 use crate::plan::planner::protection::Protection;
@@ -50,7 +51,9 @@ impl SafetyGate {
             }
         }
         self.hard_blockers.extend(groups.obstacles.iter().cloned().map(HardPlanBlocker::NoStatement));
-        availability_groups(current).for_each(|group| self.check_group_meanwhile(current, group, steps));
+        let states = States::after(steps);
+        availability_groups(current)
+            .for_each(|group| self.check_group_meanwhile(current, group, steps, &states));
         availability_groups(desired).for_each(|group| self.check_edition(differences, group));
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
@@ -90,6 +93,7 @@ impl SafetyGate {
         start: &LiveCluster,
         group: AvailabilityGroupView<'_>,
         steps: &[PlanStep],
+        states: &States<'_>,
     ) {
         let name = availability_group_name(group);
         let updates = steps.iter().any(|step| matches!(step.last_change().setting, Setting::Update(_)));
@@ -104,24 +108,16 @@ impl SafetyGate {
             let (group, distributed) = (name.to_owned(), distributed.to_owned());
             self.uncertainties.push(PlanUncertainty::DistributedGroup { group, distributed });
         }
-        let is_alone = |step: &PlanStep| {
-            step.cluster_after()
-                .availability_group(name)
-                .is_some_and(|then| then.secondaries().next().is_none())
-        };
-        if let Some((first, last)) = steps.iter().position(is_alone).zip(steps.iter().rposition(is_alone))
+        let alone = states.span(name, |then| then.is_some_and(|then| then.secondaries().next().is_none()));
+        if let Some((first, last)) = alone
             && group.secondaries().next().is_some()
             && steps.get(last + 1).is_some_and(|next| next.cluster_after().availability_group(name).is_some())
         {
             self.warn_of(name, GroupWarning::NoSecondary { step: first + 1, until: last + 2 });
         }
-        let is_manual = |step: &PlanStep| {
-            step.cluster_after()
-                .availability_group(name)
-                .is_none_or(|then| !has_automatic_failover_partner(then))
-        };
+        let manual = states.span(name, |then| !then.is_some_and(has_automatic_failover_partner));
         // If the group ends without an automatic partner, the check of the final state warns instead.
-        if let Some((first, last)) = steps.iter().position(is_manual).zip(steps.iter().rposition(is_manual))
+        if let Some((first, last)) = manual
             && has_automatic_failover_partner(group)
             && last + 1 < steps.len()
         {

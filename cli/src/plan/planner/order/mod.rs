@@ -13,6 +13,7 @@ use callboard_validator::words::names::same_name;
 use self::checkpoints::OverwrittenRegistryEdit;
 pub(super) use self::queue::Blocked;
 use self::queue::Queue;
+use super::changed;
 use super::databases::DatabaseUpgrade;
 use super::differences::Differences;
 use super::series;
@@ -211,7 +212,8 @@ fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
             .map(|change| change.setting.identity())
             .collect();
         for change in &mut step.changes {
-            for &(identity, setting) in &affected {
+            let can_differ = changed::settings(&change.cluster_before, &change.cluster_after);
+            for &(identity, setting) in affected.iter().filter(|(_, setting)| can_differ(setting)) {
                 let (from, to) = (change.cluster_before.read(setting), change.cluster_after.read(setting));
                 if !from.is_equivalent_to(&to)
                     && *identity != change.setting.identity()

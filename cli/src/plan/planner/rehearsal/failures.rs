@@ -10,6 +10,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Software, Value};
 
 use super::like_steps;
+use crate::plan::planner::changed;
 use crate::plan::planner::step::{
     PlanStep, SettingChange, is_set_only_by_its_step, owning_object, run_until_stable, time_between,
 };
@@ -221,11 +222,10 @@ impl FailureSimulator<'_> {
     ) -> Result<BTreeMap<String, Millis>, Refusal> {
         let (from, wanted) = (cluster.clone(), step.cluster_before());
         step.changes.iter().rev().try_for_each(|change| change.undo(cluster))?;
-        if let Some(setting) = self
-            .changed_settings
-            .iter()
-            .find(|setting| !cluster.read(setting).is_equivalent_to(&wanted.read(setting)))
-        {
+        let can_differ = changed::settings(wanted, cluster);
+        if let Some(setting) = self.changed_settings.iter().find(|setting| {
+            can_differ(setting) && !cluster.read(setting).is_equivalent_to(&wanted.read(setting))
+        }) {
             return Err(Refusal(format!(
                 "{setting} would be {}, not {}",
                 cluster.read(setting),

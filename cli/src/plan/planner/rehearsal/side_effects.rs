@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::{Gap, GroupSideEffect, SideEffect, side_effects};
+use callboard_sim::impact::{Gap, GroupSideEffect, SideEffect, side_effects_in};
 use callboard_sim::model::scenario::{Action, StopKind};
+use callboard_sim::world::changes::ChangedRoles;
 use callboard_validator::change::{LiveCluster, Setting};
 
+use crate::plan::planner::changed;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::step::{PlanStep, SettingChange, run_until_stable};
 use crate::text::side_effects::unused_differences;
@@ -25,7 +27,7 @@ pub(crate) struct StepSideEffect {
 }
 
 pub(super) fn find(differences: &Differences, steps: &[PlanStep]) -> Vec<StepSideEffect> {
-    let mut found = Findings { start: &differences.current, all: Vec::new() };
+    let mut found = Findings { start: &differences.current, previous: None, all: Vec::new() };
     if found.start.estate().availability_groups.is_empty() {
         return Vec::new();
     }
@@ -58,10 +60,28 @@ fn while_node_is_down(change: &SettingChange) -> Option<LiveCluster> {
 
 struct Findings<'a> {
     start: &'a LiveCluster,
+    /// The last state, with its side effects.
+    previous: Option<(LiveCluster, Vec<GroupSideEffect>)>,
     all: Vec<StepSideEffect>,
 }
 
 impl Findings<'_> {
+    fn side_effects(&mut self, state: &LiveCluster) -> Vec<GroupSideEffect> {
+        let [before, after] = [self.start, state].map(|one| (one.estate(), one.simulation().world()));
+        let (roles, mut all) = match self.previous.take() {
+            Some((previous, mut all)) => {
+                let roles = changed::roles(&previous, state);
+                all.retain(|one| !roles.has(previous.estate().resources[one.availability_group].group));
+                (roles, all)
+            }
+            None => (ChangedRoles::All, Vec::new()),
+        };
+        all.extend(side_effects_in(&roles, before, after));
+        all.sort_by_key(|one| one.availability_group);
+        self.previous = Some((state.clone(), all.clone()));
+        all
+    }
+
     /// Adds the side effects of one state. One that the step before had already is prolonged.
     fn add(
         &mut self,
@@ -70,8 +90,7 @@ impl Findings<'_> {
         until: Option<usize>,
         counts: fn(&SideEffect) -> bool,
     ) {
-        let [before, after] = [self.start, state].map(|one| (one.estate(), one.simulation().world()));
-        for found in side_effects(before, after) {
+        for found in self.side_effects(state) {
             let unused = unused_differences(state.estate(), &found);
             let GroupSideEffect { availability_group, primary, mut effect } = found;
             if !counts(&effect) {

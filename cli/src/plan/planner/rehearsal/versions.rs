@@ -8,6 +8,7 @@ use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{LiveCluster, Setting};
 use callboard_validator::words::names::same_name;
 
+use crate::plan::planner::changed;
 use crate::plan::planner::services::engine_service_name;
 use crate::plan::planner::step::SettingChange;
 
@@ -55,11 +56,7 @@ fn targets(from: &LiveCluster, to: &LiveCluster) -> Vec<TargetVersion> {
         let planned = release(to, name).filter(|new| release(from, name).is_some_and(|old| old != *new));
         Some(TargetVersion { target, planned })
     };
-    let resources = from.estate().resources.pairs();
-    resources
-        .filter(|(_, one)| one.is_sql_instance_or_availability_group())
-        .filter_map(|(id, _)| condition(id))
-        .collect()
+    changed::database_hosts(from, to).into_iter().filter_map(condition).collect()
 }
 
 fn target_of(id: ResourceId, from: &LiveCluster, to: &LiveCluster) -> Option<FailoverTarget> {
