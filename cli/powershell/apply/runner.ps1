@@ -391,6 +391,9 @@ function Get-Placement {
 function Get-Summary {
     if (-not $Run.Sent) { return 'This run:         changed nothing.' }
     $did, $began = if ($Undo) { 'rolled back', 'began to roll back' } else { 'ran', 'began' }
+    $ids = @($Run.Sent.Id)
+    $isRange = $ids.Count -gt 9 -and "$ids" -eq "$($ids[0]..$ids[-1])"
+    if ($isRange -and -not $Result.exit) { return "This run:         $did steps $($ids[0]) to $($ids[-1])." }
     if (-not $Result.exit) { return "This run:         $did step $($Run.Sent.Id -join ', ')." }
     foreach ($s in $Run.Sent) {
         $isWhole = if ($Undo) { $Run.Position -lt $s.Changes[0].Number } else { $Run.Position -ge $s.Changes[-1].Number }

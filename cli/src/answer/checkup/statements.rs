@@ -73,9 +73,8 @@ pub(super) fn suggest_fix_plan(answer: &mut Answer, priority: Priority, path: &s
 
 /// Adds the problems that a cluster has after a plan.
 pub(crate) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
-    for (lead, list) in
-        [("broken afterwards", &problems.broken_now), ("a problem afterwards", &problems.mistakes)]
-    {
+    let broken = merge_like_replicas(problems.broken_now.clone());
+    for (lead, list) in [("broken afterwards", &broken), ("a problem afterwards", &problems.mistakes)] {
         answer.state_first(
             MAX_LISTED,
             LabelV1::Warning,
@@ -91,7 +90,8 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
         problems.mistakes.iter().partition(|one| one.remedy == RemedyV1::Change);
     let cure = |one| vec![summary(LabelV1::Cures, "", one), fix(one).without_advice()];
     answer.add_first(MAX_LISTED, cured.into_iter().map(cure).collect());
-    answer.add_first(MAX_LISTED, problems.broken_now.iter().map(|one| in_full(BROKEN_NOW, one)).collect());
+    let broken = merge_like_replicas(problems.broken_now.clone());
+    answer.add_first(MAX_LISTED, broken.iter().map(|one| in_full(BROKEN_NOW, one)).collect());
     answer.add_first(MAX_LISTED, open.into_iter().map(|one| in_full("needs a manual fix: ", one)).collect());
     let doubts = problems.undecided.iter().map(|doubt| vec![Statement::verbatim(LabelV1::Caution, doubt)]);
     answer.add_first(MAX_LISTED, doubts.collect());

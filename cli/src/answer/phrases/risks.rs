@@ -19,7 +19,7 @@ use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes the further failures that the cluster would not survive, in one clause per set of unavailable
 /// nodes. `until` is the opening phrase of the clause about risks that remain although all nodes are up.
-/// `running` holds the nodes that are up or paused at the end. A risk that only some value of an unread setting brings is not certain.
+/// `running` holds the nodes that are up or paused at the end.
 pub(crate) fn describe_risks(
     estate: &Estate,
     risks: &[Risk],

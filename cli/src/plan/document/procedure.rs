@@ -22,13 +22,17 @@ pub(super) fn is_ssis(cluster: &LiveCluster, resource: &str) -> bool {
 }
 
 pub(super) fn restarts_unclustered_ssis(plan: &Plan) -> bool {
+    super::setting_changes(plan)
+        .any(|change| change.to == Value::RUNNING && node_of_running_ssis(plan, change).is_some())
+}
+
+/// Returns the node, if a change stops or starts an SSIS service that runs before the plan.
+pub(super) fn node_of_running_ssis<'a>(plan: &Plan, change: &'a SettingChange) -> Option<&'a String> {
     let estate = plan.initial_cluster.estate();
-    super::setting_changes(plan).any(|change| {
-        let Setting::Service { service, .. } = &change.setting else { return false };
-        change.to == Value::RUNNING
-            && plan.initial_cluster.read(&change.setting) == Value::RUNNING
-            && estate.services.pairs().any(|(id, one)| estate.is_ssis(id) && same_name(&one.name, service))
-    })
+    let Setting::Service { node, service } = &change.setting else { return None };
+    let is_ssis =
+        estate.services.pairs().any(|(id, one)| estate.is_ssis(id) && same_name(&one.name, service));
+    (is_ssis && plan.initial_cluster.read(&change.setting) == Value::RUNNING).then_some(node)
 }
 
 /// Outside the cluster, a new package folder shows that SSIS is being set up.

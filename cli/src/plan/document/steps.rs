@@ -7,7 +7,7 @@ use callboard_validator::change::{Kind, Setting, Value};
 use callboard_validator::finding::Severity;
 
 use super::rollback::{self, Rollback};
-use super::{Objectives, facts, join_with_and, reasons, seconds_rounded_up, sources};
+use super::{Objectives, facts, join_with_and, procedure, reasons, seconds_rounded_up, sources};
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
 };
@@ -83,6 +83,11 @@ fn step_to_json(
         || plan.outages.iter().filter_map(|outage| Some((outage, *outage.time_per_step.get(&id)?)));
     let interrupted: BTreeMap<String, Millis> =
         step_outages().map(|(outage, time)| (outage.name.clone(), time)).collect();
+    // No outage is timed for a service outside the cluster, but its clients lose their connection.
+    let stopped_ssis = (step.changes.iter().filter(|change| change.to != Value::RUNNING))
+        .find_map(|change| procedure::node_of_running_ssis(plan, change))
+        .filter(|_| interrupted.is_empty() && procedure::restarts_unclustered_ssis(plan))
+        .map(|node| format!("SSIS on {node}"));
     let mut sources: Vec<_> = step
         .changes
         .iter()
@@ -119,11 +124,11 @@ fn step_to_json(
         run_on: execution_location(main),
         seconds: seconds_rounded_up(time_between(step.cluster_before(), step.cluster_after())),
         interruption: match (step.is_simulated, interrupted.is_empty()) {
-            (true, _) => describe(&interrupted),
+            (true, _) => stopped_ssis.clone().unwrap_or_else(|| describe(&interrupted)),
             (false, true) => "not simulated".to_owned(),
             (false, false) => format!("{}; the rest is not simulated", describe(&interrupted)),
         },
-        interrupts: interrupted.into_keys().collect(),
+        interrupts: interrupted.into_keys().chain(stopped_ssis).collect(),
         undo: if no_way_back.is_some() {
             "no rollback".to_owned()
         } else if plan.is_on_way_back(id) {

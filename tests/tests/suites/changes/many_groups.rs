@@ -76,9 +76,13 @@ fn assert_for_drawn_cluster(seed: usize) {
     let count = 8 + genes[0] % 3;
     let odd =
         [(1 + genes[1] % count, seed % ODDITIES.len()), (genes[2] % (2 * count), genes[3] % ODDITIES.len())];
-    for (command, options) in
-        [("plan", PATCH), ("plan", "--change dr-test --to N3"), ("report", ""), ("sweep", "")]
-    {
+    for (command, options) in [
+        ("plan", PATCH),
+        ("plan", "--change dr-test --to N3"),
+        ("report", ""),
+        ("sweep", ""),
+        ("what-if", "patch"),
+    ] {
         assert_shortcuts_change_nothing(&estate(count, &odd), command, options);
     }
 }
@@ -163,10 +167,11 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
 #[test]
 fn a_server_that_lags_in_every_group_is_named_once() {
     let change = Change::between(&estate(3, &[]).replace("# N3", "\nestimated-data-loss = 3600"), "");
-    let answer: serde_json::Value =
-        change.run("what-if @current.toml lose N1 --format json").out.parse().unwrap();
-    let shown = answer["answer"]["parts"].to_string();
-    assert!(shown.contains("replica N3 of G1, G2 and G3 was") && !shown.contains("N3 of G2"), "{shown}");
+    for command in ["what-if @current.toml lose N1", "plan @current.toml --change fix"] {
+        let answer: serde_json::Value = change.run(&format!("{command} --format json")).out.parse().unwrap();
+        let shown = answer["answer"]["parts"].to_string();
+        assert!(shown.contains("replica N3 of G1, G2 and G3 was") && !shown.contains("N3 of G2"), "{shown}");
+    }
 }
 
 #[test]

@@ -307,15 +307,15 @@ estate old "account = 'LocalSystem'" old "account = 'LocalSystem'" old "account 
 estate new "account = 'LocalSystem'" new "account = 'NetworkService'" noted "account = 'LocalService'" > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
 #> READY  11 steps, restarts SSIS, can be rolled back
-#> 1   Stop MsDtsServer130 on N1                                 script on N1  -           start it
-#> 2   Stop MsDtsServer130 on N2                                 script on N2  -           start it
+#> 1   Stop MsDtsServer130 on N1                                 script on N1  SSIS on N1  start it
+#> 2   Stop MsDtsServer130 on N2                                 script on N2  SSIS on N2  start it
 #> 3   Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  manual on N2  -           back to LocalSystem, by hand
 #> 4   Point SSIS on N1 to C:\new.xml                            script on N1  -           the old value
 #> 5   Start MsDtsServer130 on N1                                script on N1  -           stop it
 #> 6   Point SSIS on N2 to C:\new.xml                            script on N2  -           the old value
 #> 7   Start MsDtsServer130 on N2                                script on N2  -           stop it
 #> 8   Set the registry value Note on N3                         script on N3  -           remove it
-#> 9   Stop MsDtsServer130 on N3                                 script on N3  -           start it
+#> 9   Stop MsDtsServer130 on N3                                 script on N3  SSIS on N3  start it
 #> 10  Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE    manual on N3  -           back to LocalSystem, by hand
 #> 11  Start MsDtsServer130 on N3                                script on N3  -           stop it
 
