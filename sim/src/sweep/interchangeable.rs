@@ -8,7 +8,6 @@
 //! interchangeable.
 
 use std::collections::BTreeMap;
-use std::sync::LazyLock;
 
 use super::sweep_run::FaultTiming;
 use crate::model::estate::Estate;
@@ -24,14 +23,6 @@ mod nodes;
 
 #[doc(hidden)]
 pub use availability_groups::like_availability_groups;
-
-/// Whether work may be skipped that cannot change an answer. The tests set `CALLBOARD_NO_SHORTCUTS` to show that.
-#[doc(hidden)]
-pub fn are_shortcuts_allowed() -> bool {
-    static IS_ALLOWED: LazyLock<bool> =
-        LazyLock::new(|| std::env::var_os("CALLBOARD_NO_SHORTCUTS").is_none());
-    *IS_ALLOWED
-}
 
 /// The nodes and groups that are interchangeable by their configuration alone.
 #[derive(Debug, Clone, Default)]

@@ -3,7 +3,7 @@
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, ResourceId};
-use crate::sweep::interchangeable::are_shortcuts_allowed;
+use crate::shortcuts::are_shortcuts_allowed;
 use crate::world::World;
 
 /// The roles whose state, resources or replicas can differ.

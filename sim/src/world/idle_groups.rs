@@ -10,7 +10,7 @@ use crate::model::availability_group::AvailabilityGroup;
 use crate::model::estate::Estate;
 use crate::model::ids::{EstateId, GroupId, Id, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
 use crate::model::verb::Action;
-use crate::sweep::interchangeable::are_shortcuts_allowed;
+use crate::shortcuts::are_shortcuts_allowed;
 use crate::world::diagnostics::HealthCheckMode;
 use crate::world::links::Links;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld};

@@ -54,6 +54,7 @@ const SIM: &[&str] = &[
     "containers",
     "model",
     "delegation",
+    "shortcuts",
     "renamed",
 ];
 
@@ -93,6 +94,7 @@ const CLI: &[&str] = &[
     "plan/planner/dr_test",
     "plan/planner/workloads",
     "plan/planner/databases",
+    "plan/planner/changed",
     "plan/planner/series",
     "plan/planner/step",
     "plan/planner/health",

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use callboard_sim::model::availability_group::ModeChange;
-use callboard_sim::sweep::interchangeable::are_shortcuts_allowed;
+use callboard_sim::shortcuts::are_shortcuts_allowed;
 use callboard_validator::change::{LiveCluster, ReplicaOperation, Setting};
 
 use super::services::availability_group_name;

@@ -26,7 +26,7 @@ use crate::model::time::SimTime;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
 use crate::run::Run;
-use crate::sweep::interchangeable::are_shortcuts_allowed;
+use crate::shortcuts::are_shortcuts_allowed;
 use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
 

@@ -54,10 +54,14 @@ impl Recheck {
 
     /// A doubt stops the plan too, because the approver has not seen it.
     pub(crate) fn stops_plan(&self) -> bool {
+        let needs_approval = |one: &PlanWarning| {
+            let PlanWarning::Unready(target) = one else { return false };
+            target.met.objection.meaning().needs_approval
+        };
         !self.news.allows_plan_to_run(false)
             || !self.news.uncertainties.is_empty()
             || !self.news.deciding_facts.is_empty()
-|| self.news.warnings.iter().any(|one| matches!(one, PlanWarning::Unready(target) if target.met.objection.meaning().needs_approval))
+            || self.news.warnings.iter().any(needs_approval)
     }
 }
 

@@ -7,7 +7,7 @@ use crate::model::estate::Estate;
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Action, Scenario};
-use crate::sweep::interchangeable::are_shortcuts_allowed;
+use crate::shortcuts::are_shortcuts_allowed;
 
 /// Removes the idle values from variants, and the variants that then repeat another or one of `tried`.
 pub(in crate::verdict) fn without_idle_values(

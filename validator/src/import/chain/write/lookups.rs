@@ -17,24 +17,26 @@ pub(super) fn write_lookups(editor: &mut Editor<'_>, domains: &Domains, facts: &
     };
     for lookup in &facts.lookups {
         match lookup {
-Lookup::List { account, key, items } => {
-let entry = table_of(editor, account);
-let name = |item: &String| if item.contains('\\') { domains.key(item) } else { item.clone() };
-editor.set_list(entry, key, &items.iter().map(name).collect::<Vec<_>>());
-editor.update_list(entry, "unknown", &[], &[(*key).to_owned()]);
-}
-Lookup::EncryptionTypes { account, bits } => {
-let entry = table_of(editor, account);
-editor.set(entry, "ms-ds-supported-encryption-types", i64::from(*bits));
-}
-Lookup::PasswordDate { account } => editor.report(format!(
-"{account} has AES keys if this date is after the domain's upgrade to Windows Server 2008; `hop --collector` compares the two")),
-Lookup::Trust { trusted, trusting, key, value } => {
-let entry = find_or_add(editor, trusted, trusting);
-editor.set(entry, key, *value);
-}
-Lookup::UnregisteredSpn(spn) => unregister(editor, spn),
-}
+            Lookup::List { account, key, items } => {
+                let entry = table_of(editor, account);
+                let name = |item: &String| if item.contains('\\') { domains.key(item) } else { item.clone() };
+                editor.set_list(entry, key, &items.iter().map(name).collect::<Vec<_>>());
+                editor.update_list(entry, "unknown", &[], &[(*key).to_owned()]);
+            }
+            Lookup::EncryptionTypes { account, bits } => {
+                let entry = table_of(editor, account);
+                editor.set(entry, "ms-ds-supported-encryption-types", i64::from(*bits));
+            }
+            Lookup::PasswordDate { account } => editor.report(format!(
+                "{account} has AES keys if this date is after the domain's upgrade to Windows Server 2008; \
+                 `hop --collector` compares the two"
+            )),
+            Lookup::Trust { trusted, trusting, key, value } => {
+                let entry = find_or_add(editor, trusted, trusting);
+                editor.set(entry, key, *value);
+            }
+            Lookup::UnregisteredSpn(spn) => unregister(editor, spn),
+        }
     }
     written
 }
