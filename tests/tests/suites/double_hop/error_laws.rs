@@ -194,7 +194,6 @@ fn run_commands(fix: &CallChainFix, mut route: CallRoute) -> CallRoute {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn no_fix_breaks_a_chain_outside_the_file_without_saying_so() {
     let mut harmful = 0;
     let mut silent = Vec::new();

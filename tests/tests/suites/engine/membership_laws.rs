@@ -131,3 +131,24 @@ fn static_votes_that_had_to_wait_for_a_node_are_counted() {
     ];
     hold("m3w", &steps.map(str::to_owned), 0);
 }
+
+#[test]
+fn a_forced_node_takes_over_from_members_that_are_frozen() {
+    let cases = [
+        ("m3", "node-hang N1 at=0s then node-power-off N3 at=0s", "Down"),
+        ("m3", "node-hang N1 lasts=5min at=0s then node-power-off N3 at=0s", "Up"),
+        ("m3", "node-hang N1 lasts=5min at=0s then node-hang N3 lasts=5min at=0s", "Up"),
+        ("m5", "node-hang N1 at=0s then node-hang N3 at=0s then node-hang N4 at=0s", "Down"),
+    ];
+    for (estate, faults, first_node) in cases {
+        let steps = format!("{faults} then node-start N2 how=force-quorum at=60s");
+        hold(estate, &Vec::from_iter(steps.split(" then ").map(str::to_owned)), 0);
+        let asked = format!("what-if shipped:{estate} {steps} --format json");
+        let said = callboard_tests::callboard(&asked.split(' ').collect::<Vec<_>>());
+        let result: serde_json::Value = serde_json::from_str(&said.out).expect("it is JSON");
+        let end = &result["run"]["final"];
+        assert_eq!(end["resources"]["App"]["state"], "Online", "{asked}");
+        assert_ne!(end["groups"]["G"]["owner"].as_str().expect("it has one"), "N1", "{asked}");
+        assert_eq!(end["nodes"]["N1"]["state"], first_node, "{asked}");
+    }
+}

@@ -73,7 +73,6 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn each_column_and_each_kind_of_row_of_the_query_is_used() {
     let change = Change::between(&cluster(3, "kind = 'job', missing-on = ['N2']", ""), "");
     let grids = ["N1", "N2", "N3"].map(|server| run_query(&change, server, "", 20_000)).concat();
@@ -119,7 +118,6 @@ fn fields_of(block: &str) -> Vec<&str> {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn each_field_of_the_collector_is_used() {
     let file =
         decode(fs::read(workspace().join("tests/tests/exports/alma.collected.json")).unwrap()).unwrap();
