@@ -229,7 +229,11 @@ impl Trial {
 fn check_all(node: &'static str) {
     let stride = if cfg!(feature = "thorough") { 1 } else { 10 };
     let mut wrong = Vec::new();
-    for Case { layout, setup, fault, is_raised } in cases().into_iter().rev().step_by(stride) {
+    for (number, Case { layout, setup, fault, is_raised }) in cases().into_iter().rev().enumerate() {
+        // Most faults block a plan for a second reason too. A long redo does so only as an objection.
+        if number % stride != 0 && !fault.contains("redo-time") {
+            continue;
+        }
         let mut trial = Trial::new(layout, setup, &fault, node);
         match trial.find(is_raised) {
             Some(objection) => trial.check(&objection),
