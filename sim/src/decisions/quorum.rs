@@ -82,6 +82,16 @@ pub(crate) fn can_reach_witness(estate: &Estate, world: &World, nodes: NodeSet) 
     }
 }
 
+/// Returns whether a node has the quorum to change the cluster database. The witness counts only while no other
+/// partition can win it.
+pub(crate) fn can_write_to_cluster(estate: &Estate, world: &World, node: NodeId) -> bool {
+    let members = world.working_members().difference(world.links.frozen_nodes);
+    let reached = world.links.reachable_nodes(&estate.cluster, node, members).union(NodeSet::of(node));
+    let has_witness = reached == members && can_reach_witness(estate, world, reached);
+    world.view.difference(world.leaving).difference(reached).is_empty()
+        || world.votes.held_by(reached, has_witness) >= world.votes.needed()
+}
+
 /// Returns the retry interval for a failed witness, if it is retried. WitnessRestartInterval is documented
 /// for a file share only (`wsfc:W-Q-20`).
 pub(crate) fn witness_retry_interval(estate: &Estate) -> Option<Millis> {

@@ -21,6 +21,7 @@ use crate::model::time::{Millis, SimTime};
 use crate::model::verb::Action;
 use crate::run::{AvailabilitySnapshot, possibly_changed_resources, step_limit};
 use crate::sweep::coupling::RoleCoupling;
+use crate::sweep::interchangeable::like_faults::LikeFaults;
 use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
@@ -113,10 +114,25 @@ pub(super) fn add_further_failure_risks(
     for (from_end, state) in states.iter().rev().enumerate() {
         let mut state = StartingPoint::new(scenario, state);
         let away = usual.difference(available_nodes(&state.world));
-        for fault in further_failures(scenario.estate_version(state.world.estate), &state.world) {
+        let estate = scenario.estate_version(state.world.estate);
+        let faults = further_failures(estate, &state.world);
+        let like = find_like_faults(estate, &state.world, &faults);
+        // The faults whose model did no harm, each with the number of its runs.
+        let mut harmless = BTreeMap::new();
+        for (position, fault) in faults.into_iter().enumerate() {
+            if let Some(run_count) = harmless.get(&position) {
+                search.run_count += run_count;
+                continue;
+            }
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
             let now = simulate_damage(scenario, &mut state, picks.as_ref(), &mut search);
             if now.harmed.is_empty() && now.broken_chains.is_empty() && !now.stops_cluster {
+                let estate = scenario.estate_version(state.world.estate);
+                let copies = like
+                    .copies_of(position)
+                    .iter()
+                    .filter(|copy| copy.has_same_history(estate, &state.world));
+                harmless.extend(copies.map(|copy| (copy.position, now.outcome_count)));
                 continue;
             }
             let earlier = simulate_damage(scenario, &mut before, picks.as_ref(), &mut search);
@@ -145,6 +161,14 @@ pub(super) fn add_further_failure_risks(
         }
     }
     search
+}
+
+/// Only restarted resources are failed again, and a chain of calls tells its role from the like ones.
+fn find_like_faults(estate: &Estate, world: &World, faults: &[Action]) -> LikeFaults {
+    if world.restarts.is_empty() || estate.call_graph.service_roles().next().is_some() {
+        return LikeFaults::default();
+    }
+    LikeFaults::find(estate, world, faults)
 }
 
 /// Adds a further failure and its harm to `risks`, or merges it with the entry for the same failure.

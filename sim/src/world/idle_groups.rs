@@ -25,6 +25,8 @@ pub(crate) struct IdleGroups {
     awake: Vec<usize>,
     readers: Readers,
     last_script_line: Option<u16>,
+    /// The owners of groups that are idle only until that node can write to the cluster database again.
+    pub(crate) owners_without_quorum: NodeSet,
     /// Whether no handler has run since the groups were last compared with their inputs.
     pub(crate) is_current: bool,
 }
@@ -116,7 +118,9 @@ impl IdleGroups {
     /// tests can compare the two.
     #[inline]
     pub(crate) fn applies(estate: &Estate, world: &World) -> bool {
-        estate.availability_groups.len() > 1 && matches!(world.polls, HealthCheckMode::Skipped)
+        estate.availability_groups.len() > 1
+            && matches!(world.polls, HealthCheckMode::Skipped)
+            && are_shortcuts_allowed()
     }
 
     /// Returns whether an action writes only to the inputs that are compared here. Any other wakes all groups.
@@ -124,7 +128,7 @@ impl IdleGroups {
         matches!(
             action,
             Action::Failover { .. } | Action::ModifyReplica { .. } | Action::ResumeReplica { .. }
-        ) && are_shortcuts_allowed()
+        )
     }
 
     pub(crate) fn before_script_step(&mut self, line: u16, action: &Action) {
@@ -138,7 +142,7 @@ impl IdleGroups {
 
     /// Reduces the cache to the groups that are awake, which is cheap to keep with each copy of a world.
     pub(crate) fn suspend(&mut self, estate: &Estate, world: &mut World) -> Option<Vec<usize>> {
-        (IdleGroups::applies(estate, world) && are_shortcuts_allowed()).then(|| {
+        (IdleGroups::applies(estate, world) && self.owners_without_quorum.is_empty()).then(|| {
             self.wake_changed(estate, world);
             self.awake.clone()
         })
@@ -160,6 +164,7 @@ impl IdleGroups {
 
     pub(crate) fn wake_all(&mut self) {
         self.groups.iter_mut().for_each(|group| group.is_idle = false);
+        self.owners_without_quorum = NodeSet::EMPTY;
         self.awake.clear();
         self.awake.extend(0..self.groups.len());
     }

@@ -14,7 +14,7 @@ use crate::model::availability_group::{
     AvailabilityGroup, ReplicaInstance, ReplicaRole, SynchronizationState,
 };
 use crate::model::estate::Estate;
-use crate::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
+use crate::model::ids::{NodeId, ReplicaId, ResourceId};
 use crate::model::version::SqlVersion;
 use crate::world::replicas::ReplicaSessionState;
 use crate::world::{ClusterService, ResourceState, World};
@@ -190,15 +190,8 @@ impl<'a> AvailabilityGroupView<'a> {
     }
 
     /// Returns whether the primary replica's node has the quorum to change the cluster database (`ag:AG-06`).
-    /// The witness counts only while no other partition can win it.
     pub(crate) fn can_write_to_cluster(self) -> bool {
-        let (world, node) = (self.world, self.owner_node());
-        let members = world.working_members().difference(world.links.frozen_nodes);
-        let reached =
-            world.links.reachable_nodes(&self.estate.cluster, node, members).union(NodeSet::of(node));
-        let has_witness = reached == members && quorum::can_reach_witness(self.estate, world, reached);
-        world.view.difference(world.leaving).difference(reached).is_empty()
-            || world.votes.held_by(reached, has_witness) >= world.votes.needed()
+        quorum::can_write_to_cluster(self.estate, self.world, self.owner_node())
     }
 
     /// Returns whether the primary replica's SQL Server instance runs on a cluster member that is not paused

@@ -37,19 +37,24 @@ impl LikeFaults {
             return found;
         }
         let like = like_availability_groups(estate, world);
-        let mut models: BTreeMap<ResourceId, Vec<(usize, &Action)>> = BTreeMap::new();
+        // By the counterpart of their target in the first like role, whose own faults need not come first.
+        let mut models: BTreeMap<ResourceId, Vec<(usize, GroupId, &Action)>> = BTreeMap::new();
         for (position, fault) in faults.into_iter().enumerate() {
             let (Object::Resource(target), _) = fault.target() else { continue };
             let role = estate.resources[target].group;
-            if like[role] == role {
-                models.entry(target).or_default().push((position, fault));
-                continue;
-            }
-            let copy = LikeFault { position, roles: [like[role], role] };
-            let mut candidates = models.get(&copy.swap(estate, target)).into_iter().flatten();
-            if let Some((model, _)) = candidates.find(|(_, model)| differ_only_in_target(model, fault)) {
-                found.copies_by_model.entry(*model).or_default().push(copy);
-                found.copies.insert(position);
+            let counterpart = LikeFault { position, roles: [like[role], role] }.swap(estate, target);
+            let candidates = models.entry(counterpart).or_default();
+            match candidates.iter().find(|(_, of, model)| *of != role && differ_only_in_target(model, fault))
+            {
+                Some(&(model, of, _)) => {
+                    found
+                        .copies_by_model
+                        .entry(model)
+                        .or_default()
+                        .push(LikeFault { position, roles: [of, role] });
+                    found.copies.insert(position);
+                }
+                None => candidates.push((position, role, fault)),
             }
         }
         found
@@ -65,6 +70,17 @@ impl LikeFaults {
 }
 
 impl LikeFault {
+    /// Returns whether both roles have used up as much of their restarts and failovers.
+    pub(crate) fn has_same_history(self, estate: &Estate, world: &World) -> bool {
+        let [model, copy] = self.roles;
+        let mut pairs = estate.groups[model].resources.iter().zip(&estate.groups[copy].resources);
+        world.failovers.get(model) == world.failovers.get(copy)
+            && pairs.all(|(one, other)| {
+                world.restarts.get(*one) == world.restarts.get(*other)
+                    && world.resources[*one].faults == world.resources[*other].faults
+            })
+    }
+
     /// Returns the counterpart of a resource of either role in the other one. Any other resource stays.
     pub(crate) fn swap(self, estate: &Estate, resource: ResourceId) -> ResourceId {
         let [model, copy] = self.roles.map(|role| &estate.groups[role].resources);

@@ -8,6 +8,7 @@ pub(crate) mod sessions;
 pub(crate) mod start;
 
 use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::quorum;
 use crate::engine::context::StepContext;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::ids::ReplicaId;
@@ -39,12 +40,18 @@ pub(crate) fn update_replicas(cx: &mut StepContext<'_>) {
         }
         return;
     }
+    if idle.owners_without_quorum.iter().any(|node| quorum::can_write_to_cluster(estate, cx.world, node)) {
+        idle.wake_all();
+    }
     idle.wake_changed(estate, cx.world);
     let mut at = idle.skip_idle(0);
     while let Some(group) = estate.availability_groups.get(at) {
         idle.begin_update(estate, cx.world, at);
         let waits_for_quorum = update_group(cx, group);
-        let may_rest = !waits_for_quorum && is_self_contained(availability_group_view(cx, group));
+        if waits_for_quorum {
+            idle.owners_without_quorum.insert(availability_group_view(cx, group).owner_node());
+        }
+        let may_rest = is_self_contained(availability_group_view(cx, group));
         idle.end_update(estate, cx.world, at, may_rest);
         at = idle.skip_idle(at + 1);
     }
