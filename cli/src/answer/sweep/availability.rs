@@ -50,13 +50,16 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
         );
     }
     let count = |wanted: &dyn Fn(&AvailabilityGroupDowntime, &FaultSequence) -> bool| -> usize {
-        found
-            .downtimes
-            .iter()
-            .map(|downtime| {
-                downtime.fault_sequences.iter().filter(|sequence| wanted(downtime, sequence)).count()
-            })
-            .sum()
+        // One fault can keep many groups down.
+        let mut distinct = Vec::new();
+        for downtime in &found.downtimes {
+            for sequence in &downtime.fault_sequences {
+                if wanted(downtime, sequence) && !distinct.contains(&sequence) {
+                    distinct.push(sequence);
+                }
+            }
+        }
+        distinct.len()
     };
     let counts = [(1, "single fault"), (2, "further pair")]
         .map(|(length, noun)| (count(&|_, sequence| sequence.faults.len() == length), noun));
@@ -85,11 +88,15 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
             }
         )],
     );
-    for (downtime, recovery) in with_recoveries(sweep).take(MAX_LISTED_DOWNTIMES) {
-        let subject = if has_several {
-            format!("{} is ", quoted_group_name(estate, downtime.availability_group))
-        } else {
-            String::new()
+    let cases = merge_like_downtimes(sweep);
+    for Case { downtime, recovery, groups } in cases.iter().take(MAX_LISTED_DOWNTIMES) {
+        let subject = match groups.len() {
+            _ if !has_several => String::new(),
+            1 => format!("{} is ", groups[0]),
+            count if count > 2 && count == estate.availability_groups.len() => {
+                format!("all {count} groups are ")
+            }
+            _ => format!("{} are ", join_list(groups.iter().cloned(), "and")),
         };
         let case = format!(
             "if {}: {subject}{}; {}",
@@ -98,11 +105,39 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
             describe_data_loss(estate, downtime),
         );
         let recovery = recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, recovery));
+        let recovery = if groups.len() > 1 { format!("for {}: {recovery}", groups[0]) } else { recovery };
         answer.add(Statement::new(LabelV1::Data, case).with_detail(recovery));
     }
-    if let more @ 1.. = found.downtimes.len().saturating_sub(MAX_LISTED_DOWNTIMES) {
+    if let more @ 1.. = cases.len().saturating_sub(MAX_LISTED_DOWNTIMES) {
         answer.state(LabelV1::Data, [format!("{} (--show groups)", count_with_noun(more, "more case"))]);
     }
+}
+
+/// The groups to which the same faults do the same, with the downtime and the recovery of the first.
+struct Case<'a> {
+    downtime: &'a AvailabilityGroupDowntime,
+    recovery: Option<&'a Recovery>,
+    groups: Vec<String>,
+}
+
+fn merge_like_downtimes(sweep: &SweepResult) -> Vec<Case<'_>> {
+    let result = |one: &AvailabilityGroupDowntime| {
+        let target = one.required_failover.map(|failover| failover.new_primary_node);
+        (describe_duration(one), one.data_loss, target)
+    };
+    let mut cases: Vec<Case<'_>> = Vec::new();
+    for (downtime, recovery) in with_recoveries(sweep) {
+        let name = quoted_group_name(&sweep.vocabulary.estate, downtime.availability_group);
+        let like = cases.iter_mut().find(|case| {
+            case.downtime.fault_sequences == downtime.fault_sequences
+                && result(case.downtime) == result(downtime)
+        });
+        match like {
+            Some(case) => case.groups.push(name),
+            None => cases.push(Case { downtime, recovery, groups: vec![name] }),
+        }
+    }
+    cases
 }
 
 /// Returns the lines of `sweep --show groups`: the cause, data loss and advice for each downtime of an

@@ -82,6 +82,7 @@ fn assert_for_drawn_cluster(seed: usize) {
         ("report", ""),
         ("sweep", ""),
         ("what-if", "patch"),
+        ("what-if", "dll-hang G2"),
     ] {
         assert_shortcuts_change_nothing(&estate(count, &odd), command, options);
     }
@@ -91,6 +92,11 @@ fn assert_for_drawn_cluster(seed: usize) {
 fn the_shortcuts_change_no_plan() {
     assert_shortcuts_change_nothing(&estate(6, &[(3, 3)]), "plan", PATCH);
     assert_shortcuts_change_nothing(&estate(4, &[(3, 3)]), "sweep", "");
+    for faults in
+        ["dll-hang G2", "network-cut between=N1,N2", "node-power-off N2 then witness-loss lasts=15s at=0s"]
+    {
+        assert_shortcuts_change_nothing(&estate(4, &[(3, 3)]), "what-if", faults);
+    }
     if cfg!(feature = "thorough") {
         assert_for_drawn_cluster(0);
     }
@@ -172,6 +178,19 @@ fn a_server_that_lags_in_every_group_is_named_once() {
         let shown = answer["answer"]["parts"].to_string();
         assert!(shown.contains("replica N3 of G1, G2 and G3 was") && !shown.contains("N3 of G2"), "{shown}");
     }
+}
+
+#[test]
+fn a_fault_that_keeps_every_group_down_is_counted_and_listed_once() {
+    let change = Change::between(&estate(3, &[]).replace("'AUTOMATIC' # N2", "'MANUAL'"), "");
+    let answer: serde_json::Value =
+        change.run("sweep @current.toml --only nodes --format json").out.parse().unwrap();
+    let shown = answer["answer"]["parts"].to_string();
+    assert!(
+        shown.contains("stays down after 1 single fault;") && shown.contains("all 3 groups are down"),
+        "{shown}"
+    );
+    assert!(!shown.contains("G2 is down"), "{shown}");
 }
 
 #[test]
