@@ -14,4 +14,5 @@ pub(crate) mod single_failures;
 pub(crate) mod ssis_after_run;
 pub(crate) mod store_access;
 pub(crate) mod sweep;
+pub(crate) mod sweep_recoveries;
 pub(crate) mod sweep_rows;

@@ -6,16 +6,9 @@ use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::verb::{Action, ResumeFailback, Verb};
 use callboard_sim::run::Run;
-use callboard_sim::verdict::availability::AvailabilityGroupSweep;
 use callboard_sim::verdict::recovery::{Recovery, commands_succeed};
-use callboard_sim::verdict::trial::Trial;
 use callboard_sim::verdict::{Assessment, CommandFailure, CommandFailureCause, FailedCommand};
 use callboard_sim::world::World;
-
-/// The limit on searches for a recovery times resources, for the downtimes of one sweep.
-const MAX_SEARCH_WORK: usize = 4_000;
-/// The downtimes that get a search however large the estate is. An answer lists that many.
-pub(crate) const MIN_SEARCHED_DOWNTIMES: usize = 4;
 
 /// The simulated remedies for the harm of one run.
 pub(crate) struct WaysOut {
@@ -118,14 +111,4 @@ impl Detour {
 /// Returns whether the command that failed was one of the cluster's, rather than one of SQL Server's.
 pub(crate) fn is_by_cluster(failure: CommandFailure) -> bool {
     matches!(failure, CommandFailure::DrainFailed(_) | CommandFailure::Refused(Verb::Move, _))
-}
-
-/// Returns the recovery from each downtime of a sweep, in their order and as far as the budget goes.
-pub(crate) fn after_downtimes(estate: &Estate, found: &AvailabilityGroupSweep) -> Vec<Option<Recovery>> {
-    if found.downtimes.is_empty() {
-        return Vec::new();
-    }
-    let most = (MAX_SEARCH_WORK / estate.resources.len().max(1)).max(MIN_SEARCHED_DOWNTIMES);
-    let mut trial = Trial::new(estate.clone());
-    found.downtimes.iter().take(most).map(|downtime| downtime.find_recovery(&mut trial)).collect()
 }

@@ -15,7 +15,6 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::OfflineCause;
 use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Loss, lost_nodes};
-use callboard_sim::verdict::recovery::Way;
 use callboard_sim::verdict::survival::{
     Case, Component, ComponentKind, Survives, is_power_loss, worst_damage_and_outage,
 };
@@ -223,14 +222,8 @@ impl Risks<'_> {
 
 /// Lists the downtimes, except those that end without data loss once a partner is fixed, as by a GRANT.
 pub(crate) fn downtimes_without_fix(sweep: &SweepResult) -> impl Iterator<Item = &AvailabilityGroupDowntime> {
-    let is_fix = |way: &Way| {
-        !way.loses_data && !way.path.needs_repair() && way.path.steps.iter().any(|step| step.fix.is_some())
-    };
-    let has_fix = move |at: usize| {
-        sweep.recoveries.get(at).and_then(Option::as_ref).is_some_and(|found| found.ways.iter().any(is_fix))
-    };
-    let downtimes = sweep.availability_groups.downtimes.iter().enumerate();
-    downtimes.filter(move |(at, _)| !has_fix(*at)).map(|(_, downtime)| downtime)
+    let downtimes = sweep.availability_groups.downtimes.iter().zip(&sweep.recoveries);
+    downtimes.filter(|(_, way_out)| !way_out.has_lossless_fix).map(|(downtime, _)| downtime)
 }
 
 fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &Action> {

@@ -18,8 +18,8 @@ use super::read_estate;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::counter_example;
 use crate::analysis::findings::roles_with_unsimulated_problems;
-use crate::analysis::recovery;
 use crate::analysis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
+use crate::analysis::sweep_recoveries;
 use crate::answer;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name, write};
@@ -256,7 +256,7 @@ fn run_sweep(
     let groups = AvailabilityGroupSweep::run(&vocabulary, &settings, &io.stop);
     let chains = CallChainSweep::run(&vocabulary, &settings, &io.stop);
     Ok(SweepResult {
-        recoveries: recovery::after_downtimes(&vocabulary.estate, &groups),
+        recoveries: sweep_recoveries::find(&vocabulary, &groups.downtimes),
         what_if_steps: steps_that_break_first_promise(&vocabulary.estate, &found, &examples),
         path,
         classes,

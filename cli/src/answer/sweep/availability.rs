@@ -6,8 +6,8 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::availability::{AvailabilityGroupDowntime, FaultSequence};
 use callboard_sim::verdict::recovery::Recovery;
 
-use crate::analysis::recovery::MIN_SEARCHED_DOWNTIMES;
 use crate::analysis::sweep::SweepResult;
+use crate::analysis::sweep_recoveries::MIN_SEARCHED_DOWNTIMES;
 use crate::answer::model::Topic;
 use crate::answer::model::fetch::Source;
 use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
@@ -181,8 +181,8 @@ pub(crate) fn add_recovery_advice(rows: &mut [AvailabilityGroupDowntimeV1], swee
 fn with_recoveries(
     sweep: &SweepResult,
 ) -> impl Iterator<Item = (&AvailabilityGroupDowntime, Option<&Recovery>)> {
-    let downtimes = sweep.availability_groups.downtimes.iter().enumerate();
-    downtimes.map(|(at, downtime)| (downtime, sweep.recoveries.get(at).and_then(Option::as_ref)))
+    let downtimes = sweep.availability_groups.downtimes.iter();
+    downtimes.zip(sweep.recoveries.iter().map(|way_out| way_out.recovery.as_ref()))
 }
 
 fn full_advice(
