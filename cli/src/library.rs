@@ -40,6 +40,12 @@ const SSIS_LAYOUTS: [(&str, &str, &str); 4] = [
     ("ssis-not-clustered", "estates/stand-alone.toml", "SSIS runs on each node, as Microsoft recommends."),
 ];
 
+/// Returns the name under which a file is listed, if it is one of the SSIS layouts.
+pub(crate) fn listed_name(path: &str) -> Option<&'static str> {
+    let path = path.strip_prefix(BUILT_IN_FILE_PREFIX)?;
+    SSIS_LAYOUTS.iter().find(|(_, file, _)| *file == path).map(|(name, ..)| *name)
+}
+
 /// Replaces the files of the SSIS layouts in a text by the names under which people know them.
 pub(crate) fn with_listed_names(text: String) -> String {
     SSIS_LAYOUTS.iter().fold(text, |text, (name, path, _)| {

@@ -115,7 +115,9 @@ impl EstateReportV1 {
         let diagnosis = DiagnosisV1::new(&swept.path, &checkup, estate, &parts);
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
         let name = super::estate_display_name(estate, &swept.path);
-        let mut answer = diagnosis.to_answer(&quoted_name(&name), &swept.path, &checkup);
+        let heading =
+            crate::library::listed_name(&swept.path).map_or_else(|| quoted_name(&name), str::to_owned);
+        let mut answer = diagnosis.to_answer(&heading, &swept.path, &checkup);
         unknown::list_missing_facts(
             &mut answer,
             &checkup.exam.estate,

@@ -27,12 +27,27 @@ pub(super) fn restarts_unclustered_ssis(plan: &Plan) -> bool {
 }
 
 /// Returns the node, if a change stops or starts an SSIS service that runs before the plan.
-pub(super) fn node_of_running_ssis<'a>(plan: &Plan, change: &'a SettingChange) -> Option<&'a String> {
+fn node_of_running_ssis<'a>(plan: &Plan, change: &'a SettingChange) -> Option<&'a String> {
     let estate = plan.initial_cluster.estate();
     let Setting::Service { node, service } = &change.setting else { return None };
     let is_ssis =
         estate.services.pairs().any(|(id, one)| estate.is_ssis(id) && same_name(&one.name, service));
     (is_ssis && plan.initial_cluster.read(&change.setting) == Value::RUNNING).then_some(node)
+}
+
+/// Names the SSIS services outside the cluster that the plan restarts, and that are stopped in `cluster`.
+pub(super) fn stopped_ssis(plan: &Plan, cluster: &LiveCluster) -> Vec<String> {
+    // Spares the long plans of other clusters a search at each step.
+    let estate = plan.initial_cluster.estate();
+    if !estate.services.ids().any(|id| estate.is_ssis(id)) {
+        return Vec::new();
+    }
+    let stopped = |change| {
+        let node = node_of_running_ssis(plan, change)?;
+        let is_awaited = change.to == Value::RUNNING && cluster.read(&change.setting) != Value::RUNNING;
+        is_awaited.then(|| format!("SSIS on {node}"))
+    };
+    super::setting_changes(plan).filter_map(stopped).collect()
 }
 
 /// Outside the cluster, a new package folder shows that SSIS is being set up.

@@ -84,10 +84,12 @@ fn step_to_json(
     let interrupted: BTreeMap<String, Millis> =
         step_outages().map(|(outage, time)| (outage.name.clone(), time)).collect();
     // No outage is timed for a service outside the cluster, but its clients lose their connection.
-    let stopped_ssis = (step.changes.iter().filter(|change| change.to != Value::RUNNING))
-        .find_map(|change| procedure::node_of_running_ssis(plan, change))
-        .filter(|_| interrupted.is_empty() && procedure::restarts_unclustered_ssis(plan))
-        .map(|node| format!("SSIS on {node}"));
+    let [stopped_before, stopped_after] =
+        [step.cluster_before(), step.cluster_after()].map(|cluster| procedure::stopped_ssis(plan, cluster));
+    let stopped_ssis =
+        stopped_after.iter().find(|one| interrupted.is_empty() && !stopped_before.contains(one)).cloned();
+    let is_restarting = !stopped_before.is_empty() || !stopped_after.is_empty();
+    let nothing = if is_restarting { "nothing but SSIS" } else { "nothing" };
     let mut sources: Vec<_> = step
         .changes
         .iter()
@@ -109,7 +111,8 @@ fn step_to_json(
         .undo_outage_times
         .iter()
         .filter(|_| no_way_back.is_none() && !plan.is_on_way_back(id))
-        .map(|interrupted| format!("The rollback works, and interrupts {}.", describe(interrupted)));
+        .map(|interrupted| if interrupted.is_empty() { nothing.to_owned() } else { describe(interrupted) })
+        .map(|what| format!("The rollback works, and interrupts {what}."));
     let facts = |all: &[StepCondition]| {
         Vec::from_iter(all.iter().map(|one| facts::condition_to_json(one, plan, origin)))
     };
@@ -150,7 +153,7 @@ fn step_to_json(
         .risk,
         checks: describe_problems_after_step(checks, objectives),
         failures: match step.is_simulated {
-            true => failures.results.iter().map(describe_failure).chain(undone).collect(),
+            true => failures.results.iter().map(|one| describe_failure(one, nothing)).chain(undone).collect(),
             false => vec!["The step, its failures and its rollback are not simulated.".to_owned()],
         },
         no_way_back,
@@ -212,6 +215,7 @@ fn describe_state_after_step(id: usize, plan: &Plan) -> String {
     if offline.is_empty() {
         offline = plan.workloads.offline_with_auxiliary(step.cluster_after());
     }
+    offline.extend(procedure::stopped_ssis(plan, step.cluster_after()));
     let is_all_simulated = plan.steps[..id].iter().all(|earlier| earlier.step.is_simulated);
     let [held, votes, needed] = checks.quorum_votes;
     format!(
@@ -251,7 +255,8 @@ fn describe_outages(interrupted: &BTreeMap<String, Millis>) -> String {
     join_with_and(interrupted.iter().map(|(name, time)| format!("{name} ({})", display_duration(*time))))
 }
 
-fn describe_failure(failure: &FailureResult) -> String {
+/// `nothing` is the subject for a failure that interrupts no role.
+fn describe_failure(failure: &FailureResult, nothing: &str) -> String {
     let mut results = Vec::new();
     if !failure.outage_times.is_empty() {
         results.push(format!("it interrupts {}", describe_outages(&failure.outage_times)));
@@ -279,7 +284,7 @@ fn describe_failure(failure: &FailureResult) -> String {
     format!(
         "If {}, {}.",
         reasons::describe_failure_event(&failure.failure),
-        if results.is_empty() { "nothing is interrupted".to_owned() } else { results.join("; ") }
+        if results.is_empty() { format!("{nothing} is interrupted") } else { results.join("; ") }
     )
 }
 

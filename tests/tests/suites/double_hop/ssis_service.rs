@@ -110,10 +110,21 @@ fn a_plan_outside_the_cluster_names_its_restart_and_its_script_refuses_placehold
         ["SSIS restarts", "DCOM", "Copy the packages"].iter().all(|words| list.contains(words)),
         "{list}"
     );
+    let plan: serde_json::Value = change.read("plan.json").parse().unwrap();
+    let steps = plan["steps"].as_array().unwrap();
+    let stop = steps.iter().find(|step| step["interruption"] == "SSIS on A").unwrap().to_string();
+    assert!(stop.contains("SSIS on A is offline.") && !stop.contains("nothing is interrupted"), "{stop}");
+    assert!(steps.last().unwrap()["now"].as_str().unwrap().starts_with("Nothing is offline."));
     let Some(mut shell) = powershell::or_skip("the refusal of placeholders") else { return };
     let done = shell.args(["-File", &change.path("out/apply.ps1")]).output().unwrap();
     let said = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
     assert!(!done.status.success() && said.contains("placeholders"), "{said}");
+}
+
+#[test]
+fn the_report_of_a_layout_is_headed_by_its_listed_name() {
+    let shown = callboard(&["report", "shipped:ssis-same-role"]).out;
+    assert!(shown.lines().next().unwrap().contains("ssis-same-role") && !shown.contains("K2"), "{shown}");
 }
 
 #[test]

@@ -318,6 +318,17 @@ fn a_number_with_several_meanings_lists_each() {
 }
 
 #[test]
+fn a_terminal_is_told_once_that_nothing_matches() {
+    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let exit = callboard::run(
+        ["callboard", "explain", "hello world"].map(Into::into),
+        &mut Io { watched: true, width: Some(120), ..Io::captured(&mut out, &mut err) },
+    );
+    assert!(out.starts_with(b"NO MATCH"));
+    assert_eq!((exit.code(), String::from_utf8(err).unwrap()), (4, String::new()));
+}
+
+#[test]
 fn nothing_is_invented() {
     for stray in ["hello world", "13", "0xd", "event 424242", "0xDEADBEEF", "the", "failed", "\u{1f600}", " "]
     {
