@@ -306,7 +306,7 @@ fn undo_section(shown: ShownStep<'_>) -> Vec<String> {
 
 fn instructions(shown: ShownStep<'_>, is_undo: bool) -> Vec<String> {
     let changes = shown.first().changes.iter();
-    if shown.fold.is_none() {
+    if shown.series().is_none() {
         return if is_undo {
             manual_instructions(
                 changes.rev().filter_map(|one| Some((one.undo_by_hand.as_ref()?, &one.undo_sql[..]))),

@@ -2,6 +2,7 @@
 
 use callboard_sim::impact;
 use callboard_sim::model::availability_group::DataLoss;
+use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -14,6 +15,7 @@ use crate::answer::phrases::wording::quoted_group_name;
 use crate::answer::{Answer, Statement, Weight};
 use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
+use crate::text::like_groups;
 use crate::text::phrases::{join_list, to_sentence};
 
 const MAX_LISTED_DATA_LOSS_CASES: usize = 2;
@@ -39,15 +41,7 @@ impl DataLossRiskV1 {
         let role = |group| quoted_group_name(estate, group);
         let risky: Vec<&AvailabilityGroupDowntime> =
             downtimes_without_fix(swept).filter(|one| one.data_loss != DataLoss::None).collect();
-        let case = |one: &&AvailabilityGroupDowntime| {
-            format!(
-                "if {}: {} in {}",
-                describe_faults(estate, one),
-                describe_data_loss(estate, one),
-                role(one.availability_group)
-            )
-        };
-        let mut clauses = limited(risky.iter().map(case).collect());
+        let mut clauses = limited(describe_cases(estate, &risky));
         let stranded = describe_stranded_groups(swept);
         let has_stranded = !stranded.is_empty();
         clauses.extend(stranded);
@@ -87,6 +81,21 @@ impl DataLossRiskV1 {
                 .any(|(id, one)| one.is_disk() && impact::is_needed_by_clients(estate, id)),
         }
     }
+}
+
+/// Says once what the same faults do to the data of several groups.
+fn describe_cases(estate: &Estate, downtimes: &[&AvailabilityGroupDowntime]) -> Vec<String> {
+    let mut cases: Vec<(String, Vec<&str>)> = Vec::new();
+    for one in downtimes {
+        let case = format!("if {}: {}", describe_faults(estate, one), describe_data_loss(estate, one));
+        let role = estate.groups[estate.resources[one.availability_group].group].name.as_str();
+        match cases.iter_mut().find(|(known, _)| *known == case) {
+            Some((_, roles)) => roles.push(role),
+            None => cases.push((case, vec![role])),
+        }
+    }
+    let all = like_groups::names(estate);
+    cases.iter().map(|(case, roles)| format!("{case} in {}", like_groups::name_all(roles, &all))).collect()
 }
 
 /// Describes the first loss of each group that leaves it no replica which can take over.

@@ -296,7 +296,7 @@ impl PlanStepV1 {
             failures: shown.failures(),
             ..single(shown.first())
         };
-        if let Some(fold) = shown.fold {
+        if let Some(fold) = shown.series() {
             step.interruption = step.interruption.map(|_| shown.interruption());
             step.statements = shown.blocks(false);
             let rows = Vec::from_iter(shown.steps.iter().flat_map(|step| single(step).changes));

@@ -3,12 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::ModeChange;
+use callboard_sim::model::estate::Estate;
+
+use super::phrases::{capitalize, join_list, quoted_name, sort_naturally};
 
 /// Two sentences are no longer than one about both groups.
 pub(crate) const MIN_FOLDED_GROUPS: usize = 3;
 const MAX_EXCEPTIONS: usize = 4;
 /// These stand for the name of a group and the number of a step. No name has control characters.
-const GROUP: &str = "\u{1}";
+pub(crate) const GROUP: &str = "\u{1}";
 const STEP: &str = "\u{2}";
 
 pub(crate) fn describe_mode(mode: ModeChange) -> String {
@@ -63,10 +66,34 @@ pub(crate) fn name_each(some: &BTreeSet<&str>, all: &[String]) -> String {
         }
         _ => {
             let mut names = Vec::from_iter(some.iter().copied());
-            super::phrases::sort_naturally(&mut names);
+            sort_naturally(&mut names);
             format!("each of {} groups ({})", names.len(), names.join(", "))
         }
     }
+}
+
+/// Like [`name_each`], in the plural and with quotes. A few groups are always named.
+pub(crate) fn name_all(some: &[&str], all: &[String]) -> String {
+    let quoted = |names: &[&str]| {
+        let mut names = Vec::from_iter(names.iter().copied().map(quoted_name));
+        sort_naturally(&mut names);
+        names
+    };
+    let others = Vec::from_iter(all.iter().map(String::as_str).filter(|name| !some.contains(name)));
+    match (some.len(), others.len()) {
+        (..=MAX_EXCEPTIONS, _) => join_list(quoted(some), "and"),
+        (count, 0) => format!("the {count} groups"),
+        (count, ..=MAX_EXCEPTIONS) => {
+            format!("{count} groups (all but {})", join_list(quoted(&others), "and"))
+        }
+        (count, _) => format!("{count} groups ({})", quoted(some).join(", ")),
+    }
+}
+
+/// Lists the roles of the availability groups.
+pub(crate) fn names(estate: &Estate) -> Vec<String> {
+    let roles = estate.availability_groups.iter().map(|group| estate.resources[group.resource].group);
+    roles.map(|role| estate.groups[role].name.clone()).collect()
 }
 
 fn join(pattern: &str, sentences: &[Sentence<'_>], subject: &str) -> String {
@@ -84,10 +111,7 @@ fn join(pattern: &str, sentences: &[Sentence<'_>], subject: &str) -> String {
         };
     }
     let starts_sentence = text.starts_with(GROUP) && text.ends_with('.');
-    text.replace(
-        GROUP,
-        &if starts_sentence { super::phrases::capitalize(subject) } else { subject.to_owned() },
-    )
+    text.replace(GROUP, &if starts_sentence { capitalize(subject) } else { subject.to_owned() })
 }
 
 /// Merges the sentences that differ only in their group and their step numbers. Returns each sentence that is left

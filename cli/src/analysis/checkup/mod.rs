@@ -136,10 +136,11 @@ impl Checkup {
     /// kind hide no other, and among them those that say that something may not work.
     pub(crate) fn other_warnings(&self) -> Vec<&Finding> {
         let shown: Vec<&Finding> = self.problems.iter().flat_map(|one| one.findings(&self.exam)).collect();
+        // A problem can hold its finding from after an earlier cure, where it has another place in the file.
         let is_other = |finding: &&Finding| {
             finding.severity == Severity::Warning
                 && !finding.implies(Implication::SimulationLimit)
-                && !shown.contains(finding)
+                && !shown.iter().any(|one| one.is_same(finding) && one.message == finding.message)
         };
         let mut others: Vec<&Finding> = self.exam.findings.iter().filter(is_other).collect();
         others.sort_by_key(|finding| !finding.implies(Implication::UnsimulatedFailure));

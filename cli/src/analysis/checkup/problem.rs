@@ -11,6 +11,8 @@ use callboard_validator::rules::is_runtime_state_rule;
 use super::symptom::{is_about_gap, victim_of_finding};
 use super::{Exam, Remedy, Symptom};
 
+const NOT_ONLINE_RULE: &str = "CLU040";
+
 /// Symptoms that have one remedy.
 pub(crate) struct Problem {
     /// Never empty. The one that shows best what is at stake comes first.
@@ -35,10 +37,11 @@ impl Problem {
     pub(crate) fn findings<'a>(&'a self, exam: &'a Exam) -> impl Iterator<Item = &'a Finding> {
         let own = self.symptoms.iter().filter_map(Symptom::finding);
         let is_other = |one: &&Finding| {
-            one.severity == Severity::Warning && !exam.shows(&Symptom::Finding((*one).clone()))
+            one.severity == Severity::Warning
+                && is_evidence(&exam.estate, one, self.lead())
+                && !exam.shows(&Symptom::Finding((*one).clone()))
         };
-        let others = exam.findings.iter().filter(is_other);
-        own.chain(others.filter(|one| is_evidence(&exam.estate, one, self.lead())))
+        own.chain(exam.findings.iter().filter(is_other))
     }
 }
 
@@ -57,6 +60,11 @@ fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
                 && warning.name_of(Subject::Node) == Some(&estate.cluster.nodes[*node].name)
         }
         Symptom::Defect(Defect::Offline(..)) => is_runtime_state_rule(warning.code) && has_same_victim,
+        Symptom::Defect(Defect::ReplicaWithoutData(replica)) if warning.code == NOT_ONLINE_RULE => {
+            // The object of the finding is the group, so only its message tells the replicas apart.
+            has_same_victim
+                && warning.message.contains(&format!("`{}`", estate.replicas[*replica].server_name))
+        }
         Symptom::Defect(_) | Symptom::Harm(..) | Symptom::UnfitTarget(_) => {
             is_about_failover && has_same_victim
         }

@@ -8,6 +8,7 @@ use crate::answer::phrases::validation::{finding_clause, help_clause};
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::LabelV1;
 use crate::reference::complaints::Cause;
+use crate::text::like_groups;
 use crate::text::phrases::{display_host, quote_argument};
 use crate::text::printable;
 
@@ -50,6 +51,7 @@ impl Facts<'_> {
                 groups.push(group);
             }
         }
+        answer.availability_groups = like_groups::names(&exam.estate);
         answer.add_first(MAX_LISTED, groups);
         if proofs.iter().filter_map(|one| one.problem).any(|one| matches!(one.remedy, Remedy::Change(_))) {
             statements::suggest_fix_plan(answer, Priority::Fix, self.path);

@@ -7,8 +7,8 @@ use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
+use crate::text::{count_with_noun, like_groups};
 
 pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, harms: &RunHarms) {
     if checkup.problems.is_empty() {
@@ -25,9 +25,7 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
         match harms.involvement(&checkup.exam.estate, problem) {
             Involvement::Cause(caused) => {
                 let words = words();
-                if causes.len() < MAX_LISTED {
-                    withdraw_shallower(answer, problem, &words, &caused);
-                }
+                withdraw_shallower(answer, problem, &words, &caused);
                 is_fix_next |= words.remedy == RemedyV1::Change;
                 causes.push(statements::as_cause(&words));
             }
@@ -43,7 +41,7 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
             Involvement::Unrelated => unrelated += 1,
         }
     }
-    let broken = statements::merge_like_replicas(broken);
+    answer.availability_groups = like_groups::names(&checkup.exam.estate);
     warnings.splice(..0, broken.iter().map(|one| vec![warning(BROKEN_NOW, &one.text)]));
     let has_more = unrelated > 0 || !warnings.is_empty();
     answer.add_first(MAX_LISTED, causes);

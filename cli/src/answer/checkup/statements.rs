@@ -5,7 +5,6 @@ use crate::answer::{Answer, Priority, Statement};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{join_list, quoted_name};
 
 pub(super) const BROKEN_NOW: &str = "broken now: ";
 
@@ -32,8 +31,7 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
             }
             Form::Full | Form::BesideFindings => in_full(lead, one),
         };
-        let shown = if is_state { merge_like_replicas(list.clone()) } else { list.clone() };
-        answer.add_first(MAX_LISTED, shown.iter().map(statements).collect());
+        answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
     }
     if problems.has_cure() && problems.broken_now.is_empty() {
         suggest_fix_plan(answer, Priority::Fix, path);
@@ -43,38 +41,15 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
     answer.problems = Some(problems.clone());
 }
 
-/// Merges what one server has wrong in several groups, if the same advice holds for all.
-pub(super) fn merge_like_replicas(problems: Vec<ProblemV1>) -> Vec<ProblemV1> {
-    let of =
-        |roles: &[String]| format!(" of {} ", join_list(roles.iter().map(|role| quoted_name(role)), "and"));
-    let without_role = |one: &ProblemV1| one.text.replacen(&of(one.role.as_slice()), " ", 1);
-    let mut merged: Vec<(ProblemV1, Vec<String>)> = Vec::new();
-    for one in problems {
-        let is_like =
-            |first: &ProblemV1| first.advice == one.advice && without_role(first) == without_role(&one);
-        let roles = Vec::from_iter(one.role.clone());
-        match merged.iter_mut().find(|(first, _)| is_like(first)) {
-            Some((_, all)) => all.extend(roles),
-            None => merged.push((one, roles)),
-        }
-    }
-    let name_all = |(mut one, roles): (ProblemV1, Vec<String>)| {
-        for text in [&mut one.text, &mut one.summary] {
-            *text = text.replacen(&of(one.role.as_slice()), &of(&roles), 1);
-        }
-        one
-    };
-    merged.into_iter().map(name_all).collect()
-}
-
 pub(super) fn suggest_fix_plan(answer: &mut Answer, priority: Priority, path: &str) {
     answer.add(Statement::next(priority, "plan the fix").with_commands([fix_command(path)]));
 }
 
 /// Adds the problems that a cluster has after a plan.
 pub(crate) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
-    let broken = merge_like_replicas(problems.broken_now.clone());
-    for (lead, list) in [("broken afterwards", &broken), ("a problem afterwards", &problems.mistakes)] {
+    for (lead, list) in
+        [("broken afterwards", &problems.broken_now), ("a problem afterwards", &problems.mistakes)]
+    {
         answer.state_first(
             MAX_LISTED,
             LabelV1::Warning,
@@ -90,8 +65,7 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
         problems.mistakes.iter().partition(|one| one.remedy == RemedyV1::Change);
     let cure = |one| vec![summary(LabelV1::Cures, "", one), fix(one).without_advice()];
     answer.add_first(MAX_LISTED, cured.into_iter().map(cure).collect());
-    let broken = merge_like_replicas(problems.broken_now.clone());
-    answer.add_first(MAX_LISTED, broken.iter().map(|one| in_full(BROKEN_NOW, one)).collect());
+    answer.add_first(MAX_LISTED, problems.broken_now.iter().map(|one| in_full(BROKEN_NOW, one)).collect());
     answer.add_first(MAX_LISTED, open.into_iter().map(|one| in_full("needs a manual fix: ", one)).collect());
     let doubts = problems.undecided.iter().map(|doubt| vec![Statement::verbatim(LabelV1::Caution, doubt)]);
     answer.add_first(MAX_LISTED, doubts.collect());

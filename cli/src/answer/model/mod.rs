@@ -6,6 +6,7 @@
 pub(crate) mod fetch;
 mod headline;
 mod layout;
+mod like_entries;
 mod sentence;
 mod statement;
 #[cfg(test)]
@@ -35,6 +36,8 @@ use crate::text::count_with_noun;
 pub(crate) struct Answer {
     headline: Option<Headline>,
     groups: Vec<Group>,
+    /// The names of the availability groups. Lists that are added later say once what holds for several of them.
+    pub(crate) availability_groups: Vec<String>,
     /// The table that is shown before the lines.
     pub(crate) overview: Option<TableV1>,
     /// The tables that are shown after the lines. `None` stands for `table`.
@@ -85,6 +88,7 @@ impl Answer {
     pub(crate) fn add_first(&mut self, limit: usize, mut groups: Vec<Vec<Statement>>) {
         groups.retain(|group| !group.is_empty());
         groups.dedup();
+        let mut groups = like_entries::merge(groups, &self.availability_groups);
         // A count would take as much room as the one line that it hides.
         let hidden = Vec::from_iter(groups.iter().skip(limit).flatten());
         let hides_one_line =
@@ -123,7 +127,18 @@ impl Answer {
 
     /// Takes back what was said about a subject under a label, because something better is known.
     pub(crate) fn withdraw(&mut self, label: LabelV1, subject: &Subject) {
+        let count = self.groups.len();
         self.groups.retain(|group| group[0].label != label || group[0].subject != *subject);
+        let freed = count - self.groups.len();
+        // The statements that were only counted move up, so that no count is left without its list.
+        let is_rest = |group: &Group| {
+            group[0].weight == Weight::Count
+                && group[1..].iter().all(|one| one.label == label && one.subject != Subject::Question)
+        };
+        if let Some(at) = self.groups.iter().position(is_rest) {
+            let rest = self.groups.remove(at).into_iter().skip(1).filter(|one| one.subject != *subject);
+            self.add_first(freed, rest.map(|one| vec![one.weighing(Weight::Normal)]).collect());
+        }
     }
 
     /// Adds a missing fact that no command collects.

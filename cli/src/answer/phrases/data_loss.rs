@@ -15,19 +15,16 @@ use super::wording::{format_node, format_nodes, quoted_group_name};
 use crate::answer::model::fetch::Source;
 use crate::answer::model::{Topic, Unknown};
 use crate::text::count_with_noun;
+use crate::text::like_groups::{self, MIN_FOLDED_GROUPS};
 use crate::text::phrases::{display_host, join_list, singular_or_plural, whole_duration};
 
 /// Returns a clause for each completed failover that may have lost data.
 pub(crate) fn describe_data_losses(estate: &Estate, world: &World, effects: &RunEffects) -> Vec<String> {
-    let clause = |failover: &Failover| {
+    let clause = |failover: &Failover, data: &str| {
         let to = format_node(estate, failover.new_primary_node);
-        format!(
-            "committed data in {} can be lost: {to} {}",
-            database_names(estate, failover),
-            describe_lag(estate, world, failover)
-        )
+        format!("committed data in {data} can be lost: {to} {}", describe_lag(estate, world, failover))
     };
-    effects.availability_group_effects.failovers_with_data_loss().map(clause).collect()
+    merge_like_clauses(estate, effects.availability_group_effects.failovers_with_data_loss(), clause)
 }
 
 /// Returns a clause on data loss for each availability group that is waiting for a manual failover.
@@ -46,8 +43,8 @@ pub(crate) fn describe_pending_failovers(
         .filter(|failover| failover.at.is_none() && is_lost(failover))
         .collect();
     waiting.sort_by_key(|failover| std::cmp::Reverse(failover.data_loss));
-    let clause = |failover: &Failover| {
-        let (to, data) = (format_node(estate, failover.new_primary_node), database_names(estate, failover));
+    let clause = |failover: &Failover, data: &str| {
+        let to = format_node(estate, failover.new_primary_node);
         match failover.data_loss {
             DataLoss::Possible { .. } => {
                 format!(
@@ -63,7 +60,7 @@ pub(crate) fn describe_pending_failovers(
             _ => format!("a failover to {to} loses no committed data in {data}"),
         }
     };
-    waiting.into_iter().map(clause).collect()
+    merge_like_clauses(estate, waiting, clause)
 }
 
 /// Returns the clause on no data loss, if every failover has completed without loss, or would if its target
@@ -135,6 +132,29 @@ pub(crate) fn data_loss_label(loss: DataLoss) -> String {
         }
         DataLoss::Possible { .. } => "data at risk".to_owned(),
     }
+}
+
+/// Words each failover, and many that differ only in their data as one. `clause` gets the name of that data.
+fn merge_like_clauses<'a>(
+    estate: &Estate,
+    failovers: impl IntoIterator<Item = &'a Failover>,
+    clause: impl Fn(&Failover, &str) -> String,
+) -> Vec<String> {
+    let patterns = Vec::from_iter(failovers.into_iter().map(|one| (clause(one, ""), one)));
+    let role = |one: &Failover| estate.groups[estate.resources[one.availability_group].group].name.as_str();
+    let mut merged = BTreeSet::new();
+    let mut clauses = Vec::new();
+    for (pattern, failover) in &patterns {
+        let alike = patterns.iter().filter(|(other, _)| other == pattern);
+        let roles = BTreeSet::from_iter(alike.map(|(_, one)| role(one)));
+        if roles.len() < MIN_FOLDED_GROUPS {
+            clauses.push(clause(failover, &database_names(estate, failover)));
+        } else if merged.insert(pattern) {
+            let names = like_groups::name_all(&Vec::from_iter(roles), &like_groups::names(estate));
+            clauses.push(clause(failover, &names));
+        }
+    }
+    clauses
 }
 
 /// Names the databases of an availability group, or the group itself if they are unknown.

@@ -60,6 +60,7 @@ pub(crate) fn plan_answer(
     let verdict = plan_verdict(plan, document);
     let mut answer = Answer::new(headline::headline(document, verdict));
     answer.verdict = Some(verdict);
+    answer.availability_groups.clone_from(&document.groups);
     answer.data_loss = worst_data_losses(plan);
     answer.roles = interrupted_roles(plan, document);
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());

@@ -84,7 +84,15 @@ pub(crate) struct Fold {
     pub(crate) steps: std::ops::Range<usize>,
     pub(crate) groups: Vec<String>,
     pub(crate) title: String,
-    pub(crate) is_failover: bool,
+    pub(crate) kind: FoldKind,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum FoldKind {
+    Failovers,
+    Modes,
+    /// Each group needs the same statements on its instance, so doing the first step does them all.
+    Repeats,
 }
 
 /// The identity of the cluster that a plan is for. A field is empty if the estate does not state it.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::join_with_and;
-use crate::json::plan::{Fold, PlanV1, SimulatedPlanStepV1, SqlActionV1};
+use crate::json::plan::{Fold, FoldKind, PlanV1, SimulatedPlanStepV1, SqlActionV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::MAX_REDO_TIME;
 use crate::plan::planner::series::{self, Turn, Work};
@@ -26,13 +26,30 @@ pub(super) fn find(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Fold> {
                 folds.push(Fold {
                     title: title(&turns[0].work, turns.len(), steps[range.start].is_on_way_back),
                     groups: turns.iter().map(|turn| turn.group.clone()).collect(),
-                    is_failover: matches!(turns[0].work[0], Work::FailOver { .. }),
+                    kind: match turns[0].work[0] {
+                        Work::FailOver { .. } => FoldKind::Failovers,
+                        Work::SetMode { .. } => FoldKind::Modes,
+                    },
                     steps: range,
                 });
             }
         }
     }
+    folds.extend(steps.chunk_by(is_repeated_by).filter(|same| same.len() > 1).map(|same| Fold {
+        title: format!("{}, once for {} groups", same[0].title, same.len()),
+        groups: like_groups::names(plan.initial_cluster.estate()),
+        kind: FoldKind::Repeats,
+        steps: same[0].id - 1..same[same.len() - 1].id,
+    }));
     folds
+}
+
+fn is_repeated_by(step: &SimulatedPlanStepV1, next: &SimulatedPlanStepV1) -> bool {
+    let ([one], [other]) = (&step.changes[..], &next.changes[..]) else { return false };
+    step.title == next.title
+        && !one.sql.is_empty()
+        && (&one.sql, &one.undo_sql, &step.undo) == (&other.sql, &other.undo_sql, &next.undo)
+        && [step, next].iter().all(|step| step.simulated && step.interrupts.is_empty())
 }
 
 fn is_one_statement(step: &SimulatedPlanStepV1) -> bool {
@@ -97,6 +114,11 @@ impl<'a> ShownStep<'a> {
         &self.steps[self.steps.len() - 1]
     }
 
+    /// Returns the fold, if each of its steps has work of its own.
+    pub(crate) fn series(self) -> Option<&'a Fold> {
+        self.fold.filter(|fold| fold.kind != FoldKind::Repeats)
+    }
+
     pub(crate) fn number(self) -> String {
         match self.fold {
             Some(_) => format!("{}-{}", self.first().id, self.last().id),
@@ -128,8 +150,8 @@ impl<'a> ShownStep<'a> {
 
     /// A failure in the steps between the first and the last does some of each.
     pub(crate) fn failures(self) -> Vec<String> {
-        if self.fold.is_none() {
-            return self.first().failures.clone();
+        if self.series().is_none() {
+            return self.last().failures.clone();
         }
         let of = |step: &'a SimulatedPlanStepV1| {
             step.failures.iter().map(move |text| format!("Step {}: {text}", step.id))
@@ -139,7 +161,7 @@ impl<'a> ShownStep<'a> {
 
     /// Returns one block of T-SQL for each server of a fold.
     pub(crate) fn blocks(self, is_undo: bool) -> Vec<SqlActionV1> {
-        let Some(fold) = self.fold else { return Vec::new() };
+        let Some(fold) = self.series() else { return Vec::new() };
         let mut work = Vec::new();
         for (group, steps) in fold.groups.iter().zip(self.steps.chunks(self.steps.len() / fold.groups.len()))
         {
@@ -156,7 +178,7 @@ impl<'a> ShownStep<'a> {
         let block = |work: &[(&str, &str, &str)]| {
             let server = work[0].0;
             let groups: BTreeSet<&str> = work.iter().map(|(_, group, _)| *group).collect();
-            let check = if fold.is_failover {
+            let check = if fold.kind == FoldKind::Failovers {
                 tsql_blocks::require_failover_target(server, &groups, MAX_REDO_TIME)
             } else {
                 tsql_blocks::require_primary(server, &groups)

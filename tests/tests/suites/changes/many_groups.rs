@@ -165,7 +165,7 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
         Invoke-Block 1
         Assert-Same (Get-Owner) N3
         $People['^The cluster is in the middle of this DR test'] = { }
-        Assert-End (Invoke-Trip -RunSql) 0 '^DONE'
+        Assert-End (Invoke-Trip -RunSql) 0 '(?s)^DONE.*ran steps \d+ to \d+\.'
         Assert-Same (Get-Owner) N1"#,
     );
 }
@@ -191,6 +191,58 @@ fn a_fault_that_keeps_every_group_down_is_counted_and_listed_once() {
         "{shown}"
     );
     assert!(!shown.contains("G2 is down"), "{shown}");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_missing_grant_risks_no_data_however_many_groups_need_it() {
+    // 70 groups have more downtimes than the budget has searches for a recovery.
+    for count in [2, 70] {
+        let change = Change::between(&estate(count, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
+        let report: serde_json::Value = change.run("report @current.toml --format json").out.parse().unwrap();
+        let data = &report["estates"][0]["data"];
+        assert!(
+            data["loss"].is_string() && !data.to_string().contains("If N1 loses power"),
+            "{count}: {data}"
+        );
+    }
+}
+
+#[test]
+fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
+    let change = Change::between(&estate(5, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
+    let (plan, file) = change.plan("--change fix");
+    let [report, loss] = ["report @current.toml -o @report.html", "what-if @current.toml lose N1"]
+        .map(|command| change.run(command).out);
+    for shown in [&plan.out, &report, &loss] {
+        assert!(shown.contains("its three permissions on replica N2 of the 5 groups"), "{shown}");
+        assert_eq!(shown.matches("its three permissions").count(), 1, "{shown}");
+        assert!(!shown.contains("CLU043"), "{shown}");
+    }
+    assert_eq!(loss.matches("\nCause").count(), 1, "{loss}");
+    assert!(loss.contains("can lose data in the 5 groups") && !loss.contains("more (-v)"), "{loss}");
+    assert_eq!(file["steps"].as_array().unwrap().len(), 5);
+    assert!(
+        plan.out.contains("1-5  Change the permissions of SYSTEM on N2, once for 5 groups"),
+        "{}",
+        plan.out
+    );
+    let checklist = change.run("plan @plan.json --format checklist").out;
+    assert_eq!(checklist.matches("GRANT CONNECT SQL").count(), 1, "{checklist}");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_script_makes_and_takes_back_a_grant_that_several_groups_need() {
+    let estate = estate(3, &[]).replace(ODDITIES[6].0, ODDITIES[6].1);
+    let change = Change::between(&estate, "").handed_over("--change fix");
+    holds(&change, ". $env:TESTS/trips.ps1; Test-Trip grant -RunSql");
+}
+
+#[test]
+fn a_replica_that_gets_no_data_is_a_problem_and_not_a_warning_too() {
+    let shown = Change::between(&estate(1, &[(1, 5)]), "").run("report @current.toml -o @report.html").out;
+    assert_eq!(shown.to_lowercase().matches("n3 of g1 is not synchronizing").count(), 1, "{shown}");
 }
 
 #[test]

@@ -50,7 +50,7 @@ callboard plan e.toml --change patch | labelled Problem Cause
 #> Problem      broken now: replica N2 of Sales is not synchronizing
 #> Fix          find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
 #> Risk         until that is repaired, the cluster does not survive the loss of N1
-#> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
+#>              the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                            RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
 #> N1 is lost                         forced failover to N2  until you act     possible
 #> N2 or the witness is lost          automatic              none              none
