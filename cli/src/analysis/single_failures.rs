@@ -222,8 +222,8 @@ impl Risks<'_> {
 
 /// Lists the downtimes, except those that end without data loss once a partner is fixed, as by a GRANT.
 pub(crate) fn downtimes_without_fix(sweep: &SweepResult) -> impl Iterator<Item = &AvailabilityGroupDowntime> {
-    let downtimes = sweep.availability_groups.downtimes.iter().zip(&sweep.recoveries);
-    downtimes.filter(|(_, way_out)| !way_out.has_lossless_fix).map(|(downtime, _)| downtime)
+    let downtimes = sweep.availability_groups.downtimes.iter().zip(&sweep.has_lossless_fix);
+    downtimes.filter(|(_, has_fix)| !**has_fix).map(|(downtime, _)| downtime)
 }
 
 fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &Action> {

@@ -12,6 +12,7 @@ use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
 use callboard_sim::verdict::WitnessSiteRisk;
 use callboard_sim::verdict::availability::AvailabilityGroupSweep;
+use callboard_sim::verdict::recovery::Recovery;
 use callboard_sim::verdict::{CallChainSweep, SweepUncertainty};
 use callboard_sim::world::choices::FixedChoices;
 use callboard_sim::{promise, run};
@@ -19,7 +20,6 @@ use callboard_validator::check;
 use callboard_validator::files::Files;
 
 use super::counter_example::FilesWithOverlay;
-use super::sweep_recoveries::DowntimeRecovery;
 
 /// The inputs and results of one sweep.
 pub struct SweepResult {
@@ -52,8 +52,11 @@ pub struct SweepResult {
     /// Whether the promises also hold with other values of the assumptions (values that Microsoft does not
     /// document); `None` unless `--assumptions` was given.
     pub varied: Option<AssumptionSensitivity>,
-    /// The recovery from each downtime of an availability group.
-    pub(crate) recoveries: Vec<DowntimeRecovery>,
+    /// The recovery from each downtime of an availability group, as far as the budget goes.
+    pub recoveries: Vec<Option<Recovery>>,
+    /// For each of those downtimes, whether it ends without data loss once a partner is fixed, as by a GRANT.
+    #[doc(hidden)]
+    pub has_lossless_fix: Vec<bool>,
     /// The steps with which `what-if` shows the first broken promise; `None` if that needs no fault, or needs
     /// random choices that `what-if` does not make.
     pub what_if_steps: Option<Vec<ScriptStep>>,

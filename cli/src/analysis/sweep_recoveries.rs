@@ -13,17 +13,12 @@ const MAX_SEARCH_WORK: usize = 4_000;
 /// The kinds of downtime that get a search however large the estate is. An answer lists that many.
 pub(crate) const MIN_SEARCHED_DOWNTIMES: usize = 4;
 
-/// The way out of one downtime.
-pub(crate) struct DowntimeRecovery {
-    /// `None` if the budget left no search for it.
-    pub(crate) recovery: Option<Recovery>,
-    /// Whether it ends without data loss once a partner is fixed, as by a GRANT. The risk to the data depends on
-    /// this, so the budget does not limit it.
-    pub(crate) has_lossless_fix: bool,
-}
-
-/// Returns the way out of each downtime, in their order.
-pub(crate) fn find(scenario: &Scenario, downtimes: &[AvailabilityGroupDowntime]) -> Vec<DowntimeRecovery> {
+/// Returns the recovery from each downtime, and whether a fix ends it without data loss. The budget limits only
+/// the first, because the risk to the data depends on the second.
+pub(crate) fn find(
+    scenario: &Scenario,
+    downtimes: &[AvailabilityGroupDowntime],
+) -> Vec<(Option<Recovery>, bool)> {
     if downtimes.is_empty() {
         return Vec::new();
     }
@@ -53,7 +48,7 @@ pub(crate) fn find(scenario: &Scenario, downtimes: &[AvailabilityGroupDowntime])
         if is_searched && known.is_none() {
             kinds.push((kind, has_lossless_fix));
         }
-        found.push(DowntimeRecovery { recovery, has_lossless_fix });
+        found.push((recovery, has_lossless_fix));
     }
     found
 }

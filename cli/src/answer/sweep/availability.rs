@@ -182,7 +182,7 @@ fn with_recoveries(
     sweep: &SweepResult,
 ) -> impl Iterator<Item = (&AvailabilityGroupDowntime, Option<&Recovery>)> {
     let downtimes = sweep.availability_groups.downtimes.iter();
-    downtimes.zip(sweep.recoveries.iter().map(|way_out| way_out.recovery.as_ref()))
+    downtimes.zip(sweep.recoveries.iter().map(Option::as_ref))
 }
 
 fn full_advice(
