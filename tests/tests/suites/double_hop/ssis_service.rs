@@ -123,7 +123,7 @@ fn a_plan_outside_the_cluster_names_its_restart_and_its_script_refuses_placehold
 
 #[test]
 fn the_report_of_a_layout_is_headed_by_its_listed_name() {
-    let shown = callboard(&["report", "shipped:ssis-same-role"]).out;
+    let shown = Change::between("", "").run("report shipped:ssis-same-role -o @report.html").out;
     assert!(shown.lines().next().unwrap().contains("ssis-same-role") && !shown.contains("K2"), "{shown}");
 }
 
