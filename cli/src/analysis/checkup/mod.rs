@@ -136,7 +136,7 @@ impl Checkup {
     /// kind hide no other, and among them those that say that something may not work.
     pub(crate) fn other_warnings(&self) -> Vec<&Finding> {
         let shown: Vec<&Finding> = self.problems.iter().flat_map(|one| one.findings(&self.exam)).collect();
-        // A problem can hold its finding from after an earlier cure, where it has another place in the file.
+        // Ignore where a finding is: each cure that the search applies shifts the lines of the file.
         let is_other = |finding: &&Finding| {
             finding.severity == Severity::Warning
                 && !finding.implies(Implication::SimulationLimit)

@@ -37,7 +37,7 @@ fn node_of_running_ssis<'a>(plan: &Plan, change: &'a SettingChange) -> Option<&'
 
 /// Names the SSIS services outside the cluster that the plan restarts, and that are stopped in `cluster`.
 pub(super) fn stopped_ssis(plan: &Plan, cluster: &LiveCluster) -> Vec<String> {
-    // Spares the long plans of other clusters a search at each step.
+    // This runs for each step, so avoid scanning a long plan when the cluster has no SSIS.
     let estate = plan.initial_cluster.estate();
     if !estate.services.ids().any(|id| estate.is_ssis(id)) {
         return Vec::new();

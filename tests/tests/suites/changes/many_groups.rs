@@ -209,6 +209,17 @@ fn slow_a_missing_grant_risks_no_data_however_many_groups_need_it() {
 }
 
 #[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_group_that_the_grant_cannot_save_keeps_its_risk_among_many() {
+    // G9 sorts last, so it is beyond the budget.
+    let estate = estate(70, &[(9, 4)])
+        .replace("\ncatch-up-time = 300", "# N2\nsynchronization-state = 'NOT SYNCHRONIZING'")
+        .replace(ODDITIES[6].0, ODDITIES[6].1);
+    let shown = Change::between(&estate, "").run("report @current.toml -o @report.html").out;
+    assert!(shown.contains("if N1 loses power: a failover to N3 can lose data in G9\n"), "{shown}");
+}
+
+#[test]
 fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     let change = Change::between(&estate(5, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
     let (plan, file) = change.plan("--change fix");
@@ -229,6 +240,9 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     );
     let checklist = change.run("plan @plan.json --format checklist").out;
     assert_eq!(checklist.matches("GRANT CONNECT SQL").count(), 1, "{checklist}");
+    let page = change.run("report @plan.json -o -").out;
+    assert!(page.contains("once for 5 groups"));
+    assert_eq!(page.matches("GRANT CONNECT SQL").count(), 1);
 }
 
 #[test]
