@@ -111,7 +111,9 @@ pub(super) fn write_outcomes(
             format,
             &answer::runs::scenario_answer(one, one.impact(seed).as_ref()).finish(),
             result,
-            (render::run::SECTION_NAMES, &|name, out| render::run::print_section(one, name, out)),
+            (render::run::SECTION_NAMES, &|name, out| {
+                render::run::print_section(one, name, view.detail(), out)
+            }),
             io,
         ),
         _ => view.write_answer(

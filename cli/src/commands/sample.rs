@@ -203,7 +203,14 @@ fn print_single_run(
             &answer::sample::single_run_answer(&result(&[]), parameters.parts),
             || result(&trace),
             (&["timeline"], &|_, out| {
-                render::sample::print_single_run(parameters, number, estate, (&tally, &trace), out)
+                render::sample::print_run(
+                    parameters,
+                    number,
+                    estate,
+                    (&tally, &trace),
+                    args.view.detail(),
+                    out,
+                )
             }),
             io,
         )?,

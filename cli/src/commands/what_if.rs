@@ -186,7 +186,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some((format, assessment)) = args.format.answer_format().zip(assessment.as_ref()) {
         let answer = build_answer(assessment).finish();
         let section = |name: &str, out: &mut dyn Write| {
-            render::what_if::print_section((&chain, &requested, &outcome), &answer, name, out)
+            render::what_if::print_section(
+                (&chain, &requested, &outcome),
+                &answer,
+                name,
+                args.view.detail(),
+                out,
+            )
         };
         args.view.write_answer(
             format,

@@ -15,6 +15,7 @@ use callboard_sim::run::Run;
 use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Grade, Severity};
 
+use super::parts::Detail;
 use super::status::{print_cluster_status, print_estate_summary};
 use super::trace;
 use crate::io::Io;
@@ -28,16 +29,25 @@ pub(crate) const SECTION_NAMES: &[&str] =
 /// Prints the verdict and all detailed sections of one scenario run.
 pub fn render(outcome: &Outcome, io: &mut Io<'_>) -> io::Result<()> {
     writeln!(io.out, "{}: {}\n", outcome.verdict(), printable(outcome.title()))?;
-    super::print_sections(SECTION_NAMES, &|name, out| print_section(outcome, name, out), io.out)
+    super::print_sections(
+        SECTION_NAMES,
+        &|name, out| print_section(outcome, name, Detail::Verbose, out),
+        io.out,
+    )
 }
 
-pub(crate) fn print_section(outcome: &Outcome, name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(
+    outcome: &Outcome,
+    name: &str,
+    detail: Detail,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     match (name, &outcome.course) {
         ("findings", _) => print_findings(outcome, out),
         ("expectations", _) => print_expectations(outcome, out),
         (_, SimulationResult::Played(simulated)) => {
             let scenario = &simulated.rehearsal.scenario;
-            print_simulation_section(scenario, &World::new(scenario), &simulated.run, name, out)
+            print_simulation_section(scenario, &World::new(scenario), &simulated.run, name, detail, out)
         }
         (_, SimulationResult::Refused(_)) => Ok(()),
     }
@@ -49,6 +59,7 @@ pub(super) fn print_simulation_section(
     before: &World,
     run: &Run,
     name: &str,
+    detail: Detail,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let estate = &scenario.estate;
@@ -58,10 +69,7 @@ pub(super) fn print_simulation_section(
             writeln!(out, "\nbefore")?;
             print_cluster_status(scenario.estate_version(before.estate), before, out)
         }
-        "timeline" => {
-            writeln!(out, "\ntimeline, with [rules] and {{events}}")?;
-            trace::print_trace(estate, &run.trace, out)
-        }
+        "timeline" => trace::print_timeline(estate, &run.trace, detail, out),
         "after" => {
             writeln!(out, "after")?;
             print_cluster_status(scenario.estate_version(run.last.estate), &run.last, out)?;

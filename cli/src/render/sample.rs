@@ -7,6 +7,7 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::record::Record;
 use callboard_sim::sample::tally::RunTally;
 
+use super::parts::Detail;
 use crate::json::sample::{IntervalV1, RareOutageEstimateV1, SampleV1};
 use crate::json::shard::SampleParametersV1;
 use crate::text::phrases::display_duration;
@@ -87,12 +88,23 @@ pub fn print_single_run(
     study: &SampleParametersV1,
     number: u64,
     estate: &Estate,
+    run: (&RunTally, &[Record]),
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    print_run(study, number, estate, run, Detail::Verbose, out)
+}
+
+pub(crate) fn print_run(
+    study: &SampleParametersV1,
+    number: u64,
+    estate: &Estate,
     (tally, trace): (&RunTally, &[Record]),
+    detail: Detail,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&study.estate), printable(&study.path), printable(&study.of))?;
     writeln!(out, "run {number} of seed {}, {}\n", study.seed, display_duration(Millis(study.length_ms)))?;
-    super::trace::print_trace(estate, trace, out)?;
+    super::trace::print_trace(estate, trace, detail, out)?;
     writeln!(
         out,
         "\ndowntime {} in {}",

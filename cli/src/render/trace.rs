@@ -7,11 +7,40 @@ use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::record_text;
 
 use super::format_rule_ids;
+use super::parts::Detail;
+use crate::reference::citations::pages_for_sources;
 use crate::text::printable;
 
 /// Prints the trace of a simulation run in order, with related records merged into one line.
-pub(super) fn print_trace(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
-    group_records_by_line(trace).into_iter().try_for_each(|facts| print_timeline_line(estate, facts, out))
+pub(super) fn print_trace(
+    estate: &Estate,
+    trace: &[Record],
+    detail: Detail,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    group_records_by_line(trace)
+        .into_iter()
+        .try_for_each(|facts| print_timeline_line(estate, facts, detail, out))
+}
+
+/// Prints a trace with its heading and its sources: as ids on each line with `-v`, and else as pages below it.
+pub(super) fn print_timeline(
+    estate: &Estate,
+    trace: &[Record],
+    detail: Detail,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    if detail == Detail::Verbose {
+        writeln!(out, "\ntimeline, with [rules] and {{events}}")?;
+        return print_trace(estate, trace, detail, out);
+    }
+    writeln!(out, "\ntimeline, with {{events}}")?;
+    print_trace(estate, trace, detail, out)?;
+    let pages = pages_for_sources(trace.iter().flat_map(|record| record.rules().iter().copied()));
+    if !pages.is_empty() {
+        writeln!(out, "\nsources")?;
+    }
+    pages.iter().try_for_each(|page| writeln!(out, "  {page}"))
 }
 
 /// Groups the trace records that are printed as one timeline line, because several resources made the same
@@ -48,10 +77,15 @@ fn has_same_time_and_cause(a: &Record, b: &Record) -> bool {
     (a.at, a.node, a.reason) == (b.at, b.node, b.reason)
 }
 
-fn print_timeline_line(estate: &Estate, facts: &[Record], out: &mut dyn Write) -> io::Result<()> {
+fn print_timeline_line(
+    estate: &Estate,
+    facts: &[Record],
+    detail: Detail,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let record = &facts[0];
     let node = record.node.map_or("", |node| &estate.cluster.nodes[node].name);
-    let rules = format_rule_ids(record.rules());
+    let rules = if detail == Detail::Verbose { format_rule_ids(record.rules()) } else { String::new() };
     let mut sentence = record_text::sentence(estate, record);
     if facts.len() > 1 {
         let objects: Vec<_> = facts.iter().map(|fact| record_text::describe(estate, fact).object).collect();

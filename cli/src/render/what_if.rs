@@ -14,6 +14,7 @@ use callboard_sim::record_text::votes_text;
 use callboard_sim::world::World;
 
 use super::format_rule_ids;
+use super::parts::Detail;
 use super::run::print_outages;
 use super::run::print_simulation_section;
 use crate::answer::phrases::wording::spell_out_states;
@@ -40,7 +41,7 @@ pub fn render(
 ) -> io::Result<()> {
     super::print_sections(
         SECTION_NAMES,
-        &|name, out| print_section((chain, asked, outcome), &AnswerV1::default(), name, out),
+        &|name, out| print_section((chain, asked, outcome), &AnswerV1::default(), name, Detail::Verbose, out),
         out,
     )
 }
@@ -49,10 +50,11 @@ pub(crate) fn print_section(
     (chain, asked, outcome): (&WhatIfSequence, &[RequestedActionV1], &WhatIfSequenceOutcome),
     answer: &AnswerV1,
     name: &str,
+    detail: Detail,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let shared = |out: &mut dyn Write| {
-        print_simulation_section(&chain.scenario, &outcome.before, &outcome.run, name, out)
+        print_simulation_section(&chain.scenario, &outcome.before, &outcome.run, name, detail, out)
     };
     match name {
         RECOVERY => super::recovery::print_recoveries(&answer.advice, out),

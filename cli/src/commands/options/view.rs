@@ -98,7 +98,11 @@ impl VerbosityOptions {
         sentences: SentencePrinter<'_>,
         io: &mut Io<'_>,
     ) -> Result<(), Error> {
-        Ok(parts::print_answer(&answer.parts, sentences, Detail::of(self.verbose), io)?)
+        Ok(parts::print_answer(&answer.parts, sentences, self.detail(), io)?)
+    }
+
+    pub(crate) fn detail(&self) -> Detail {
+        Detail::of(self.verbose)
     }
 
     /// Returns the names of the output sections to suggest for `--show` below an answer; none if `-v` or
