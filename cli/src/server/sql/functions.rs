@@ -5,6 +5,7 @@ use callboard_sim::model::version::SqlVersion;
 use callboard_validator::tsql::{LOCAL_SYSTEM_SID, ServerError, Value, errors};
 use callboard_validator::words::names::{DEFAULT_INSTANCE, same_name};
 
+use super::instance::account_on;
 use super::privileges::Privilege;
 use super::views::Viewer;
 use super::views::objects::{ADMINISTRATOR, OWN_SESSION_ID};
@@ -47,7 +48,7 @@ impl Viewer<'_> {
             ("@@VERSION", []) => self.description().into(),
             ("GETDATE" | "GETUTCDATE" | "SYSDATETIME" | "CURRENT_TIMESTAMP", []) => Value::Time(self.now()),
             ("SUSER_SNAME" | "SUSER_NAME" | "ORIGINAL_LOGIN" | "SYSTEM_USER", []) => {
-                format!("{}\\administrator", self.request.str_field("on")).into()
+                account_on(self.request.str_field("on")).into()
             }
             ("HOST_NAME", []) => self.request.str_field("on").into(),
             ("ERROR_NUMBER", []) => self.caught.map(|caught| i64::from(caught.error.number)).into(),

@@ -179,14 +179,34 @@ fn behind_listener(cluster: &LiveCluster, host: &str, port: Option<u16>) -> Opti
     })
 }
 
+/// The parts of a `Data Source`.
+pub(super) struct Address<'a> {
+    pub(super) host: &'a str,
+    /// Empty, or the name with its backslash.
+    instance: &'a str,
+    port: Option<u16>,
+}
+
+impl<'a> Address<'a> {
+    pub(super) fn parse(address: &'a str, from: &'a str) -> Address<'a> {
+        let address = address.split_once(':').map_or(address, |(_protocol, rest)| rest).trim();
+        let (name, port) =
+            address.split_once(',').map_or((address, None), |(name, port)| (name, port.trim().parse().ok()));
+        let (host, instance) = name.trim().split_at(name.trim().find('\\').unwrap_or(name.trim().len()));
+        let is_local = ["", ".", "(local)", "localhost"].iter().any(|word| same_name(word, host));
+        let host = if is_local { from } else { short_computer_name(host) };
+        Address { host, instance, port }
+    }
+}
+
+/// Returns the account under which scripts run on a node.
+pub(super) fn account_on(node: &str) -> String {
+    format!("{node}\\administrator")
+}
+
 fn find(cluster: &LiveCluster, state: &SqlState, address: &str, from: &str) -> Answer<Instance> {
     let estate = cluster.estate();
-    let address = address.split_once(':').map_or(address, |(_protocol, rest)| rest).trim();
-    let (name, port) =
-        address.split_once(',').map_or((address, None), |(name, port)| (name, port.trim().parse().ok()));
-    let (host, instance) = name.trim().split_at(name.trim().find('\\').unwrap_or(name.trim().len()));
-    let is_local = ["", ".", "(local)", "localhost"].iter().any(|word| same_name(word, host));
-    let host = if is_local { from } else { short_computer_name(host) };
+    let Address { host, instance, port } = Address::parse(address, from);
     if let Some(primary) = behind_listener(cluster, host, port) {
         return primary;
     }
@@ -225,7 +245,7 @@ pub(super) fn connect(
     }
     instance.require_running(cluster)?;
     match settings.has(&instance.name, Fault::NoLogin) {
-        true => refuse(errors::LOGIN_FAILED, format!("the login failed on {}", instance.name)),
+        true => refuse(errors::LOGIN_FAILED, format!("Login failed for user '{}'", account_on(from))),
         false => Ok(instance),
     }
 }

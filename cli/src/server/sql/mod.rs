@@ -95,6 +95,7 @@ struct Session<'a> {
     settings: &'a Settings,
     request: CmdletRequest<'a>,
     instance: Instance,
+    address: String,
     database: String,
     variables: Variables,
     /// The line of the statement that runs, in its own batch.
@@ -121,6 +122,7 @@ pub(super) fn execute(
             settings,
             request,
             instance,
+            address: address.to_owned(),
             database: MASTER.to_owned(),
             variables: Variables::new(),
             line: 0,
@@ -164,6 +166,7 @@ impl Session<'_> {
             if let Some(address) = item.server.as_deref().filter(|address| server != Some(*address)) {
                 let from = self.request.str_field("on");
                 self.instance = instance::connect(self.cluster, self.state, self.settings, address, from)?;
+                address.clone_into(&mut self.address);
                 (self.database, server) = (MASTER.to_owned(), Some(address));
             }
             if let Ok(statement) = &item.statement
@@ -197,6 +200,7 @@ impl Session<'_> {
             state: self.state,
             instance: &self.instance,
             database: &self.database,
+            address: &self.address,
             has_rights: !self.settings.has(&self.instance.name, Fault::NoRights),
             request: self.request,
             settings: self.settings,

@@ -20,7 +20,8 @@ pub(super) enum Right {
 }
 
 /// The server permissions that are a [`Right`]. Either of the last two shows all linked servers.
-const PERMISSIONS: [(&str, Right); 5] = [
+const PERMISSIONS: [(&str, Right); 6] = [
+    ("CONNECT ANY DATABASE", Right::OpenDatabases),
     ("VIEW ANY DEFINITION", Right::ViewAnyDefinition),
     ("VIEW SERVER STATE", Right::ViewServerState),
     ("VIEW ANY DATABASE", Right::ViewAnyDatabase),

@@ -82,7 +82,7 @@ pub(super) fn listener_addresses(viewer: Viewer<'_>) -> Table {
 pub(super) fn replica_nodes(viewer: Viewer<'_>) -> Table {
     let estate = viewer.cluster.estate();
     let rows = viewer
-        .replicas_in_cluster()
+        .replicas_of_all_groups()
         .flat_map(|it| estate.replica_nodes(it.id).iter().map(move |node| (it, node)));
     table!(rows, |(it, node)| {
         group_name: it.group(),
@@ -92,7 +92,7 @@ pub(super) fn replica_nodes(viewer: Viewer<'_>) -> Table {
 }
 
 pub(super) fn instance_nodes(viewer: Viewer<'_>) -> Table {
-    table!(viewer.replicas_in_cluster(), |it| {
+    table!(viewer.replicas_of_all_groups(), |it| {
         ag_resource_id: object_guid(it.cluster, Kind::Resource, it.group()),
         instance_name: it.server(),
         node_name: &*it.view.estate.cluster.nodes[it.view.replica_node(it.id)].name,

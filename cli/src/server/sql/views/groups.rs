@@ -3,12 +3,13 @@
 use callboard_sim::model::availability_group::{ReplicaInstance, ReplicaRole};
 use callboard_sim::world::ResourceState;
 use callboard_validator::change::{Key, Kind, SqlOption};
-use callboard_validator::tsql::Table;
+use callboard_validator::tsql::{Table, Value};
 use callboard_validator::words::names::same_name;
 
 use super::databases::{HEALTH, health};
 use super::{Viewer, code, id};
 use crate::server::objects::object_guid;
+use crate::server::sql::instance::Address;
 use crate::server::sql::state::Member;
 
 const PREFERENCES: [&str; 4] = ["PRIMARY", "SECONDARY_ONLY", "SECONDARY", "NONE"];
@@ -93,6 +94,18 @@ impl Member<'_> {
             ReplicaInstance::Clustered(_) => 2,
         }
     }
+}
+
+/// Returns the id of the contained group through whose listener the session came in.
+pub(super) fn contained_group_id(viewer: Viewer<'_>) -> Value {
+    let host = Address::parse(viewer.address, "").host;
+    let is_entered = |local: &Member<'_>| {
+        viewer.cluster.listeners(local.group()).iter().any(|one| {
+            same_name(&one.spec.name, host) || one.spec.addresses.iter().any(|own| own.address == host)
+        })
+    };
+    let mut contained = viewer.locals().filter(|local| local.flag(Key::ContainedGroup));
+    contained.find(is_entered).map_or(Value::Null, Member::group_id)
 }
 
 pub(super) fn groups(viewer: Viewer<'_>) -> Table {
@@ -218,7 +231,7 @@ pub(super) fn replica_states(viewer: Viewer<'_>) -> Table {
 }
 
 pub(super) fn join_states(viewer: Viewer<'_>) -> Table {
-    table!(viewer.replicas_in_cluster(), |it| {
+    table!(viewer.replicas_of_all_groups(), |it| {
         replica_id: it.replica_id(),
         replica_server_name: it.server(),
         group_id: it.group_id(),

@@ -40,6 +40,8 @@ pub(super) struct Viewer<'a> {
     pub(super) state: &'a SqlState,
     pub(super) instance: &'a Instance,
     pub(super) database: &'a str,
+    /// The `Data Source` of the connection.
+    pub(super) address: &'a str,
     pub(super) has_rights: bool,
     pub(super) request: CmdletRequest<'a>,
     pub(super) settings: &'a Settings,
@@ -254,6 +256,12 @@ impl<'a> Viewer<'a> {
     /// Returns all replicas of the groups on this instance, as the cluster has them.
     fn replicas_in_cluster(self) -> impl Iterator<Item = Member<'a>> {
         self.locals_with_quorum().flat_map(move |local| self.state.members_of(self.cluster, local.group()))
+    }
+
+    /// Returns the replicas of every group in the cluster, also of those that this instance has no part in.
+    fn replicas_of_all_groups(self) -> impl Iterator<Item = Member<'a>> {
+        let has_quorum = self.has_quorum();
+        self.state.members(self.cluster).filter(move |_| has_quorum)
     }
 
     /// Returns the replicas whose state this instance knows, each with whether it is local.

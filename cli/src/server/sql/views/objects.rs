@@ -127,7 +127,7 @@ pub(super) fn sessions(viewer: Viewer<'_>) -> Table {
         is_user_process: true,
         database_id: it.database_id,
         authenticating_database_id: 1_i64,
-        contained_availability_group_id: Value::Null,
+        contained_availability_group_id: if id == OWN_SESSION_ID { super::groups::contained_group_id(viewer) } else { Value::Null },
     })
 }
 
