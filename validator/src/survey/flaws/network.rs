@@ -79,6 +79,8 @@ impl<'a> FlawSearch<'a> {
 
     /// The status of a name that is not online is left over from its last start.
     pub(super) fn check_name_status(&mut self, resource: usize, role: usize) {
+        /// Success, and the documented default of a name that has no status yet.
+        const NO_ERROR: [u32; 2] = [0, u32::MAX];
         let survey = self.survey;
         let name = &survey.document.resource[resource].value;
         if name.state.text().is_some_and(|state| !same_name(state, "Online")) {
@@ -87,7 +89,9 @@ impl<'a> FlawSearch<'a> {
         for (kind, status) in
             [(FlawKind::DnsFailed, &name.status_dns), (FlawKind::KerberosFailed, &name.status_kerberos)]
         {
-            let Some(status) = status.located().filter(|status| *status.value != 0) else { continue };
+            let Some(status) = status.located().filter(|status| !NO_ERROR.contains(status.value)) else {
+                continue;
+            };
             for node in survey.failover_target_nodes(role) {
                 self.add(Placement { resource, node }, kind, &describe_error(*status.value), status.place);
             }
