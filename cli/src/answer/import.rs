@@ -7,6 +7,7 @@ use callboard_validator::keys::Key;
 
 use super::model::fetch::{self, Source};
 use super::{Answer, Headline, Priority, Statement, Unknown};
+use crate::cluster_exports::failures::is_refused;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::import::ImportV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
@@ -132,6 +133,12 @@ fn command(name: &str, file: &str) -> CommandV1 {
 
 fn add_next_steps(answer: &mut Answer, imported: &Imported, result: &ImportV1) {
     let Some(estate) = &result.estate else {
+        if is_refused(imported) || imported.notes.denials.iter().any(|denial| denial.error.is_some()) {
+            let step =
+                Statement::to_do("correct what stopped the query, then run it again and import its result");
+            answer.add(step.claiming_next(Priority::Fetch));
+            return;
+        }
         let text = "add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node";
         return advise(answer, Priority::Fetch, text, fetch::collector_command());
     };

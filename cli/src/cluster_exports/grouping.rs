@@ -99,6 +99,7 @@ fn identify(parts: &[&ExportPart], files: &dyn Files) -> Option<ClusterNames> {
         nodes: imported.node_names.iter().map(|node| folded(node)).collect(),
         cluster: imported.cluster,
         replicas: parts.iter().flat_map(|part| part.names.replicas.iter().cloned()).collect(),
+        instances: parts.iter().flat_map(|part| part.names.instances.iter().cloned()).collect(),
     })
 }
 
@@ -136,7 +137,11 @@ pub(crate) fn is_named_after(file: &str, name: &str) -> bool {
 pub(crate) fn silent_replicas<'a>(parts: &[&'a ExportPart]) -> BTreeSet<&'a String> {
     let answered: BTreeSet<String> =
         parts.iter().flat_map(|part| &part.results).map(|(server, _)| folded(server)).collect();
-    parts.iter().flat_map(|part| &part.names.replicas).filter(|name| !answered.contains(*name)).collect()
+    parts
+        .iter()
+        .flat_map(|part| part.names.replicas.union(&part.names.instances))
+        .filter(|name| !answered.contains(*name))
+        .collect()
 }
 
 /// Returns whether a file is blank, and is not named like the `results` beside it. An empty `SQL03A.txt` beside
@@ -173,13 +178,23 @@ impl Group {
 
     /// Returns whether a part that is no cluster by itself is about this one, by its rows or else by its name.
     fn claims(&self, part: &ExportPart) -> bool {
-        let Some(ClusterNames { cluster, nodes, replicas }) = &self.names else { return false };
+        let Some(ClusterNames { cluster, nodes, replicas, instances }) = &self.names else { return false };
         if part.results.is_empty() && part.names.replicas.is_empty() && part.names.nodes.is_empty() {
-            return cluster.iter().chain(nodes).chain(replicas).any(|name| is_named_after(&part.file, name));
+            return cluster
+                .iter()
+                .chain(nodes)
+                .chain(replicas)
+                .chain(instances)
+                .any(|name| is_named_after(&part.file, name));
         }
         !replicas.is_disjoint(&part.names.replicas)
+            || !instances.is_disjoint(&part.names.replicas)
             || !nodes.is_disjoint(&part.names.nodes)
-            || part.results.iter().any(|(server, _)| replicas.contains(&folded(server)))
+            || part
+                .results
+                .iter()
+                .map(|(server, _)| folded(server))
+                .any(|server| replicas.contains(&server) || instances.contains(&server))
     }
 }
 
@@ -315,6 +330,7 @@ fn merge(groups: &mut Vec<Group>, new: Group) {
         known.cluster = known.cluster.take().or(new.cluster);
         known.nodes.extend(new.nodes);
         known.replicas.extend(new.replicas);
+        known.instances.extend(new.instances);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Lets commands take exports of a real cluster instead of an estate. They are imported in memory, and
 //! nothing is written.
 
+pub(crate) mod access;
 pub(crate) mod failures;
 pub(crate) mod grouping;
 pub(crate) mod unimported;
@@ -96,18 +97,24 @@ pub(crate) fn import_if_export(path: &Path, io: &mut Io<'_>) -> Result<Option<(S
         None => list_possible_export_files(Path::new(&name)),
     };
     if !files.iter().any(|(file, origin)| import::is_export(io.files.as_ref(), file, *origin)) {
-        return if path.is_dir() { find_failed_query(&files, io).map_or(Ok(None), Err) } else { Ok(None) };
+        if path.is_dir() {
+            refuse_failed_queries(&files, io)?;
+        }
+        return Ok(None);
     }
     Ok(Some((name, import_in_memory(&files, io)?)))
 }
 
 /// If every query has failed, only its files know why.
-fn find_failed_query(files: &[(String, FileNameOrigin)], io: &Io<'_>) -> Option<Error> {
+fn refuse_failed_queries(files: &[(String, FileNameOrigin)], io: &mut Io<'_>) -> Result<(), Error> {
     let parts = files.iter().flat_map(|(name, origin)| ExportPart::read(io.files.as_ref(), name, *origin));
-    parts.filter(|part| !part.errors().is_empty()).map(failures::explain_part).find_map(|part| {
+    let failed: Vec<ExportPart> = parts.filter(|part| !part.errors().is_empty()).collect();
+    access::print_advice(&Vec::from_iter(failed.iter().flat_map(ExportPart::denials)), io)?;
+    let error = failed.into_iter().map(failures::explain_part).find_map(|part| {
         let PartCondition::Unreadable(why) = part.condition else { return None };
         Some(Error::Unreadable { name: part.file, why })
-    })
+    });
+    error.map_or(Ok(()), Err)
 }
 
 /// Lists the files that a shipped name stands for, unless an estate is among them.
@@ -202,9 +209,11 @@ pub(crate) fn add_estate_to_file_reader(
 ) -> Result<(String, import::Notes), Error> {
     let incomplete = |why: &str| Err(Error::Unreadable { name: name.to_owned(), why: why.to_owned() });
     if imported.counts[0] == 0 || imported.files.0.is_empty() {
-        return incomplete(
-            "it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder",
-        );
+        return incomplete(if failures::is_refused(&imported) {
+            failures::LACKS_RIGHT
+        } else {
+            "it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder"
+        });
     }
     if imported.unknown.contains("windows-server") {
         return incomplete(

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::estate::ESTATE_FILE_NAME;
-use super::instances::Listing;
+use super::instances::{Listing, Roster};
 use super::inventory::{COLLECTION_TIME_PROPERTY, Inventory, InventoryObject};
 use super::names::{NameIndexEntry, ObjectNameIndex};
 use super::notes::Notes;
@@ -41,6 +41,8 @@ pub(super) struct LastImport {
     pub(super) listings: Vec<Listing>,
     #[serde(default)]
     pub(super) warnings: Vec<FileWarning>,
+    #[serde(default)]
+    pub(super) roster: Roster,
     /// The answers of `callboard new`, if the estate began with them.
     #[serde(default)]
     answers: Option<String>,
@@ -162,6 +164,7 @@ impl LastImport {
             things: inventory.to_objects(),
             listings: self.listings,
             warnings: self.warnings,
+            roster: self.roster,
             answers: self.answers,
             names: names.into_entries_in_inventory(inventory),
             listed: inventory.listed_object_kinds.clone(),

@@ -53,6 +53,8 @@ pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 pub use collector_parts::{COLLECTOR_PARTS, CollectorPart, Relevance};
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
+#[doc(hidden)]
+pub use instances::{ClusterInstances, Denial, Right};
 pub use notes::{Note, Notes};
 #[doc(hidden)]
 pub use parts::{ClusterNames, ExportPart, PartCondition};
@@ -269,6 +271,7 @@ fn import_cluster(
     exports.extend(other_nodes);
     for export in &exports {
         notes.script_errors.extend(export.errors.iter().map(|error| (export.name.clone(), error.clone())));
+        notes.denials.extend(instances::find_denials(export));
     }
     exports.sort_by_key(|export| Reverse(export.export_time));
     let mut last = LastImport::load(read_output_file).map_err(ImportError::Refused)?;
@@ -300,6 +303,8 @@ fn import_cluster(
     replica_states::complete(&mut inventory, &mut notes);
     last.listings.extend(new_listings);
     last.listings = instances::add_instances(std::mem::take(&mut last.listings), &mut inventory, &mut notes);
+    last.roster.update(&exports, &inventory);
+    last.roster.report(&inventory, &last.listings, &mut notes);
     let cluster = inventory.cluster_name().map(str::to_owned);
     check_counts(&inventory)?;
     failovers::add_measured_times(history, &mut inventory, &mut notes);

@@ -35,6 +35,15 @@ pub struct Notes {
     /// The errors of the query and the collector, each after the name of its file.
     #[doc(hidden)]
     pub script_errors: Vec<(String, super::script_errors::ScriptError)>,
+    /// What the servers have withheld from the query.
+    #[doc(hidden)]
+    pub denials: Vec<super::Denial>,
+    /// The instances that have a replica in the cluster.
+    #[doc(hidden)]
+    pub instances: super::ClusterInstances,
+    /// What was left out on purpose.
+    #[doc(hidden)]
+    pub exclusions: Vec<Note>,
 }
 
 impl Notes {

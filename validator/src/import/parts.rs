@@ -3,10 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::group_kinds::GroupKind;
 use super::read::log::LoggedTimesAndMoves;
 use super::record::{ExportRecord, ParsedExport};
 use super::results::{self, QueryResult};
-use super::views::member_node;
+use super::views::{View, member_node};
 use super::{ImportError, Imported, Notes, Options, archive, chain, clusters, read};
 use crate::source::files::{FileNameOrigin, Files};
 use crate::words::names::folded;
@@ -45,6 +46,8 @@ pub struct ClusterNames {
     pub nodes: BTreeSet<String>,
     /// The folded names of its replicas.
     pub replicas: BTreeSet<String>,
+    /// The folded names of all instances with a replica, also in groups that were not read.
+    pub instances: BTreeSet<String>,
 }
 
 /// How much of a file was read.
@@ -65,9 +68,13 @@ impl ClusterNames {
         let mut names = ClusterNames::default();
         for row in rows {
             if let Some(replica) = results::replica_name(row) {
-                names.replicas.insert(folded(replica));
+                // The replicas of a distributed group are groups.
+                if GroupKind::of(row) != Some(GroupKind::Distributed) {
+                    names.replicas.insert(folded(replica));
+                }
                 continue;
             }
+            names.instances.extend(row.sql_value(&["instancename"]).map(folded));
             names.nodes.extend(member_node(row).map(folded));
             if names.cluster.is_none() {
                 names.cluster = row.cluster_name().map(str::to_owned);
@@ -143,6 +150,11 @@ impl ExportPart {
         self.parsed.as_ref().map_or(&[], |export| &export.errors)
     }
 
+    /// Returns what its servers have withheld from the query.
+    pub fn denials(&self) -> Vec<super::Denial> {
+        self.parsed.as_ref().map(super::instances::find_denials).unwrap_or_default()
+    }
+
     /// Whether it is empty or no text, so that only its name can tell whether it was meant as a result.
     pub fn is_blank(&self) -> bool {
         matches!(self.condition, PartCondition::Unreadable(_))
@@ -216,7 +228,11 @@ fn is_saved_answer(start: &str) -> bool {
 }
 
 fn condition_of(export: &ParsedExport, start: &str) -> PartCondition {
-    if export.has_known_format {
+    // Any login may read the name and version of the server.
+    let is_refused = export.has_failed_query
+        && !export.errors.is_empty()
+        && export.records.iter().all(|row| View::of(row) == Some(View::Server));
+    if export.has_known_format && !is_refused {
         return if export.has_lost_rows() { PartCondition::Damaged } else { PartCondition::Read };
     }
     match export.findings.first() {
@@ -235,6 +251,7 @@ fn without_rows(export: &ParsedExport) -> ParsedExport {
         has_known_format: export.has_known_format,
         records: Vec::new(),
         instance_facts: Vec::new(),
+        visit: None,
         chain: None,
         fully_listed_kinds: export.fully_listed_kinds.clone(),
         omits_default_values: export.omits_default_values,
@@ -255,6 +272,7 @@ fn copy(export: &ParsedExport) -> ParsedExport {
     ParsedExport {
         records: export.records.clone(),
         instance_facts: export.instance_facts.clone(),
+        visit: export.visit.clone(),
         findings: export.findings.clone(),
         skipped_items: export.skipped_items.clone(),
         unreadable_row_lines: export.unreadable_row_lines.clone(),

@@ -345,6 +345,8 @@ pub(super) struct ParsedExport {
     pub(super) records: Vec<ExportRecord>,
     /// The rows about single instances of SQL Server, which are too many to be kept as records.
     pub(super) instance_facts: Vec<InstanceFact>,
+    /// What the weekly script has noted beside the result.
+    pub(super) visit: Option<super::instances::Visit>,
     /// The content of a file about a chain of calls, which has no records.
     pub(super) chain: Option<super::chain::ChainPart>,
     /// The kinds of object for which the file lists every one in the cluster.

@@ -220,6 +220,14 @@ impl Fleet<'_> {
             Some(cluster) if cluster.unknown[0].key == reasons::UNDECIDED => {
                 step("see which facts are missing", cluster)
             }
+            Some(cluster) if cluster.unknown[0].key == reasons::missing_cluster().key => Statement::next(
+                Priority::Fetch,
+                format!(
+                    "collect {0} again, then repeat this report; if it is gone, add --retire {1}, or `retire {0}` in servers.txt",
+                    cluster.name,
+                    quote_argument(&cluster.name)
+                ),
+            ),
             Some(cluster) => Statement::next(
                 Priority::Fetch,
                 format!("collect {} again, then repeat this report", cluster.name),

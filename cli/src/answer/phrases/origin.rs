@@ -17,10 +17,10 @@ pub(crate) fn import_warnings(estate: &Estate) -> impl Iterator<Item = Statement
     estate.import_warnings.iter().filter(|warning| warning.could_decide).map(state_import_warning)
 }
 
-/// Names what an import could not read, and no verdict needs.
+/// Names what an import could not read and no verdict needs, or has left out on purpose.
 pub(crate) fn harmless_gaps(estate: &Estate) -> impl Iterator<Item = String> {
     let gaps = estate.import_warnings.iter().filter(|warning| !warning.could_decide);
-    gaps.map(|gap| format!("{}; correct that, and collect again", printable(gap.text.trim_end_matches('.'))))
+    gaps.map(|gap| printable(gap.text.trim_end_matches('.')).into_owned())
 }
 
 /// Names what a collected cluster needs, and the collector never reads.

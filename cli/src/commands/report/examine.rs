@@ -5,7 +5,7 @@ use std::path::Path;
 
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
-use callboard_validator::import::{ESTATE_FILE_NAME, PartCondition};
+use callboard_validator::import::{ClusterInstances, ESTATE_FILE_NAME, PartCondition};
 use jiff::Timestamp;
 
 use super::targets::Target;
@@ -118,11 +118,13 @@ fn examine_side_by_side(targets: &[Target], threads: usize, io: &Io<'_>) -> BTre
 fn examine(target: &Target, threads: usize, io: &mut Io<'_>) -> Outcome {
     let mut outcome = Outcome::default();
     let mut is_import_unreliable = false;
+    let mut instances = ClusterInstances::default();
     let (path, estate) = match target {
         Target::Argument(path) => (portable_file_name(path), inputs::resolve_estate(path, io)),
         Target::Exports(exports) => {
             let estate = exports.import(io).and_then(|imported| {
                 is_import_unreliable = !imported.notes.doubts.is_empty();
+                instances = imported.notes.instances.clone();
                 outcome.assumptions.clone_from(&imported.notes.assumptions);
                 outcome.row.json.name = imported.cluster.clone().unwrap_or_default();
                 cluster_exports::mount_with_warnings(&exports.name(), imported, io)
@@ -147,6 +149,7 @@ fn examine(target: &Target, threads: usize, io: &mut Io<'_>) -> Outcome {
     row.is_import_unreliable = is_import_unreliable;
     if let Target::Exports(exports) = target {
         outcome.is_dated_by_files = add_files(row, exports, &mut outcome.skipped);
+        row.add_instances(instances);
         // The name of a dated folder would make it another cluster each week.
         if row.json.name.is_empty() {
             row.json.name =

@@ -21,6 +21,7 @@ use super::options::files::prepare_output_file;
 use super::options::output_name::save_result;
 use super::{save_files, sweep};
 use crate::answer::fleet::{Earlier, Fleet};
+use crate::cluster_exports::access;
 use crate::disk::write::{PendingWrite, write_atomically};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
@@ -64,6 +65,9 @@ pub(crate) struct Args {
     /// Say what is new, what remains and what is fixed since this report
     #[arg(long, value_name = "EARLIER.json")]
     since: Option<PathBuf>,
+    /// Drop this cluster from the history, once it has no results; by its name or one of its nodes
+    #[arg(long, value_name = "CLUSTER", requires = "since")]
+    retire: Vec<String>,
     /// Exit with 1 if a cluster has one of these
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<ReportFailOn>,
@@ -165,7 +169,8 @@ fn report_clusters(
 ) -> Result<Exit, Error> {
     let earlier = args.since.as_ref().map(|path| EarlierReport::read(path, io)).transpose()?;
     let threads = args.threads.map_or_else(workers::core_count, usize::from);
-    let Targets { all: targets, mut skipped, has_fleet } = Targets::find(paths, threads, io);
+    let Targets { all: targets, mut skipped, has_fleet, denials } = Targets::find(paths, threads, io);
+    access::print_advice(&denials, io)?;
     // A few estates that are named one by one may be versions of one cluster, and a typing error must stop them.
     let is_one_collection = has_fleet || args.is_scheduled() || targets.len() > MAX_FULL_REPORTS;
     let examined = examine_all(&targets, threads, is_one_collection, io)?;
@@ -173,8 +178,9 @@ fn report_clusters(
     skipped.extend(examined.skipped);
     let seemed_sound = examined.rows.iter().all(|row| row.json.status == StatusV1::NothingToFix);
     let before = earlier.as_ref().map_or(&[][..], |earlier| &earlier.clusters);
-    let report =
-        ReportV1::of_clusters(since::compare(examined.rows, before, is_one_collection), examined.reports);
+    let mut rows = since::compare(examined.rows, before, is_one_collection);
+    rows.retain(|row| row.was_read() || !args.retire.iter().any(|name| row.is_called(name)));
+    let report = ReportV1::of_clusters(rows, examined.reports);
     let fleet = Fleet {
         clusters: &report.clusters,
         earlier: earlier.as_ref().map(|one| Earlier { file: &one.file, version: &one.version }),

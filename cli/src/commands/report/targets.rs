@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::check;
 use callboard_validator::files::FileNameOrigin;
-use callboard_validator::import::{self, ESTATE_FILE_NAME, ExportPart, PartCondition};
+use callboard_validator::import::{self, Denial, ESTATE_FILE_NAME, ExportPart, PartCondition};
 use callboard_validator::words::names::folded;
 
 use crate::cluster_exports::grouping::{ClusterExports, SortedExports, find_clusters, is_clutter};
@@ -33,6 +33,7 @@ pub(in crate::commands) struct Targets {
     pub(super) skipped: Vec<String>,
     /// Whether one of the paths has several clusters.
     pub(super) has_fleet: bool,
+    pub(super) denials: Vec<Denial>,
 }
 
 impl Targets {
@@ -106,6 +107,8 @@ impl Targets {
         SortedExports { clusters, mut others }: SortedExports,
         io: &Io<'_>,
     ) {
+        let parts = clusters.iter().flat_map(|cluster| &cluster.parts).chain(&others);
+        self.denials.extend(parts.flat_map(ExportPart::denials));
         let exports = clusters.iter().flat_map(|cluster| &cluster.parts).filter(|part| part.is_export);
         let results: Vec<String> = exports.map(|part| part.file.clone()).collect();
         let mut used_folders = BTreeSet::from([root.to_owned()]);

@@ -8,6 +8,7 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::model::verb::Action;
+use callboard_validator::import::ClusterInstances;
 use callboard_validator::words::names::{folded, same_name, short_computer_name};
 use jiff::Timestamp;
 
@@ -28,6 +29,8 @@ pub(crate) struct Row {
     pub(super) evidence: Evidence,
     /// The folded names of the nodes and replicas; `None` if the cluster could not be read.
     pub(super) servers: Option<BTreeSet<String>>,
+    /// The instances that its results list.
+    pub(super) instances: ClusterInstances,
     /// The files that could not be read.
     pub(super) unreadable: Vec<String>,
     /// The first reason why its own report is in doubt.
@@ -65,6 +68,7 @@ impl Row {
             json,
             evidence: Evidence::default(),
             servers: None,
+            instances: ClusterInstances::default(),
             unreadable: Vec::new(),
             doubt: None,
             is_import_unreliable: false,
@@ -174,6 +178,25 @@ impl Row {
             self.unreadable.push(file.to_owned());
             self.json.unknown.push(reasons::unreadable(file, why));
         }
+    }
+
+    /// Gives each instance without a result a reason of its own, so that no problem hides it.
+    pub(crate) fn add_instances(&mut self, instances: ClusterInstances) {
+        for server in instances.unread.iter().cloned() {
+            let reading = ClusterReadingV1 { server, part: RESULT.to_owned(), read_at: None };
+            self.json.unknown.push(reasons::missing(&reading));
+        }
+        self.instances = instances;
+    }
+
+    pub(crate) fn is_called(&self, name: &str) -> bool {
+        self.json.nodes.iter().chain([&self.json.name]).any(|own| same_name(own, name))
+    }
+
+    /// Whether a result of an earlier report is from an instance that is now excluded.
+    pub(super) fn excludes_result_of(&self, before: &ClusterRowV1) -> bool {
+        let mut results = before.readings.iter().filter(|reading| reading.part == RESULT);
+        results.any(|reading| self.instances.excluded.contains(&folded(&reading.server)))
     }
 
     pub(crate) fn was_read(&self) -> bool {

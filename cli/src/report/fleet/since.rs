@@ -36,6 +36,10 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
         if let Some(before) = before {
             carry_readings(&mut row, before);
             compare_causes(&mut row, before);
+            // The causes of an excluded instance leave the history, but nobody has fixed them.
+            if row.excludes_result_of(before) {
+                row.json.causes.retain(|cause| cause.state != CauseStateV1::Fixed);
+            }
         }
         conclude(&mut row, is_stale);
         for reason in &mut row.json.unknown {
@@ -158,16 +162,24 @@ fn carry_readings(row: &mut Row, before: &ClusterRowV1) {
         row.unreadable.is_empty()
             && !server.is_empty()
             && !servers.contains(&folded(server))
-            && !servers.contains(&folded(host))
+            && !row.instances.all.contains(&folded(server))
+            && (!row.instances.all.is_empty() || !servers.contains(&folded(host)))
     };
-    let is_missing =
-        |old: &&ClusterReadingV1| find_reading(&row.json, old).is_none() && !has_left(&old.server);
-    let missing: Vec<&ClusterReadingV1> = before.readings.iter().filter(is_missing).collect();
     let is_file = |reading: &ClusterReadingV1| [RESULT, EXPORT].contains(&reading.part.as_str());
+    // An instance that is excluded from now on takes the comparisons with it along.
+    let is_narrowed = row.excludes_result_of(before);
+    let is_excluded = |old: &ClusterReadingV1| {
+        is_narrowed && (!is_file(old) || row.instances.excluded.contains(&folded(&old.server)))
+    };
+    let is_missing = |old: &&ClusterReadingV1| {
+        find_reading(&row.json, old).is_none() && !has_left(&old.server) && !is_excluded(old)
+    };
+    let missing: Vec<&ClusterReadingV1> = before.readings.iter().filter(is_missing).collect();
     // Without the file of one server, the lists of the others are not compared either.
     let lacks_file = missing.iter().any(|reading| is_file(reading)) || !row.json.unknown.is_empty();
     for reading in missing {
-        let is_explained = row.unreadable.iter().any(|file| is_named_after(file, &reading.server));
+        let is_explained = row.unreadable.iter().any(|file| is_named_after(file, &reading.server))
+            || row.instances.unread.iter().any(|server| same_name(server, &reading.server));
         if !is_explained && (is_file(reading) || !lacks_file) {
             row.json.unknown.push(reasons::missing(reading));
         }

@@ -129,11 +129,20 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
     let clean = |text: &str| -> String {
         text.replace(char::is_control, " ").chars().take(MAX_WARNING_LENGTH).collect()
     };
-    for note in notes.findings_not_in_estate().iter().take(MAX_FINDINGS) {
+    let findings = notes.findings_not_in_estate();
+    let findings = findings.iter().map(|note| {
+        if notes.harmless_gaps.contains(&note.text) {
+            (note, format!("{}; correct that, and collect again", note.text.trim_end_matches('.')), false)
+        } else {
+            (note, note.text.clone(), true)
+        }
+    });
+    let exclusions = notes.exclusions.iter().map(|note| (note, note.text.clone(), false));
+    for (note, text, could_decide) in findings.chain(exclusions).take(MAX_FINDINGS) {
         let mut section = EstateSection::new("[[import-warning]]", &note.place);
         section.set_text("source", Some(&clean(&note.place)));
-        section.set_text("text", Some(&clean(&note.text)));
-        if notes.harmless_gaps.contains(&note.text) {
+        section.set_text("text", Some(&clean(&text)));
+        if !could_decide {
             section.set_value("could-decide", FactValue::Flag(false));
         }
         for (_, line) in section.to_toml_lines() {

@@ -28,6 +28,11 @@ impl<'a> Failure<'a> {
         self.source().is_refusal()
     }
 
+    /// Whether a dynamic management view has refused the account.
+    pub(super) fn is_about_server_state(&self) -> bool {
+        ["297", "300", "371"].contains(&self.number)
+    }
+
     fn source(&self) -> ErrorSource {
         ErrorSource::Query {
             statement: Some(self.statement.to_owned()),

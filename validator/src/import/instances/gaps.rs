@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::Group;
+use super::access::Right;
 use super::failure::Failure;
 use super::listing::{Completeness, Listing};
 use super::merge::{Instance, Instances};
@@ -111,7 +112,12 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
         listing.completeness == Completeness::Refused && unexpected_failure(listing).is_none()
     };
     if let Some(refused) = Affected::find(instance, lacks_right) {
-        let rights: BTreeSet<&str> = refused.parts.iter().map(|info| info.right).collect();
+        let ends = instance.all_listings().filter(|listing| lacks_right(listing)).flat_map(|one| &one.rows);
+        let mut rights: BTreeSet<&str> = ends.filter_map(Right::lacking_in).map(Right::name).collect();
+        // An earlier version stored no row with a refusal.
+        if rights.is_empty() {
+            rights.extend(refused.parts.iter().map(|info| info.right.name()));
+        }
         let text = format!(
             "{} were not read: the account needs {}",
             refused.name(),

@@ -2,8 +2,10 @@
 //! group, the clients that bypass its listener, its routing and its backups.
 //!
 //! Every format gives rows (`fact`). They form a `listing` for each server and `part`, `merge` keeps those that
-//! count, and `compare` and `settings` turn them into estate keys. `gaps` reports what could not be used.
+//! count, and `compare` and `settings` turn them into estate keys. `gaps` reports what could not be used,
+//! `access` why, and `roster` the instances without a result.
 
+mod access;
 mod compare;
 mod dbatools;
 mod evidence;
@@ -16,10 +18,12 @@ mod merge;
 mod needs;
 mod part;
 mod permissions;
+mod roster;
 mod settings;
 mod side;
 mod stored;
 mod truncation;
+mod visit;
 
 use callboard_sim::model::server_object::ServerObjectKind;
 
@@ -32,10 +36,15 @@ use super::record::{ExportRecord, ObjectKind, ParsedExport};
 use super::replicas::{GROUP_ID_PROPERTY, PRIMARY_REPLICA_PROPERTY};
 use crate::words::names::{folded, same_name};
 
+pub(super) use self::access::find_denials;
+pub use self::access::{Denial, Right};
 pub(super) use self::listing::{Listing, read_listings};
+pub use self::roster::ClusterInstances;
+pub(super) use self::roster::Roster;
 pub(super) use self::stored::{
     COMPARED_REPLICAS_PROPERTY, DIFFERENCE_KEYS, NEED_UNKNOWN_PROPERTY, NEEDED_PROPERTY,
 };
+pub(super) use self::visit::Visit;
 
 /// Adds the facts of a record, and returns whether it is about an instance.
 fn add_facts(record: &ExportRecord, facts: &mut Vec<InstanceFact>) -> bool {
@@ -45,13 +54,24 @@ fn add_facts(record: &ExportRecord, facts: &mut Vec<InstanceFact>) -> bool {
 }
 
 pub(super) fn is_about_instance(record: &ExportRecord) -> bool {
-    add_facts(record, &mut Vec::new())
+    add_facts(record, &mut Vec::new()) || Visit::from_record(record).is_some()
 }
 
 /// Turns the records of a file that are about an instance into its facts.
 pub(super) fn take_facts(export: &mut ParsedExport) {
     export.records.retain(|record| !add_facts(record, &mut export.instance_facts));
+    let mut visits = Vec::new();
+    export.records.retain(|record| Visit::from_record(record).map(|visit| visits.push(visit)).is_none());
     failure::report_failed_tables(export);
+    for Visit { line, address, interruption, .. } in &visits {
+        if let Some(error) = interruption {
+            export
+                .findings
+                .push((*line, format!("the logins and jobs of `{address}` were not read: {error}")));
+        }
+    }
+    // In files that were joined, a visit is not about all rows.
+    export.visit = visits.pop().filter(|_| visits.is_empty());
 }
 
 /// An availability group, with what was read on its replicas.

@@ -3,6 +3,8 @@
 use callboard_sim::model::server_object::ServerObjectKind;
 use serde::{Deserialize, Serialize};
 
+use super::access::Right;
+
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "ServerObjectKind")]
 pub(super) enum KindName {
@@ -35,26 +37,26 @@ pub(super) struct PartInfo {
     /// The name in the row that ends it.
     keyword: &'static str,
     pub(super) plural: &'static str,
-    /// The right that reading it requires.
-    pub(super) right: &'static str,
+    /// The right that is lacking if it is refused, unless the error is about the server's state.
+    pub(super) right: Right,
 }
 
 #[rustfmt::skip]
 pub(super) const PARTS: &[PartInfo] = &[
-    PartInfo { part: Part::LOGINS, keyword: "login", plural: "logins", right: "VIEW ANY DEFINITION" },
-    PartInfo { part: Part::JOBS, keyword: "job", plural: "jobs", right: "SELECT on sysjobs and sysjobsteps in msdb" },
-    PartInfo { part: Part::Objects(ServerObjectKind::LinkedServer), keyword: "linked-server", plural: "linked servers", right: "ALTER ANY LINKED SERVER" },
-    PartInfo { part: Part::Objects(ServerObjectKind::Credential), keyword: "credential", plural: "credentials", right: "VIEW ANY DEFINITION" },
-    PartInfo { part: Part::DATABASES, keyword: "database", plural: "databases", right: "VIEW ANY DATABASE" },
-    PartInfo { part: Part::Routing, keyword: "routing", plural: "routing lists", right: "VIEW ANY DEFINITION" },
-    PartInfo { part: Part::LogBackups, keyword: "log-backup", plural: "log backups", right: "SELECT on backupset in msdb" },
-    PartInfo { part: Part::DatabaseSettings, keyword: "setting", plural: "database settings", right: "VIEW SERVER STATE" },
-    PartInfo { part: Part::Permissions, keyword: "permission", plural: "permissions", right: "VIEW ANY DEFINITION" },
-    PartInfo { part: Part::Endpoint, keyword: "endpoint", plural: "endpoints", right: "VIEW ANY DEFINITION" },
-    PartInfo { part: Part::Health, keyword: "health", plural: "database states", right: "VIEW SERVER STATE" },
-    PartInfo { part: Part::Transactions, keyword: "transaction", plural: "open transactions", right: "VIEW SERVER STATE" },
-    PartInfo { part: Part::Users, keyword: "user", plural: "database users", right: "access to the databases" },
-    PartInfo { part: Part::Sessions, keyword: "session", plural: "sessions", right: "VIEW SERVER STATE" },
+    PartInfo { part: Part::LOGINS, keyword: "login", plural: "logins", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::JOBS, keyword: "job", plural: "jobs", right: Right::ReadJobs },
+    PartInfo { part: Part::Objects(ServerObjectKind::LinkedServer), keyword: "linked-server", plural: "linked servers", right: Right::AlterAnyLinkedServer },
+    PartInfo { part: Part::Objects(ServerObjectKind::Credential), keyword: "credential", plural: "credentials", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::DATABASES, keyword: "database", plural: "databases", right: Right::ViewAnyDatabase },
+    PartInfo { part: Part::Routing, keyword: "routing", plural: "routing lists", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::LogBackups, keyword: "log-backup", plural: "log backups", right: Right::ReadBackups },
+    PartInfo { part: Part::DatabaseSettings, keyword: "setting", plural: "database settings", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::Permissions, keyword: "permission", plural: "permissions", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::Endpoint, keyword: "endpoint", plural: "endpoints", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::Health, keyword: "health", plural: "database states", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::Transactions, keyword: "transaction", plural: "open transactions", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::Users, keyword: "user", plural: "database users", right: Right::OpenDatabases },
+    PartInfo { part: Part::Sessions, keyword: "session", plural: "sessions", right: Right::ViewServerState },
 ];
 
 /// The keyword that stands for all parts, if the session saw a contained group in place of the instance.
