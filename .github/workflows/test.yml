@@ -14,6 +14,8 @@ jobs:
           # The public interface is compared with a released commit.
           fetch-depth: 0
       - run: cargo install --locked cargo-semver-checks --version 0.51.0
+      # A newer clippy has new lints, and each is an error.
+      - run: rustup toolchain install 1.95.0 --profile default && rustup default 1.95.0
       - run: .ci/run
   windows:
     runs-on: windows-latest
@@ -46,16 +48,22 @@ jobs:
           path: target/cluster
   sql-server:
     runs-on: ubuntu-latest
+    # The image of 2017 has crashed on hosted runners (microsoft/mssql-docker, issue 925).
+    continue-on-error: ${{ matrix.tag == '2017-latest' }}
     strategy:
       fail-fast: false
       matrix:
         include:
-          # The image of 2017 has crashed on hosted runners (microsoft/mssql-docker, issue 925), so 2019 runs too.
           - { tag: 2017-latest, collation: SQL_Latin1_General_CP1_CI_AS }
           - { tag: 2019-latest, collation: SQL_Latin1_General_CP1_CI_AS }
           - { tag: 2025-latest, collation: Latin1_General_100_CS_AS }
     steps:
       - uses: actions/checkout@v4
       - run: cargo build --locked
-      - name: Run the read-only T-SQL against an availability group of two containers
-        run: tests/sql-server/containers.sh target/debug/callboard ${{ matrix.tag }} ${{ matrix.collation }}
+      - name: Run the read-only T-SQL against an availability group of two containers, and import the results
+        run: tests/sql-server/containers.sh target/debug/callboard ${{ matrix.tag }} ${{ matrix.collation }} target/sql-server
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: sql-server-${{ matrix.tag }}
+          path: target/sql-server

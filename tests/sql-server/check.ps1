@@ -6,6 +6,7 @@ Runs callboard's read-only T-SQL against the SQL Server instances that you name.
 On each instance it runs the query of "callboard import --query", and every query of apply.ps1. It takes those from the
 scripts of sample plans, and puts in the names of an availability group of the instance, if there is one.
 It exits with 1 if a query fails, or if the import query reports NOT_READ for a part that -AllowNotRead does not list.
+With -Folder, it also fails if "callboard import" does not understand a row, or loses a replica.
 
 .EXAMPLE
 .\check.ps1 -Instance SQL1, SQL2\SALES -Program C:\Tools\callboard.exe
@@ -19,7 +20,9 @@ param(
     # Parts of the import query for which the account lacks the rights, such as job or linked-server.
     [string[]]$AllowNotRead = @(),
     # Change scripts of your own plans, whose queries are run too. The scripts themselves are only parsed.
-    [string[]]$Script = @()
+    [string[]]$Script = @(),
+    # A folder in which to keep the results of the import query, and their import. The instances must be of one cluster.
+    [string]$Folder
 )
 $ErrorActionPreference = 'Stop'
 # The sample plans are for SQL Server 2019. A plan for an older major version has no query with these names.
@@ -68,9 +71,37 @@ function Get-Reason($Record) {
     $Record.Exception.Message
 }
 
+function Save-Result([string]$Server, $Rows) {
+    $lines = foreach ($row in $Rows) {
+        $cells = [ordered]@{}
+        foreach ($column in $row.Table.Columns) { $cells[$column.ColumnName] = "$($row[$column])" }
+        ConvertTo-Json -InputObject $cells -Compress
+    }
+    $null = New-Item -ItemType Directory -Path "$Folder/results" -Force
+    Set-Content -LiteralPath "$Folder/results/$($Server -replace '\W', '_').txt" -Value '[', ($lines -join ",`n"), ']' -Encoding UTF8
+}
+
+function Test-Import {
+    # callboard leaves out a group that has no Windows cluster, as in containers. The copy says that it has one.
+    $null = New-Item -ItemType Directory -Path "$Folder/as-clustered" -Force
+    $replicas = foreach ($file in Get-ChildItem -LiteralPath "$Folder/results") {
+        $text = [IO.File]::ReadAllText($file.FullName) -replace '"cluster_type_desc":"\w+"', '"cluster_type_desc":"wsfc"'
+        Set-Content -LiteralPath "$Folder/as-clustered/$($file.Name)" -Value $text -Encoding UTF8
+        (ConvertFrom-Json $text) | Where-Object { $_.replica_server_name -and $_.is_distributed -ne 'True' } | ForEach-Object { $_.replica_server_name }
+    }
+    $ErrorActionPreference = 'Continue'
+    $said = & $Program import "$Folder/as-clustered" --windows-server 2022 -o "$Folder/imported" --format json | Out-String
+    Set-Content -LiteralPath "$Folder/import.json" -Value $said -Encoding UTF8
+    if ($LASTEXITCODE -ne 0) { return "it ended with $LASTEXITCODE" }
+    (ConvertFrom-Json $said).not_understood | ForEach-Object { "$($_.place): $($_.text)" }
+    $imported = @(Get-Content -LiteralPath "$Folder/imported/estate.toml" -Encoding UTF8) -match '^replica-server-name' -replace '^.*?["''](.*?)["''].*', '$1'
+    $replicas | Select-Object -Unique | Where-Object { $imported -notcontains $_ } | ForEach-Object { "the estate lacks the replica $_" }
+}
+
 function Test-ImportQuery([string]$Server, [string]$Query) {
     # Its CATCH blocks turn any error into NOT_READ, also one in the text of the query.
     $rows = @(Invoke-Query $Server $Query)
+    if ($Folder) { Save-Result $Server $rows }
     if (-not ($rows | Where-Object { $_.fact -eq 'WAS_READ' })) { 'the import query has read nothing' }
     $rows | Where-Object { $_.fact -eq 'NOT_READ' -and ($_.fact_name -replace ':.*') -notin $AllowNotRead } | ForEach-Object { "the import query reports NOT_READ for the part $($_.fact_name)" }
 }
@@ -84,17 +115,17 @@ function Set-RealName([string]$Server, [string[]]$Queries) {
     $Queries | ForEach-Object { [regex]::Replace($_, "N'($($names.Keys -join '|'))'", $literal) }
 }
 
-$folder = [IO.Directory]::CreateDirectory([IO.Path]::Combine([IO.Path]::GetTempPath(), [guid]::NewGuid())).FullName
+$scratch = [IO.Directory]::CreateDirectory([IO.Path]::Combine([IO.Path]::GetTempPath(), [guid]::NewGuid())).FullName
 try {
-    Invoke-Callboard import --query -o "$folder/query.sql"
-    $importQuery = [IO.File]::ReadAllText("$folder/query.sql")
+    Invoke-Callboard import --query -o "$scratch/query.sql"
+    $importQuery = [IO.File]::ReadAllText("$scratch/query.sql")
     $samples = foreach ($start in 'none', 'plain') {
-        Invoke-Callboard plan "$PSScriptRoot/$start.toml" "$PSScriptRoot/full.toml" --override 'never run' -o "$folder/$start.json"
-        Invoke-Callboard apply "$folder/$start.json" --backend script -o "$folder/$start"
-        Get-ScriptQuery "$folder/$start/apply.ps1"
+        Invoke-Callboard plan "$PSScriptRoot/$start.toml" "$PSScriptRoot/full.toml" --override 'never run' -o "$scratch/$start.json"
+        Invoke-Callboard apply "$scratch/$start.json" --backend script -o "$scratch/$start"
+        Get-ScriptQuery "$scratch/$start/apply.ps1"
     }
 }
-finally { [IO.Directory]::Delete($folder, $true) }
+finally { [IO.Directory]::Delete($scratch, $true) }
 $own = @($Script | ForEach-Object { Get-ScriptQuery $_ })
 
 $exit = 0
@@ -114,5 +145,9 @@ foreach ($server in $Instance) {
         catch { Get-Reason $_ })
     if ($failures) { $exit = 1; $failures | ForEach-Object { "FAIL  ${server}: $_" } }
     else { "PASS  ${server}, version ${version}: the import query and $($queries.Count) queries of apply.ps1" }
+}
+if ($Folder) {
+    $failures = @(try { Test-Import } catch { "$_" })
+    if ($failures) { $exit = 1; $failures | ForEach-Object { "FAIL  import: $_" } } else { "PASS  import, kept in $Folder" }
 }
 exit $exit

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Starts two SQL Server containers with an availability group, and runs check.ps1 against them: as sysadmin, and with
-# only the two rights that the manual asks for. It needs Docker and PowerShell 7.
-# Usage: containers.sh PROGRAM IMAGE_TAG COLLATION
+# only the two rights that the manual asks for. The results and their imports stay in FOLDER.
+# It needs Docker and PowerShell 7.
+# Usage: containers.sh PROGRAM IMAGE_TAG COLLATION FOLDER
 set -euo pipefail
-program=$(realpath "$1") tag=$2 collation=$3
+program=$(realpath "$1") tag=$2 collation=$3 folder=$(realpath -m "$4")
 cd "$(dirname "$0")"
 
 SQL_PASSWORD="Aa1-$(od -An -N12 -tx1 /dev/urandom | tr -d ' ')"
@@ -61,7 +62,7 @@ retry sql n2 "IF NOT EXISTS (SELECT 1 FROM sys.dm_hadr_database_replica_states W
 
 check() {
     pwsh -NoProfile -Command "\$password = ConvertTo-SecureString \$env:SQL_PASSWORD -AsPlainText -Force
-        ./check.ps1 -Instance '127.0.0.1,14331', '127.0.0.1,14332' -Program '$program' -Credential ([pscredential]::new('$1', \$password)) $2
+        ./check.ps1 -Instance '127.0.0.1,14331', '127.0.0.1,14332' -Program '$program' -Folder '$folder/$1' -Credential ([pscredential]::new('$1', \$password)) $2
         exit \$LASTEXITCODE"
 }
 check sa ''

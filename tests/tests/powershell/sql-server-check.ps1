@@ -6,7 +6,8 @@ function Assert-Check([int] $Exit, [string] $Says, [string] $Faults, [hashtable]
 }
 
 Open-Cluster 'check.state'
-Assert-Check 0 '(?s)^PASS  N1.*PASS  N2'
+Assert-Check 0 '(?s)^PASS  N1.*PASS  N2.*PASS  import' '' @{ Folder = 'kept' }
+Assert-Same (Test-Path kept/results/N1.txt, kept/results/N2.txt, kept/imported/estate.toml) 'True True True'
 Assert-Same (Find-Command 'check.state') ''
 
 # The sample plans use each view and function that a plan can ask, with the names of this cluster.
