@@ -1,6 +1,7 @@
 //! Selects the validation findings that affect a simulation's answer: errors, and problems that the
 //! simulation cannot show.
 
+use callboard_sim::impact::readiness::meaning_of_flaw;
 use callboard_sim::impact::{LostCoordinator, lost_coordinators};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
@@ -19,11 +20,17 @@ pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item =
     })
 }
 
-/// Returns whether a finding is something to fix by itself: all that closes the gate of a plan, and each
-/// warning that a failover will fail.
+/// Returns whether a finding is something to fix by itself. The table of flaws decides for a warning about one. Of the
+/// others, it is all that closes the gate of a plan, and each warning that a failover will fail.
 pub(crate) fn is_problem(finding: &Finding) -> bool {
-    blocks_change_plan(finding)
-        || finding.severity == Severity::Warning && finding.implies(Implication::BreaksFailover)
+    match (finding.severity, finding.flaw) {
+        (Severity::Error, _) => true,
+        (Severity::Warning, Some(kind)) => meaning_of_flaw(kind).is_problem(),
+        (Severity::Warning, None) => {
+            blocks_change_plan(finding) || finding.implies(Implication::BreaksFailover)
+        }
+        (Severity::Info, _) => false,
+    }
 }
 
 /// Returns true if a change that causes this finding must be refused.
@@ -120,7 +127,7 @@ pub(crate) struct FindingChanges {
 
 impl FindingChanges {
     pub(crate) fn between(a: (&Estate, &[Finding]), b: (&Estate, &[Finding])) -> FindingChanges {
-        let is_in = |one: &Finding, all: &[Finding]| all.iter().any(|other| other.is_same(one));
+        let is_in = |one: &Finding, all: &[Finding]| all.iter().any(|other| other.covers(one));
         let mut changes = FindingChanges::default();
         for (first, (these, those)) in
             [(&mut changes.first_corrected_finding, (a, b)), (&mut changes.first_new_finding, (b, a))]

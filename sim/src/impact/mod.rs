@@ -1,6 +1,8 @@
 //! The impact of a run on users: which roles they lose, for how long, and which further failure would hurt.
 
 mod aftermath;
+#[doc(hidden)]
+pub mod cause;
 mod coordinators;
 #[doc(hidden)]
 mod objection;

@@ -1,9 +1,11 @@
 //! The reasons why a node is not ready for a role, and the one table of what each means to every command.
 
+use super::cause::CauseId;
 use super::side_effects::Gap;
 use crate::decisions::availability::fitness::Unfitness;
-use crate::model::flaw::{Flaw, FlawEffect, FlawKind, TakeoverCondition};
+use crate::model::flaw::{Flaw, FlawKind, TakeoverCondition};
 use crate::model::ids::{ReplicaId, ResourceId};
+use crate::model::replica_health::ReplicaCheck;
 use crate::model::time::Millis;
 
 /// The state of one condition, from the best to the worst.
@@ -101,6 +103,10 @@ pub enum Listing {
 }
 
 /// One row of the table.
+///
+/// If `is_simulated` is set, the simulation decides a move, so `planned_move`, `failure`, `restart` and `needs_approval`
+/// only describe its result. `report` decides for flaws and unfit targets, and describes the rest. The suite
+/// `objection_laws` holds all of these to the answers.
 #[derive(Debug, Clone, Copy)]
 pub struct Meaning {
     /// The `kind` in the JSON of a plan.
@@ -194,7 +200,7 @@ impl Objection {
                 Meaning::simulated("missing-fact", HasData, Unknown).listed_as(Defect)
             }
             Objection::Unread(condition, _) => Meaning::simulated("missing-fact", *condition, Unknown),
-            Objection::Flaw(_, flaw) => meaning_of_flaw(flaw.kind),
+            Objection::Flaw(_, flaw) => meaning_of_flaw(flaw.kind).meaning,
             Objection::NoService(_) => failed_start(Meaning::new("service-missing", Starts, Failed)),
             Objection::NoAddress => {
                 failed_start(Meaning::new("no-address-in-subnet", MayRun, Failed)).listed_as(Problem)
@@ -212,7 +218,7 @@ impl Objection {
                 planned_move: Caution,
                 failure: Caution,
                 restart: Harm,
-                ..meaning_of_flaw(flaw.kind).listed_as(Problem)
+                ..meaning_of_flaw(flaw.kind).meaning.listed_as(Problem)
             },
             // A failure is survived, and its downtime includes the redo. A planned move can wait.
             Objection::LongRedo(_) => {
@@ -261,11 +267,16 @@ impl Objection {
         use std::mem::discriminant;
         match (self, other) {
             (Objection::Flaw(_, own), Objection::Flaw(_, other)) | (NoRestart(own), NoRestart(other)) => {
-                own.kind == other.kind && own.subject.to_lowercase() == other.subject.to_lowercase()
+                let id = |flaw: &Flaw| CauseId::from_flaw(flaw.kind, "", "", &flaw.subject);
+                let is_problem = |flaw: &Flaw| meaning_of_flaw(flaw.kind).is_problem();
+                id(own) == id(other) && (is_problem(own) || !is_problem(other))
             }
             (Gaps(own), Gaps(other))
             | (JobsDisabled(own), JobsDisabled(other))
             | (OtherDifferences(own), OtherDifferences(other)) => Gap::not_among(other, own).is_empty(),
+            (Unfit(_, Unfitness::NotPossibleOwner(own)), Unfit(_, Unfitness::NotPossibleOwner(other))) => {
+                own.to_lowercase() == other.to_lowercase()
+            }
             (Unfit(_, own), Unfit(_, other)) => discriminant(own) == discriminant(other),
             (Unread(..), Unread(..)) => self == other,
             (own, other) => discriminant(own) == discriminant(other),
@@ -278,38 +289,151 @@ fn failed_start(row: Meaning) -> Meaning {
     Meaning { failure: Gravity::Irrelevant, ..row }
 }
 
-fn meaning_of_flaw(kind: FlawKind) -> Meaning {
-    let info = kind.info();
-    let mut row = match info.effect {
-        FlawEffect::StopsStart | FlawEffect::BarsNode => {
-            failed_start(Meaning::new(info.keyword, info.condition, ConditionState::Failed))
+/// The facts that show whether a flaw is there. It is fixed only if they were read again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum FlawCheck {
+    Replica(ReplicaCheck),
+    LogBackups,
+    Services,
+    /// The state of an Agent that can run.
+    Agent,
+    Folders,
+    Certificate,
+    Directory,
+    /// The resources and networks of the cluster.
+    Cluster,
+    /// The flaw only says that something was not read.
+    Nothing,
+}
+
+/// What tells two flaws of one kind apart. The item is the subject of the flaw.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    ItemOnNode,
+    /// An account is one thing to fix, wherever it is used.
+    Item,
+    /// The subject names the server at fault, whose partners can have the flaw too.
+    Server,
+    /// The node follows the primary, or the flaw is on all nodes.
+    ItemOfResource,
+    /// The subject is a version, which changes with each update.
+    ResourceOnNode,
+    /// The subject is an error text.
+    Resource,
+}
+
+/// The row of a kind of flaw.
+#[derive(Debug, Clone, Copy)]
+pub struct FlawMeaning {
+    pub meaning: Meaning,
+    pub check: FlawCheck,
+    pub scope: Scope,
+    /// The kind that stands for all bad states of one thing, so that going from one to another fixes nothing.
+    pub counts_as: FlawKind,
+    /// Whether it is a difference from the node that the role came from, which a failback does not meet.
+    pub ends_at_failback: bool,
+}
+
+impl FlawMeaning {
+    /// Returns whether `report` calls the flaw a problem, whatever else is wrong.
+    pub fn is_problem(&self) -> bool {
+        match self.meaning.report {
+            Listing::UnfitTarget | Listing::Defect | Listing::Problem => true,
+            Listing::Warning | Listing::WhereFailureLeads => false,
         }
-        FlawEffect::Doubt => Meaning::new(info.keyword, info.condition, ConditionState::Unknown),
-        // No move depends on it. But unlike a mode it is nobody's choice, so a change that brings it is for the worse.
-        FlawEffect::Warning => Meaning {
-            diff: Gravity::Harm,
-            ..Meaning::new(info.keyword, info.condition, ConditionState::Warning)
-        },
+    }
+
+    fn counting_as(self, counts_as: FlawKind) -> FlawMeaning {
+        FlawMeaning { counts_as, ..self }
+    }
+}
+
+/// The table of flaws: the weight of each, the check that measures it, and its identity.
+#[deny(clippy::wildcard_enum_match_arm, reason = "each kind must have its row")]
+pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
+    use FlawCheck::{
+        Agent, Certificate, Cluster, Directory, Folders, LogBackups, Nothing, Replica, Services,
     };
-    // Backups follow the preferred replica, not the primary, so a run shows their end as a side effect.
-    if kind == FlawKind::NoBackupJob {
-        row.is_simulated = true;
+    use FlawKind::*;
+    use Gravity::{Harm, Irrelevant};
+    use ReplicaCheck::{Connect, DatabaseStates, Endpoint, Settings, Transactions};
+    use Scope::{Item, ItemOfResource, ItemOnNode, Resource, ResourceOnNode, Server};
+    let cell = |state| Meaning::new(kind.info().keyword, kind.info().condition, state);
+    let failure = failed_start(cell(ConditionState::Failed));
+    let doubt = cell(ConditionState::Unknown);
+    // No move depends on it. But unlike a mode it is nobody's choice, so a change that brings it is for the worse.
+    let warning = Meaning { diff: Harm, ..cell(ConditionState::Warning) };
+    // The role moves and runs all the same, but an approver must have seen it.
+    let problem = Meaning { needs_approval: true, ..warning.listed_as(Listing::Problem) };
+    // It passes by itself, and only a planned move can wait for that.
+    let passing = Meaning { failure: Irrelevant, ..warning };
+    let row = |meaning, check, scope| FlawMeaning {
+        meaning,
+        check,
+        scope,
+        counts_as: kind,
+        ends_at_failback: false,
+    };
+    match kind {
+        NameCannotStart | AccountDeleted | AccountDisabled | AccountLockedOut | AccountExpired
+        | PasswordExpired => row(failure, Directory, Item),
+        ComputerObjectDeleted | ComputerObjectDisabled | ListenerWithoutSpn => row(warning, Directory, Item),
+        ServiceMissing | ServiceDisabled => row(failure, Services, ItemOnNode).counting_as(ServiceMissing),
+        OtherAccount => row(warning, Services, ItemOnNode),
+        TempdbFolderMissing => row(failure, Folders, ItemOnNode),
+        CertificateMissing | PrivateKeyMissing => {
+            row(failure, Certificate, ItemOnNode).counting_as(CertificateMissing)
+        }
+        CertificateNotFound => row(warning, Certificate, ItemOnNode).counting_as(CertificateMissing),
+        CertificateExpired => row(warning, Certificate, ItemOnNode),
+        OlderVersion => row(failure, Services, ResourceOnNode),
+        NewerVersion => row(doubt, Services, ResourceOnNode),
+        // Builds differ during every rolling patch.
+        OlderBuild | NewerBuild => row(Meaning { diff: Irrelevant, ..warning }, Services, ResourceOnNode),
+        NodeNotRead | NeedUnknown => row(doubt, Nothing, ItemOnNode),
+        SystemDiskStaysBehind => row(failure, Cluster, ItemOfResource),
+        SystemDiskNotRequired | DataDiskStaysBehind | DataOnLocalDrive => {
+            row(doubt.listed_as(Listing::Problem), Cluster, ItemOfResource)
+        }
+        DataDiskNotRequired => row(warning, Cluster, ItemOfResource),
+        AdapterFailed => row(failure, Cluster, ItemOnNode),
+        DnsFailed | KerberosFailed => row(warning, Cluster, Resource),
+        NotTrustworthy | OtherOwner | MasterKeyClosed | ClrDisabled => {
+            row(warning, Replica(Settings), ItemOnNode)
+        }
+        OtherCollation => {
+            FlawMeaning { ends_at_failback: true, ..row(warning, Replica(Settings), ItemOnNode) }
+        }
+        AgentStopped | AgentDisabled => row(problem, Agent, ItemOnNode).counting_as(AgentStopped),
+        AgentNotStarted => row(warning, Agent, ItemOnNode).counting_as(AgentStopped),
+        NoLogBackup => row(problem, LogBackups, ItemOfResource),
+        // Backups follow the preferred replica, not the primary, so a run shows their end as a side effect.
+        NoBackupJob => row(Meaning { is_simulated: true, ..warning }, LogBackups, ItemOnNode),
+        DatabaseSuspect => row(problem, Replica(DatabaseStates), ItemOfResource),
+        LongTransaction => {
+            row(Meaning { diff: Irrelevant, ..passing }, Replica(Transactions), ItemOfResource)
+        }
+        RestartPending => row(passing, Services, Server),
+        EndpointStopped | EndpointCertificateExpired => row(failure, Replica(Endpoint), Server),
+        EndpointCertificateExpiring => row(warning, Replica(Endpoint), Server),
+        ConnectMissing | PartnerLacksConnect => row(failure, Replica(Connect), ItemOnNode),
     }
-    // The role moves and runs all the same. But these are problems of `report`, which an approver must have seen.
-    if matches!(kind, FlawKind::AgentStopped | FlawKind::NoLogBackup | FlawKind::DatabaseSuspect) {
-        row.needs_approval = true;
-        row.diff = Gravity::Harm;
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::flaw::FlawEffect;
+
+    #[test]
+    fn the_cell_of_a_flaw_shows_what_the_engine_makes_of_it() {
+        for kind in FlawKind::ALL {
+            let state = match kind.info().effect {
+                FlawEffect::StopsStart | FlawEffect::BarsNode => ConditionState::Failed,
+                FlawEffect::Doubt => ConditionState::Unknown,
+                FlawEffect::Warning => ConditionState::Warning,
+            };
+            assert_eq!(meaning_of_flaw(*kind).meaning.state, state, "{kind:?}");
+        }
     }
-    // These pass by themselves, and only a planned move can wait for that.
-    if matches!(kind, FlawKind::LongTransaction | FlawKind::RestartPending) {
-        row.failure = Gravity::Irrelevant;
-    }
-    if kind == FlawKind::LongTransaction {
-        row.diff = Gravity::Irrelevant;
-    }
-    // Builds differ during every rolling patch.
-    if matches!(kind, FlawKind::OlderBuild | FlawKind::NewerBuild) {
-        row.diff = Gravity::Irrelevant;
-    }
-    row
 }

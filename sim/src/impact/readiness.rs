@@ -1,7 +1,10 @@
 //! Whether one node can take one role over. It collects what the model and the decisions know, so that every
 //! command gets the same result.
 
-pub use super::objection::{ConditionState, Gravity, Listing, Meaning, Objection, Occasion};
+pub use super::objection::{
+    ConditionState, FlawCheck, FlawMeaning, Gravity, Listing, Meaning, Objection, Occasion, Scope,
+    meaning_of_flaw,
+};
 use super::roles::services;
 use super::side_effects::Gap;
 use crate::decisions::availability::AvailabilityGroupView;
@@ -189,7 +192,7 @@ impl Readiness {
     fn check_failover(&mut self, view: AvailabilityGroupView<'_>, id: ReplicaId) {
         let replica = &view.estate.replicas[id];
         let primary = &view.estate.replicas[view.primary()];
-        self.objections.extend(view.unfitness(id).map(|why| Objection::Unfit(id, why)));
+        self.objections.extend(view.all_unfitness(id).map(|why| Objection::Unfit(id, why)));
         let is_automatic = replica.modes.is_automatic() && primary.modes.is_automatic();
         self.object_if(!is_automatic, Objection::ManualFailover);
         self.cover(TakeoverCondition::HasData, true);

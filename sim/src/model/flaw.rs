@@ -273,6 +273,12 @@ pub struct CheckedNodes {
     /// The disks of the user databases.
     pub data: NodeSet,
     pub build: NodeSet,
+    /// The tempdb folders alone.
+    #[doc(hidden)]
+    pub folders: NodeSet,
+    /// The certificate alone.
+    #[doc(hidden)]
+    pub certificate: NodeSet,
 }
 
 impl Resource {

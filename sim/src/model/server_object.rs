@@ -139,6 +139,15 @@ impl ServerObjectKind {
         &KINDS[self as usize]
     }
 
+    /// Returns whether these differences of an object mean an orphaned user: a login that fits on no replica.
+    #[doc(hidden)]
+    pub fn is_orphaned<R>(self, differences: &[(R, Difference)], replicas: usize) -> bool {
+        self == ServerObjectKind::Login
+            && differences.len() == replicas
+            && differences.iter().any(|(_, one)| *one == Difference::Differs)
+            && differences.iter().all(|(_, one)| *one != Difference::Disabled)
+    }
+
     /// Iterates over all kinds.
     pub fn all() -> impl Iterator<Item = ServerObjectKind> + Clone {
         KINDS.iter().map(|info| info.kind)
@@ -223,6 +232,12 @@ pub struct ServerObject {
 }
 
 impl ServerObject {
+    /// Returns whether this is a login that has the SID of its database user on none of so many replicas.
+    #[doc(hidden)]
+    pub fn has_orphaned_user(&self, replicas: usize) -> bool {
+        self.kind.is_orphaned(&self.differences, replicas)
+    }
+
     /// Returns how the object differs on a replica; `None` if it is in order there.
     pub fn difference_on(&self, replica: ReplicaId) -> Option<Difference> {
         self.differences.iter().find(|(on, _)| *on == replica).map(|(_, difference)| *difference)

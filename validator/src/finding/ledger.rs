@@ -137,6 +137,10 @@ impl FindingCollector {
             .as_ref()
             .map_or(Severity::Info, |first| first.severity)
             .max(finding.severity);
+        // The summary stands for every flaw that is not listed, so that one more of them is still noticed.
+        if let Some(first) = count.first_dropped_finding.as_mut().filter(|_| finding.flaw.is_some()) {
+            first.stated_causes.extend_from_slice(&finding.stated_causes);
+        }
         count.first_dropped_finding.get_or_insert(finding).severity = worst;
     }
 }

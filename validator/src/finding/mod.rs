@@ -5,7 +5,11 @@ pub(crate) mod codes;
 pub mod ledger;
 pub mod suggestion;
 
+use std::borrow::Cow;
+
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::FlawKind;
 
 use crate::source::{Located, Place, Sources};
 use crate::words::names::same_name;
@@ -115,6 +119,12 @@ pub struct Finding {
     pub acknowledged: Option<String>,
     /// File edits that fix the problem. Empty if the rule has no automatic fix.
     pub suggestion: Vec<Edit>,
+    /// The wrong facts that it reports; empty if its rule and object say it all. Read them with `causes`.
+    #[doc(hidden)]
+    pub stated_causes: Vec<CauseId>,
+    /// The kind of flaw that it reports, whose row gives it its weight.
+    #[doc(hidden)]
+    pub flaw: Option<FlawKind>,
 }
 
 impl Finding {
@@ -138,16 +148,81 @@ impl Finding {
             sources: code.documentation_ids.to_vec(),
             acknowledged: None,
             suggestion: Vec::new(),
+            stated_causes: Vec::new(),
+            flaw: None,
         }
     }
 
-    /// Returns whether both report the same rule for the same thing, perhaps in two estates. The folder of a file
-    /// changes with each export and its generated name with its content, so files are not told apart.
+    /// Returns the wrong facts that it reports. Never empty.
     #[doc(hidden)]
-    pub fn is_same(&self, other: &Finding) -> bool {
+    pub fn causes(&self) -> Cow<'_, [CauseId]> {
+        if self.stated_causes.is_empty() {
+            Cow::Owned(vec![self.own_cause()])
+        } else {
+            Cow::Borrowed(&self.stated_causes)
+        }
+    }
+
+    /// The folder of a file changes with each export and its generated name with its content, so files are not told apart.
+    fn own_cause(&self) -> CauseId {
+        let id = CauseId::new(CauseKind::Rule(self.code));
+        match self.subject {
+            Subject::File => id.of("file"),
+            Subject::Node => id.on(&self.object),
+            Subject::Cluster
+            | Subject::Role
+            | Subject::Resource
+            | Subject::Client
+            | Subject::ServerObject
+            | Subject::Other => id.of(&self.object),
+        }
+    }
+
+    /// Adds facts that another rule or the takeover grid can show too.
+    pub(crate) fn caused_by(&mut self, causes: impl IntoIterator<Item = CauseId>) -> &mut Self {
+        self.stated_causes.extend(causes);
+        self.stated_causes.dedup();
+        self
+    }
+
+    /// Names the node or instance, for a rule that can report several for one object.
+    pub(crate) fn on(&mut self, server: &str) -> &mut Self {
+        self.caused_by([self.own_cause().on(server)])
+    }
+
+    /// Names the item, for a rule that can report several for one object.
+    pub(crate) fn about(&mut self, item: &str) -> &mut Self {
+        self.caused_by([self.own_cause().about(item)])
+    }
+
+    /// Adds a flaw of its object.
+    pub(crate) fn add_flaw(&mut self, kind: FlawKind, node: &str, subject: &str) -> &mut Self {
+        self.flaw = Some(kind);
+        self.caused_by([CauseId::from_flaw(kind, &self.object, node, subject)])
+    }
+
+    /// Returns whether both report the same rule for the same object, perhaps in two estates.
+    #[doc(hidden)]
+    pub fn has_same_object(&self, other: &Finding) -> bool {
         self.code == other.code
             && self.subject == other.subject
             && (self.subject == Subject::File || same_name(&self.object, &other.object))
+    }
+
+    /// Returns whether both report some fact under the same rule and object.
+    #[doc(hidden)]
+    pub fn is_same(&self, other: &Finding) -> bool {
+        self.has_same_object(other)
+            && (self.stated_causes == other.stated_causes
+                || self.stated_causes.iter().any(|cause| other.stated_causes.contains(cause)))
+    }
+
+    /// Returns whether another finding reports nothing beyond this one.
+    #[doc(hidden)]
+    pub fn covers(&self, other: &Finding) -> bool {
+        self.is_same(other)
+            && (self.stated_causes == other.stated_causes
+                || other.stated_causes.iter().all(|cause| self.stated_causes.contains(cause)))
     }
 
     /// Returns the name of the affected thing, if it is of this kind.
@@ -321,14 +396,11 @@ impl Report {
 
     /// Returns the errors and warnings that are new compared with an earlier report on the same cluster.
     pub(crate) fn new_findings_since(&self, earlier: &Report) -> Vec<Finding> {
-        fn comparison_key(finding: &Finding) -> (&str, &str, Severity) {
-            (finding.code, &finding.object, finding.severity)
-        }
-        let known: Vec<_> = earlier.findings.iter().map(comparison_key).collect();
-        let new = self
-            .findings
-            .iter()
-            .filter(|finding| finding.severity > Severity::Info && !known.contains(&comparison_key(finding)));
+        let is_known = |finding: &Finding| {
+            earlier.findings.iter().any(|old| old.severity == finding.severity && old.covers(finding))
+        };
+        let new =
+            self.findings.iter().filter(|finding| finding.severity > Severity::Info && !is_known(finding));
         new.cloned().collect()
     }
 

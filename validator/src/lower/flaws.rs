@@ -35,6 +35,12 @@ impl Lowering<'_, '_> {
         for at in &flaws.checked_data {
             estate.resources[ids.resources[at.resource]].checked_on.data.insert(ids.nodes[at.node]);
         }
+        for at in &flaws.checked_folders {
+            estate.resources[ids.resources[at.resource]].checked_on.folders.insert(ids.nodes[at.node]);
+        }
+        for at in &flaws.checked_certificates {
+            estate.resources[ids.resources[at.resource]].checked_on.certificate.insert(ids.nodes[at.node]);
+        }
         for at in &flaws.checked_builds {
             estate.resources[ids.resources[at.resource]].checked_on.build.insert(ids.nodes[at.node]);
         }

@@ -1,5 +1,6 @@
 //! CLU073: every network adapter of a node should work.
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::flaw::FlawKind;
 
 use crate::finding::{Findings, Grade, Severity};
@@ -24,12 +25,20 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let name = format!("`{}`", network.name.text().unwrap_or_default());
         for adapter in &network.failed_adapters {
             let node = format!("`{}`", adapter.value);
+            // It is a flaw only for a role that needs this network, which the takeover grid decides.
+            let cause = CauseId::from_flaw(
+                FlawKind::AdapterFailed,
+                "",
+                &adapter.value,
+                network.name.text().unwrap_or_default(),
+            );
             findings
                 .report(
                     &adapter.value,
                     adapter.place,
                     format!("the adapter of {node} in the network {name} has failed"),
                 )
+                .caused_by([cause])
                 .help((FlawKind::AdapterFailed.info().fix)(&name, &node));
         }
     }

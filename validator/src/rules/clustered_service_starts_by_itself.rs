@@ -1,5 +1,7 @@
 //! CLU022: a clustered service should have the startup type Manual.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -38,8 +40,14 @@ fn check_service_startup_type(survey: &Survey, findings: &mut Findings<'_>) {
                 Some(_) => continue,
             };
             let message = format!("service `{}` on `{}` {how}", name.value, node.value);
+            let cause = if severity == Severity::Error {
+                CauseId::no_service(&node.value, &name.value)
+            } else {
+                CauseId::new(CauseKind::Rule(RULE.code)).on(&node.value).about(&name.value)
+            };
             findings
                 .report(&node.value, start_type.place().unwrap_or(name.place), message)
+                .caused_by([cause])
                 .severity(severity)
                 .suggest(Edit::set(
                     EstateTable::Nested("node", index, "service", service),

@@ -67,6 +67,7 @@ fn check_disks_sharing_volume(survey: &Survey, clash: &DuplicateIdentifier, find
                 clash.source_locations[position],
                 format!("`{other_name}` and `{name}` both have `{volume}`, {consequence}"),
             )
+            .about(volume)
             .severity(severity)
             .add_related(clash.source_locations[first], "also used here")
             .help("give one disk another drive letter, or give their roles different possible owners");

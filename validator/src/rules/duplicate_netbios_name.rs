@@ -1,5 +1,7 @@
 //! CLU053: computer names should differ within their first 15 characters.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
@@ -36,6 +38,7 @@ fn check_names(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report_about(one.bearer.subject(), object, one.place, message)
+                .caused_by([CauseId::new(CauseKind::Rule(RULE.code)).about(netbios_name)])
                 .help("choose names that differ earlier");
         }
     }

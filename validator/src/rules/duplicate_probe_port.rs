@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::unknown::EstateTableRef;
@@ -44,7 +46,8 @@ fn check_ports(survey: &Survey, findings: &mut Findings<'_>) {
                 name.value, survey.resources[*other].name.value
             );
             let place = survey.document.resource[*address].value.probe_port.place().unwrap_or(name.place);
-            findings.report(&name.value, place, message).help(
+            let cause = CauseId::new(CauseKind::Rule(RULE.code)).about(&port.to_string());
+            findings.report(&name.value, place, message).caused_by([cause]).help(
                 "give each address a port of its own, here and in the probe of its load balancing rule",
             );
         }

@@ -45,7 +45,7 @@ fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
                 let rename =
                     near.map(|near| EstateEdit::Rename { resource, from: provider.value.clone(), to: near });
                 let finding = findings.report(name(resource), provider.place, message);
-                finding.help(help).suggest(rename.map(Edit::Estate));
+                finding.about(&provider.value).help(help).suggest(rename.map(Edit::Estate));
             }
             DependencyProblem::OtherGroup { resource, name: written, provider } => {
                 let message = format!(
@@ -55,6 +55,7 @@ fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
                 );
                 findings
                     .report(name(resource), written.place, message)
+                    .about(&written.value)
                     .help("remove the dependency, or put both resources in one role")
                     .add_related(survey.resources[provider].name.place, "in another role");
             }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::flaw::FlawKind;
 
 use crate::finding::{Findings, Grade, Severity};
@@ -42,6 +43,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             message +=
                 &format!("; log truncation waits for {}", quoted_list(waits.iter().map(|wait| &wait.value)));
         }
-        findings.report(name, databases.values().next().copied(), message).help((info.fix)(&list, ""));
+        let finding =
+            findings.report(name, databases.values().next().copied(), message).help((info.fix)(&list, ""));
+        finding.flaw = Some(FlawKind::NoLogBackup);
+        finding.caused_by(
+            databases.keys().map(|database| CauseId::from_flaw(FlawKind::NoLogBackup, name, "", database)),
+        );
     }
 }

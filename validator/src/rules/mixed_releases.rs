@@ -1,5 +1,7 @@
 //! CLU049: an upgrade should not stay half done.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use crate::finding::{Findings, Grade, Severity, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
@@ -48,7 +50,13 @@ fn check_replicas(survey: &Survey, findings: &mut Findings<'_>) {
                 "replica `{}` of `{name}` runs SQL Server {own} and the primary {primary}, {effect}",
                 replica.name.value
             );
-            findings.report(name, replica.name.place, message).help(HELP);
+            // Which replicas differ changes with the primary, and which are behind does not.
+            let newest = own.max(primary);
+            let behind = survey
+                .replicas_of(group)
+                .filter(|one| survey.replica_release(one).is_some_and(|release| release < newest));
+            let causes = behind.map(|one| CauseId::new(CauseKind::Rule(RULE.code)).on(&one.name.value));
+            findings.report(name, replica.name.place, message).caused_by(causes).help(HELP);
         }
     }
 }

@@ -1,5 +1,6 @@
 //! CLU058: each replica should have the logins, jobs and other objects that its group needs.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::server_object::Cost;
 
 use crate::finding::{Findings, Grade, Severity};
@@ -44,8 +45,14 @@ fn check_needed_objects(survey: &Survey, findings: &mut Findings<'_>) {
                 states.join(" and "),
                 kind.harm
             );
+            let causes = object.differences_costing(Cost::NotWorking).map(|(on, _)| {
+                CauseId::new(CauseKind::Gap(object.kind))
+                    .on(&survey.replica_at(group, on).name.value)
+                    .about(&object.name.value)
+            });
             findings
                 .report(&object.name.value, object.name.place, message)
+                .caused_by(causes)
                 .help("make it the same on all replicas; if the group does not use it, set `needed = false`");
         }
     }

@@ -34,7 +34,17 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
     for group in survey.resources_of_type(ResourceType::AvailabilityGroup) {
         let others =
             survey.server_objects_of(group).filter(|one| !one.is_needed && !one.differences.is_empty());
-        let mut others: Vec<_> = others.collect();
+        let replicas = survey.replicas_of(group).count();
+        let (orphaned, mut others): (Vec<_>, Vec<_>) =
+            others.partition(|one| one.kind.is_orphaned(&one.differences, replicas));
+        let name = &survey.resources[group].name.value;
+        for user in orphaned.iter().map(|login| &login.name) {
+            let message = format!(
+                "user `{}` in a database of `{name}` is orphaned: the login of that name has its SID on no replica",
+                user.value
+            );
+            findings.report(name, user.place, message).about(&user.value).help("if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary");
+        }
         // No evidence is possible for the kinds that are few, so they are the likeliest to matter.
         // A login that is used has left evidence, so those without come last.
         others.sort_by_key(|one| (one.kind.info().can_be_disabled, one.kind == ServerObjectKind::Login));
@@ -57,7 +67,6 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
                 lists.push(format!("{} ({label} on {})", names.join(", "), replicas.join(" or ")));
             }
         }
-        let name = &survey.resources[group].name.value;
         let message = format!("the replicas of `{name}` have different server objects: {}", lists.join("; "));
         findings
             .report(name, first.name.place, message)

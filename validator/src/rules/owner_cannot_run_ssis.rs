@@ -1,5 +1,7 @@
 //! SSIS005: every possible owner of SSIS must be a cluster node with SSIS installed.
 
+use callboard_sim::impact::cause::CauseId;
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
@@ -28,6 +30,7 @@ fn check_ssis_possible_owners(survey: &Survey, findings: &mut Findings<'_>) {
             let nodes: Vec<&str> = survey.nodes.iter().map(|node| node.name.value.as_str()).collect();
             findings
                 .report(&facts.name.value, owner.place, message)
+                .about(&owner.value)
                 .help(format!("correct or remove the name; the nodes are {}", nodes.join(", ")));
         }
         check_sql_server_owners(survey, resource, findings);
@@ -48,6 +51,7 @@ fn check_ssis_possible_owners(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(&facts.name.value, place, message)
+                .caused_by([CauseId::no_service(&node.name.value, expected)])
                 .help(format!(
                     "install SSIS on `{}`, or remove that node from the possible owners",
                     node.name.value

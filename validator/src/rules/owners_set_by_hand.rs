@@ -63,7 +63,7 @@ fn check_availability_group_owners(survey: &Survey, findings: &mut Findings<'_>)
             let name = &facts.name.value;
             let message =
                 format!("the {list} of `{name}` are not those that SQL Server sets: they {difference}");
-            findings.report(name, place, message).help(AVAILABILITY_GROUP_OWNERS_HELP);
+            findings.report(name, place, message).about(list).help(AVAILABILITY_GROUP_OWNERS_HELP);
         };
         if let Some(place) = survey.document.resource[resource].value.possible_owners.place() {
             compare("possible owners", &facts.owners, Some(place), &required);
@@ -91,6 +91,7 @@ fn check_listener_owners(survey: &Survey, resource: usize, findings: &mut Findin
                 survey.document.resource[listener].value.possible_owners.place(),
                 message,
             )
+            .on(&replica.name.value)
             .help("undo the change to the listener: SQL Server allows it on the node of every replica");
     }
 }

@@ -39,6 +39,7 @@ fn check_ssis_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
                 survey.document.resource[resource].value.depends_on.place().unwrap_or(facts.name.place);
             findings
                 .report(&facts.name.value, place, message)
+                .about(&provider.value)
                 .help(format!("add `{}` to the dependencies of SSIS", provider.value))
                 .suggest(Edit::depend(resource, &provider.value))
                 .add_related(provider.place, "must be online first");

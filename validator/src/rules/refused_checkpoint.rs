@@ -36,6 +36,7 @@ fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
             };
             findings
                 .report(name, key.place, message)
+                .about(&key.value)
                 .help(help)
                 .suggest(checkpoint.edit_to_change_key(&relative_key));
         }
@@ -48,6 +49,7 @@ fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(name, key.place, message)
+                .about(&keys::normalize_key(&key.value))
                 .help("remove one of the two checkpoints")
                 .add_related(earlier.place, "the first one");
         }

@@ -76,6 +76,7 @@ fn check_options(survey: &Survey, group: usize, findings: &mut Findings<'_>) {
         let message = format!("`{name}` uses {}, which SQL Server {release} does not have", option.keyword());
         findings
             .report(name, place, message)
+            .about(option.keyword())
             .help(format!("it came with SQL Server {}; remove it, or correct `sql-server`", option.since()));
     }
 }
@@ -106,6 +107,7 @@ fn check_basic_group(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut 
                 stated.basic.place(),
                 format!("`{name}` is a basic group, so it cannot have {what}"),
             )
+            .about(what)
             .help("use one basic group for each database, or a group of Enterprise Edition");
     }
 }
@@ -140,6 +142,7 @@ fn check_replica_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &m
             format!("`{group}` has more than {limit} {what}, which is the limit of SQL Server{release}");
         findings
             .report(group, Some(replica.name.place), message)
+            .about(what)
             .help("correct the replicas, or `sql-server`");
     }
 }
@@ -170,7 +173,7 @@ fn check_replica_node_overlap(
         "{node} is a possible owner for both replicas `{}` and `{}` of `{group}` (19405)",
         replica.name.value, other.name.value
     );
-    findings.report(group, Some(replica.name.place), message).help(format!(
+    findings.report(group, Some(replica.name.place), message).on(&replica.name.value).help(format!(
         "remove {node} from the possible owners of `{}`",
         survey.resources[instance].name.value
     ));

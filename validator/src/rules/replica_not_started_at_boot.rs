@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -40,6 +42,7 @@ fn check_instance_startup(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&survey.resources[replica.availability_group].name.value, start_type.place, message)
+            .caused_by([CauseId::new(CauseKind::Rule(RULE.code)).on(host).about(name)])
             .suggest(Edit::set(
                 EstateTable::Nested("node", node, "service", service),
                 "start-type",

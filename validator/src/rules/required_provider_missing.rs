@@ -28,6 +28,7 @@ fn check_required_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
             let article = if missing.starts_with('I') { "an" } else { "a" };
             findings
                 .report(&name.value, written.depends_on.place().unwrap_or(name.place), message)
+                .about(missing)
                 .help(format!("add {article} {missing} of the same role to its dependencies"));
         }
     }

@@ -1,5 +1,6 @@
 //! CLU040: every resource that is meant to be online should be Online.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::availability_group::SynchronizationState;
 
 use super::wording::quoted_list;
@@ -35,17 +36,19 @@ fn check_resources_online(survey: &Survey, findings: &mut Findings<'_>) {
     {
         let group = &survey.resources[replica.availability_group].name.value;
         let (document, name) = (&survey.document.replica[replica.document_index].value, &replica.name.value);
+        let cause = CauseId::new(CauseKind::NotSynchronizing).of(group).on(name);
         if let [first, others @ ..] = &document.missing_databases[..] {
             let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
             let message =
                 format!("replica `{name}` of `{group}` has not joined the database `{}`{more}", first.value);
             findings
                 .report(group, first.place, message)
+                .caused_by([cause])
                 .help("seed or restore each database there, and join it to the group");
             continue;
         }
         let message = format!("replica `{name}` of `{group}` is NOT SYNCHRONIZING, so it gets no changes");
-        findings.report(group, document.synchronization_state.place(), message).help(
+        findings.report(group, document.synchronization_state.place(), message).caused_by([cause]).help(
             "check that its instance runs and is connected, then resume data movement for each database",
         );
     }

@@ -26,6 +26,7 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
             let name = format!("`{}`", node.name.value);
             findings
                 .report(&node.name.value, pending.place, (info.problem)(&name, &name))
+                .add_flaw(FlawKind::RestartPending, &node.name.value, &node.name.value)
                 .help((info.fix)(&name, &name));
         }
     }

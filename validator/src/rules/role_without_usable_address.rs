@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
@@ -53,7 +55,9 @@ fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
                 "give the role an address in a client network of each owner, joined by `or`, or remove those possible owners"
             }
         };
-        findings.report(&facts.name.value, place, message).severity(severity).help(help);
+        let causes =
+            names.iter().map(|node| CauseId::new(CauseKind::NoAddress).of(&facts.name.value).on(node));
+        findings.report(&facts.name.value, place, message).caused_by(causes).severity(severity).help(help);
     }
 }
 

@@ -1,5 +1,7 @@
 //! CLU021: a clustered service should be installed on every possible owner.
 
+use callboard_sim::impact::cause::CauseId;
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
@@ -47,6 +49,7 @@ fn check_service_installation(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&facts.name.value, service.place, message)
+            .caused_by(names.iter().map(|node| CauseId::no_service(node, service.value)))
             .severity(if nowhere { Severity::Error } else { Severity::Warning })
             .help("install it there, correct the name, or remove those nodes from the possible owners")
             .add_related(survey.nodes[without[0]].name.place, "has no such service");

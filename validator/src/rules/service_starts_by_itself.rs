@@ -1,5 +1,7 @@
 //! SSIS035: a clustered SSIS service should have the startup type Manual on every node.
 
+use callboard_sim::impact::cause::CauseId;
+
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -42,6 +44,7 @@ fn check_ssis_startup_type(survey: &Survey, findings: &mut Findings<'_>) {
             let message = format!("the startup type of `{}` on `{node}` {how}", name.value);
             findings
                 .report(node, start_type.place().unwrap_or(name.place), message)
+                .caused_by((severity == Severity::Error).then(|| CauseId::no_service(node, &name.value)))
                 .severity(severity)
                 .suggest(Edit::set(
                     EstateTable::Nested("node", index, "service", service),

@@ -1,5 +1,6 @@
 //! SSIS002: SSIS must be installed on every node of the cluster.
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::version::ssis_versions_of_service;
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
@@ -44,6 +45,7 @@ fn check_ssis_installation(survey: &Survey, findings: &mut Findings<'_>) {
                 node.name.value
             );
             let finding = findings.report(&node.name.value, node.name.place, message);
+            finding.caused_by([CauseId::no_service(&node.name.value, expected)]);
             let setup = format!("install the feature Integration Services on `{}`", node.name.value);
             let names = || node.services.iter().map(|service| &service.name);
             let is_ssis = |name: &&Located<String>| ssis_versions_of_service(&name.value).next().is_some();

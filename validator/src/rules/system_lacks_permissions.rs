@@ -1,6 +1,7 @@
 //! CLU043: `NT AUTHORITY\SYSTEM` should have the SQL Server permissions that automatic failover needs, on
 //! every replica.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::availability_group::SystemPermission;
 
 use crate::finding::{Findings, Grade, Severity};
@@ -39,6 +40,7 @@ fn check_system_permissions(survey: &Survey, findings: &mut Findings<'_>) {
                 survey.document.replica[replica.document_index].value.granted_to_system.place(),
                 message,
             )
+            .caused_by([CauseId::new(CauseKind::NoPermissions).on(name)])
             .help(format!(
                 "run this on that instance, with the name from SUSER_SNAME({LOCAL_SYSTEM_SID}) if Windows is \
                  not English: GRANT {permissions} TO [{LOCAL_SYSTEM_LOGIN}]"

@@ -1,5 +1,6 @@
 //! SSIS022: registry keys, paths and service names must belong to the installed release.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
 use crate::finding::suggestion::Edit;
@@ -65,6 +66,7 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(name, service.place, message)
+                .caused_by([CauseId::new(CauseKind::Rule(super::foreign_service_name::RULE.code)).of(name)])
                 .help(help_for_other_release(profile.service_name, other))
                 .suggest(Edit::set_resource_key(resource, "service-name", profile.service_name));
         }
@@ -79,6 +81,7 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
                 );
                 findings
                     .report(name, found.value.place, message)
+                    .on(node)
                     .help("set the entry to the configuration file on the shared disk");
             }
         }

@@ -97,6 +97,10 @@ pub(super) fn report_flaws(
         let nodes = quoted_list(flaws.iter().map(|flaw| &survey.nodes[flaw.at.node].name.value));
         let subject = format!("`{subject}`");
         let message = format!("`{name}` {harm}: {}", (kind.info().problem)(&subject, &nodes));
-        findings.report(name, flaws[0].subject.place, message).help((kind.info().fix)(&subject, &nodes));
+        let finding =
+            findings.report(name, flaws[0].subject.place, message).help((kind.info().fix)(&subject, &nodes));
+        for flaw in flaws {
+            finding.add_flaw(kind, &survey.nodes[flaw.at.node].name.value, &flaw.subject.value);
+        }
     }
 }

@@ -3,9 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::readiness::{ConditionState, Gravity, Objection, Readiness};
+use callboard_sim::impact::readiness::{
+    ConditionState, FlawCheck, Gravity, Objection, Readiness, meaning_of_flaw,
+};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_validator::words::names::same_name;
@@ -27,7 +28,7 @@ impl ExclusiveObjection {
             || self
                 .objection
                 .flaw()
-                .is_some_and(|flaw| matches!(flaw.kind, FlawKind::NeedUnknown | FlawKind::NodeNotRead));
+                .is_some_and(|flaw| meaning_of_flaw(flaw.kind).check == FlawCheck::Nothing);
         !is_unread && self.objection.meaning().state != ConditionState::Limited
     }
 }

@@ -25,20 +25,23 @@ impl AvailabilityGroupView<'_> {
 
     /// Returns the reason why a replica cannot run its group, if there is one.
     pub fn unfitness(self, replica: ReplicaId) -> Option<Unfitness> {
+        self.all_unfitness(replica).next()
+    }
+
+    /// Iterates over all reasons why a replica cannot run its group.
+    pub(crate) fn all_unfitness(self, replica: ReplicaId) -> impl Iterator<Item = Unfitness> {
         let estate = self.estate;
-        if !self.has_listener_address(replica) {
-            return Some(Unfitness::NoListenerAddress);
-        }
-        if !estate.replicas[replica].grants_cluster_permissions(&estate.assumptions) {
-            return Some(Unfitness::NoPermissions);
-        }
+        let address = (!self.has_listener_address(replica)).then_some(Unfitness::NoListenerAddress);
+        let is_admitted = estate.replicas[replica].grants_cluster_permissions(&estate.assumptions);
         let node = self.replica_node(replica);
         let members = estate.groups[estate.resources[self.group.resource].group].resources.iter();
         // An address is often limited to the nodes of its subnet, which is no obstacle.
-        let mut needed = members.filter(|id| !estate.is_alternative(**id)).map(|id| &estate.resources[*id]);
-        needed
-            .find(|one| !one.possible_owners.contains(node))
-            .map(|one| Unfitness::NotPossibleOwner(one.name.clone()))
+        let barred = members
+            .filter(move |id| {
+                !estate.resources[**id].possible_owners.contains(node) && !estate.is_alternative(**id)
+            })
+            .map(move |id| Unfitness::NotPossibleOwner(estate.resources[*id].name.clone()));
+        address.into_iter().chain((!is_admitted).then_some(Unfitness::NoPermissions)).chain(barred)
     }
 }
 

@@ -18,8 +18,8 @@ pub struct IncompleteReplica {
 }
 
 impl IncompleteReplica {
-    /// Lists the replicas to which a group fails over by itself, and its way back after a lost site, if they
-    /// have gaps. Any other replica gets the group only from a person, who can see to it first.
+    /// Lists the primary of each group, its failover partners, and its way back after a lost site, if they have gaps.
+    /// Any further replica gets the group only from a person, who can see to it first.
     pub fn find(estate: &Estate) -> Vec<IncompleteReplica> {
         let mut all = Vec::new();
         for group in estate.availability_groups.iter().filter(|group| !group.server_objects.is_empty()) {
@@ -37,18 +37,29 @@ impl IncompleteReplica {
 
 fn counted_on(estate: &Estate, group: &AvailabilityGroup) -> Vec<ReplicaId> {
     let modes = |replica: ReplicaId| estate.replicas[replica].modes;
-    let mut targets: Vec<ReplicaId> =
-        group.replicas.iter().copied().filter(|id| modes(*id).is_automatic()).collect();
-    if targets.len() < 2 || !targets.contains(&group.initial_primary) {
-        targets.clear();
-    }
+    let partner = intended_partner(estate, group);
+    let mut targets = group.replicas.clone();
+    targets.retain(|id| *id == group.initial_primary || modes(*id).is_automatic() || Some(*id) == partner);
     let is_remote = |replica: &ReplicaId| is_elsewhere(estate, group.initial_primary, *replica);
     if !targets.iter().any(is_remote) {
-        let has_gaps = |replica: ReplicaId| !Gap::find(estate, replica, Cost::NotWorking).is_empty();
         let remote = group.replicas.iter().copied().filter(is_remote);
-        targets.extend(remote.min_by_key(|id| (!modes(*id).is_synchronous(), has_gaps(*id))));
+        targets.extend(remote.min_by_key(|id| (!modes(*id).is_synchronous(), has_gaps(estate, *id))));
     }
     targets
+}
+
+/// Returns the secondary to which a group would go first, by itself or by hand.
+#[doc(hidden)]
+pub fn intended_partner(estate: &Estate, group: &AvailabilityGroup) -> Option<ReplicaId> {
+    group.replicas.iter().copied().filter(|id| *id != group.initial_primary).min_by_key(|id| {
+        let modes = estate.replicas[*id].modes;
+        let is_remote = is_elsewhere(estate, group.initial_primary, *id);
+        (!modes.is_automatic(), is_remote, !modes.is_synchronous(), has_gaps(estate, *id))
+    })
+}
+
+fn has_gaps(estate: &Estate, replica: ReplicaId) -> bool {
+    !Gap::find(estate, replica, Cost::NotWorking).is_empty()
 }
 
 /// Returns whether two replicas are in different sites. Where sites are not stated, subnets stand for them.

@@ -2,6 +2,7 @@
 
 use super::losses::{assess, without_helpers};
 use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::availability::fitness::Unfitness;
 use crate::decisions::placement::possible_owners;
 use crate::impact::readiness::{Objection, Readiness};
 use crate::model::estate::Estate;
@@ -69,6 +70,16 @@ impl<'a> Grid<'a> {
         if !self.may_differ_from_owner(role, node) {
             return MoveResult::default();
         }
+        // A move ends at the first condition that fails, and would leave the later ones unchecked.
+        match without_early_obstacles(self.estate, row) {
+            Some(cleared) => Grid::new(&cleared).add_result_of_move(row),
+            None if is_meant_for(self.estate, role, node) => self.add_result_of_move(row),
+            None => MoveResult::default(),
+        }
+    }
+
+    fn add_result_of_move(&mut self, row: &mut Readiness) -> MoveResult {
+        let Readiness { role, node, .. } = *row;
         let result = self.try_move(role, node);
         let action = self.move_action(role, node);
         if result == MoveResult::default() || assess(self.trial(), &[action], &[]).verdict != Verdict::No {
@@ -135,10 +146,36 @@ impl<'a> Grid<'a> {
         let owner = self.world.groups[role].owner;
         let mut resources = estate.groups[role].resources.iter();
         node != owner
-            && is_meant_for(estate, role, node)
             && (estate.call_graph.service_roles().any(|called| called == role)
                 || resources.any(|one| may_service_differ(estate, *one, [owner, node])))
     }
+}
+
+/// Returns the estate in which the role of a row may run on its node, and starts there; `None` if it does already.
+fn without_early_obstacles(estate: &Estate, row: &Readiness) -> Option<Estate> {
+    let Readiness { role, node, .. } = *row;
+    let is_early = |objection: &Objection| {
+        matches!(
+            objection,
+            Objection::Unfit(_, Unfitness::NoPermissions | Unfitness::NotPossibleOwner(_))
+                | Objection::NodePaused
+        ) || matches!(objection, Objection::Flaw(_, flaw) if flaw.kind.stops_start())
+            || *objection == Objection::NotPossibleOwner
+    };
+    // A role that has another node to go to is kept from this one on purpose.
+    let is_excluded = !is_meant_for(estate, role, node) && possible_owners(estate, role).len() > 1;
+    if is_excluded || !row.objections.iter().any(is_early) {
+        return None;
+    }
+    let mut cleared = estate.clone();
+    cleared.cluster.nodes[node].starts_paused = false;
+    for id in estate.groups[role].resources.iter().filter(|id| !estate.is_alternative(**id)) {
+        let resource = &mut cleared.resources[*id];
+        resource.possible_owners.insert(node);
+        resource.flaws.retain(|flaw| !flaw.kind.stops_start());
+    }
+    cleared.replicas.iter_mut().for_each(|replica| replica.missing_permissions = Some(Vec::new()));
+    Some(cleared)
 }
 
 /// Returns whether the owner of the cluster counts on a node to run a role.

@@ -17,6 +17,8 @@ use std::sync::atomic::AtomicBool;
 
 pub use self::defects::{Defect, find_defects};
 pub use self::gaps::IncompleteReplica;
+#[doc(hidden)]
+pub use self::gaps::intended_partner;
 pub use self::intent::{Intent, is_built_to_survive, is_meant_for_one_node};
 pub use self::losses::{Consequence, Damage, Doubt, Loss, lost_nodes};
 pub use self::promises::{Breach, PromiseResults};

@@ -20,6 +20,9 @@ pub struct UnfitTarget {
     pub node: NodeId,
     /// The reason.
     pub obstacle: Obstacle,
+    /// The objection behind the reason; `None` if only a move has shown it.
+    #[doc(hidden)]
+    pub objection: Option<Objection>,
 }
 
 /// The reason why a node could not run a role.
@@ -39,7 +42,7 @@ pub enum Obstacle {
     Objection(Objection),
 }
 
-/// Lists the unfit targets of an estate in which nothing is broken.
+/// Lists the unfit targets of an estate in which nothing is broken, once for each reason.
 pub(super) fn find(estate: &Estate) -> Vec<UnfitTarget> {
     let mut grid = Grid::new(estate);
     let mut all = Vec::new();
@@ -47,9 +50,15 @@ pub(super) fn find(estate: &Estate) -> Vec<UnfitTarget> {
         let Readiness { role, node, .. } = row;
         if is_meant_for(estate, role, node) {
             let failure = grid.complete(&mut row).failure.map(Obstacle::ResourceFails);
-            let mut decisive = row.objections.into_iter().filter(makes_target_unfit);
-            let obstacle = decisive.find_map(|objection| to_obstacle(estate, objection, failure.as_ref()));
-            all.extend(obstacle.or(failure).map(|obstacle| UnfitTarget { role, node, obstacle }));
+            let first = all.len();
+            for objection in row.objections.into_iter().filter(makes_target_unfit) {
+                if let Some(obstacle) = to_obstacle(estate, objection.clone(), failure.as_ref()) {
+                    all.push(UnfitTarget { role, node, obstacle, objection: Some(objection) });
+                }
+            }
+            if all.len() == first {
+                all.extend(failure.map(|obstacle| UnfitTarget { role, node, obstacle, objection: None }));
+            }
         }
     }
     all
@@ -77,7 +86,9 @@ fn to_obstacle(estate: &Estate, objection: Objection, failure: Option<&Obstacle>
             }))
         }
         // A service that is not meant to start does not fail.
-        Objection::NoService(_) => failure.cloned(),
+        Objection::NoService(service) => failure
+            .filter(|one| matches!(one, Obstacle::ResourceFails(it) if it.resource == service))
+            .cloned(),
         Objection::Unfit(replica, why) => Some(Obstacle::Replica(replica, why)),
         Objection::WrongConfiguration(service) => Some(Obstacle::WrongConfiguration(service)),
         other => Some(Obstacle::Objection(other)),

@@ -88,7 +88,41 @@ impl<'a> Comparison<'a> {
                 }
             }
         }
+        self.add_orphaned_users(sides, &mut all);
         all
+    }
+
+    /// Adds each login whose user has another SID as one that differs everywhere. A difference that another database of
+    /// the group is known to suffer from comes first.
+    fn add_orphaned_users(&self, sides: &[Side<'a>], all: &mut BTreeMap<String, Differing>) {
+        let is_whole = sides.len() == self.group.replicas.len() && sides.iter().all(|side| !side.is_outdated);
+        let Some(primary) = sides.first().filter(|_| is_whole && self.kind == ServerObjectKind::Login) else {
+            return;
+        };
+        for (name, logins) in &primary.objects.by_name {
+            let login = logins[0];
+            if login.is_disabled()
+                || self.belongs_to_instance(login)
+                || !self.evidence.has_orphaned_user(login)
+                || all.get(name).is_some_and(|known| known.need != Need::Unused)
+            {
+                continue;
+            }
+            let differences = sides.iter().map(|side| {
+                let difference = side.find(name, login).map_or(Difference::Missing, |_| Difference::Differs);
+                (side.replica.to_owned(), difference)
+            });
+            let place = primary.objects.basis.place();
+            all.insert(
+                name.clone(),
+                Differing {
+                    name: login.name.clone(),
+                    need: Need::Unused,
+                    place,
+                    differences: differences.collect(),
+                },
+            );
+        }
     }
 
     fn compare(&self, sides: &[Side<'a>], name: &str, object: &'a InstanceFact) -> Option<Differing> {

@@ -28,6 +28,8 @@ pub(super) struct Evidence<'a> {
     sids: BTreeSet<String>,
     /// The same rows by their folded names, for logins whose SID was not read.
     users: BTreeMap<String, &'a InstanceFact>,
+    /// The users of SQL logins whose SID no replica knows, by their folded names.
+    orphaned_users: BTreeMap<String, &'a InstanceFact>,
     /// The folded names of the jobs with a step in such a database.
     jobs: BTreeSet<String>,
     /// Whether the users of every database were read, with their SIDs.
@@ -88,6 +90,12 @@ impl<'a> Evidence<'a> {
         let has_indirect_access =
             has_indirect_access || enters_by_group && !users.iter().any(|user| is_windows_name(&user.name));
         let admin_groups = group.instances().filter(|_| enters_by_group).flat_map(admin_groups).collect();
+        let orphaned_users = users
+            .iter()
+            .filter(|user| !is_windows_name(&user.name) && !user.is_detail_partial)
+            .filter(|user| !with_login.contains(&folded(&user.detail)))
+            .map(|user| (folded(&user.name), *user))
+            .collect();
         let used: Vec<_> = users.into_iter().chain(sessions).chain(rows(Subject::AdminSession)).collect();
         let jobs = group.instances().flat_map(|one| one.rows(Subject::Object(ServerObjectKind::Job)));
         let mut with_jobs = group.instances().filter(|one| one.complete(Part::JOBS).is_some());
@@ -97,9 +105,16 @@ impl<'a> Evidence<'a> {
             jobs: jobs.filter(|job| group.has_id(&job.detail)).map(|job| folded(&job.name)).collect(),
             has_all_users: has_all_users || group.id.is_some() && group.databases.is_empty(),
             has_steps: group.id.is_some() && with_jobs.all(sees_databases),
+            orphaned_users,
             has_indirect_access,
             admin_groups,
         }
+    }
+
+    /// Returns whether a database has a user with the name of this login, and a SID that no login has.
+    pub(super) fn has_orphaned_user(&self, login: &InstanceFact) -> bool {
+        !login.is_detail_partial
+            && self.orphaned_users.get(&folded(&login.name)).is_some_and(|user| user.has_other_detail(login))
     }
 
     /// Returns whether the group uses this very object.

@@ -15,6 +15,9 @@ use crate::syntax::field::Field;
 use crate::words::accounts::same_account;
 use crate::words::names::folded;
 
+/// Whoever acknowledges this rule keeps a role on one node on purpose.
+const ONE_HOST_RULE: &str = "CLU003";
+
 /// The values of the key `certificate`, each with the flaw that it means.
 pub(crate) const CERTIFICATE_STATES: [(&str, Option<FlawKind>); 6] = [
     ("self-signed", None),
@@ -82,6 +85,32 @@ impl<'a> FlawSearch<'a> {
         stated.or(is_read.then_some("MSSQLSERVER"))
     }
 
+    /// Returns the nodes on which a clustered instance is checked. If one list of possible owners leaves its role nowhere
+    /// to go, that must not hide what its other nodes lack.
+    fn intended_owners(&self, role: usize) -> Vec<usize> {
+        let survey = self.survey;
+        let owners = survey.possible_owners_of_role(role);
+        let mut accepted = survey.document.acknowledge.iter().filter_map(|one| one.value.rule.text());
+        if owners.len() > 1 || accepted.any(|rule| same_name(rule, ONE_HOST_RULE)) {
+            return owners.to_vec();
+        }
+        let sql =
+            survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
+        let engine = sql.and_then(|sql| self.instance_name(sql)).map(engine_service_name).unwrap_or_default();
+        let is_intended = |node: &usize| match self.find_service(*node, &engine) {
+            // An engine that starts by itself is a stand-alone instance of the same name.
+            Some((_, service)) => {
+                !has_start_type(service, "Automatic")
+                    && service.start_type.value().is_some()
+                    && survey.resources_in(role).any(|one| survey.resources[one].owners.contains(node))
+            }
+            None => {
+                survey.nodes.len() == 2 && sql.is_some_and(|sql| survey.resources[sql].owners.contains(node))
+            }
+        };
+        (0..survey.nodes.len()).filter(|node| owners.contains(node) || is_intended(node)).collect()
+    }
+
     pub(super) fn check_clustered_instance(&mut self, resource: usize, role: usize) {
         let survey = self.survey;
         let document = &survey.document.resource[resource].value;
@@ -90,7 +119,7 @@ impl<'a> FlawSearch<'a> {
         let usual_account = survey.clustered_sql_account(resource, instance.unwrap_or_default());
         let on_owner = self.service_on_owner(role, &name);
         let are_disks_known = self.check_disks(resource, role);
-        for &node in survey.possible_owners_of_role(role) {
+        for node in self.intended_owners(role) {
             let at = Placement { resource, node };
             self.check_service(at, role, &name);
             self.check_pending_restart(at);
@@ -110,7 +139,9 @@ impl<'a> FlawSearch<'a> {
             if is_read && are_disks_known && document.system_folders.value().is_some() {
                 self.flaws.checked_starts.push(at);
             }
-            if let Some(on_owner) = on_owner {
+            // A rolling upgrade keeps the nodes of the other version off the possible owners.
+            if let Some(on_owner) = on_owner.filter(|_| survey.possible_owners_of_role(role).contains(&node))
+            {
                 let first = self.flaws.found.len();
                 self.check_build(at, &service.product_version, &on_owner.product_version);
                 if let Some((own, running)) = service.account.located().zip(on_owner.account.text())
@@ -128,7 +159,7 @@ impl<'a> FlawSearch<'a> {
         let sql =
             survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
         let Some(name) = sql.and_then(|sql| self.instance_name(sql)).map(agent_service_name) else { return };
-        for &node in survey.possible_owners_of_role(role) {
+        for node in self.intended_owners(role) {
             let at = Placement { resource, node };
             self.check_service(at, role, &name);
             self.check_account(at, self.find_service(node, &name).and_then(|(_, one)| one.account.text()));
@@ -180,6 +211,8 @@ impl<'a> FlawSearch<'a> {
             self.add(at, *kind, service.name.text().unwrap_or_default(), state.place);
         }
         self.flaws.found[first..].iter_mut().for_each(|flaw| flaw.service = Some(index));
+        self.flaws.checked_folders.extend(service.missing_folders.value().map(|_| at));
+        self.flaws.checked_certificates.extend(service.certificate.value().map(|_| at));
         is_account_read && service.missing_folders.value().is_some() && service.certificate.value().is_some()
     }
 
@@ -224,8 +257,7 @@ impl<'a> FlawSearch<'a> {
                     _ if has_dependencies && !survey.requires(resource, disk) => (not_required, None),
                     _ => continue,
                 };
-                for &node in survey.possible_owners_of_role(role).iter().filter(|node| Some(**node) != spared)
-                {
+                for node in self.intended_owners(role).into_iter().filter(|node| Some(*node) != spared) {
                     self.add(
                         Placement { resource, node },
                         kind,
@@ -242,11 +274,8 @@ impl<'a> FlawSearch<'a> {
         if let Some(folder) = local.first()
             && self.are_all_volumes_known(role)
         {
-            let others = survey
-                .possible_owners_of_role(role)
-                .iter()
-                .filter(|node| Some(**node) != self.owner_of(role));
-            for node in Vec::from_iter(others.copied()) {
+            let owner = self.owner_of(role);
+            for node in self.intended_owners(role).into_iter().filter(|node| Some(*node) != owner) {
                 self.add(
                     Placement { resource, node },
                     FlawKind::DataOnLocalDrive,

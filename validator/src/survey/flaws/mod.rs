@@ -38,6 +38,8 @@ pub(crate) struct Flaws {
     pub(crate) checked_starts: Vec<Placement>,
     pub(crate) checked_data: Vec<Placement>,
     pub(crate) checked_builds: Vec<Placement>,
+    pub(crate) checked_folders: Vec<Placement>,
+    pub(crate) checked_certificates: Vec<Placement>,
     /// The services of clustered instances, each as its node and its folded name.
     clustered_engines: BTreeSet<(usize, String)>,
 }

@@ -93,12 +93,12 @@ impl<'a> FlawSearch<'a> {
             if agents.any(|other| other.is_none_or(|other| !has_start_type(other, "Disabled"))) {
                 self.add(at, FlawKind::AgentDisabled, name.value, name.place);
             }
+        } else if let Some(stopped) = agent.stopped.located().filter(|flag| flag.value.0) {
+            self.add(at, FlawKind::AgentStopped, name.value, stopped.place);
         } else if has_start_type(agent, "Manual")
             && agents.flatten().any(|other| has_start_type(other, "Automatic"))
         {
             self.add(at, FlawKind::AgentNotStarted, name.value, name.place);
-        } else if let Some(stopped) = agent.stopped.located().filter(|flag| flag.value.0) {
-            self.add(at, FlawKind::AgentStopped, name.value, stopped.place);
         }
     }
 

@@ -453,10 +453,13 @@ impl UnreadyTarget {
 impl PartialEq for UnreadyTarget {
     fn eq(&self, other: &UnreadyTarget) -> bool {
         let [own, others] = [self, other].map(|one| &one.met.objection);
+        let causes =
+            |one: &UnreadyTarget| one.met.objection.causes(one.cluster.estate(), one.met.role, one.met.node);
         same_name(self.role(), other.role())
             && same_name(self.node(), other.node())
             && own.covers(others)
             && others.covers(own)
+            && causes(self) == causes(other)
     }
 }
 

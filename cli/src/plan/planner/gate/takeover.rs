@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::impact::readiness::{Gravity, MetObjection, Occasion};
-use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::impact::cause::CauseId;
+use callboard_sim::impact::readiness::{Gravity, MetObjection, Occasion, meaning_of_flaw};
 use callboard_validator::change::LiveCluster;
 
 use super::SafetyGate;
@@ -49,24 +49,25 @@ fn find_objections(step: &PlanStep) -> Vec<MetObjection> {
 struct Check<'a> {
     gate: &'a mut SafetyGate,
     start: &'a LiveCluster,
-    /// The objections that were reported, by role.
-    seen: BTreeMap<String, Vec<MetObjection>>,
+    /// The objections that were reported with their causes, by role.
+    seen: BTreeMap<String, Vec<(MetObjection, Vec<CauseId>)>>,
 }
 
 impl Check<'_> {
     fn add(&mut self, step: usize, cluster: &LiveCluster, met: &MetObjection) {
         let estate = cluster.estate();
         let role = &estate.groups[met.role].name;
-        // The databases came from there, so it is the other instance whose collation differs.
         let is_failback = self.start.owner(role) == Some(&estate.cluster.nodes[met.node].name);
-        if is_failback && met.objection.flaw().is_some_and(|flaw| flaw.kind == FlawKind::OtherCollation) {
+        if is_failback && met.objection.flaw().is_some_and(|flaw| meaning_of_flaw(flaw.kind).ends_at_failback)
+        {
             return;
         }
         let seen = self.seen.entry(role.clone()).or_default();
-        if seen.iter().any(|known| repeats(met, known)) {
+        let causes = met.objection.causes(estate, met.role, met.node);
+        if seen.iter().any(|(known, of_known)| *of_known == causes && repeats(met, known)) {
             return;
         }
-        seen.push(met.clone());
+        seen.push((met.clone(), causes));
         let target = Box::new(UnreadyTarget { step, cluster: cluster.clone(), met: met.clone() });
         match met.gravity {
             Gravity::Harm => self.gate.overridable_blockers.push(OverridableBlocker::Unready(target)),
@@ -77,7 +78,7 @@ impl Check<'_> {
     }
 }
 
-/// One account or folder is one thing to fix, on however many nodes it shows.
+/// One account is one thing to fix, on however many nodes it shows.
 fn repeats(met: &MetObjection, known: &MetObjection) -> bool {
     known.gravity == met.gravity
         && known.objection.covers(&met.objection)

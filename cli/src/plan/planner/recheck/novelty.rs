@@ -157,7 +157,7 @@ fn is_new_blocker(blocker: &mut OverridableBlocker, approved: &SafetyGate) -> bo
         return !gaps.is_empty();
     }
     if let NewValidationFinding(finding) = blocker
-        && approved.preexisting_errors.iter().any(|old| old.is_same(finding))
+        && approved.preexisting_errors.iter().any(|old| old.covers(finding))
     {
         return false;
     }
@@ -172,7 +172,7 @@ fn covers_blocker(approved: &OverridableBlocker, today: &OverridableBlocker) -> 
         (HarmfulMove(old), HarmfulMove(new)) => old.kind == new.kind && new.victims.is_subset(&old.victims),
         (NewValidationFinding(old), NewValidationFinding(new))
         | (DuplicateIdentifier { finding: old, .. }, DuplicateIdentifier { finding: new, .. }) => {
-            old.is_same(new)
+            old.covers(new)
         }
         (WorkloadsLeftOffline(old), WorkloadsLeftOffline(new))
         | (UnrecoverableStepFailure { offline: old, .. }, UnrecoverableStepFailure { offline: new, .. }) => {

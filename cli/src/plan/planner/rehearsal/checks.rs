@@ -202,18 +202,12 @@ impl Checks {
     /// Removes the findings, broken promises and refused client requests that the earlier state `before`
     /// already had.
     pub(crate) fn without_preexisting_problems(mut self, before: &Checks) -> Checks {
-        // A message can change when it contains a name. So findings are matched by identical message first,
-        // and then by object.
+        // Each earlier finding excuses only one, because not every rule tells its findings about one object apart.
         let mut earlier: Vec<&Finding> = before.findings.iter().collect();
-        for by_message in [true, false] {
-            self.findings.retain(|new| {
-                let is_same = |old: &&Finding| {
-                    (old.code, old.severity) == (new.code, new.severity)
-                        && if by_message { old.message == new.message } else { old.is_same(new) }
-                };
-                earlier.iter().position(is_same).map(|at| earlier.swap_remove(at)).is_none()
-            });
-        }
+        self.findings.retain(|new| {
+            let known = earlier.iter().position(|old| old.severity == new.severity && old.covers(new));
+            known.map(|at| earlier.swap_remove(at)).is_none()
+        });
         self.broken_promises = &self.broken_promises - &before.broken_promises;
         self.client_refusals = &self.client_refusals - &before.client_refusals;
         self
