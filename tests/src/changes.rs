@@ -25,6 +25,18 @@ pub fn estate(shipped: &str, patches: &[&str]) -> String {
     estate.to_string()
 }
 
+/// The cluster of `shipped:erp.json`, with some things changed as in [`estate`].
+pub fn erp(patches: &[&str]) -> Change {
+    let read = |name: &str| fresh::read(&format!("tests/tests/fixtures/erp/{name}"));
+    let mut estate: Table = read("estate.toml").parse().expect("an estate is TOML");
+    patches.iter().for_each(|patch| lay_over(&mut estate, patch.parse().expect("a patch is TOML")));
+    let change = Change::between(&estate.to_string(), "");
+    for name in ["local.reg", "local.ini.xml"] {
+        change.write(name, &read(name));
+    }
+    change
+}
+
 fn lay_over(base: &mut Table, patch: Table) {
     for (key, value) in patch {
         match (base.get_mut(&key), value) {

@@ -12,6 +12,12 @@ function Remove-EmptyFolder([string]$Node, [string]$Path) {
     } $Path
 }
 
+function Test-Package([string]$Node, [string]$Path) {
+    # A folder that is not where the plan expects it may be elsewhere, with packages.
+    if (-not $Node -or -not (Read-Folder $Node $Path)) { return $true }
+    [bool](Invoke-OnNode $Node { param($Path) @(Get-ChildItem -LiteralPath $Path -Recurse -File -ErrorAction Stop).Count } $Path)
+}
+
 function Read-TextFile([string]$Node, [string]$Path) {
     # The beginning of the SHA-256 of its lines.
     if (-not (Read-Folder $Node $Path)) { return }

@@ -114,20 +114,26 @@ function Assert-Confirmed($Changes, [int]$Made) {
     # The cluster may show a later step than you have confirmed, if somebody has followed the checklist.
     $unseen = @($Changes | Where-Object { $_.IsWork -and ($_.Do -or $_.Work) -and $_.Number -le $Made -and $_.Mark -ne 'done' })
     if (-not $unseen -or $Preview) { return }
-    Request-Confirmation "earlier $Made" "The cluster is already past step $(Get-StepList $unseen), which you have not confirmed. Check that this was done as checklist.md describes."
+    $needed = @($unseen | Where-Object { Test-Needed $_.Work })
+    if ($needed) { Request-Confirmation "earlier $Made" "The cluster is already past step $(Get-StepList $needed), which you have not confirmed. Check that this was done as checklist.md describes." }
     foreach ($change in $unseen) { $change.Mark = 'done' }
     Save-Mark
 }
 
 function Add-Unverified($Changes) {
     # For the last message: what rests on your word.
-    $unread = @($Changes | Where-Object { $_.IsWork -and -not (Test-Readable $_) -and ($Run.Standing -eq 0 -or $_.Mark -eq 'done') })
+    $unread = @($Changes | Where-Object { $_.IsWork -and -not (Test-Readable $_) -and ($Run.Standing -eq 0 -or $_.Mark -eq 'done') -and (Test-Needed $_.Work) })
     if ($unread) { $Result.unverified += "step $(Get-StepList $unread)" }
 }
 
 # ---- Doing the work ----------------------------------------------------------
 # $Way is the change or its undo. Its Work has a Task in words, and the same as a list of actions (Sql).
 # An action has a Statement for a Server, or is left to you. It has had its effect when the setting What is Is.
+
+function Test-Needed($Work) {
+    # Work is skipped only if all its tests ran, and none was true.
+    try { -not $Work.IfAny -or @(& $Work.IfAny) -contains $true } catch { if ($Result.exit) { throw }; $true }
+}
 
 function Invoke-Work($Change, $Way) {
     # Returns when the change is made, or ends the run with a request.
@@ -158,7 +164,7 @@ function Invoke-Work($Change, $Way) {
     }
     $isShown = if ($Change.Read) { Test-Shown $Change $Way } else { [bool]$all }
     if ($Change.Read -and $all) { $remark += " If that takes you more than $ConfirmationMinutes min, first run this script again, so that it repeats its checks." }
-    if ($open -or -not $isShown) { Request-Work $Change $Way.Work $open $remark }
+    if (($open -or -not $isShown) -and (Test-Needed $Way.Work)) { Request-Work $Change $Way.Work $open $remark }
     $Change.Mark = if (-not $Undo) { 'done' }
     Save-Mark
 }

@@ -4,7 +4,6 @@ use callboard_sim::clients::{RequestVerdict, evaluate_client_request, ssis_servi
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{ClientId, NodeId};
 use callboard_sim::model::verb::{Request, RequestAction, StoreName};
-use callboard_sim::second_hop::seats::assume_server_name;
 use callboard_sim::ssis::{EffectiveConfig, effective_config, running_service_and_config};
 use callboard_sim::world::{LoadedSsisConfig, World};
 
@@ -22,6 +21,8 @@ pub(crate) struct PackageRequest {
     pub(crate) before: RequestVerdict,
     pub(crate) after: RequestVerdict,
     pub(crate) assumes_dcom_access: bool,
+    /// Whether the store was Setup's own local folder, and no packages are known in it.
+    pub(crate) is_unused_default: bool,
     /// The nodes that answer before and after the run.
     nodes: [Option<NodeId>; 2],
 }
@@ -57,14 +58,12 @@ pub(crate) fn taken_over(estate: &Estate, before: &World, after: &World) -> Vec<
 
 /// Tries both stores for each client outside the cluster.
 fn package_requests(estate: &Estate, before: &World, after: &World) -> Vec<PackageRequest> {
-    let mut estate = estate.clone();
-    assume_server_name(&mut estate);
     let mut requests = Vec::new();
     for client in estate.clients.ids().filter(|client| estate.clients[*client].node.is_none()) {
         for store in [StoreName::Msdb, StoreName::FileSystem] {
             let request = Request { store, action: RequestAction::List, package: None };
             let [earlier, later] =
-                [before, after].map(|world| evaluate_client_request(&estate, world, client, request));
+                [before, after].map(|world| evaluate_client_request(estate, world, client, request));
             // The default folder has the same path on each node, but other packages.
             let is_other_store = later.verdict == RequestVerdict::Allowed
                 && earlier.verdict == RequestVerdict::Allowed
@@ -75,6 +74,7 @@ fn package_requests(estate: &Estate, before: &World, after: &World) -> Vec<Packa
                 before: earlier.verdict,
                 after: if is_other_store { RequestVerdict::WrongStore } else { later.verdict },
                 assumes_dcom_access: later.dcom_not_stated,
+                is_unused_default: earlier.store.is_some_and(|store| estate.stores[store].is_unused_default),
                 nodes: [earlier.node, later.node],
             });
         }

@@ -69,6 +69,9 @@ pub(crate) fn what_if_answer(
     let last_estate = scenario.estate_version(outcome.run.last.estate);
     let services = taken_over(last_estate, &outcome.before, &outcome.run.last);
     let clauses = Vec::from_iter(services.iter().filter_map(|service| describe_ssis(last_estate, service)));
+    let workstation = super::phrases::packages::describe_assumed_workstation(estate);
+    answer.state(LabelV1::Assumed, workstation.clone().filter(|_| !clauses.is_empty()));
+    answer.assumed.extend(workstation);
     answer.state_first(MAX_SSIS_SERVICES, LabelV1::Effect, clauses);
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
         answer.add(risks::describe_no_new_risk(estate));

@@ -2,12 +2,16 @@
 
 use std::path::{Path, PathBuf};
 
+use callboard_sim::model::estate::Estate;
 use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::subject::MissingComponent;
+use callboard_validator::change::ssis::{self, Layout, Request};
+use callboard_validator::change::{ClusterDescription, LiveCluster};
 
-use super::read_estate;
+use super::{read_editable_estate, read_estate};
 use crate::answer::compare::table::{Column, table};
 use crate::answer::{self, Answer};
+use crate::commands::options::ssis::{SsisOptions, explain_obstacle};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -16,17 +20,18 @@ use crate::io::Io;
 use crate::json::comparison::ValuePerEstateV1;
 use crate::render;
 
-/// Compare SSIS in the SQL Server role with SSIS in a separate role
+/// Compare SSIS in the SQL Server role, in its own role and outside the cluster
 ///
-/// Each estate is simulated in normal operation, after the loss of each node, after a failure of SQL Server,
+/// Each layout is simulated in normal operation, after the loss of each node, after a failure of SQL Server,
 /// and while SSIS moves.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::comparison::SECTION_NAMES)))]
 pub struct Args {
-    /// The estate with SSIS in the SQL Server role
+    /// Your cluster, as an export or estate; or, of several estates, the one with SSIS in the SQL Server role
     same: PathBuf,
     /// The estate with SSIS in a separate role
-    different: PathBuf,
+    #[arg(conflicts_with = "SsisOptions")]
+    different: Option<PathBuf>,
     /// The estate with SSIS outside the cluster; it adds a third column to the comparison
     standalone: Option<PathBuf>,
     /// Output format
@@ -34,16 +39,25 @@ pub struct Args {
     format: AnswerFormat,
     #[command(flatten)]
     view: VerbosityOptions,
+    #[command(flatten, next_help_heading = "With one cluster, unless the export shows it")]
+    ssis: SsisOptions,
 }
 
 /// Runs `callboard compare`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut problems = Answer::default();
-    let same = measure_estate(&args.same, &mut problems, io)?;
-    let different = measure_estate(&args.different, &mut problems, io)?;
-    let standalone =
-        args.standalone.as_ref().map(|path| measure_estate(path, &mut problems, io)).transpose()?;
-    let columns = ValuePerEstateV1 { same, different, standalone };
+    let columns = match &args.different {
+        None => measure_layouts(args, &mut problems, io)?,
+        Some(different) => ValuePerEstateV1 {
+            same: measure_estate(&args.same, &mut problems, io)?,
+            different: measure_estate(different, &mut problems, io)?,
+            standalone: args
+                .standalone
+                .as_ref()
+                .map(|path| measure_estate(path, &mut problems, io))
+                .transpose()?,
+        },
+    };
     let table = table(&columns);
     let answer = answer::compare::comparison_answer(&columns, &table, problems);
     args.view.write_answer(
@@ -64,7 +78,37 @@ fn measure_estate(path: &Path, problems: &mut Answer, io: &mut Io<'_>) -> Result
     let path = inputs::resolve_estate(path, io)?;
     let (estate, report) = read_estate(&path, io)?;
     answer::phrases::existing_problems::add_problems_of_estate(problems, &path, &estate, &report);
-    match TradeOffMeasurements::of(&estate) {
+    measure(path, &estate)
+}
+
+/// Simulates one cluster in each layout, as `plan --change ssis` would leave it.
+fn measure_layouts(
+    args: &Args,
+    remarks: &mut Answer,
+    io: &mut Io<'_>,
+) -> Result<ValuePerEstateV1<Column>, Error> {
+    io.cache_standard_input();
+    let path = inputs::resolve_estate(&args.same, io)?;
+    let (estate, report) = read_estate(&path, io)?;
+    answer::phrases::existing_problems::add_problems_of_estate(remarks, &path, &estate, &report);
+    let cluster = LiveCluster::new(read_editable_estate(&args.same, io)?, ClusterDescription::default())?;
+    let request = Request { may_assume: true, ..args.ssis.to_request(None)? };
+    let unnamed = Request { name: None, address: None, ..request };
+    let set_up = |layout, request| ssis::set_up(&cluster, layout, request).map_err(explain_obstacle);
+    let (same, own) = (set_up(Layout::SameRole, unnamed)?, set_up(Layout::OwnRole, request)?);
+    answer::compare::own_cluster::add_choices(remarks, &path, &cluster, request, [&same, &own]);
+    let column = |setup: ssis::Setup| {
+        measure(path.clone(), LiveCluster::new(setup.desired, ClusterDescription::default())?.estate())
+    };
+    Ok(ValuePerEstateV1 {
+        same: column(same)?,
+        different: column(own)?,
+        standalone: Some(column(set_up(Layout::NotClustered, unnamed)?)?),
+    })
+}
+
+fn measure(path: String, estate: &Estate) -> Result<Column, Error> {
+    match TradeOffMeasurements::of(estate) {
         Ok(measured) => Ok(Column { path, measured }),
         Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: describe_missing_component(lacks) }),
     }

@@ -288,6 +288,7 @@ fn describe_missing_information(estate: &Estate, missing: &MissingEvidence) -> (
         MissingEvidence::UnknownSsisConfiguration(service, _) => {
             ("configuration", vec![resource_id_to_object(service)])
         }
+        MissingEvidence::UnknownUnclusteredSsis(on) => ("configuration", vec![node_id_to_object(on)]),
         MissingEvidence::UnknownRequestResult(client) => ("request", vec![Object::Client(client)]),
         MissingEvidence::UnknownDcomAccess(on) => ("dcom-access", vec![node_id_to_object(on)]),
         MissingEvidence::RoleResourcesNotImported(one) => ("resources", vec![role_id_to_object(one)]),

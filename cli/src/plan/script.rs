@@ -348,6 +348,7 @@ impl Way<'_> {
         let task = call.manual_instruction().map(str::to_owned);
         let notes = self.by_hand.as_ref().and_then(|one| one.notes.as_ref());
         let mut parts = vec![text_entries([("Task", task.as_ref())]), text_entries([("Notes", notes)])];
+        parts.extend(call.tests_of_need().map(|tests| format!("IfAny = {{ {tests} }}")));
         parts.extend(table_list("Sql", self.actions.iter().map(action_entries)));
         parts.retain(|part| !part.is_empty());
         let work = format!(

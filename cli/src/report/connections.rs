@@ -11,10 +11,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::paths::ConnectionPathV1;
-use crate::analysis::store_access::AssumedNames;
+use crate::analysis::store_access;
 use crate::answer::chains;
-use crate::answer::hop::package_stores::describe_names;
 use crate::answer::hop::package_stores::package_store_access_answer;
+use crate::answer::phrases::packages::describe_assumed_users;
 use crate::json::answer::TableV1;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
@@ -92,12 +92,15 @@ impl ConnectionsV1 {
             return;
         }
         let is_small = original.cluster.nodes.len() <= MAX_NODES_AS_CLIENTS;
-        let mut estate = if is_small { with_client_on_each_node(original.clone()) } else { original.clone() };
-        let names = AssumedNames::apply_to(&mut estate, original.clients.len());
+        let estate = if is_small { with_client_on_each_node(original.clone()) } else { original.clone() };
         let rows = |as_stated| {
-            names.simulate(&estate, KdcMode::Windows, &Selection { as_stated, ..Selection::default() })
+            store_access::simulate(
+                &estate,
+                KdcMode::Windows,
+                &Selection { as_stated, ..Selection::default() },
+            )
         };
-        let rows = rows(false).filter(|_| is_small || !estate.clients.is_empty()).or_else(|| {
+        let rows = rows(false).or_else(|| {
             self.unknown.push(format!(
                 "who can manage packages after a failover, and from a node; {TOO_MANY_COMBINATIONS_HINT}"
             ));
@@ -105,11 +108,11 @@ impl ConnectionsV1 {
         });
         let Some(rows) = rows.filter(|rows| !rows.is_empty()) else { return };
         let result = HopsV1::of(&estate, KdcMode::Windows, &rows);
-        let answer = package_store_access_answer(path, &estate, &result, None).finish();
+        let answer = package_store_access_answer(path, &estate, (&rows, &result), None).finish();
         self.stores = answer.table;
         self.unknown.extend(answer.unknown);
         self.assumed.extend(answer.assumed);
-        self.assumed.extend(describe_names(&names, &estate, &rows));
+        self.assumed.extend(describe_assumed_users(&estate));
         let pairs = result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target));
         let is_stated = |pair: &&[PackageStoreRequestV1]| {
             original.clients.iter().any(|client| client.name == pair[0].client)

@@ -8,7 +8,6 @@ use callboard_sim::model::platform::Platform;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::model::service::instance_of_engine_service;
-use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_sim::world::{ClusterService, ResourceState};
 use callboard_validator::change::{
     Key, Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, format_icacls_rights,
@@ -20,9 +19,9 @@ use callboard_validator::words::resource_types::ResourceType;
 use serde_json::{Value as Json, json};
 
 use super::installations::{Installation, find_table};
-use super::instances;
 use super::language::{WindowsLanguage, service_start_name};
 use super::requests::CmdletRequest;
+use super::{instances, ssis};
 
 pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let (estate, world, described) = (cluster.estate(), cluster.simulation().world(), cluster.description());
@@ -55,10 +54,13 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let installations = Installation::all(cluster, id);
     let mut of_instances: Vec<Json> = installations.iter().flat_map(|one| one.registry_values()).collect();
     if registry.is_none() {
-        of_instances.extend(default_ssis_entries(cluster, id));
+        of_instances.extend(ssis::default_entries(cluster, id));
     }
+    of_instances.extend(ssis::dcom_entries(cluster, id));
     let keys = registry.into_iter().flat_map(|all| all.keys()).map(|key| json!(key));
-    let contents = contents.flat_map(|setting| file_system_entries(cluster, &setting));
+    let contents = contents
+        .flat_map(|setting| file_system_entries(cluster, &setting))
+        .chain(ssis::folders_of_setup(cluster, id));
     let is_restart_stated = extras.last_restart_time.is_none()
         && Key::RestartPending.to_windows_number(described.value(name, Key::RestartPending)) == Some(1);
     let mut machine = json!({
@@ -81,23 +83,6 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     machine
 }
 
-/// Returns the registry entries with which Setup names the default configuration files that a node has.
-fn default_ssis_entries(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
-    let estate = cluster.estate();
-    let volume = Volume::Local(estate.cluster.nodes[node].name.clone());
-    let mut entries = Vec::new();
-    for release in
-        estate.services_on(node).filter_map(|id| ssis_versions_of_service(&estate.services[id].name).next())
-    {
-        let path = release.default_configuration_file();
-        if matches!(cluster.read(&Setting::File(volume.clone(), path.clone())), Value::File(_)) {
-            let key = release.ssis_names().configuration_key;
-            entries.push(json!({ "Key": key, "Name": "", "Type": "String", "Text": path }));
-        }
-    }
-    entries
-}
-
 fn file_system_entries(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
     match (setting, cluster.read(setting)) {
         (Setting::File(_, path), Value::File(file)) if file.is_utf16 => {
@@ -113,7 +98,7 @@ fn file_system_entries(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
         }
         (Setting::Folder(volume, path), _) => cluster
             .description()
-            .packages(volume, path)
+            .package_files(volume, path)
             .iter()
             .map(|package| json!({ "Path": format!("{path}\\{package}.dtsx"), "Text": "" }))
             .chain([json!({ "Path": path })])
@@ -176,6 +161,7 @@ fn node_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
         }
     }
     super::releases::add_program_paths(cluster, node, &mut entries);
+    entries.iter_mut().for_each(ssis::add_program_path);
     entries
 }
 

@@ -24,6 +24,7 @@ mod properties;
 mod releases;
 mod requests;
 mod sql;
+mod ssis;
 
 use std::path::Path;
 

@@ -1,8 +1,9 @@
 //! Decides a client's request to the SSIS service from the server name, DCOM access, the package store and
 //! Microsoft's double-hop rule. `second_hop` simulates the Kerberos exchange separately.
 
+use crate::decisions::served::{self, UnservedCause, UnservedStore};
 use crate::decisions::ssis;
-use crate::model::client::{Access, NameTarget, Rights};
+use crate::model::client::{Access, ConnectName, NameTarget, Rights};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
@@ -121,9 +122,27 @@ pub struct Answer {
     pub rules: &'static [&'static str],
     /// The SSIS package that the client's request saved, if any, with the store that it went to.
     pub saved: Option<(StoreId, PackageId)>,
+    /// The requested store, if the request fails because SSIS does not serve it to anybody.
+    #[doc(hidden)]
+    pub unserved: Option<UnservedStore>,
 }
 
 impl Answer {
+    pub(crate) fn for_unserved_store(self, unserved: UnservedStore) -> Answer {
+        let (verdict, detail) = unserved.cause.verdict();
+        let rules: &[&str] = match (unserved.cause, self.request.store) {
+            (UnservedCause::NoService, _) => &["ssis:M-5"],
+            (_, StoreName::Msdb) => &["ssis:S-15"],
+            (_, StoreName::FileSystem) => &["ssis:S-16"],
+        };
+        Answer { verdict, detail, rules, store: None, anonymous: false, unserved: Some(unserved), ..self }
+    }
+
+    pub(crate) fn for_unknown_configuration(self) -> Answer {
+        let detail = "the estate does not show the configuration that SSIS reads";
+        Answer { verdict: RequestVerdict::Unknown, detail, rules: &[], ..self }
+    }
+
     /// Describes the result of a client's request and its cause in words. For a denied request it says only
     /// that it was denied and why, without the kind of denial.
     pub fn human_readable(&self) -> String {
@@ -161,6 +180,24 @@ pub enum RequestedStore {
     Folder(StoreId),
 }
 
+impl RequestedStore {
+    /// Returns the server name with which a client asks for this store.
+    pub(crate) fn server_name(self, estate: &Estate, client: ClientId) -> Option<ConnectName> {
+        match self.store() {
+            Some(store) => served::server_for(estate, client, store),
+            None => estate.clients[client].connects_to.clone(),
+        }
+    }
+
+    pub(crate) fn store(self) -> Option<StoreId> {
+        match self {
+            RequestedStore::AsConfigured => None,
+            RequestedStore::Instance(instance) => instance.store(),
+            RequestedStore::Folder(store) => Some(store),
+        }
+    }
+}
+
 /// The state of one client request to the SSIS service while it is evaluated.
 struct RequestEvaluation<'a> {
     estate: &'a Estate,
@@ -196,6 +233,7 @@ pub fn evaluate_request_to_store(
         detail: "no server answers at the name typed in Management Studio",
         rules: &["ssis:M-5"],
         saved: None,
+        unserved: None,
     };
     RequestEvaluation { estate, world, requested_store: requested, answer }.evaluate_request()
 }
@@ -224,22 +262,19 @@ impl RequestEvaluation<'_> {
                 &[],
             );
         }
-        let node = match client.connects_to.as_ref().map(|name| name.target) {
-            Some(NameTarget::Node(node)) if self.world.nodes[node].machine == Machine::On => node,
-            Some(NameTarget::NetworkName(name)) if self.world.serving(self.estate, name) => {
-                self.world.owner_of(self.estate, name)
-            }
-            _ => return self.answer,
+        let server = self.requested_store.server_name(self.estate, self.answer.client);
+        let Some(node) = server.and_then(|name| node_at(self.estate, self.world, name.target)) else {
+            return self.answer;
         };
         self.answer.node = Some(node);
         let Some((service, running)) =
             ssis_service_for_client(self.estate, self.world, self.answer.client, node)
         else {
-            return self.finish_with_verdict(
-                RequestVerdict::Unavailable,
-                "the server answers, but no SSIS service runs on that node",
-                &["ssis:M-5"],
-            );
+            if served::has_unread_services(self.estate, node) {
+                return self.answer.for_unknown_configuration();
+            }
+            let (verdict, detail) = UnservedCause::NoService.verdict();
+            return self.finish_with_verdict(verdict, detail, &["ssis:M-5"]);
         };
         if client.node != Some(node) {
             match self.estate.cluster.nodes[node].dcom[self.answer.client.index()] {
@@ -256,17 +291,10 @@ impl RequestEvaluation<'_> {
             }
         }
         self.answer.connect = ConnectOutcome::Ok;
-        let is_unknown =
-            running.loaded.is_some_and(|loaded| ssis::is_config_content_unknown(self.estate, loaded))
-                || running.by.is_some_and(|by| {
-                    ssis::missing_config_information(self.estate, self.world, by).is_some()
-                });
-        if is_unknown && self.requested_store == RequestedStore::AsConfigured {
-            return self.finish_with_verdict(
-                RequestVerdict::Unknown,
-                "the estate does not show the configuration that SSIS reads",
-                &[],
-            );
+        if self.requested_store == RequestedStore::AsConfigured
+            && ssis::is_loaded_config_unknown(self.estate, self.world, running)
+        {
+            return self.answer.for_unknown_configuration();
         }
         match self.answer.request.store {
             StoreName::Msdb => self.evaluate_msdb_request(node, service, running),
@@ -537,6 +565,15 @@ impl RequestEvaluation<'_> {
             }
             false => self.finish_with_verdict(RequestVerdict::Allowed, allowed.0, allowed.1),
         }
+    }
+}
+
+/// Returns the node that answers at a server name.
+pub(crate) fn node_at(estate: &Estate, world: &World, name: NameTarget) -> Option<NodeId> {
+    match name {
+        NameTarget::Node(node) => (world.nodes[node].machine == Machine::On).then_some(node),
+        NameTarget::NetworkName(name) => world.serving(estate, name).then(|| world.owner_of(estate, name)),
+        NameTarget::Nothing => None,
     }
 }
 

@@ -5,11 +5,14 @@ pub mod affinity;
 pub mod availability;
 pub mod clients;
 pub mod eligibility;
+pub(crate) mod lost_packages;
 pub mod placement;
 pub mod polls;
 pub mod properties;
 pub mod quiescence;
 pub mod quorum;
+#[doc(hidden)]
+pub mod served;
 pub mod ssis;
 pub(crate) mod start_failures;
 pub mod status;

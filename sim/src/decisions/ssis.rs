@@ -8,7 +8,7 @@ use crate::model::ssis::{
     Configuration, FolderStore, IntendedConfig, ServiceConfig, SqlTarget, built_in_defaults,
 };
 use crate::world::reason::Reason;
-use crate::world::{LoadedSsisConfig, ResourceState, SsisConfigOrigin, World};
+use crate::world::{LoadedSsisConfig, ResourceState, RunningService, SsisConfigOrigin, World};
 
 /// Returns the configuration that an SSIS service would read if it started now, with the reason.
 pub fn config_if_started_now(
@@ -184,6 +184,12 @@ pub enum MissingInformation {
 /// estate lists no files for its location.
 pub(crate) fn is_config_content_unknown(estate: &Estate, loaded: LoadedSsisConfig) -> bool {
     matches!(estate.contents[loaded.content], ServiceConfig::Unknown)
+}
+
+/// Returns whether the estate does not show which configuration a running SSIS service has.
+pub(crate) fn is_loaded_config_unknown(estate: &Estate, world: &World, running: RunningService) -> bool {
+    running.loaded.is_some_and(|loaded| is_config_content_unknown(estate, loaded))
+        || running.by.is_some_and(|by| missing_config_information(estate, world, by).is_some())
 }
 
 /// Returns what the estate lacks, if anything, to tell which SSIS configuration file a node's registry points

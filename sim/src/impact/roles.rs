@@ -2,13 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::decisions::clients::{self, Answer, RequestVerdict};
+pub use crate::decisions::lost_packages::lost_access;
 use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, ResourceId};
 use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
-use crate::model::verb::{Request, RequestAction, StoreName};
 use crate::run::{Outage, Run};
 use crate::world::World;
 
@@ -181,21 +180,4 @@ pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, 
         Some((intended.resource, ssis::effective_config(estate, world, intended.resource)?))
     });
     running.filter(|(_, effective)| effective.is_wrong()).collect()
-}
-
-/// Returns the refused requests of the clients that could list the SSIS packages of a package store in the
-/// state `before`, but cannot in `after`.
-pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<Answer> {
-    let requests = before.0.clients.ids().flat_map(|client| {
-        [StoreName::Msdb, StoreName::FileSystem]
-            .map(|store| (client, Request { action: RequestAction::List, store, package: None }))
-    });
-    let could = requests.filter(|(client, request)| {
-        clients::evaluate_client_request(before.0, before.1, *client, *request).verdict
-            == RequestVerdict::Allowed
-    });
-    could
-        .map(|(client, request)| clients::evaluate_client_request(after.0, after.1, client, request))
-        .filter(|answer| answer.verdict.is_refusal())
-        .collect()
 }

@@ -55,6 +55,9 @@ pub struct Store {
     pub kind: StoreKind,
     /// The SSIS packages in the store when the scenario starts.
     pub packages: Vec<PackageId>,
+    /// Whether Setup gives each node a store like this one, and none of them is known to hold packages.
+    #[doc(hidden)]
+    pub is_unused_default: bool,
 }
 
 /// The kind and location of an SSIS package store.

@@ -1,7 +1,6 @@
 //! Simulates the four combinations of Microsoft's two conditions for a double hop: SSIS and SQL Server are
 //! separate (virtual) servers, and the client is on neither.
 
-use super::follow::simulate_store_access;
 use super::placement::RolePlacement;
 use super::regroup::{with_ssis_in_own_role, with_ssis_in_sql_role};
 use super::target::StoreTarget;
@@ -10,6 +9,7 @@ use crate::delegation::mode::KdcMode;
 use crate::model::client::Access;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
+use crate::model::scenario::RequestAction;
 use crate::model::ssis::SqlTarget;
 use crate::world::World;
 
@@ -30,7 +30,7 @@ pub struct DoubleHopCase {
 pub fn simulate_double_hop_cases(
     estate: &Estate,
     placement: &RolePlacement,
-    mode: KdcMode,
+    _mode: KdcMode,
     target: StoreTarget,
 ) -> Option<Vec<DoubleHopCase>> {
     let StoreTarget::Msdb(SqlTarget::Clustered { resource: sql, .. }) = target else { return None };
@@ -50,7 +50,7 @@ pub fn simulate_double_hop_cases(
             let mut with_client = estate.clone();
             with_client.clients[client].node = (!third_computer).then_some(node);
             grant_dcom_access(&mut with_client, client);
-            let answer = simulate_store_access(&with_client, &world, mode, client, target).answer;
+            let answer = target.request(&with_client, &world, client, RequestAction::List);
             cells.push(DoubleHopCase { separate, third_computer, answer });
         }
     }

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::domain;
 use super::names;
 use super::target::StoreTarget;
-use crate::decisions::clients::{self, Answer, ConnectOutcome};
+use crate::decisions::clients::{self, Answer, ConnectOutcome, RequestVerdict};
+use crate::decisions::served::{ServedStores, Serving};
 use crate::delegation::hop::{Hop, MiddleService, SameMachine, TargetService};
 use crate::delegation::mode::KdcMode;
 use crate::delegation::play::{simulate_hop, simulate_local_connection, simulate_single_hop};
@@ -14,7 +15,7 @@ use crate::delegation::spn;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
-use crate::model::scenario::{Request, RequestAction};
+use crate::model::scenario::RequestAction;
 use crate::model::service::{NetworkIdentity, ServiceKind};
 use crate::model::ssis::SqlTarget;
 use crate::model::storage::StoreKind;
@@ -63,7 +64,8 @@ impl CredentialPath {
     }
 }
 
-/// Simulates a client's request to list the packages in a store.
+/// Simulates whether a client can manage the packages in a store: SSIS must serve it, and the user must be able to
+/// list, save and open them.
 pub fn simulate_store_access(
     estate: &Estate,
     world: &World,
@@ -71,9 +73,7 @@ pub fn simulate_store_access(
     client: ClientId,
     target: StoreTarget,
 ) -> StoreAccess {
-    let (store, requested) = target.requested_store();
-    let request = Request { store, action: RequestAction::List, package: None };
-    let answer = clients::evaluate_request_to_store(estate, world, client, request, requested);
+    let answer = try_to_manage(estate, world, client, target);
     let way = match answer.connect {
         ConnectOutcome::Ok => {
             answer.store.and_then(|_| credential_path_to(estate, world, mode, &answer, target))
@@ -83,6 +83,24 @@ pub fn simulate_store_access(
         ConnectOutcome::Unavailable => None,
     };
     StoreAccess { answer, way }
+}
+
+/// Returns the answer to the first request that is refused, or else to that for the list.
+fn try_to_manage(estate: &Estate, world: &World, client: ClientId, target: StoreTarget) -> Answer {
+    let listing = target.request(estate, world, client, RequestAction::List);
+    let store = target.requested_store().1.store().filter(|_| listing.node.is_some());
+    // The rights of an assumed user must not hide a fault that every user has.
+    let is_turned_away = listing.connect == ConnectOutcome::DeniedDcom && !estate.clients[client].is_assumed;
+    match store.map(|store| ServedStores::new(estate, world).serving(client, store)) {
+        Some(Serving::Unserved(unserved)) if !is_turned_away => listing.for_unserved_store(unserved),
+        _ if listing.verdict != RequestVerdict::Allowed => listing,
+        Some(Serving::Unknown(_)) => listing.for_unknown_configuration(),
+        _ => [RequestAction::Save, RequestAction::Load]
+            .into_iter()
+            .map(|action| target.request(estate, world, client, action))
+            .find(|answer| answer.verdict.is_refusal())
+            .unwrap_or(listing),
+    }
 }
 
 /// Simulates the Kerberos and NTLM authentication for a client's request to SSIS, given its result `answer`.
@@ -116,7 +134,8 @@ fn credential_path_to(
         };
         return Some(CredentialPath { hop, kind, played, over_the_name: None });
     }
-    let typed = client.connects_to.as_ref().map_or("", |name| name.name.as_str());
+    let server = target.requested_store().1.server_name(estate, answer.client);
+    let typed = server.as_ref().map_or("", |name| name.name.as_str());
     let front = ssis_middle_service(estate, world, answer.client, node, typed)?;
     let hop = Hop { domain_policy: policy, trusts, ..Hop::new(client.credentials.clone(), front, back) };
     let played = simulate_hop(directory, mode, &hop);

@@ -60,6 +60,13 @@ impl RolePlacement {
     /// Builds the initial simulation state, with each role on its assigned owner node.
     pub fn world(&self, estate: &Estate) -> World {
         let mut placed = estate.clone();
+        // A checkpoint brings the values of today's owner to the next one.
+        for (id, checkpoint) in estate.checkpoints.pairs().filter(|(_, one)| one.copy.is_none()) {
+            let owner = estate.groups[estate.resources[checkpoint.resource].group].owner_node;
+            let registry = &estate.cluster.nodes[owner].registry;
+            placed.checkpoints[id].copy =
+                Some(checkpoint.covers.iter().map(|entry| registry[*entry]).collect());
+        }
         for (group, owner) in &self.0 {
             placed.groups[*group].owner_node = *owner;
         }

@@ -19,10 +19,15 @@ pub fn with_ssis_in_sql_role(
     let typed = ConnectName { name: dns_name.clone(), target: NameTarget::NetworkName(name) };
     let mut changed = estate.clone();
     let old = changed.resources[ssis].group;
-    changed.groups[old].resources.retain(|resource| *resource != ssis);
-    changed.groups[group].resources.push(ssis);
+    let is_own_disk = |one: &ResourceId| {
+        estate.resources[*one].is_disk() && estate.resources[*one].dependents.iter().all(|user| *user == ssis)
+    };
+    for moved in estate.groups[old].resources.iter().copied().filter(is_own_disk).chain([ssis]) {
+        changed.groups[old].resources.retain(|resource| *resource != moved);
+        changed.groups[group].resources.push(moved);
+        changed.resources[moved].group = group;
+    }
     changed.groups[group].resources.sort();
-    changed.resources[ssis].group = group;
     set_all_server_names(&mut changed, &typed);
     Some((changed, typed))
 }

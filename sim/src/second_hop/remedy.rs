@@ -10,10 +10,11 @@ use crate::decisions::clients::{self, RequestVerdict};
 use crate::delegation::hop::Hop;
 use crate::delegation::mode::KdcMode;
 use crate::delegation::play::simulate_single_hop;
-use crate::model::client::Access;
+use crate::model::client::{Access, Rights};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::ssis::SqlTarget;
+use crate::model::storage::StoreKind;
 use crate::world::World;
 
 /// A proposed change that makes a denied request succeed, as text for users.
@@ -57,8 +58,22 @@ pub fn remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
             .into_iter()
             .flatten()
             .collect(),
+        RequestVerdict::DeniedPermission => Vec::from_iter(try_granting_folder_rights(denied)),
         _ => Vec::new(),
     }
+}
+
+/// Tries granting the user all three rights on the package folder.
+fn try_granting_folder_rights(denied: DeniedRequest<'_>) -> Option<Remedy> {
+    let mut changed = denied.estate.clone();
+    let StoreKind::Folder { rights, path, .. } = &mut changed.stores[denied.followed.answer.store?].kind
+    else {
+        return None;
+    };
+    rights[denied.client.index()] = Some(Rights { list_folders: true, read: true, write: true });
+    let change = format!("grant the user's group List Folders, Read and Write on `{path}`");
+    let followed = simulate_store_access(&changed, denied.world, denied.mode, denied.client, denied.target);
+    remedy_if_allowed(&followed, change, "use a domain group, because a node's own groups do not fail over")
 }
 
 /// Tries granting the user DCOM access to the SSIS service on its node.

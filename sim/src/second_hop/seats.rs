@@ -4,7 +4,6 @@ use crate::delegation::hop;
 use crate::model::client::{Access, Client, ConnectName, NameTarget};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
-use crate::model::resource::ResourceKind;
 use crate::model::storage::StoreKind;
 
 /// The user name of added clients if the estate has no client to copy.
@@ -25,26 +24,6 @@ pub fn with_client_on_each_node(mut estate: Estate) -> Estate {
     estate
 }
 
-/// Gives each client without a server name that of the clustered SQL Server, which leads to the SSIS service of its
-/// owner node, or else that of the first node. Returns the name, if a client needed it.
-#[doc(hidden)]
-pub fn assume_server_name(estate: &mut Estate) -> Option<String> {
-    let clients: Vec<_> =
-        estate.clients.ids().filter(|id| estate.clients[*id].connects_to.is_none()).collect();
-    let engines = estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. }));
-    let of_engine = engines.flat_map(|engine| estate.network_names(engine.group)).find_map(|id| {
-        let ResourceKind::NetworkName { dns_name } = &estate.resources[id].kind else { return None };
-        Some(ConnectName { name: dns_name.clone(), target: NameTarget::NetworkName(id) })
-    });
-    let (id, node) = estate.cluster.nodes.pairs().next()?;
-    let typed =
-        of_engine.unwrap_or_else(|| ConnectName { name: node.name.clone(), target: NameTarget::Node(id) });
-    for client in &clients {
-        estate.clients[*client].connects_to = Some(typed.clone());
-    }
-    (!clients.is_empty()).then_some(typed.name)
-}
-
 /// Adds a client on a computer, with the user and permissions of the estate's first client.
 pub fn add_client(
     estate: &mut Estate,
@@ -61,6 +40,9 @@ pub fn add_client(
         user: template.map_or_else(|| DEFAULT_USER.to_owned(), |template| template.user.clone()),
         credentials: template
             .map_or_else(|| hop::ClientSettings::new(DEFAULT_USER), |template| template.credentials.clone()),
+        is_assumed: false,
+        has_assumed_server: template
+            .is_some_and(|template| template.has_assumed_server && template.connects_to == connects_to),
         connects_to,
     };
     let client = estate.clients.push(client);

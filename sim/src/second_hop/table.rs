@@ -9,6 +9,7 @@ use super::target::StoreTarget;
 use crate::delegation::mode::KdcMode;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
+use crate::world::World;
 
 /// The maximum number of rows in the table of which client can reach which SSIS package store.
 pub const MAX_ROWS: usize = 4_096;
@@ -44,6 +45,17 @@ pub struct Selection {
 /// Builds the table of which client can reach which SSIS package store. Returns `None` if it would have more
 /// than [`MAX_ROWS`] rows.
 pub fn table(estate: &Estate, mode: KdcMode, selection: &Selection) -> Option<Vec<Row>> {
+    table_in_states(estate, mode, selection, &|placement| placement.world(estate))
+}
+
+/// Like [`table`], in the state that `state_of` gives for each assignment of roles to owner nodes.
+#[doc(hidden)]
+pub fn table_in_states(
+    estate: &Estate,
+    mode: KdcMode,
+    selection: &Selection,
+    state_of: &dyn Fn(&RolePlacement) -> World,
+) -> Option<Vec<Row>> {
     let clients: Vec<ClientId> = match selection.clients.as_slice() {
         [] => estate.clients.ids().collect(),
         selected => selected.to_vec(),
@@ -62,7 +74,7 @@ pub fn table(estate: &Estate, mode: KdcMode, selection: &Selection) -> Option<Ve
     }
     let mut rows = Vec::new();
     for placement in &placements {
-        let world = placement.world(estate);
+        let world = state_of(placement);
         for client in &clients {
             for target in &targets {
                 let (client, target) = (*client, *target);

@@ -1,15 +1,20 @@
 //! The SSIS package stores that clients can request.
 
+use std::collections::BTreeSet;
+
 use super::names;
-use crate::decisions::clients::RequestedStore;
-use crate::model::availability_group::ReplicaInstance;
+use crate::decisions::clients::{self, Answer, RequestedStore};
+use crate::decisions::served::{listed_stores, server_for};
+use crate::decisions::ssis;
+use crate::model::client::NameTarget;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
-use crate::model::scenario::StoreName;
+use crate::model::scenario::{Request, RequestAction, Scenario, StoreName};
 use crate::model::service::ServiceKind;
-use crate::model::ssis::{FolderStore, ServiceConfig, SqlTarget};
+use crate::model::ssis::SqlTarget;
 use crate::model::storage::{StoreKind, Volume};
+use crate::world::World;
 
 /// An SSIS package store that a client requests: msdb, a folder or a file share.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,24 +28,43 @@ pub enum StoreTarget {
 }
 
 impl StoreTarget {
-    /// Lists every msdb database, and every folder that an SSIS configuration names. The msdb of a
-    /// stand-alone instance that hosts an availability replica counts only if a configuration names it too.
+    /// Lists the stores that SSIS serves today or is meant to serve. Where no configuration is known, every msdb
+    /// database could be one.
     pub fn all(estate: &Estate) -> Vec<StoreTarget> {
-        let mut targets = Vec::new();
-        for (store, info) in estate.stores.pairs() {
-            let is_relevant = match info.kind {
-                StoreKind::ClusteredMsdb(_) => true,
-                StoreKind::LocalMsdb(service) => {
-                    !is_replica_instance_with_ssis(estate, service)
-                        || is_named_in_configuration(estate, store)
-                }
-                StoreKind::Folder { exists, .. } => exists && is_named_in_configuration(estate, store),
-            };
-            if is_relevant {
-                targets.push(StoreTarget::of_store(estate, store));
-            }
+        let is_msdb = |store: &StoreId| !matches!(estate.stores[*store].kind, StoreKind::Folder { .. });
+        let intended = estate.intended.iter().flat_map(|one| [one.sql.and_then(SqlTarget::store), one.store]);
+        let mut stores: BTreeSet<StoreId> = intended.flatten().collect();
+        let configured = configured_stores(estate);
+        stores.extend(configured.iter().flatten());
+        let has_msdb = stores.iter().any(is_msdb);
+        if configured.is_empty() && !has_msdb {
+            stores.extend(estate.stores.ids().filter(is_msdb));
         }
-        targets
+        // Beside a known instance, another name is taken for a server outside the estate.
+        let unresolved =
+            (!has_msdb && configured.contains(&None)).then_some(StoreTarget::Msdb(SqlTarget::Nothing));
+        unresolved
+            .into_iter()
+            .chain(stores.into_iter().map(|store| StoreTarget::of_store(estate, store)))
+            .collect()
+    }
+
+    /// Evaluates a request for this store as if the configuration listed it.
+    pub(crate) fn request(
+        self,
+        estate: &Estate,
+        world: &World,
+        client: ClientId,
+        action: RequestAction,
+    ) -> Answer {
+        let (store, requested) = self.requested_store();
+        clients::evaluate_request_to_store(
+            estate,
+            world,
+            client,
+            Request { store, action, package: None },
+            requested,
+        )
     }
 
     /// Converts the id of an SSIS package store to the form in which a client requests it: msdb, a folder or
@@ -88,7 +112,7 @@ impl StoreTarget {
                     _ => format!("msdb of {node}"),
                 }
             }
-            StoreTarget::Msdb(SqlTarget::Nothing) => "msdb of an unknown instance".to_owned(),
+            StoreTarget::Msdb(SqlTarget::Nothing) => "msdb".to_owned(),
             StoreTarget::Folder(store) => match &estate.stores[store].kind {
                 StoreKind::Folder { volume: Volume::Local(node), path, .. } => {
                     format!("folder {path} on {}", estate.cluster.nodes[*node].name)
@@ -122,44 +146,60 @@ fn folder_path(estate: &Estate, store: StoreId) -> &str {
     }
 }
 
-/// Whether a stand-alone SQL Server instance hosts an availability replica, in an estate that also has SSIS.
-fn is_replica_instance_with_ssis(estate: &Estate, service: ServiceId) -> bool {
-    estate
-        .replicas
-        .iter()
-        .any(|replica| matches!(replica.instance, ReplicaInstance::StandAlone(one) if one == service))
-        && estate.services.ids().any(|one| estate.is_ssis(one))
+/// Returns the stores of the configurations that count today, as [`listed_stores`] does.
+fn configured_stores(estate: &Estate) -> Vec<Option<StoreId>> {
+    if !estate.services.ids().any(|service| estate.is_ssis(service)) {
+        return Vec::new();
+    }
+    let world = World::new(&Scenario::without_script(estate.clone()));
+    if estate.intended.is_empty() {
+        return estate
+            .cluster
+            .nodes
+            .ids()
+            .flat_map(|node| unclustered_stores(estate, &world, node))
+            .collect();
+    }
+    let mut stores = Vec::new();
+    for intended in &estate.intended {
+        let resource = intended.resource;
+        let node = world.owner_of(estate, resource);
+        // Nobody wants the stores of a wrong configuration.
+        let content = match ssis::effective_config(estate, &world, resource) {
+            Some(ssis::EffectiveConfig::AsIntended) => {
+                ssis::running_service_and_config(estate, &world, resource).map(|(_, loaded)| loaded.content)
+            }
+            Some(ssis::EffectiveConfig::WrongValues) => None,
+            _ => intended.configuration_file.and_then(|file| world.files[file]),
+        };
+        stores.extend(
+            content.into_iter().flat_map(|content| listed_stores(estate, content, Some(resource), node)),
+        );
+    }
+    stores
 }
 
-fn is_named_in_configuration(estate: &Estate, store: StoreId) -> bool {
-    let names = |folder: &FolderStore| match folder {
-        FolderStore::FileSystem { folder: Some(path), .. } => {
-            estate.cluster.nodes.ids().any(|node| path.on(node) == store)
-        }
-        FolderStore::FileSystem { folder: None, .. } => false,
-        FolderStore::SqlServer { on_node, on_network_name, .. } => {
-            let mut instances = on_node.iter().chain(on_network_name.iter().map(|(_, instance)| instance));
-            instances.any(|instance| instance.store() == Some(store))
-        }
+/// Returns the stores of a node's own SSIS service for which clients come to that node, now or after a failover.
+fn unclustered_stores(estate: &Estate, world: &World, node: NodeId) -> Vec<Option<StoreId>> {
+    let running = clients::ssis_service_on_node(estate, world, node).map(|(service, _)| service);
+    let Some(service) = running.or_else(|| estate.services_on(node).find(|service| estate.is_ssis(*service)))
+    else {
+        return Vec::new();
     };
-    let is_intended = estate
-        .intended
-        .iter()
-        .any(|intended| [intended.store, intended.sql.and_then(SqlTarget::store)].contains(&Some(store)));
-    // The default configuration files count only if the estate names no intended file.
-    let files: Vec<FileId> =
-        estate.intended.iter().filter_map(|intended| intended.configuration_file).collect();
-    let is_relevant = |file: &FileId| files.is_empty() || files.contains(file);
-    let held = || estate.file_contents.pairs().filter(|(file, _)| is_relevant(file));
-    is_intended
-        || held().filter_map(|(_, content)| content.as_ref()).any(|content| {
-            match &estate.contents[*content] {
-                ServiceConfig::Valid(configuration) => {
-                    configuration.folders.iter().any(|folder| names(&folder.store))
-                }
-                ServiceConfig::Invalid { .. } | ServiceConfig::Unknown => false,
-            }
+    let is_asked_for = |store: StoreId| {
+        let is_local = matches!(
+            estate.stores[store].kind,
+            StoreKind::LocalMsdb(_) | StoreKind::Folder { volume: Volume::Local(_), .. }
+        );
+        let mut servers = estate.clients.ids().filter_map(|client| server_for(estate, client, store));
+        servers.any(|server| match server.target {
+            NameTarget::Node(named) => named == node,
+            NameTarget::NetworkName(name) => !is_local || world.owner_of(estate, name) == node,
+            NameTarget::Nothing => true,
         })
+    };
+    let (loaded, _) = ssis::config_if_started_now(estate, world, service);
+    listed_stores(estate, loaded.content, None, node).filter(|store| store.is_none_or(is_asked_for)).collect()
 }
 
 renamed! { Target => StoreTarget }

@@ -7,7 +7,6 @@ use crate::model::client::{Access, ConnectName, NameTarget};
 use crate::model::cluster::Node;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
-use crate::model::resource::ResourceKind;
 use crate::second_hop::seats::add_client;
 
 /// An estate extended with test clients on every node.
@@ -27,22 +26,21 @@ pub struct ProbeClients {
 }
 
 impl ProbeClients {
-    /// Copies an estate and adds the test clients and default server names.
+    /// Copies an estate and adds the test clients.
     pub fn of(estate: &Estate, subject: &MeasuredPair) -> ProbeClients {
         let mut estate = estate.clone();
-        let default = default_server_name(&estate, subject);
-        let mut assumed_name = None;
-        for client in
-            estate.clients.ids().filter(|id| estate.clients[*id].connects_to.is_none()).collect::<Vec<_>>()
-        {
-            estate.clients[client].connects_to.clone_from(&default);
-            assumed_name = default.as_ref().map(|name| name.name.clone());
-        }
-        let third_is_assumed = !estate.clients.iter().any(|client| client.node.is_none());
+        let assumed_name = (estate.clients.iter().filter(|client| client.has_assumed_server))
+            .find_map(|client| Some(client.connects_to.as_ref()?.name.clone()));
+        let third_is_assumed = estate.clients.iter().all(|client| client.is_assumed || client.node.is_some());
         let typed = estate.clients.iter().next().and_then(|client| client.connects_to.clone());
-        let typed = typed.or(default);
-        if third_is_assumed {
+        if estate.clients.iter().all(|client| client.node.is_some()) {
             add_client(&mut estate, "(assumed)", None, typed.clone());
+        }
+        // The layouts are compared, and not the rights of a user whom nobody has named.
+        if let Some(assumed) = estate.clients.find(|client| client.is_assumed) {
+            for node in estate.cluster.nodes.ids() {
+                estate.cluster.nodes[node].dcom[assumed.index()] = Access::NotStated;
+            }
         }
         let mut shown: Vec<ClientId> = estate.clients.ids().collect();
         let names: Vec<(NodeId, String)> =
@@ -89,20 +87,6 @@ fn group_by_msdb_access(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<Clie
         clients_by_key.entry((facts.node, target, dcom_accesses)).or_default().push(client);
     }
     clients_by_key.into_values().collect()
-}
-
-/// The default server name of clients: a network name in SSIS's group, preferring one that SSIS depends on.
-/// If SSIS is not clustered, it is SQL Server's name, whose node always has an SSIS service.
-fn default_server_name(estate: &Estate, subject: &MeasuredPair) -> Option<ConnectName> {
-    let anchor = match subject.ssis {
-        Ssis::Clustered(resource) => resource,
-        Ssis::StandAlone(_) => subject.sql,
-    };
-    let mut names: Vec<ResourceId> = estate.network_names(estate.resources[anchor].group).collect();
-    names.sort_by_key(|name| estate.dependency_path(anchor, *name).is_empty());
-    let name = *names.first()?;
-    let ResourceKind::NetworkName { dns_name } = &estate.resources[name].kind else { return None };
-    Some(ConnectName { name: dns_name.clone(), target: NameTarget::NetworkName(name) })
 }
 
 renamed! { Seats => ProbeClients }

@@ -54,6 +54,9 @@ pub enum MissingEvidence {
     /// The role comes online on a node on which it has a flaw whose effect is not known.
     #[doc(hidden)]
     DoubtfulFlaw(GroupId, NodeId, FlawKind),
+    /// The SSIS service of this node takes over packages, and it or its configuration was not read.
+    #[doc(hidden)]
+    UnknownUnclusteredSsis(NodeId),
 }
 
 impl MissingEvidence {

@@ -282,7 +282,7 @@ impl LiveCluster {
             let source = &source.estate_table;
             for key in kind
                 .keys_changed_by(ChangedBy::Nobody)
-                .filter(|key| !source[*key].is_null() || *key == Key::Ssis)
+                .filter(|key| !key.is_search_record() && (!source[*key].is_null() || *key == Key::Ssis))
             {
                 next.set_value(name, key, source[key].clone());
             }

@@ -27,8 +27,26 @@ impl ClusterDescription {
             let is_about_source = matches!(key, Key::FromAnswers | Key::OnlyAvailabilityGroups | Key::ReadAt);
             key.row().changed_by == ChangedBy::Nobody
                 && !is_about_source
+                && !key.is_search_record()
                 && !self.has_explicit_value(name, key)
         })
+    }
+
+    /// Returns a copy with the objects of `earlier` that it lacks and `is_unread` selects.
+    #[doc(hidden)]
+    pub fn with_objects_from(
+        &self,
+        earlier: &ClusterDescription,
+        is_unread: impl Fn(Kind, &str) -> bool,
+    ) -> ClusterDescription {
+        let mut completed = self.clone();
+        for (id, object) in earlier.objects.iter().filter(|((kind, name), _)| is_unread(*kind, name)) {
+            completed.objects.entry(id.clone()).or_insert_with(|| Arc::clone(object));
+        }
+        let checkpoints = earlier.checkpoints.iter().filter(|one| is_unread(Kind::Resource, &one.resource));
+        completed.checkpoints.extend(checkpoints.cloned());
+        completed.file_contents.extend(earlier.file_contents.clone());
+        completed
     }
 
     fn with_keys_from(

@@ -135,6 +135,7 @@ pub struct ClusterDescription {
     /// by.
     pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
     pub(super) has_earlier_defaults: bool,
+    pub(super) takes_unread_as_absent: bool,
 }
 
 impl ClusterDescription {

@@ -87,8 +87,14 @@ impl ClusterDescription {
         fn written(ClusterObject { metadata, .. }: &ClusterObject) -> impl PartialEq {
             (metadata.node_id, metadata.is_omitted_while_empty, &metadata.new_folders)
         }
-        let ClusterDescription { objects, registries, checkpoints, file_contents, has_earlier_defaults: _ } =
-            self;
+        let ClusterDescription {
+            objects,
+            registries,
+            checkpoints,
+            file_contents,
+            has_earlier_defaults: _,
+            takes_unread_as_absent: _,
+        } = self;
         let edited = objects.iter().zip(other.objects.values()).filter(|((_, a), b)| !Arc::ptr_eq(a, b));
         let is_rest_equal = objects.keys().eq(other.objects.keys())
             && edited.clone().all(|((_, a), b)| written(a) == written(b))

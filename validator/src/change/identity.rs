@@ -53,6 +53,11 @@ fn of_setting(setting: &Setting) -> String {
         }
         Setting::ObjectName { kind, old, .. } => format!("name of the {} {old}", of_kind(*kind)),
         Setting::InstanceSetupOnNode { node, resource } => format!("installation of {resource} on {node}"),
+        Setting::PackagesCopied(moved) => format!(
+            "copy of the packages to {} on {}",
+            moved.to.path,
+            moved.to.volume.as_ref().map_or("", |volume| volume.name())
+        ),
         Setting::DiskFilesMoved { from, .. } => format!("move of the files of {from}"),
         Setting::SqlFilePathsUpdated(resource) => format!("new file paths in {resource}"),
         Setting::ReplicaTaskDone(task) => of_replica_task(task),

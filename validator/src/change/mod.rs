@@ -35,9 +35,12 @@ mod routing;
 mod server_objects;
 mod setting;
 mod snapshot;
+#[doc(hidden)]
+pub mod ssis;
 mod state_validator;
 mod storage;
 mod structure;
+mod unread;
 mod write;
 
 pub use crate::document::keys::{Key, SettingEffect};

@@ -163,6 +163,7 @@ impl LiveCluster {
             }
             Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
+            | Setting::PackagesCopied(_)
             | Setting::SqlFilePathsUpdated(_)
             | Setting::CloudTaskDone(_)
             | Setting::ApplicationTest
@@ -304,16 +305,14 @@ impl LiveCluster {
             Setting::ServiceAccount { node, service } => {
                 exists() || self.service(node, service).is_err() && was_read(node, Key::Services)
             }
+            _ if description.is_unseen(setting) => false,
             Setting::RegistryValue { node, key, .. } => {
                 description.registry(node).is_some()
-                    || keys::looks_like_ssis_key(key)
-                        && was_read(node, Key::Services)
-                        && self.node(node).is_ok_and(|node| {
-                            !self.estate().services_on(node).any(|service| self.estate().is_ssis(service))
-                        })
+                    || keys::looks_like_ssis_key(key) && self.lacks_ssis(node)
             }
-            Setting::Folder(volume, _) | Setting::File(volume, _) => {
+            Setting::Folder(volume, path) | Setting::File(volume, path) => {
                 exists()
+                    || description.was_looked_for(volume, path) == Some(true)
                     || was_read(volume.name(), volume.estate_key_for_files())
                         && (volume.kind() == Kind::Node || has(volume.name(), Key::Volumes))
             }
@@ -325,6 +324,7 @@ impl LiveCluster {
             | Setting::ReplicaTaskDone(_)
             | Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
+            | Setting::PackagesCopied(_)
             | Setting::SqlFilePathsUpdated(_) => true,
             Setting::Release(_) | Setting::Adapter(_) => exists(),
             Setting::ObjectName { kind, old, new } => lists(*kind, old) || lists(*kind, new),

@@ -91,6 +91,9 @@ pub enum Setting {
     /// Whether a person has tested the applications during a DR test.
     #[doc(hidden)]
     ApplicationTest,
+    /// Whether a person has copied the SSIS packages to their new folder.
+    #[doc(hidden)]
+    PackagesCopied(Box<super::ssis::stores::StoreMove>),
 }
 
 /// Names a [`Setting::Other`], without an article.
@@ -188,6 +191,7 @@ impl fmt::Display for Setting {
             Setting::InstanceSetupOnNode { node, resource } => {
                 write!(f, "Installation of {resource} on {node}")
             }
+            Setting::PackagesCopied(moved) => write!(f, "Copy of the packages to {}", moved.to),
             Setting::DiskFilesMoved { from, .. } => write!(f, "Move of the files of {from}"),
             Setting::SqlFilePathsUpdated(resource) => write!(f, "New file paths in {resource}"),
             Setting::ReplicaTaskDone(work) => write!(f, "{work}"),

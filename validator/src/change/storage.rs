@@ -79,7 +79,7 @@ fn is_within_folder(table: &Json, folder: &str) -> bool {
 }
 
 /// Finds the table with this path in a list, and adds it if it is missing.
-fn find_or_insert_path<'a>(list: &'a mut Json, path: &str) -> &'a mut Json {
+pub(super) fn find_or_insert_path<'a>(list: &'a mut Json, path: &str) -> &'a mut Json {
     let spelled = list_items(list)
         .iter()
         .find(|table| entry_has_path(table, path))
@@ -93,7 +93,7 @@ impl ClusterDescription {
         list_items(self.value(volume.name(), list))
     }
 
-    fn file_or_folder_entries_mut(&mut self, volume: &Volume, list: Key) -> &mut Json {
+    pub(super) fn file_or_folder_entries_mut(&mut self, volume: &Volume, list: Key) -> &mut Json {
         &mut self.table_mut(volume.kind(), volume.name())[list]
     }
 
@@ -102,14 +102,14 @@ impl ClusterDescription {
         self.metadata_mut(volume.kind(), volume.name()).new_folders.entry(canonical(path)).or_insert(origin);
     }
 
-    fn folder_table(&self, volume: &Volume, path: &str) -> &Json {
+    pub(super) fn folder_table(&self, volume: &Volume, path: &str) -> &Json {
         self.file_or_folder_entries(volume, volume.estate_key_for_folders())
             .iter()
             .find(|folder| entry_has_path(folder, path))
             .unwrap_or(&Json::Null)
     }
 
-    fn has_folder(&self, volume: &Volume, path: &str) -> bool {
+    pub(super) fn has_folder(&self, volume: &Volume, path: &str) -> bool {
         self.file_or_folder_entries(volume, volume.estate_key_for_folders())
             .iter()
             .chain(self.file_or_folder_entries(volume, volume.estate_key_for_files()))
@@ -119,6 +119,30 @@ impl ClusterDescription {
     /// Returns the names of the SSIS packages in a folder.
     pub fn packages(&self, volume: &Volume, path: &str) -> Vec<String> {
         list_as_strings(&self.folder_table(volume, path)[Key::FolderPackages])
+    }
+
+    /// Returns the names of the packages in a folder, with made-up ones for those that were only counted.
+    #[doc(hidden)]
+    pub fn package_files(&self, volume: &Volume, path: &str) -> Vec<String> {
+        const MAX_MADE_UP: u64 = 1_000;
+        let mut names = self.packages(volume, path);
+        let count = self.folder_table(volume, path)[Key::PackageCount].as_u64().unwrap_or(0).min(MAX_MADE_UP);
+        names.extend((1..=count).skip(names.len()).map(|number| format!("Package{number}")));
+        names
+    }
+
+    /// Whether a folder is known to hold no packages. A typed estate lists them, and the collector counts them.
+    #[doc(hidden)]
+    pub fn is_without_packages(&self, volume: &Volume, path: &str) -> bool {
+        let count = self.folder_table(volume, path)[Key::PackageCount].as_u64();
+        self.packages(volume, path).is_empty()
+            && count.map_or(self.takes_unread_as_absent || !self.is_collected(), |count| count == 0)
+    }
+
+    pub(super) fn put_file(&mut self, volume: &Volume, path: &str, file: TextFile) {
+        let table = json_table([(Key::FilePath, json!(path)), (Key::FileFrom, self.store_file(file))]);
+        *find_or_insert_path(self.file_or_folder_entries_mut(volume, volume.estate_key_for_files()), path) =
+            table;
     }
 
     /// Whether the estate lists the files or folders of a node or disk.
@@ -242,16 +266,7 @@ impl LiveCluster {
 
     pub(super) fn set_file(&mut self, volume: &Volume, path: &str, to: &Value) -> Result<(), Refusal> {
         self.edit_volume(volume, path, &|next| match to {
-            Value::File(file) => {
-                let file = json_table([
-                    (Key::FilePath, json!(path)),
-                    (Key::FileFrom, next.store_file(file.clone())),
-                ]);
-                *find_or_insert_path(
-                    next.file_or_folder_entries_mut(volume, volume.estate_key_for_files()),
-                    path,
-                ) = file;
-            }
+            Value::File(file) => next.put_file(volume, path, file.clone()),
             _ => list_items_mut(next.file_or_folder_entries_mut(volume, volume.estate_key_for_files()))
                 .retain(|file| !entry_has_path(file, path)),
         })

@@ -46,6 +46,7 @@ impl LiveCluster {
                 self.require_powered_on(node).map(|_| self.manual_work.set_task_status(setting, to))
             }
             Setting::DiskFilesMoved { .. }
+            | Setting::PackagesCopied(_)
             | Setting::SqlFilePathsUpdated(_)
             | Setting::CloudTaskDone(_)
             | Setting::ApplicationTest => {

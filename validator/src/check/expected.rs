@@ -41,7 +41,7 @@ pub fn judge_findings(
             }
         })
         .collect();
-    for finding in report.findings.iter().filter(|finding| finding.severity >= fail_on) {
+    for finding in report.findings.iter().filter(|finding| finding.fails_at(fail_on)) {
         let is_excused = fail_on == Severity::Error && ERRORS_VISIBLE_IN_SIMULATION.contains(&finding.code);
         if !is_excused && !expected.iter().any(|expected| matches(expected, finding)) {
             judgements.push(JudgedFinding {

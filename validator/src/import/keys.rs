@@ -64,7 +64,7 @@ const PROPERTIES_WITHOUT_ESTATE_KEY: &[(ObjectKind, ValueSyntax, &str)] = &[
     (ObjectKind::RegistryValue, TextOrEmpty, "Data"),
     (ObjectKind::RegistryValue, Number, "Dword"),
     (ObjectKind::File, Text, "Content Rights"),
-    (ObjectKind::File, Number, "Exists"),
+    (ObjectKind::File, Number, "Exists Packages"),
     (
         ObjectKind::Account,
         Number,

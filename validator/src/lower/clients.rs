@@ -7,6 +7,7 @@ use callboard_sim::model::client::{Client, ConnectName, NameTarget};
 use callboard_sim::model::ids::*;
 
 use super::{Lowering, indexes_in_id_order};
+use crate::document::estate::ClientDocument;
 use crate::finding::Severity;
 use crate::source::Located;
 use crate::survey::server_names::{Host, split_server_name};
@@ -21,6 +22,8 @@ impl Lowering<'_, '_> {
             network_names.entry(folded(&dns)).or_insert(resource);
         }
         let default = self.default_connect_name();
+        let is_unclustered = self.survey.ssis_resources().is_empty();
+        let assumed = ClientDocument::default();
         order
             .into_iter()
             .map(|index| {
@@ -29,8 +32,10 @@ impl Lowering<'_, '_> {
                     Some(name) => Some(self.resolve_connect_name(name, &facts.computer, &network_names)),
                     None => default.clone(),
                 };
-                let document = &self.survey.document.client[index].value;
+                let document = self.survey.document.client.get(index).map_or(&assumed, |table| &table.value);
                 Client {
+                    is_assumed: facts.is_assumed,
+                    has_assumed_server: is_unclustered && facts.connects_to.is_none(),
                     credentials: self.lower_credentials(&facts.user, document),
                     name: facts.name.value,
                     computer: facts.computer,
@@ -86,16 +91,27 @@ impl Lowering<'_, '_> {
         ConnectName { name: name.value.clone(), target }
     }
 
-    /// Returns the default name that clients connect to: the network name that SSIS depends on, or else one
-    /// in its role.
+    /// Returns the default name that clients connect to: that of the SSIS resource. Outside the cluster, it is that of
+    /// SQL Server, which leads to the service on its owner node, or else that of the first node with SSIS.
     fn default_connect_name(&self) -> Option<ConnectName> {
-        let ssis = *self.survey.ssis_resources().first()?;
+        if let Some(ssis) = self.survey.ssis_resources().first() {
+            return self.network_name_of(*ssis);
+        }
+        let node = self.survey.ssis_nodes().into_iter().min_by_key(|node| self.ids.nodes[*node])?;
+        let name = self.survey.nodes[node].name.value.clone();
+        let of_instance =
+            self.survey.instance_beside_unclustered_ssis().and_then(|sql| self.network_name_of(sql));
+        of_instance.or(Some(ConnectName { name, target: NameTarget::Node(self.ids.nodes[node]) }))
+    }
+
+    /// Returns the network name that a service depends on, or else one in its role.
+    fn network_name_of(&self, service: usize) -> Option<ConnectName> {
         let is_name = |resource: &usize| self.survey.resources[*resource].kind == ResourceType::NetworkName;
         let required = self
             .survey
             .resources_of_type(ResourceType::NetworkName)
-            .find(|name| self.survey.requires(ssis, *name));
-        let group = self.survey.resources[ssis].group?;
+            .find(|name| self.survey.requires(service, *name));
+        let group = self.survey.resources[service].group?;
         let name = required.or_else(|| self.survey.resources_in(group).find(is_name))?;
         let id = self.ids.resources[name];
         Some(ConnectName { name: self.survey.dns_name(name)?, target: NameTarget::NetworkName(id) })

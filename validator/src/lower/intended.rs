@@ -10,7 +10,7 @@ use crate::artefact::service_configuration::FolderKind;
 use crate::finding::Severity;
 use crate::reader::names::report_unknown_name;
 use crate::survey::files::{FileFacts, FileLocation, FolderFacts};
-use crate::survey::paths::file_name;
+use crate::survey::paths::{PathKind, file_name};
 
 use crate::syntax::field::Field;
 
@@ -140,6 +140,24 @@ impl Lowering<'_, '_> {
             stores.find_map(|folder| Some(folder.location.as_ref()?.value.clone()))
         });
         let comparable = |path: &str| path.trim_end_matches('\\').to_lowercase();
+        // An export also lists the folder of the configuration file, and folders that SSIS has nothing to do with.
+        if self.survey.is_collected() {
+            let is_usable = |path: &&String| match self.survey.path_kind(path) {
+                PathKind::Disk(_) => {
+                    folders.iter().any(|folder| comparable(&folder.path.value) == comparable(path))
+                }
+                PathKind::Unc | PathKind::ClusterStorage => self.survey.only_packages_folder(ssis).is_none(),
+                PathKind::Local | PathKind::Relative | PathKind::Empty => false,
+            };
+            let evident = configured
+                .as_ref()
+                .filter(is_usable)
+                .cloned()
+                .or_else(|| self.survey.usual_packages_folder(ssis));
+            if evident.is_some() {
+                return evident;
+            }
+        }
         // Among several, the order of the disks in the estate must not decide.
         let packages = folders
             .iter()

@@ -12,7 +12,7 @@ use callboard_sim::model::storage::{File, FilePath, FolderPath, ResolvedPath, St
 
 use super::{Lowering, MAX_IDS_PER_KIND, indexes_in_id_order, push_within_id_limit};
 use crate::survey::files::{ConfigurationFile, FileLocation, FolderFacts};
-use crate::survey::paths::{PathKind, canonical, expand};
+use crate::survey::paths::{PathKind, canonical, expand, is_same_setup_path};
 use crate::survey::script::{Script, Step};
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::{RIGHTS, canonical_keyword};
@@ -69,7 +69,12 @@ impl InternedStorage {
     }
 
     fn add_package_store(&mut self, kind: StoreKind, packages: Vec<PackageId>) -> StoreId {
-        push_within_id_limit(&mut self.package_stores, Store { kind, packages }, &mut self.exceeds_size_limit)
+        let is_unused_default = matches!(kind, StoreKind::LocalMsdb(_));
+        push_within_id_limit(
+            &mut self.package_stores,
+            Store { kind, packages, is_unused_default },
+            &mut self.exceeds_size_limit,
+        )
     }
 
     fn intern_folder(&mut self, volume: Volume, path: &str, exists: bool, clients: usize) -> StoreId {
@@ -77,7 +82,11 @@ impl InternedStorage {
         *self.folder_ids.entry((volume, canonical(path))).or_insert_with(|| {
             let kind =
                 StoreKind::Folder { volume, path: path.to_owned(), exists, rights: vec![None; clients] };
-            push_within_id_limit(stores, Store { kind, packages: Vec::new() }, is_over_limit)
+            push_within_id_limit(
+                stores,
+                Store { kind, packages: Vec::new(), is_unused_default: false },
+                is_over_limit,
+            )
         })
     }
 }
@@ -129,18 +138,21 @@ impl Lowering<'_, '_> {
     }
 
     /// Assigns an id to the default configuration file of each SSIS service. If the estate does not provide
-    /// that file, its content is the built-in defaults of SSIS.
+    /// that file, its content is the built-in defaults of SSIS, unless the collector has skipped it.
     pub(super) fn intern_default_ssis_files(
         &mut self,
         services: &IdVec<ServiceId, Service>,
     ) -> IdVec<ServiceId, Option<FileId>> {
+        let nodes = indexes_in_id_order(&self.ids.nodes);
         let default_file = |service: &Service| match service.kind {
             ServiceKind::Ssis(version) => {
-                let file = self
-                    .interned_storage
-                    .intern_file(Volume::Local(service.node), &version.default_configuration_file());
-                let content = &mut self.interned_storage.file_contents[file];
-                *content = content.or(Some(built_in_defaults()));
+                let path = version.default_configuration_file();
+                let file = self.interned_storage.intern_file(Volume::Local(service.node), &path);
+                if self.survey.was_looked_for(FileLocation::Local(nodes[service.node.index()]), &path)
+                    != Some(false)
+                {
+                    self.interned_storage.file_contents[file].get_or_insert(built_in_defaults());
+                }
                 Some(file)
             }
             _ => None,
@@ -154,12 +166,12 @@ impl Lowering<'_, '_> {
         let clients = self.survey.clients.len();
         for service in services.iter() {
             if let ServiceKind::Ssis(version) = service.kind {
-                self.interned_storage.intern_folder(
-                    Volume::Local(service.node),
-                    &version.default_packages_folder(),
-                    true,
-                    clients,
-                );
+                let path = version.default_packages_folder();
+                let mut used = self.survey.folders.iter().filter(|folder| folder.has_packages());
+                let id =
+                    self.interned_storage.intern_folder(Volume::Local(service.node), &path, true, clients);
+                self.interned_storage.package_stores[id].is_unused_default =
+                    !used.any(|folder| is_same_setup_path(&folder.path.value, &path));
             }
         }
         for folder in &self.survey.folders {
@@ -258,7 +270,10 @@ impl Lowering<'_, '_> {
             PathKind::Empty => return None,
             PathKind::Disk(disk) => {
                 let at = FileLocation::Disk(disk);
-                let exists = !self.interned_storage.volumes_with_folders.contains(&at);
+                let exists = !self
+                    .survey
+                    .was_looked_for(at, path)
+                    .unwrap_or_else(|| self.interned_storage.volumes_with_folders.contains(&at));
                 ResolvedPath::Shared(self.interned_storage.intern_folder(
                     self.lower_file_location(at),
                     path,
@@ -278,24 +293,29 @@ impl Lowering<'_, '_> {
                     clients,
                 ))
             }
-            PathKind::Local => {
-                let path = expand(path);
+            kind @ (PathKind::Local | PathKind::Relative) => {
+                let nodes = indexes_in_id_order(&self.ids.nodes);
                 ResolvedPath::PerNode(self.collect_per_node(|lowering, node| {
-                    lowering.interned_storage.intern_folder(Volume::Local(node), &path, false, clients)
-                }))
-            }
-            PathKind::Relative => {
-                let path = self.resolve_in_program_folder(path);
-                ResolvedPath::PerNode(self.collect_per_node(|lowering, node| {
-                    lowering.interned_storage.intern_folder(Volume::Local(node), &path, false, clients)
+                    let index = nodes[node.index()];
+                    let path = if kind == PathKind::Local {
+                        expand(path)
+                    } else {
+                        lowering.resolve_in_program_folder(index, path)
+                    };
+                    let exists =
+                        lowering.survey.was_looked_for(FileLocation::Local(index), &path) == Some(false);
+                    lowering.interned_storage.intern_folder(Volume::Local(node), &path, exists, clients)
                 }))
             }
         })
     }
 
-    /// Resolves a relative path such as `..\Packages` against the SSIS program folder `DTS\Binn`.
-    fn resolve_in_program_folder(&self, relative: &str) -> String {
-        let version = self.survey.sql.unwrap_or(callboard_sim::model::version::SqlVersion::Sql2016);
+    /// Resolves a relative path such as `..\Packages` against the SSIS program folder `DTS\Binn` of a node.
+    fn resolve_in_program_folder(&self, node: usize, relative: &str) -> String {
+        let clustered =
+            self.survey.ssis_resources().first().and_then(|ssis| self.survey.intended_version(*ssis));
+        let installed = clustered.or_else(|| self.survey.ssis_release_on(node)).or(self.survey.sql);
+        let version = installed.unwrap_or(callboard_sim::model::version::SqlVersion::Sql2016);
         let file = version.default_configuration_file();
         let mut parts: Vec<&str> = file.split('\\').collect();
         parts.pop();

@@ -3,6 +3,7 @@
 use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::server_names::split_server_name;
+use crate::survey::workstation::ASSUMED_WORKSTATION;
 use crate::survey::{ResourceType, Survey};
 use crate::words::names::same_name;
 
@@ -66,7 +67,10 @@ fn report_double_hop(survey: &Survey, resource: usize, sql: usize, findings: &mu
 /// Reports the double hop from an unclustered SSIS service to a clustered SQL Server.
 fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
     let nodes = survey.ssis_nodes();
-    let Some((sql, ..)) = survey.sql_servers().first() else { return };
+    let listed = survey.instances_of_unclustered_ssis();
+    // Nobody is assumed to ask for an instance that SSIS does not list.
+    let any = survey.sql_servers().first().filter(|_| survey.assumed_workstation().is_none());
+    let Some(sql) = listed.first().or(any.map(|(sql, ..)| sql)) else { return };
     for client in survey.clients.iter().filter(|client| client.node.is_none()) {
         let typed = client.connects_to.as_ref();
         // SQL Server's own name leads to the service on its owner node. `hop` assumes it if none is stated.
@@ -87,15 +91,19 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
         let sql = &survey.resources[*sql].name;
         let message = format!(
             "users on {} cannot manage packages in msdb: SSIS on {place} cannot pass credentials to `{}` (double hop)",
-            client.name.value, sql.value
+            if client.is_assumed { ASSUMED_WORKSTATION } else { &client.name.value },
+            sql.value
         );
         findings
             .report_about(
                 Subject::Client,
                 &client.name.value,
-                typed.map_or(client.name.place, |typed| typed.place),
+                typed.map_or(if client.is_assumed { sql.place } else { client.name.place }, |typed| {
+                    typed.place
+                }),
                 message,
             )
+            .severity(if client.is_assumed { Severity::Info } else { Severity::Warning })
             .help("run Management Studio on that node, or connect to an SSIS service on the client computer")
             .add_related(sql.place, "runs as a separate server");
     }

@@ -1,9 +1,10 @@
 //! SSIS014: users must have List Folders and Write on the package folder.
 
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::files::FolderFacts;
 use crate::survey::rights::Rights;
+use crate::survey::workstation::ASSUMED_WORKSTATION;
 use crate::survey::{ClientFacts, Survey};
 
 pub(super) static RULE: Rule = rule! {
@@ -53,6 +54,16 @@ fn check_folder_grants(survey: &Survey, ssis: usize, folder: &FolderFacts, findi
             folder.path.value
         );
         report_missing_rights(folder, message, Severity::Error, findings);
+    } else if let Some(client) =
+        survey.assumed_workstation().filter(|client| !rights(client).can_list_and_write())
+    {
+        let missing = rights(client).describe_missing();
+        let message =
+            format!("an administrator on {ASSUMED_WORKSTATION} {missing} on `{}`", folder.path.value);
+        findings
+            .report_about(Subject::Client, &client.name.value, folder.path.place, message)
+            .severity(Severity::Info)
+            .help("if other users manage the packages, add one to the estate as a [[client]]");
     }
     for user in users {
         let held = rights(user);

@@ -26,7 +26,10 @@ const DOCUMENTED_FOLDER_NAME: &str = "Packages";
 fn check_package_folders(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let stores = survey.store_folders(resource);
-        if stores.iter().all(|store| store.folder.is_none() && !survey.folders_are_known(store.disk)) {
+        if stores
+            .iter()
+            .all(|store| store.folder.is_none() && !survey.would_list_folder(store.disk, store.path))
+        {
             let name = &survey.resources[resource].name.value;
             findings.not_checked(
                 name,
@@ -68,7 +71,7 @@ fn check_package_folder(
         Some(_) => {}
         // A folder `Packages` exists elsewhere, so `StorePath` is wrong, which SSIS016 reports.
         None if survey.only_packages_folder(ssis).is_some() => {}
-        None if !survey.folders_are_known(store.disk) => {}
+        None if !survey.would_list_folder(store.disk, store.path) => {}
         None => {
             let message = format!("the package folder `{}` does not exist on `{}`", store.path, disk.value);
             let place: Place = store.place;

@@ -169,7 +169,7 @@ fn is_file_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> 
         PathKind::Unc => FileLocation::Share,
         PathKind::ClusterStorage | PathKind::Empty | PathKind::Relative => return false,
     };
-    survey.has_complete_file_list(at)
+    survey.was_looked_for(at, path).unwrap_or_else(|| survey.has_complete_file_list(at))
         && !survey.may_have_unlisted_file(at, path)
         && survey.file_at(path, node).is_none()
 }

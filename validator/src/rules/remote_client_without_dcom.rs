@@ -1,8 +1,9 @@
 //! SSIS020: remote users should have DCOM access to SSIS on every possible owner.
 
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::server_names::split_server_name;
+use crate::survey::workstation::ASSUMED_WORKSTATION;
 use crate::survey::{ClientFacts, ResourceType, Survey, same_name};
 
 pub(super) static RULE: Rule = rule! {
@@ -29,10 +30,9 @@ fn check_dcom_access(survey: &Survey, findings: &mut Findings<'_>) {
 
 fn check_node_dcom_access(survey: &Survey, resource: usize, node: usize, findings: &mut Findings<'_>) {
     let facts = &survey.nodes[node];
-    let is_known = |client: &usize| survey.document.client[*client].value.user.0.is_some();
-    let remote: Vec<&ClientFacts> = (0..survey.clients.len())
-        .filter(is_known)
-        .map(|client| &survey.clients[client])
+    let remote: Vec<&ClientFacts> = survey
+        .clients_with_explicit_user()
+        .chain(survey.assumed_workstation())
         .filter(|client| client.node != Some(node) && can_reach_node(survey, client, resource, node))
         .collect();
     if remote.is_empty() {
@@ -57,13 +57,18 @@ fn check_node_dcom_access(survey: &Survey, resource: usize, node: usize, finding
         return;
     }
     let place = survey.document.node[node].value.dcom_access.place().unwrap_or(facts.name.place);
-    let message = format!(
-        "while `{}` owns SSIS, {} cannot connect from another computer (DCOM: \"Access is denied\")",
-        facts.name.value,
-        locked_out.join(", ")
-    );
-    findings
-        .report(&facts.name.value, place, message)
+    let who = match survey.assumed_workstation() {
+        Some(_) => format!("administrators cannot connect from {ASSUMED_WORKSTATION}"),
+        None => format!("{} cannot connect from another computer", locked_out.join(", ")),
+    };
+    let message = format!("while `{}` owns SSIS, {who} (DCOM: \"Access is denied\")", facts.name.value);
+    let finding = match survey.assumed_workstation() {
+        Some(client) => findings
+            .report_about(Subject::Client, &client.name.value, place, message)
+            .severity(Severity::Info),
+        None => findings.report(&facts.name.value, place, message),
+    };
+    finding
         .help("on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg")
         .add_related(survey.resources[resource].name.place, "can run on that node");
 }

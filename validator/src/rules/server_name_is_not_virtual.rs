@@ -151,21 +151,27 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
                 Host::Node(other) => other,
                 _ => continue,
             };
-            let is_meant =
-                |of: &str| servers.len() == 1 || same_name(of, instance.as_deref().unwrap_or("MSSQLSERVER"));
+            // Setup writes `.` whatever is installed, so that chooses none of several instances.
+            let is_meant = |of: &str| {
+                servers.len() == 1 || instance.as_deref().is_some_and(|named| same_name(of, named))
+            };
             let wanted = servers
                 .iter()
                 .find(|(.., of)| is_meant(of))
                 .map(|(_, name, of)| format_server_name(name, of));
             let service = instance.map_or("MSSQLSERVER".to_owned(), |instance| format!("MSSQL${instance}"));
+            let is_stand_alone = |(node, at): &(usize, usize)| {
+                *node == on
+                    && !survey.is_clustered_engine(on, &survey.document.node[on].value.service[*at].value)
+            };
             if survey.is_unknown(EstateTableRef::Node(on), "service")
-                || survey.nodes[on].services.iter().any(|known| same_name(&known.name.value, &service))
+                || survey.installations_of(&service).iter().any(is_stand_alone)
             {
                 continue;
             }
             let there = &survey.nodes[on].name.value;
             let message = format!(
-                "`ServerName` `{}` points to `{there}`, which has no service `{service}`",
+                "`ServerName` `{}` points to `{there}`, which has no stand-alone instance `{service}`",
                 name.value
             );
             findings

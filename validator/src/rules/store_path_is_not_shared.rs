@@ -88,11 +88,12 @@ fn check_configuration_file(
     let path = |folder: &Folder| folder.location.as_ref().map_or("", |path| &path.value).to_owned();
     let has_valid_path =
         located.iter().any(|folder| store_path_problem(survey, ssis, &path(folder)).is_none());
+    let usual = survey.usual_packages_folder(ssis);
     for folder in &located {
         let Some(fault) = store_path_problem(survey, ssis, &path(folder)) else { continue };
         let place = folder.location.as_ref().map_or(folder.place, |path| path.place);
         let severity = if has_valid_path { fault.severity.min(Severity::Warning) } else { fault.severity };
-        let correct_path = survey.only_packages_folder(ssis).filter(|_| !path(folder).trim().is_empty());
+        let correct_path = usual.as_deref().filter(|_| !path(folder).trim().is_empty());
         let help = match correct_path {
             Some(correct_path) => {
                 format!("set `StorePath` to `{correct_path}`, then restart the SSIS resource")

@@ -79,6 +79,7 @@ impl Survey {
         survey.resolve_clients(&document, &positions);
         survey.document = document;
         survey.resolve_ssis_resources(reader);
+        survey.assume_workstation();
         survey.sql_servers = survey.find_sql_servers();
         survey.resolve_replicas(reader);
         survey.resolve_replica_references(reader);
@@ -457,6 +458,7 @@ impl Survey {
                 principals: std::iter::once(user.clone()).chain(groups).collect(),
                 user,
                 connects_to: client.value.connects_to.located().map(|name| name.map(Clone::clone)),
+                is_assumed: false,
                 position,
                 name,
             });

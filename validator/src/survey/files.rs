@@ -46,6 +46,15 @@ pub struct FolderFacts {
     pub packages: Vec<String>,
     /// The folder's permissions as (account, rights). `None` if the estate states none.
     pub grants: Option<Vec<(String, Vec<String>)>>,
+    /// The number of packages that the collector has counted.
+    #[doc(hidden)]
+    pub package_count: Option<u32>,
+}
+
+impl FolderFacts {
+    pub(crate) fn has_packages(&self) -> bool {
+        !self.packages.is_empty() || self.package_count.is_some_and(|count| count > 0)
+    }
 }
 
 renamed! { Where => FileLocation }

@@ -7,6 +7,9 @@ use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion};
 use super::registry::relative_to_hklm;
 pub(crate) use crate::words::registry::key_relative_to_hklm as relative;
 
+/// The name of the registry entry with the path of the SSIS configuration file, the only one that the collector reads.
+pub(crate) const CONFIGURATION_VALUE: &str = "ServiceConfigFile";
+
 /// How a checkpoint's registry key relates to the expected SSIS configuration key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum CheckpointKeyMatch {

@@ -37,6 +37,7 @@ mod subnets;
 pub(crate) mod trusts;
 pub(crate) mod unknown;
 pub(crate) mod witness;
+pub(crate) mod workstation;
 
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Deref;
@@ -334,6 +335,9 @@ pub struct ClientFacts {
     pub connects_to: Option<Located<String>>,
     /// The client's position among all `[[client]]` tables of the file.
     pub position: usize,
+    /// Whether callboard has added the client, so that it has no table in the file.
+    #[doc(hidden)]
+    pub is_assumed: bool,
 }
 
 impl ClientFacts {
@@ -382,7 +386,7 @@ impl Survey {
 
     /// Lists the client computers that are not cluster nodes, for use in a message.
     pub fn describe_client_computers(&self) -> String {
-        let non_nodes = self.clients.iter().filter(|client| client.node.is_none());
+        let non_nodes = self.clients.iter().filter(|client| client.node.is_none() && !client.is_assumed);
         let names: Vec<&str> = non_nodes.map(|client| client.name.value.as_str()).collect();
         if names.is_empty() { "any client computer".to_owned() } else { names.join(", ") }
     }

@@ -100,6 +100,11 @@ pub fn unc_host(path: &str) -> Option<String> {
     canonical(path).strip_prefix(r"\\").and_then(|rest| rest.split('\\').next().map(str::to_owned))
 }
 
+/// Whether a path is the `usual` one of Setup, in whichever folder SQL Server was installed.
+pub(crate) fn is_same_setup_path(path: &str, usual: &str) -> bool {
+    canonical(usual).split_once("sql server").is_some_and(|(_, end)| canonical(path).ends_with(end))
+}
+
 /// Returns the last component of a Windows path.
 pub fn file_name(path: &str) -> &str {
     path.trim_end_matches(['\\', '/']).rsplit(['\\', '/']).next().unwrap_or("")

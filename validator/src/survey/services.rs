@@ -6,6 +6,7 @@ use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 use super::files::ConfigurationFile;
 use super::registry::RegistryValue;
 use super::{Survey, folded};
+use crate::artefact::service_configuration::FolderKind;
 
 pub use crate::words::accounts::same_account;
 
@@ -40,7 +41,7 @@ impl Survey {
     }
 
     /// Returns the release of SSIS on a node. If there are several, the estate's `sql-server` is preferred.
-    fn ssis_release_on(&self, node: usize) -> Option<SqlVersion> {
+    pub(crate) fn ssis_release_on(&self, node: usize) -> Option<SqlVersion> {
         let names = self.nodes[node].services.iter().map(|service| service.name.value.as_str());
         let releases: Vec<SqlVersion> = names.flat_map(ssis_versions_of_service).collect();
         releases.iter().copied().find(|release| Some(*release) == self.sql).or(releases.first().copied())
@@ -53,6 +54,29 @@ impl Survey {
             !value.data.trim().is_empty()
                 && entries.iter().any(|(key, name)| value.has_key_and_name(key, name))
         })
+    }
+
+    /// Returns the failover cluster instances that the unclustered SSIS services list, in the order of their files.
+    pub(crate) fn instances_of_unclustered_ssis(&self) -> Vec<usize> {
+        let files = self.ssis_nodes().into_iter().filter_map(|node| self.stand_alone_configuration(node));
+        let mut instances = Vec::new();
+        for name in
+            files.flat_map(|file| file.folders(FolderKind::SqlServer)).flat_map(|folder| &folder.location)
+        {
+            instances.extend(self.find_sql_server(&name.value).filter(|sql| !instances.contains(sql)));
+        }
+        instances
+    }
+
+    /// Returns the failover cluster instance whose name leads to an unclustered SSIS service, if possible one that
+    /// the service lists.
+    pub(crate) fn instance_beside_unclustered_ssis(&self) -> Option<usize> {
+        let listed = self.instances_of_unclustered_ssis();
+        let nodes = self.ssis_nodes();
+        let instances = self.sql_servers().iter().map(|(sql, ..)| *sql);
+        instances
+            .filter(|sql| self.resources[*sql].owners.iter().any(|owner| nodes.contains(owner)))
+            .min_by_key(|sql| (!listed.contains(sql), folded(&self.resources[*sql].name.value)))
     }
 
     /// Returns the configuration file of a node's unclustered SSIS service: the one that the registry names,

@@ -9,6 +9,7 @@ use super::keys;
 use super::paths::{self, PathKind};
 use super::registry::{CheckpointFacts, RegistryValue};
 use super::server_names::server_name_matches;
+use super::unknown::EstateTableRef;
 use super::{NodeFacts, ResourceType, SsisNameProfile, Survey, same_name, ssis_profile_for_release};
 use crate::artefact::service_configuration::FolderKind;
 use crate::document::estate::IntendedSsisConfigDocument;
@@ -89,20 +90,24 @@ impl Survey {
     }
 
     /// Returns the SSIS release that a resource should run. That is the estate's `sql-server`, unless the
-    /// resource names another release that is installed side by side (`ssis:D-03`).
+    /// resource names another release that is installed side by side (`ssis:D-03`). In an export, `sql-server` is
+    /// the release of the database engine, so what is installed decides.
     pub fn intended_version(&self, resource: usize) -> Option<SqlVersion> {
         let own = self.ssis_version(resource);
         if own.is_some_and(|own| self.is_release_installed_side_by_side(resource, own)) {
             own
         } else {
-            self.sql.or(own)
+            let installed =
+                self.resources[resource].owners.iter().filter_map(|node| self.ssis_release_on(*node));
+            self.is_collected().then(|| installed.max()).flatten().or(self.sql).or(own)
         }
     }
 
     fn is_release_installed_side_by_side(&self, resource: usize, version: SqlVersion) -> bool {
         let service = version.ssis_names().service_name;
         let installed = |node: &usize| {
-            self.nodes[*node].services.iter().any(|known| same_name(&known.name.value, service))
+            let is_guess = self.is_collected() && self.is_unknown(EstateTableRef::Node(*node), "service");
+            !is_guess && self.nodes[*node].services.iter().any(|known| same_name(&known.name.value, service))
         };
         let named = self.service_name(resource).is_some_and(|name| same_name(name.value, service));
         // Releases are side by side only if the stated one is installed too. Otherwise it is a version
@@ -113,7 +118,9 @@ impl Survey {
                 |node: &NodeFacts| node.services.iter().any(|known| same_name(&known.name.value, stated));
             self.nodes.iter().any(has)
         });
-        named && has_stated_release && self.resources[resource].owners.iter().any(installed)
+        named
+            && (has_stated_release || self.is_collected())
+            && self.resources[resource].owners.iter().any(installed)
     }
 
     /// Returns the SSIS service name and registry key to expect for a resource: those of the estate's

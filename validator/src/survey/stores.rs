@@ -90,6 +90,22 @@ impl Survey {
         self.folders_on(disk).next().is_some()
     }
 
+    /// Whether the estate would list a folder of a disk if it existed.
+    pub(crate) fn would_list_folder(&self, disk: usize, path: &str) -> bool {
+        self.was_looked_for(FileLocation::Disk(disk), path).unwrap_or_else(|| self.folders_are_known(disk))
+    }
+
+    /// Returns the folder in which Microsoft's procedure keeps the packages of an SSIS resource: the listed one, or else
+    /// the one beside its configuration file if the collector has not looked for that.
+    pub(crate) fn usual_packages_folder(&self, ssis: usize) -> Option<String> {
+        if let Some(listed) = self.only_packages_folder(ssis) {
+            return Some(listed.to_owned());
+        }
+        let path = format!(r"{}\Packages", self.only_configuration_file(ssis)?.get(..2)?);
+        let PathKind::Disk(disk) = self.path_kind(&path) else { return None };
+        (self.was_looked_for(FileLocation::Disk(disk), &path) == Some(false)).then_some(path)
+    }
+
     /// Returns the cluster node that is the server of a UNC path, if any.
     pub fn node_of_share(&self, path: &str) -> Option<usize> {
         let host = unc_host(path)?;

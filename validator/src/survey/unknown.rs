@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::files::FileLocation;
+use super::paths::canonical;
 use super::{Survey, folded};
 use crate::document::estate::*;
 use crate::document::keys;
@@ -59,8 +60,28 @@ impl Survey {
             }
     }
 
+    /// Whether the collector has looked for a path; `None` if the estate does not say what it looked for.
+    pub(crate) fn was_looked_for(&self, at: FileLocation, path: &str) -> Option<bool> {
+        let stated = match at {
+            FileLocation::Local(node) => &self.document.node[node].value.looked_for,
+            FileLocation::Disk(disk) => &self.document.resource[disk].value.looked_for,
+            FileLocation::Share => return None,
+        };
+        let paths = stated.value()?;
+        let path = canonical(path);
+        Some(paths.iter().any(|known| canonical(&known.value) == path))
+    }
+
+    /// Whether the collector has read a node, so that the estate shows what is installed.
+    pub(crate) fn is_collected(&self) -> bool {
+        self.document.node.iter().any(|node| node.value.read_at.0.is_some())
+    }
+
     /// Whether a file could exist although the estate does not list it.
     pub(crate) fn may_have_unlisted_file(&self, at: FileLocation, path: &str) -> bool {
+        if let Some(was_looked_for) = self.was_looked_for(at, path) {
+            return !was_looked_for;
+        }
         let FileLocation::Local(node) = at else { return !self.has_complete_file_list(at) };
         let may_be_clustered = strip_prefix_ignore_case(path, "C:").is_none()
             && self.keys_listed_as_unknown.iter().any(|(_, key)| *key == "volumes");

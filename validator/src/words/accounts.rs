@@ -116,6 +116,10 @@ pub fn built_in_sid(written: &str) -> Option<&'static str> {
     BUILT_IN_ACCOUNTS.iter().find(|names| names[0] == english).map(|names| names[1])
 }
 
+/// The local group that manages SSIS unless somebody has granted more.
+#[doc(hidden)]
+pub const ADMINISTRATORS: &str = r"BUILTIN\Administrators";
+
 /// Splits a list of accounts at semicolons and commas. Distinguished names contain commas, so they are split
 /// only at semicolons.
 pub fn split_accounts(written: &str) -> Vec<&str> {

@@ -122,7 +122,7 @@ pub(super) fn end_of_run(estate: &Estate, run: &Run) -> IndexedEndState {
         let sum = &mut end.resources[outage.resource].outage_time;
         *sum = sum.zip(outage.to).map(|(sum, to)| sum + to.since(outage.from));
     }
-    for (id, client) in estate.clients.pairs() {
+    for (id, client) in estate.clients.pairs().filter(|(_, client)| !client.is_assumed) {
         for (store, name) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "file-system")] {
             let request = Request { action: RequestAction::List, store, package: None };
             end.client_verdicts.insert(

@@ -69,6 +69,7 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
     answer.state(LabelV1::NotChecked, origin::describe_unchecked(estate));
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, origin::harmless_gaps(estate));
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, origin::describe_uncollectable(estate));
+    answer.state(LabelV1::Assumed, super::phrases::packages::describe_assumed_workstation(estate));
     let passive =
         |role| possible_owners(estate, role).difference(NodeSet::of(estate.groups[role].owner_node));
     answer.add_all(takeover::unchecked_starts(estate, passive));

@@ -1,5 +1,6 @@
 //! The answer of `compare`: the advantages of each placement of SSIS.
 
+pub(crate) mod own_cluster;
 pub mod table;
 
 use callboard_sim::clients::RequestVerdict;
@@ -10,7 +11,7 @@ use self::table::Column;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer};
 use super::{Answer, Headline, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::comparison::{CellV1, ComparisonV1, ValuePerEstateV1, ValueV1};
+use crate::json::comparison::{CellV1, ComparisonV1, EstateV1, ValuePerEstateV1, ValueV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
@@ -46,7 +47,7 @@ pub(crate) fn comparison_answer(
         .collect();
     for (cell, (_, column)) in rows[MOVE_ROW].iter_mut().zip(columns.named()) {
         if column.measured.moves.is_none() {
-            DOES_NOT_MOVE.clone_into(&mut cell.0);
+            *cell = (DOES_NOT_MOVE.to_owned(), None);
         }
     }
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
@@ -69,8 +70,9 @@ pub(crate) fn comparison_answer(
         let won = rows.iter().zip(COMPARISON_ROW_LABELS).filter(|(cells, _)| is_best(cells));
         let strengths = join_list(won.map(|(_, (_, strength))| strength.to_owned()), "and");
         let strengths = if strengths.is_empty() { "nothing in this table is better" } else { &strengths };
-        let name = quoted_name(&estate.name);
-        answer.state(LabelV1::Result, [format!("with SSIS {place} ({name}), {strengths}")]);
+        let label =
+            label_of(estate, result).map(|label| format!(" ({})", quoted_name(label))).unwrap_or_default();
+        answer.state(LabelV1::Result, [format!("with SSIS {place}{label}, {strengths}")]);
         answer.table.columns.push(heading.to_owned());
     }
     answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
@@ -78,15 +80,33 @@ pub(crate) fn comparison_answer(
         "pick what matters more to you; Microsoft recommends SSIS on each node, outside the cluster",
     ));
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
-    answer.assumed = inputs
-        .filter(|input| input.assumed)
-        .map(|input| format!("{} = {}", input.name, input.value))
-        .collect();
+    answer.assumed.extend(
+        inputs.filter(|input| input.assumed).map(|input| format!("{} = {}", input.name, input.value)),
+    );
+    if columns
+        .named()
+        .any(|(_, column)| column.measured.estate().clients.iter().any(|client| client.is_assumed))
+    {
+        answer.state(LabelV1::Assumed, ["an administrator manages SSIS from a workstation".to_owned()]);
+    }
     answer.assumed.sort();
     answer.assumed.dedup();
-    let paths = result.estates.named().map(|(_, estate)| estate.path.clone());
+    let mut paths = Vec::from_iter(result.estates.named().map(|(_, estate)| estate.path.clone()));
+    paths.dedup();
     answer.basis = simulation_disclaimer(&join_list(paths, "and"));
     answer.finish()
+}
+
+/// Returns what tells an estate from the others: its name, or else its path.
+fn label_of<'a>(estate: &'a EstateV1, result: &ComparisonV1) -> Option<&'a str> {
+    let is_unique = |text: fn(&EstateV1) -> &String| {
+        result.estates.named().filter(|(_, other)| text(other) == text(estate)).count() == 1
+    };
+    if is_unique(|one| &one.name) && estate.name != "estate" {
+        Some(&estate.name)
+    } else {
+        is_unique(|one| &one.path).then_some(&estate.path)
+    }
 }
 
 fn table_cell_with_score(cell: &CellV1) -> TableCellWithScore {
@@ -107,7 +127,11 @@ fn table_cell_with_score(cell: &CellV1) -> TableCellWithScore {
         ),
     };
     // An assumed figure is not ranked, because it says nothing about this cluster.
-    if cell.assumed && cell.unit != "ms" { (text + " (assumed)", None) } else { (text, rank) }
+    if cell.assumed && !["ms", "verdict"].contains(&cell.unit) {
+        (text + " (assumed)", None)
+    } else {
+        (text, rank)
+    }
 }
 
 fn sql_outage_cell(measured: &TradeOffMeasurements) -> TableCellWithScore {

@@ -2,13 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::clients::RequestVerdict;
+use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
 use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service::ServiceKind;
+use callboard_sim::model::ssis::SqlTarget;
+use callboard_sim::model::verb::RequestAction;
 use callboard_sim::second_hop::table::Row;
+use callboard_sim::second_hop::target::StoreTarget;
 
-use crate::analysis::store_access::AssumedNames;
+use crate::answer::phrases::packages::{advise_ssis_plan, describe_why_unserved};
 use crate::answer::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
@@ -28,7 +31,7 @@ type PackageStoreAccessResults<'a> = &'a [PackageStoreRequestV1];
 pub(crate) fn package_store_access_answer(
     path: &str,
     estate: &Estate,
-    result: &HopsV1,
+    (rows, result): (&[Row], &HopsV1),
     effect: Option<String>,
 ) -> Answer {
     if !estate.services.iter().any(|service| matches!(service.kind, ServiceKind::Ssis { .. })) {
@@ -51,7 +54,7 @@ pub(crate) fn package_store_access_answer(
             Some((is_access_allowed(&pair[0]), pair.iter().find(|hop| !is_access_allowed(hop))?))
         })
         .collect();
-    blocked.sort_by_key(|(today, _)| *today);
+    blocked.sort_by_key(|(today, hop)| (hop.outcome == RequestVerdict::Unknown, *today));
     let clients: BTreeSet<String> = asked.iter().map(|pair| who(&pair[0])).collect();
     let mut clauses = Vec::from_iter(effect);
     clauses.extend(blocked.iter().map(|(works_today, hop)| describe_denial(&who(hop), hop, *works_today)));
@@ -73,21 +76,15 @@ pub(crate) fn package_store_access_answer(
     let label = if blocked.is_empty() { LabelV1::Result } else { LabelV1::Problem };
     answer.state_first(MAX_LISTED_ITEMS - 1, label, clauses);
     if let Some((_, first)) = blocked.first() {
-        add_cause_and_fixes(&mut answer, first);
+        let row = rows.iter().zip(&result.hops).find(|(_, hop)| std::ptr::eq(*hop, *first));
+        row.into_iter().for_each(|(row, _)| add_cause(&mut answer, path, estate, row));
+        add_fixes(&mut answer, first);
     }
     answer.table = access_table(&pairs, is_node);
     add_unknown_settings(&mut answer, estate, result);
     answer.assumed.clone_from(&result.assumed);
     answer.basis = simulation_disclaimer(path);
     answer
-}
-
-/// Says which server names were assumed, if any.
-pub(crate) fn describe_names(names: &AssumedNames, estate: &Estate, rows: &[Row]) -> Option<String> {
-    let server = names.server.as_ref()?;
-    let folders =
-        if names.has_node_names(estate, rows) { ", and by a node's name for its own folder" } else { "" };
-    Some(format!("users connect to SSIS as {server}{folders}; set `connects-to` if they use another name"))
 }
 
 fn answer_without_ssis(path: &str, estate: &Estate) -> Answer {
@@ -124,12 +121,34 @@ pub(crate) fn describe_denial(who: &str, hop: &PackageStoreRequestV1, works_toda
     }
 }
 
-fn add_cause_and_fixes(answer: &mut Answer, denied: &PackageStoreRequestV1) {
-    if denied.outcome == RequestVerdict::DeniedDoubleHop {
-        let cause = "SSIS can't pass on the user's credentials, and Microsoft does not support delegation for \
-                     it; scheduled packages still run";
-        answer.add(Statement::new(LabelV1::Cause, cause));
+fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
+    let reply = &denied.followed.answer;
+    let lacks_instance =
+        denied.target == StoreTarget::Msdb(SqlTarget::Nothing) && reply.connect == ConnectOutcome::Ok;
+    let cause = match (reply.unserved, reply.verdict, reply.request.action) {
+        (Some(unserved), ..) => &describe_why_unserved(estate, unserved),
+        _ if lacks_instance => "ServerName in MsDtsSrvr.ini.xml names no SQL Server instance of this cluster",
+        (_, RequestVerdict::DeniedDoubleHop, _) => {
+            "SSIS can't pass on the user's credentials, and Microsoft does not support delegation for \
+             it; scheduled packages still run"
+        }
+        (_, RequestVerdict::DeniedPermission, RequestAction::Save) => {
+            "the user can list packages, but not save one"
+        }
+        (_, RequestVerdict::DeniedPermission, RequestAction::Load) => {
+            "the user can list packages, but not open one"
+        }
+        _ => return,
+    };
+    answer.add(Statement::new(LabelV1::Cause, cause));
+    if (reply.unserved.is_some() || lacks_instance)
+        && let Some(advice) = advise_ssis_plan(path, estate)
+    {
+        answer.add(advice.claiming_next(Priority::Fix));
     }
+}
+
+fn add_fixes(answer: &mut Answer, denied: &PackageStoreRequestV1) {
     if let Some((best, others)) = denied.remedies.split_first() {
         answer.add(Statement::new(LabelV1::Fix, &best.change).simulated().claiming_next(Priority::Fix));
         answer.state_first(

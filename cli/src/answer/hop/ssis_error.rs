@@ -1,6 +1,7 @@
 //! The answer of `hop --error` for a message from the SSIS service.
 
 use callboard_sim::clients::RequestVerdict;
+use callboard_sim::model::estate::Estate;
 
 use super::error::unknown_message;
 use crate::answer::phrases::wording::simulation_disclaimer;
@@ -12,7 +13,7 @@ use crate::text::phrases::quote_argument;
 
 /// Keeps the simulated answer if it explains the message. Otherwise the message overrules it.
 pub(crate) fn with_message(
-    file: &str,
+    (file, estate): (&str, &Estate),
     simulated: Answer,
     requests: &[&PackageStoreRequestV1],
     error: Option<SsisError>,
@@ -24,7 +25,15 @@ pub(crate) fn with_message(
         {
             return simulated;
         }
-        Some(SsisError::DoubleHop) => unexpected_double_hop(),
+        Some(SsisError::DoubleHop) => {
+            let is_collected = estate.cluster.nodes.iter().all(|node| node.read_at.is_some());
+            let server = estate.clients.iter().find_map(|client| client.connects_to.as_ref());
+            match (server.filter(|_| is_collected), denied) {
+                (Some(server), None) => double_hop_by_another_name(&server.name),
+                (Some(_), Some(denied)) if denied.outcome != RequestVerdict::Unknown => return simulated,
+                _ => unexpected_double_hop(),
+            }
+        }
         Some(SsisError::Other(entry)) => {
             let mut answer = Answer::new(Headline::new(ToneV1::Bad, "FAILS").saying(entry.title));
             answer.add(Statement::verbatim(LabelV1::Cause, entry.cause));
@@ -42,10 +51,27 @@ pub(crate) fn with_message(
     answer
 }
 
-fn unexpected_double_hop() -> Answer {
+fn failed_second_hop() -> Answer {
     let headline = Headline::new(ToneV1::Bad, "FAILS AT HOP 2");
-    let mut answer =
-        Answer::new(headline.saying("SSIS cannot pass the user's credentials to msdb (double hop)"));
+    Answer::new(headline.saying("SSIS cannot pass the user's credentials to msdb (double hop)"))
+}
+
+/// The collected configuration is right, which leaves what no export shows.
+fn double_hop_by_another_name(server: &str) -> Answer {
+    let mut answer = failed_second_hop();
+    let cause = format!(
+        "the collected configuration works for users who connect to {server}, so this user probably connects to another name, such as that of a node"
+    );
+    answer.add(Statement::new(LabelV1::Cause, cause));
+    let fix = format!("connect to Integration Services as {server}");
+    answer.add(Statement::new(LabelV1::Fix, fix).simulated().claiming_next(Priority::Fix));
+    let restart = "restart the SSIS service, if its configuration file was edited after it started";
+    answer.add(Statement::new(LabelV1::Or, restart));
+    answer
+}
+
+fn unexpected_double_hop() -> Answer {
+    let mut answer = failed_second_hop();
     let causes = [
         "the file does not show this double hop, so one of the following differs from it",
         "the user connects to another name than that of the SQL Server role, such as a node name",

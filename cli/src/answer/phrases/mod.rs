@@ -6,6 +6,7 @@ pub(crate) mod existing_problems;
 pub(crate) mod failure_causes;
 pub(crate) mod known_message;
 pub(crate) mod origin;
+pub(crate) mod packages;
 mod plan_reasons;
 pub(crate) mod recovery;
 pub(crate) mod replicas;

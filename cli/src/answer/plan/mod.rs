@@ -67,6 +67,13 @@ pub(crate) fn plan_answer(
     let reasons = document.gate.reasons.iter().map(SafetyCheckProblemV1::to_problem);
     answer.add_first(MAX_LISTED, reasons.collect());
     add_outages(&mut answer, plan, document);
+    if let Some(ssis) = document.origin.ssis.as_ref().filter(|_| !document.steps.is_empty()) {
+        answer.state(LabelV1::Caution, ssis.describe_double_hop().map(str::to_owned));
+        answer.state(LabelV1::Assumed, ssis.describe_assumed_managers().map(str::to_owned));
+    }
+    answer
+        .assumed
+        .extend(super::phrases::packages::describe_assumed_workstation(plan.final_cluster.estate()));
     add_warnings(&mut answer, plan, document);
     add_problems(&mut answer, plan, document, remaining);
     add_rollback(&mut answer, document);

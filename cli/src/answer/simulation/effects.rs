@@ -11,6 +11,7 @@ use super::harms::{describe_reply, describe_wrong_start};
 use super::{AssessedRun, MAX_EFFECTS_PER_KIND, side_effects, uncertainty};
 use crate::analysis::checkup::attribution::is_quorum_loss;
 use crate::analysis::recovery::Workaround;
+use crate::answer::phrases::packages;
 use crate::answer::phrases::wording::{self, format_resource, format_resources};
 use crate::answer::phrases::{actions, data_loss, failure_causes};
 use crate::answer::{Answer, Priority, Statement, Subject, broken_chains};
@@ -225,8 +226,20 @@ impl AssessedRun<'_> {
         if refusals.is_empty() {
             return;
         }
-        let replies = join_list(refusals.iter().map(|one| describe_reply(self.estate(), one)), "and");
-        answer.state(LabelV1::Problem, [format!("afterwards {replies}")]);
+        let estate = self.estate();
+        let mut replies = Vec::new();
+        for reply in refusals.iter().map(|one| super::harms::describe_lost_access(estate, one)) {
+            if !replies.contains(&reply) {
+                replies.push(reply);
+            }
+        }
+        answer.state(LabelV1::Problem, [format!("afterwards {}", join_list(replies, "and"))]);
+        if let Some(unserved) = refusals.iter().find_map(|one| one.unserved) {
+            answer.state(LabelV1::Cause, [packages::describe_why_unserved(estate, unserved)]);
+            if let Some(advice) = packages::advise_ssis_plan(self.path, estate) {
+                return answer.add(advice);
+            }
+        }
         let hop = CommandV1::callboard(format!("hop {}", quote_argument(self.path)));
         answer.add(Statement::to_do("see what would give the client access").with_commands([hop]));
     }

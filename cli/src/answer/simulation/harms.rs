@@ -8,6 +8,7 @@ use callboard_sim::world::World;
 
 use super::side_effects::describe_not_working;
 use crate::answer::broken_chains;
+use crate::answer::phrases::packages::describe_unserved;
 use crate::answer::phrases::wording::{self, format_node, format_resource, format_role};
 use crate::answer::phrases::{actions, data_loss, failure_causes};
 use crate::plan::document::Wording;
@@ -59,7 +60,8 @@ fn describe_harm(estate: &Estate, world: &World, effects: &RunEffects, kind: Har
             clauses.extend(first.flat_map(|change| broken_chains::describe_with_cause(estate, change)));
         }
         HarmKind::ClientRefused => {
-            clauses.extend(effects.new_client_refusals.first().map(|reply| describe_reply(estate, reply)));
+            clauses
+                .extend(effects.new_client_refusals.first().map(|reply| describe_lost_access(estate, reply)));
         }
     }
     clauses
@@ -71,6 +73,13 @@ pub(super) fn describe_wrong_start(estate: &Estate, service: ResourceId, node: N
         format_resource(estate, service),
         format_node(estate, node)
     )
+}
+
+/// Names the client only if others may still have access.
+pub(super) fn describe_lost_access(estate: &Estate, reply: &ClientAnswer) -> String {
+    reply
+        .unserved
+        .map_or_else(|| describe_reply(estate, reply), |unserved| describe_unserved(estate, unserved))
 }
 
 pub(super) fn describe_reply(estate: &Estate, reply: &ClientAnswer) -> String {

@@ -36,6 +36,10 @@ pub(crate) fn describe_ssis(estate: &Estate, service: &SsisAfterRun) -> Option<S
 }
 
 fn describe_failure(estate: &Estate, request: &PackageRequest, store: &str) -> String {
+    if request.is_unused_default && request.after == RequestVerdict::WrongStore {
+        return "each node has Setup's own package folder, so packages saved there would not follow"
+            .to_owned();
+    }
     format!(
         "packages in {store} from {}: {}{}",
         estate.clients[request.client].name,

@@ -140,6 +140,12 @@ pub(crate) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             MissingEvidence::UnknownRequestResult(_) => {}
             // `takeover::add_flaws` names it.
             MissingEvidence::DoubtfulFlaw(..) => {}
+            MissingEvidence::UnknownUnclusteredSsis(on) => {
+                let subject = format!("which packages SSIS serves on {}", format_node(estate, on));
+                answer
+                    .unknown
+                    .push(Unknown::new(subject, Source::CollectorOn([format_node(estate, on)].into())));
+            }
             MissingEvidence::UnknownDcomAccess(on) => {
                 let subject = format!("who has DCOM access on {}", format_node(estate, on));
                 answer.unknown.push(

@@ -3,7 +3,8 @@
 use std::path::PathBuf;
 
 use callboard_sim::verdict::diagnosis::Known;
-use callboard_validator::change::ClusterDescription;
+use callboard_validator::change::ssis::{self, Request};
+use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::source::text::decode;
 use clap::ValueEnum;
 use jiff::Timestamp;
@@ -14,6 +15,7 @@ use crate::answer::plan::{PlanPlace, Remaining};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::output_name::save_result;
+use crate::commands::options::ssis::{LayoutOption, SsisOptions, check_network_name, explain_obstacle};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::{read_editable_estate, read_estate, report};
 use crate::disk::portable_file_name;
@@ -24,7 +26,7 @@ use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::parts::PartsV1;
 use crate::json::plan::PlanV1;
-use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1};
+use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, SsisChangeV1};
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::outcome::split_by_blocking;
@@ -34,6 +36,8 @@ use crate::progress::ProgressLine;
 use crate::text::phrases::quote_argument;
 use crate::text::printable;
 use crate::{answer, inputs, render};
+
+const SSIS_HEADING: &str = "With --change ssis, unless the export shows it";
 
 /// Find and rehearse the steps from one estate to another
 ///
@@ -46,6 +50,7 @@ use crate::{answer, inputs, render};
   callboard plan shipped:k2d --change patch
   callboard plan shipped:contoso --change fix
   callboard plan shipped:contoso --change dr-test
+  callboard plan shipped:erp.json --change ssis --ssis same-role --ssis-drive E
   callboard plan plan.json -o new-plan.json")]
 pub(crate) struct Args {
     /// The current cluster, as an estate or its exports; or, as the only argument, a stored plan to make
@@ -87,6 +92,14 @@ pub(crate) struct Args {
     view: VerbosityOptions,
     #[arg(from_global)]
     output: Option<PathBuf>,
+    /// Where does SSIS run afterwards? same-role, own-role or not-clustered
+    #[arg(long, value_enum, value_name = "LAYOUT", hide_possible_values = true, help_heading = SSIS_HEADING)]
+    ssis: Option<LayoutOption>,
+    /// Which group manages the packages? [default: the administrators]
+    #[arg(long, value_name = "GROUP", help_heading = SSIS_HEADING)]
+    ssis_group: Option<String>,
+    #[command(flatten, next_help_heading = SSIS_HEADING)]
+    ssis_options: SsisOptions,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -97,6 +110,8 @@ enum PredefinedChange {
     Fix,
     /// DR test: fail over to the DR site without data loss, pause for the applications, and fail back
     DrTest,
+    /// Cluster SSIS as Microsoft describes it, or change its layout
+    Ssis,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -153,6 +168,12 @@ impl Args {
             && self.change != Some(PredefinedChange::DrTest)
         {
             "--to and --role go with --change dr-test"
+        } else if (self.ssis.is_some()
+            || self.ssis_group.is_some()
+            || self.ssis_options != SsisOptions::default())
+            && self.change != Some(PredefinedChange::Ssis)
+        {
+            "--sql-role and the --ssis options go with --change ssis"
         } else {
             return Ok(());
         };
@@ -171,6 +192,10 @@ impl Args {
             ("--to", self.to.clone()),
             ("--override", self.overridden.clone()),
         ];
+        let layout = self.ssis.and_then(|layout| layout.to_possible_value());
+        options.push(("--ssis", layout.map(|layout| layout.get_name().to_owned())));
+        options.extend(self.ssis_options.values().map(|(option, value)| (option, value.map(str::to_owned))));
+        options.push(("--ssis-group", self.ssis_group.clone()));
         options.extend(self.roles.iter().map(|role| ("--role", Some(role.clone()))));
         options.extend(self.renames.iter().map(|[old, new]| ("--rename", Some(format!("{old}={new}")))));
         for (option, value) in options {
@@ -206,6 +231,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         read_stored_plan_inputs(args, io)?
     } else if args.change == Some(PredefinedChange::Fix) {
         find_cures(args, io)?
+    } else if args.change == Some(PredefinedChange::Ssis) {
+        set_up_ssis(args, io)?
     } else {
         let Some(origin) = read_plan_inputs(args, io)? else { return Ok(Exit::Stale) };
         origin
@@ -323,6 +350,8 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         problems: None,
         sets_modes_by_node: is_patch,
         has_defaults_of_2022: args.desired.is_some(),
+        keeps_unread: args.desired.is_some(),
+        ssis: None,
         dr_test: (args.change == Some(PredefinedChange::DrTest))
             .then(|| DrTestV1 { to: args.to.clone(), roles: args.roles.clone() }),
     }))
@@ -337,36 +366,52 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let checkup =
         Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
     let desired = checkup.fixed.as_ref().unwrap_or(&current);
-    let embed = |one: &ClusterDescription, other| {
-        EmbeddedEstateV1::from_cluster_description(&one.without_unneeded_secrets(other))
-    };
     Ok(PlanInputsV1 {
-        current: embed(&current, desired),
-        desired: Some(embed(desired, &current)),
-        renames: Vec::new(),
-        update: None,
-        since: None,
         overridden: args.overridden.clone(),
         problems: Some(answer::checkup::describe_problems(&checkup)),
-        sets_modes_by_node: false,
-        has_defaults_of_2022: true,
-        dr_test: None,
+        ..PlanInputsV1::for_change(&current, desired)
+    })
+}
+
+/// Reads the current estate, and takes it with SSIS in the chosen layout as the desired one.
+fn set_up_ssis(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
+    let layout = args.ssis.and_then(LayoutOption::to_layout).ok_or_else(|| Error::Usage {
+        what: "--change ssis",
+        help: format!(
+            "add --ssis same-role, own-role or not-clustered; `callboard compare {}` weighs them",
+            quote_argument(&portable_file_name(&args.current))
+        ),
+    })?;
+    let managers = args.ssis_group.as_deref().map(str::trim).filter(|group| !group.is_empty());
+    let request = Request { managers, ..args.ssis_options.to_request(Some(layout))? };
+    request.name.map(check_network_name).transpose()?;
+    let current = read_editable_estate(&args.current, io)?;
+    let cluster = LiveCluster::new(current.clone(), ClusterDescription::default())?;
+    let ssis::Setup { desired, role, server, .. } =
+        ssis::set_up(&cluster, layout, request).map_err(explain_obstacle)?;
+    Ok(PlanInputsV1 {
+        overridden: args.overridden.clone(),
+        ssis: Some(SsisChangeV1 { layout, role, server, managers: managers.map(str::to_owned) }),
+        ..PlanInputsV1::for_change(&current, &desired)
     })
 }
 
 /// Reads the estates embedded in a stored plan. The plan's `--override` reason is dropped, because this
 /// callboard version may find other problems than those that were accepted.
 fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
-    let usage = || Error::Usage {
+    let usage = || {
+        Error::Usage {
         what: "plan",
         help:
-            "add the desired estate, or --change patch, fix or dr-test; a single argument must be a plan file"
+            "add the desired estate, or --change patch, fix, dr-test or ssis; a single argument must be a plan file"
                 .to_owned(),
+    }
     };
     match stored::read_plan_file(&args.current, io) {
         Ok((_, Ok(file))) => Ok(PlanInputsV1 {
             overridden: args.overridden.clone(),
             has_defaults_of_2022: file.origin.desired.is_some(),
+            keeps_unread: file.origin.desired.is_some(),
             ..file.origin
         }),
         Err(error) if inputs::has_extension(&portable_file_name(&args.current), &["json"]) => Err(error),

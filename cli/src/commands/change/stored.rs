@@ -21,7 +21,7 @@ use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
 use crate::plan::planner::position::{self, SettingMismatch};
 use crate::plan::planner::recheck::Recheck;
-use crate::plan::planner::{Plan, cluster_identity_mismatch};
+use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
 use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::{cluster_exports, inputs};
@@ -179,6 +179,8 @@ impl LoadedPlan {
         let export =
             export.with_relevant_registry_keys(&[start, self.rehearsed_plan.final_cluster.description()]);
         let export = LiveCluster::new(export, ClusterDescription::default())?;
+        let planned = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
+        let export = other_source::with_names_of(export, planned);
         let age = ExportAge::of(export.estate(), self.rehearsed_plan.initial_cluster.estate());
         if age.is_older_than_plan() {
             let statements = [
@@ -205,6 +207,8 @@ impl LoadedPlan {
         }
         let mut result = self.rehearse_rest(done, &export)?;
         if let Ok(progress) = &mut result {
+            let unshown = other_source::describe_unshown(&export, planned[0]);
+            progress.remarks.extend(unshown.map(|phrase| Statement::new(LabelV1::NotChecked, phrase)));
             progress.remarks.push(state_export_age(&age));
         }
         Ok(result)
@@ -258,6 +262,9 @@ impl LoadedPlan {
                 format!("the commands also interrupt {}, which the plan does not say", join_list(new, "and"));
             risks.push(Statement::new(LabelV1::Caution, clause));
         }
+        risks.extend(
+            self.rehearsed_plan.missing_copies.iter().map(|copy| Statement::verbatim(LabelV1::ToDo, copy)),
+        );
         risks
     }
 

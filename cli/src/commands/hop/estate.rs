@@ -20,9 +20,10 @@ use super::domain_change::DomainChange;
 use super::selection::HopFilter;
 use crate::analysis::chains::causes::has_causes;
 use crate::analysis::chains::readings::logon_errors_in;
-use crate::analysis::store_access::AssumedNames;
+use crate::analysis::store_access;
 use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
+use crate::answer::phrases::packages::describe_assumed_users;
 use crate::answer::{self, Answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
@@ -148,12 +149,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     // Without SSIS, an estate with calls has nobody who could open a package store.
     let has_stores = estate.call_graph.calls.is_empty() || has_ssis;
     let stated_clients: Vec<String> = estate.clients.iter().map(|client| client.name.clone()).collect();
-    let mut estate = if has_stores { with_client_on_each_node(estate) } else { estate };
-    let names = if has_ssis {
-        AssumedNames::apply_to(&mut estate, stated_clients.len())
-    } else {
-        AssumedNames::default()
-    };
+    let estate = if has_stores { with_client_on_each_node(estate) } else { estate };
     let filter = HopFilter::new(&estate, has_stores, &args.clients, &args.targets)?;
     let (error, mut chains) =
         first_that_fits(&errors, |error| simulate_chains(&estate, &filter, args, baseline, error, &name))?;
@@ -164,7 +160,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let rows = if error.is_some() && ssis_message.is_none() {
         Vec::new()
     } else {
-        simulate_store_access(&estate, &names, &filter, args, &name)?
+        simulate_store_access(&estate, &filter, args, &name)?
     };
     if ssis_message.is_some() && !rows.is_empty() {
         chains.clear();
@@ -191,18 +187,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             let mut earlier = estate.clone();
             earlier.domain.controller_policy = policy;
             earlier.domain.clear_directory_cache();
-            let before = HopsV1::of(
-                &earlier,
-                args.mode.0,
-                &simulate_store_access(&earlier, &names, &filter, args, &name)?,
-            );
+            let before =
+                HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
             effect = Some(package_stores::describe_lost_access(&change, &before, &hops));
         }
-        let mut answer = package_stores::package_store_access_answer(&name, &estate, &hops, effect);
-        answer.state(LabelV1::Assumed, package_stores::describe_names(&names, &estate, &rows));
+        let mut answer = package_stores::package_store_access_answer(&name, &estate, (&rows, &hops), effect);
+        answer.state(LabelV1::Assumed, describe_assumed_users(&estate));
         if let Some(message) = ssis_message {
             answer = answer::hop::ssis_error::with_message(
-                &name,
+                (&name, &estate),
                 answer,
                 &requests_of(&stated_clients, &hops),
                 recognize_for_ssis(message),
@@ -230,12 +223,27 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         hops.assumed.clone_from(&answer.assumed);
     }
     write_hop_results(args, &name, &hops, &chains, (chains_answer, stores_answer), io)?;
-    let requests = if has_ssis { requests_of(&stated_clients, &hops) } else { Vec::new() };
+    let is_checked = |row: &Row| {
+        let client = &estate.clients[row.client];
+        let is_asked_for = !client.is_assumed || !args.clients.is_empty();
+        has_ssis
+            && stated_clients.contains(&client.name)
+            && (is_asked_for || store_access::concerns_everybody(&estate, row))
+    };
+    let requests =
+        Vec::from_iter(rows.iter().zip(&hops.hops).filter(|(row, _)| is_checked(row)).map(|(_, hop)| hop));
     if hops.chains.is_empty() && requests.is_empty() && !args.fail_on.is_empty() {
-        writeln!(
-            io.err,
-            "warning: --fail-on found no chain of calls and no SSIS request of a [[client]] to check"
-        )?;
+        match estate.clients.iter().find(|client| client.is_assumed) {
+            Some(client) => writeln!(
+                io.err,
+                "warning: --fail-on checks the double hop and the rights of the assumed workstation only with --client {}",
+                client.name
+            )?,
+            None => writeln!(
+                io.err,
+                "warning: --fail-on found no chain of calls and no SSIS request of a [[client]] to check"
+            )?,
+        }
     }
     let request_failures = requests.into_iter().filter_map(HopFailOn::from_ssis_request);
     let mut results = hops.chains.iter().filter_map(HopFailOn::from_chain).chain(request_failures);
@@ -288,13 +296,12 @@ fn follow_up(args: &Args, message: &str, answers: &[String]) -> FollowUp {
 
 fn simulate_store_access(
     estate: &Estate,
-    names: &AssumedNames,
     chosen: &HopFilter,
     args: &Args,
     name: &str,
 ) -> Result<Vec<Row>, Error> {
     let Some(selection) = chosen.store_selection(args.as_stated) else { return Ok(Vec::new()) };
-    names.simulate(estate, args.mode.0, &selection).ok_or_else(|| {
+    store_access::simulate(estate, args.mode.0, &selection).ok_or_else(|| {
         too_many_results_error(name, format!("more than {MAX_ROWS} {STORE_COMBINATIONS_LABEL}"))
     })
 }

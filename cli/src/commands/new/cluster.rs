@@ -2,12 +2,14 @@
 
 use callboard_sim::model::version::SqlVersion;
 use callboard_sim::model::version::WindowsVersion;
+use callboard_validator::change::ssis::{Layout::OwnRole, PLACEHOLDER_NAME};
 use clap::ValueEnum;
 
 use super::draft::Draft;
 use super::invalid;
 use super::questions::Answers;
-use super::ssis::{self, Layout, Ssis};
+use super::ssis::{self, Ssis};
+use crate::commands::options::ssis::{LayoutOption as Layout, SsisOptions};
 use crate::error::Error;
 use crate::text::phrases::join_list;
 
@@ -16,7 +18,6 @@ const CORE_GROUP: &str = "Cluster Group";
 const WITNESS: &str = "Witness";
 const WITNESS_SHARE: &str = r"\\WITNESS-SERVER\witness";
 const SHARED_DISK: &str = "Shared disk";
-const SSIS_NAME: &str = "SSISNAME";
 const SSIS_ADDRESS: &str = "192.0.2.20";
 const MAIN_SITE: &str = "Main";
 const FAR_SITE: &str = "Recovery";
@@ -51,24 +52,8 @@ pub(crate) struct ClusterAnswers {
     /// Do you want to cluster Integration Services (SSIS) with the FCI?
     #[arg(long, value_enum)]
     ssis: Option<Layout>,
-    /// Which version of SSIS is installed?
-    #[arg(long, value_parser = ["2012", "2014", "2016", "2017", "2019", "2022", "2025"])]
-    ssis_version: Option<String>,
-    /// Which shared drive gets the SSIS configuration and packages?
-    #[arg(long, value_name = "S")]
-    ssis_drive: Option<String>,
-    /// What is that drive's disk resource called in Failover Cluster Manager?
-    #[arg(long, value_name = "Cluster Disk 2")]
-    ssis_disk: Option<String>,
-    /// What is the SQL Server role called there, if not like its network name?
-    #[arg(long, value_name = "SQL Server (MSSQLSERVER)")]
-    sql_role: Option<String>,
-    /// Which network name does SSIS get? In the SQL Server role it is optional
-    #[arg(long, value_name = "SSIS1")]
-    ssis_name: Option<String>,
-    /// Which IP address does that name get?
-    #[arg(long, value_name = "10.0.0.20")]
-    ssis_address: Option<String>,
+    #[command(flatten)]
+    ssis_options: SsisOptions,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, ValueEnum)]
@@ -153,7 +138,7 @@ impl Answers for ClusterAnswers {
             "--ssis" => self.role == Some(Role::ClusteredInstance) && split(self.far.as_deref()).is_empty(),
             "--ssis-version" | "--ssis-drive" | "--ssis-disk" | "--sql-role" => self.has_ssis(),
             "--ssis-name" => matches!(self.ssis, Some(Layout::OwnRole | Layout::SameRole)),
-            "--ssis-address" => self.ssis == Some(Layout::OwnRole) || self.ssis_name.is_some(),
+            "--ssis-address" => self.ssis == Some(Layout::OwnRole) || self.ssis_options.has_name(),
             "--failover" => self.role.is_none_or(|role| role == Role::AvailabilityGroup),
             _ => true,
         }
@@ -177,9 +162,7 @@ impl ClusterAnswers {
     }
 
     fn checked_ssis(&self) -> Result<Option<Ssis<'_>>, Error> {
-        if !self.has_ssis() {
-            return Ok(None);
-        }
+        let Some(layout) = self.ssis.and_then(Layout::to_layout) else { return Ok(None) };
         if self.role.is_some_and(|role| role != Role::ClusteredInstance)
             || !split(self.far.as_deref()).is_empty()
         {
@@ -198,27 +181,21 @@ impl ClusterAnswers {
                 "SSIS connects to the name of the role, so give the network name of SQL Server as --name",
             ));
         }
-        let drive =
-            self.ssis_drive.as_deref().unwrap_or(ssis::DEFAULT_DRIVE).trim().trim_end_matches([':', '\\']);
-        let Ok(drive @ 'D'..='Z') = drive.to_ascii_uppercase().parse::<char>() else {
-            return Err(invalid("--ssis-drive", "give the letter of a shared drive, such as S"));
-        };
-        let version = SqlVersion::named(self.ssis_version.as_deref().unwrap_or(ssis::DEFAULT_VERSION))
-            .ok_or_else(|| invalid("--ssis-version", "give the year of the version, such as 2022"))?;
-        let name = self.ssis_name.as_deref().map_or(SSIS_NAME, str::trim);
-        let address = self.ssis_address.as_deref().map_or(SSIS_ADDRESS, str::trim);
-        if address.parse::<std::net::Ipv4Addr>().is_err() {
-            return Err(invalid("--ssis-address", "give an IPv4 address, such as 10.0.0.20"));
-        }
-        let layout = self.ssis.unwrap_or(Layout::None);
-        let is_named = self.ssis_name.is_some() || self.ssis_address.is_some();
-        if layout == Layout::NotClustered && is_named {
-            return Err(invalid("--ssis", "--ssis-name and --ssis-address go with own-role or same-role"));
-        }
-        let own_name = (is_named || layout == Layout::OwnRole).then_some((name, address));
-        let disk = self.ssis_disk.as_deref().map(str::trim);
-        let sql_role = self.sql_role.as_deref().map(str::trim);
-        Ok(Some(Ssis { version, drive, disk, sql_role, layout, own_name, is_configured: true }))
+        let request = self.ssis_options.to_request(Some(layout))?;
+        let is_named = request.name.is_some() || request.address.is_some() || layout == OwnRole;
+        Ok(Some(Ssis {
+            version: request
+                .version
+                .or(SqlVersion::named(ssis::DEFAULT_VERSION))
+                .expect("the default is a version"),
+            drive: request.drive.or(ssis::DEFAULT_DRIVE.parse().ok()).expect("the default is a letter"),
+            disk: request.disk,
+            sql_role: request.sql_role,
+            layout,
+            own_name: is_named
+                .then(|| (request.name.unwrap_or(PLACEHOLDER_NAME), request.address.unwrap_or(SSIS_ADDRESS))),
+            is_configured: true,
+        }))
     }
 
     fn describe(&self, release: Option<WindowsVersion>, ssis: Option<Ssis<'_>>) -> Result<Draft, Error> {
@@ -387,7 +364,7 @@ impl<'a> Cluster<'a> {
         let network = self.sites().first().map(|(site, _)| format!("{site} network"));
         self.add_group(role);
         self.draft.resource(role, disk, "Physical Disk").set_if_given("possible-owners", owners.clone());
-        if let Some(ssis) = self.ssis.filter(|ssis| ssis.layout != Layout::OwnRole) {
+        if let Some(ssis) = self.ssis.filter(|ssis| ssis.layout != OwnRole) {
             ssis.add_to_disk(&mut self.draft, name);
         }
         self.draft.resource(role, "IP address", "IP Address").set_if_given("network", network);
@@ -402,10 +379,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn shared_disk(&self) -> &'a str {
-        self.ssis
-            .filter(|ssis| ssis.layout != Layout::OwnRole)
-            .and_then(|ssis| ssis.disk)
-            .unwrap_or(SHARED_DISK)
+        self.ssis.filter(|ssis| ssis.layout != OwnRole).and_then(|ssis| ssis.disk).unwrap_or(SHARED_DISK)
     }
 
     fn add_instance(&mut self) {

@@ -1,29 +1,15 @@
 //! The SSIS service in a cluster from `new cluster`: before and after Microsoft's procedure, with its files.
 
 use callboard_sim::model::version::SqlVersion;
-use clap::ValueEnum;
+use callboard_validator::change::ssis::{
+    self as procedure, FOLDER_RIGHT, Layout, OWN_ADDRESS, OWN_DISK, OWN_NAME, RESOURCE, configuration,
+};
+use callboard_validator::words::accounts::ADMINISTRATORS;
 
 use super::draft::Draft;
 
 pub(super) const DEFAULT_VERSION: &str = "2022";
 pub(super) const DEFAULT_DRIVE: &str = "S";
-const RESOURCE: &str = "SSIS";
-const ADMINISTRATORS: &str = r"BUILTIN\Administrators";
-const OWN_NAME: &str = "SSIS network name";
-const OWN_DISK: &str = "SSIS disk";
-
-#[derive(Debug, Clone, Copy, PartialEq, ValueEnum)]
-pub(super) enum Layout {
-    /// No
-    None,
-    /// Yes, in the SQL Server role
-    SameRole,
-    /// Yes, in its own role, with its own disk and network name
-    OwnRole,
-    /// No, but run it on each node outside the cluster, as Microsoft recommends
-    #[value(alias = "stand-alone")]
-    NotClustered,
-}
 
 #[derive(Clone, Copy)]
 pub(super) struct Ssis<'a> {
@@ -45,7 +31,7 @@ impl Ssis<'_> {
     }
 
     fn shared_configuration(self) -> String {
-        format!(r"{}:\SSIS\MsDtsSrvr.ini.xml", self.drive)
+        procedure::shared_configuration(&format!("{}:", self.drive))
     }
 
     /// Continues the table of a node.
@@ -53,9 +39,9 @@ impl Ssis<'_> {
         let names = self.version.ssis_names();
         let local = self.version.default_configuration_file();
         let (variant, path, start_type) = if self.is_clustered() {
-            (self.drive.to_string(), self.shared_configuration(), "Manual")
+            (self.drive.to_string(), self.shared_configuration(), self.layout.start_type())
         } else {
-            ("default".to_owned(), local.clone(), "Automatic")
+            ("default".to_owned(), local.clone(), Layout::NotClustered.start_type())
         };
         let export = format!(
             "Windows Registry Editor Version 5.00\r\n\r\n[HKEY_LOCAL_MACHINE\\{}]\r\n@=\"{}\"\r\n",
@@ -66,26 +52,22 @@ impl Ssis<'_> {
         draft
             .named("node.service", names.service_name)
             .set("start-type", start_type)
-            .set("account", self.account());
+            .set("account", procedure::default_account(self.version));
         draft.table("[[node.file]]").set("path", local);
         if self.is_configured && !self.is_clustered() {
             self.attach_configuration(draft, server);
         } else {
-            draft.attach("from", "ssis-default.ini.xml".to_owned(), configuration(".", r"..\Packages"));
+            draft.attach("from", "ssis-default.ini.xml".to_owned(), configuration::of_setup());
         }
     }
 
     fn package_folder(self) -> String {
-        format!(r"{}:\Packages", self.drive)
+        procedure::package_folder(&format!("{}:", self.drive))
     }
 
     fn attach_configuration(self, draft: &mut Draft, server: &str) {
         let name = format!("ssis-{server}-{}.ini.xml", self.drive);
-        draft.attach("from", name, configuration(server, &self.package_folder()));
-    }
-
-    fn account(self) -> String {
-        format!(r"NT SERVICE\{}", self.version.ssis_names().service_name)
+        draft.attach("from", name, configuration::with_stores(server, &self.package_folder()));
     }
 
     /// Continues the table of the disk that gets the configuration and the packages.
@@ -101,8 +83,8 @@ impl Ssis<'_> {
             return;
         }
         draft.table("[[resource.folder]]").set("path", self.package_folder());
-        for account in [self.account().as_str(), ADMINISTRATORS] {
-            draft.table("[[resource.folder.grant]]").set("to", account).set("rights", vec!["Modify"]);
+        for account in [procedure::default_account(self.version).as_str(), ADMINISTRATORS] {
+            draft.table("[[resource.folder.grant]]").set("to", account).set("rights", vec![FOLDER_RIGHT]);
         }
         draft.assume("local administrators manage the packages, with Management Studio on a workstation");
     }
@@ -134,17 +116,16 @@ impl Ssis<'_> {
                 (name, vec![disk])
             }
         };
-        // A failure of SSIS must not fail SQL Server over.
-        let restart_action = own_role.is_none().then_some(1);
+        let restart_action = self.layout.restart_action();
         if let Some((name, address)) = self.own_name {
             draft
-                .resource(role, "SSIS IP address", "IP Address")
+                .resource(role, OWN_ADDRESS, "IP Address")
                 .set("address", address)
                 .set_if_given("restart-action", restart_action);
             draft
                 .resource(role, OWN_NAME, "Network Name")
                 .set("dns-name", name)
-                .set("depends-on", vec!["SSIS IP address"])
+                .set("depends-on", vec![OWN_ADDRESS])
                 .set_if_given("restart-action", restart_action);
             providers.push(OWN_NAME);
         }
@@ -161,24 +142,4 @@ impl Ssis<'_> {
         draft.summary +=
             if own_role.is_some() { ", and SSIS in its own role" } else { ", and SSIS in the same role" };
     }
-}
-
-fn configuration(server: &str, folder: &str) -> String {
-    format!(
-        r#"<?xml version="1.0" encoding="utf-8"?>
-<DtsServiceConfiguration xmlns:xsd="http://www.w3.org/2001/XMLSchema" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">
-  <StopExecutingPackagesOnShutdown>true</StopExecutingPackagesOnShutdown>
-  <TopLevelFolders>
-    <Folder xsi:type="SqlServerFolder">
-      <Name>MSDB</Name>
-      <ServerName>{server}</ServerName>
-    </Folder>
-    <Folder xsi:type="FileSystemFolder">
-      <Name>File System</Name>
-      <StorePath>{folder}</StorePath>
-    </Folder>
-  </TopLevelFolders>
-</DtsServiceConfiguration>
-"#
-    )
 }

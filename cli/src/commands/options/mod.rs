@@ -4,6 +4,7 @@ pub(crate) mod files;
 pub(crate) mod output_name;
 mod overwrite;
 pub mod selection;
+pub(crate) mod ssis;
 pub mod verbs;
 pub(crate) mod view;
 

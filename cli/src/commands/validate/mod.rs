@@ -79,7 +79,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.selection.apply(name, report);
     }
     let fail_on = Severity::from(args.fail_on);
-    let failed = reports.iter().any(|report| report.worst().is_some_and(|worst| worst >= fail_on));
+    let failed = reports.iter().flat_map(|report| &report.findings).any(|finding| finding.fails_at(fail_on));
     let exit = match (all_read, failed) {
         (false, _) => Exit::CouldNot,
         (true, true) => Exit::Failed,

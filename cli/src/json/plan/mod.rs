@@ -283,6 +283,36 @@ pub(crate) struct PlanInputsV1 {
     /// The options of `--change dr-test`. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) dr_test: Option<DrTestV1>,
+    /// Whether a change to a desired estate leaves alone what no export has looked for, and copies the packages whenever
+    /// their store moves. Plans that were approved without it keep their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) keeps_unread: bool,
+    /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) ssis: Option<SsisChangeV1>,
+}
+
+/// The result of `--change ssis`.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct SsisChangeV1 {
+    #[serde(with = "SsisLayoutV1")]
+    pub(crate) layout: callboard_validator::change::ssis::Layout,
+    /// The role that has the disk with the packages.
+    pub(crate) role: String,
+    /// The name to which users connect.
+    pub(crate) server: String,
+    /// The group that manages the packages; null for the administrators.
+    pub(crate) managers: Option<String>,
+}
+
+/// Where SSIS runs.
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(remote = "callboard_validator::change::ssis::Layout", rename_all = "kebab-case")]
+#[schemars(rename = "SsisLayoutV1")]
+enum SsisLayoutV1 {
+    SameRole,
+    OwnRole,
+    NotClustered,
 }
 
 /// The options of a DR test.

@@ -63,6 +63,15 @@ impl PowerShellCall {
         self.text("Task")
     }
 
+    /// Lets the script skip a manual task if all these tests are false.
+    pub(in crate::plan) fn only_if_any(self, tests: Vec<PowerShellArgument>) -> PowerShellCall {
+        self.with_argument("IfAny", PowerShellArgument::List(tests))
+    }
+
+    pub(in crate::plan) fn tests_of_need(&self) -> Option<&PowerShellArgument> {
+        self.parameters.iter().find(|(name, _)| name == "IfAny").map(|(_, tests)| tests)
+    }
+
     /// Returns the name of the resource that this call creates, if it does.
     pub(crate) fn added_resource(&self) -> Option<&str> {
         self.text("Name").filter(|_| self.command == "Add-ClusterResource")

@@ -158,7 +158,7 @@ impl Subject<'_> {
             Setting::InstanceSetupOnNode { .. } => {
                 Guide::new(COLLECTOR, "the node waits for a restart, or the cluster has no current validation report.")
             }
-            Setting::DiskFilesMoved { .. } => Guide::new(COLLECTOR, "a file is still open, or the new disk is too small."),
+            Setting::PackagesCopied(_) | Setting::DiskFilesMoved { .. } => Guide::new(COLLECTOR, "a file is still open, or the new disk is too small."),
             Setting::SqlFilePathsUpdated(_) => {
                 Guide::new(COLLECTOR, "the new folder does not exist, or the service account may not write to it.")
             }

@@ -6,6 +6,7 @@ mod cloud;
 mod groups;
 pub(super) mod guide;
 mod manual;
+mod packages;
 mod reads;
 mod releases;
 mod replicas;
@@ -201,6 +202,7 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
         Setting::Other { .. }
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
+        | Setting::PackagesCopied(_)
         | Setting::SqlFilePathsUpdated(_) => manual::verification_call(setting, plan)
             .unwrap_or_else(|| operator_confirmation_call("Read-Confirmation", setting)),
     }
@@ -213,6 +215,7 @@ pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
         Setting::Other { .. }
             | Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
+            | Setting::PackagesCopied(_)
             | Setting::SqlFilePathsUpdated(_)
             | Setting::ReplicaTaskDone(_)
             | Setting::GroupTaskDone(_)
@@ -367,6 +370,7 @@ pub(super) fn write_setting_call(
             if is_removed { "Remove" } else { "Install" },
             origin.update.as_deref().unwrap_or("the updates")
         )),
+        Setting::PackagesCopied(moved) => packages::copy_call(transition, moved, plan),
         Setting::Other { .. }
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }

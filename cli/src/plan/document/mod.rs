@@ -14,6 +14,7 @@ mod rollback;
 mod side_effects;
 mod sources;
 mod sql;
+mod ssis;
 mod steps;
 mod summary;
 mod takeover;
@@ -29,6 +30,7 @@ use callboard_validator::words::resource_types::ResourceType;
 pub(crate) use self::objectives::{Objectives, Wording};
 pub(crate) use self::recheck::RecheckTexts;
 use super::commands;
+use crate::json::plan::SsisChangeV1;
 use crate::json::plan::{
     ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanV1,
     PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
@@ -62,12 +64,13 @@ impl PlanV1 {
             PlanKind::Change | PlanKind::Patch => Vec::new(),
         };
         warnings.extend(reasons::warnings_to_json(gate, &objectives));
+        let ssis = origin.ssis.as_ref().filter(|_| !plan.steps.is_empty());
         PlanV1 {
             schema: "plan/1",
             version: env!("CARGO_PKG_VERSION"),
             hash: String::new(),
             answer_hash: String::new(),
-            title: plan_title(plan),
+            title: ssis.map_or_else(|| plan_title(plan), SsisChangeV1::title),
             lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
             engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
             gate: reasons::safety_gate_to_json(gate, origin.overridden.clone(), &objectives, wording),
@@ -85,7 +88,8 @@ impl PlanV1 {
                 .iter()
                 .flat_map(|lost| procedure::describe_checkpoint_order_effects(plan, lost))
                 .collect(),
-            not_included: manual_follow_ups(plan),
+            not_included: [manual_follow_ups(plan), ssis.map(SsisChangeV1::follow_ups).unwrap_or_default()]
+                .concat(),
             phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
             now: "No step is done.".to_owned(),
             not_on: setting_changes(plan)

@@ -73,6 +73,21 @@ impl PlanInputsV1 {
             sets_modes_by_node: true,
             has_defaults_of_2022: false,
             dr_test: None,
+            keeps_unread: false,
+            ssis: None,
+        }
+    }
+
+    /// Returns the inputs of a change to a desired estate that callboard has derived.
+    pub(crate) fn for_change(current: &ClusterDescription, desired: &ClusterDescription) -> PlanInputsV1 {
+        PlanInputsV1 {
+            desired: Some(EmbeddedEstateV1::from_cluster_description(
+                &desired.without_unneeded_secrets(current),
+            )),
+            sets_modes_by_node: false,
+            has_defaults_of_2022: true,
+            keeps_unread: true,
+            ..PlanInputsV1::for_patch_night(&current.without_unneeded_secrets(desired))
         }
     }
 
@@ -93,7 +108,9 @@ impl PlanInputsV1 {
     }
 
     fn describe(&self, estate: &EmbeddedEstateV1) -> Result<ClusterDescription, Refusal> {
-        let description = estate.to_cluster_description()?;
+        let description = estate
+            .to_cluster_description()?
+            .with_unread_as_absent(self.desired.is_some() && !self.keeps_unread);
         let is_earlier = self.desired.is_some() && !self.has_defaults_of_2022;
         Ok(if is_earlier { description.with_earlier_defaults() } else { description })
     }

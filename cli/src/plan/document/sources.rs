@@ -113,7 +113,7 @@ pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLi
         (Setting::SqlFilePathsUpdated(_), _) => {
             &[DEPENDENCIES_PAGE, USER_DATABASES_PAGE, SYSTEM_DATABASES_PAGE]
         }
-        (Setting::DiskFilesMoved { .. }, _) => &[ROBOCOPY_PAGE],
+        (Setting::DiskFilesMoved { .. } | Setting::PackagesCopied(_), _) => &[ROBOCOPY_PAGE],
         (Setting::ObjectName { kind: Kind::Role, .. }, _) => &[ROLE_NAME_PAGE],
         (Setting::ObjectName { kind: Kind::Network, .. }, _) => &[NETWORK_NAME_PAGE],
         (Setting::ObjectName { .. }, _) => &[RESOURCE_NAME_PAGE],

@@ -21,6 +21,7 @@ pub(crate) mod dr_test;
 pub(crate) mod gate;
 pub(crate) mod health;
 pub(crate) mod order;
+pub(crate) mod other_source;
 pub(crate) mod position;
 pub(crate) mod protection;
 pub(crate) mod recheck;
@@ -90,6 +91,8 @@ pub(crate) struct Plan {
     pub(crate) manual_preparations: Vec<String>,
     /// A sentence for each difference between the estates that the plan leaves to the operator.
     pub(crate) manual_follow_ups: Vec<String>,
+    /// Those of the follow-ups for which a new plan would have a step that copies packages.
+    pub(crate) missing_copies: Vec<String>,
     pub(crate) safety_gate: SafetyGate,
     pub(crate) kind: PlanKind,
 }
@@ -179,6 +182,7 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
         assessed_moves: rehearsal.moves,
         outages,
         overwritten_registry_edits: order.overwritten_edits,
+        missing_copies: differences.missing_copies(),
         manual_preparations: differences.manual_preparations,
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,

@@ -4,12 +4,14 @@ use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::ids::ReplicaId;
+use callboard_validator::change::ssis::stores::is_made_by_setup;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
 use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
 use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
+use super::other_source::{cannot_show, is_from_query};
 use super::rehearsal::conditions::{StepCondition, roles_owned_by};
 use super::step::owning_object;
 
@@ -37,6 +39,7 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
                     | Setting::Update(_)
                     | Setting::InstanceSetupOnNode { .. }
                     | Setting::DiskFilesMoved { .. }
+                    | Setting::PackagesCopied(_)
                     | Setting::SqlFilePathsUpdated(_)
                     | Setting::ReplicaTaskDone(_)
                     | Setting::GroupTaskDone(_)
@@ -56,6 +59,14 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
             {
                 export.read(setting)
             }
+            // A new folder inherits rights from its drive, usually all of them for the administrators.
+            Setting::Rights { volume, path, .. }
+                if export.read(setting).to_string() == "F"
+                    && plan.initial_cluster.read(&Setting::Folder(volume.clone(), path.clone()))
+                        == Value::None =>
+            {
+                plan.final_cluster.read(setting)
+            }
             Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } => export.read(setting),
             _ if export.may_default_to(setting, &plan.initial_cluster.read(setting))
                 && plan.initial_cluster.may_default_to(setting, &export.read(setting)) =>
@@ -70,7 +81,9 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
         let all = planned
             .iter()
             .zip(&found)
-            .filter(|(setting, _)| export_reliably_shows_setting(export, setting))
+            .filter(|(setting, _)| {
+                export_reliably_shows_setting(export, setting) && !is_hidden_state(point, export, setting)
+            })
             .filter_map(|(setting, found)| find_setting_mismatch(point, setting, found.clone()));
         (done, point, all.chain(find_replica_drift(point, export)).collect::<Vec<_>>())
     });
@@ -153,6 +166,22 @@ fn export_reliably_shows_setting(export: &LiveCluster, setting: &Setting) -> boo
     }
 }
 
+/// Whether a setting is a state that the query cannot show. The script reads it before it acts.
+fn is_hidden_state(planned_state: &LiveCluster, export: &LiveCluster, setting: &Setting) -> bool {
+    let (kind, name) = owning_object(setting);
+    match setting {
+        Setting::Node(_) => {
+            is_from_query(export)
+                && [planned_state, export].map(|one| one.read(setting)) == [Value::PAUSED, Value::UP]
+        }
+        Setting::Owner(_) | Setting::State(_) => {
+            cannot_show(export, planned_state, kind, name)
+                || is_from_query(export) && !export.is_known(setting)
+        }
+        _ => false,
+    }
+}
+
 fn find_setting_mismatch(
     planned_state: &LiveCluster,
     setting: &Setting,
@@ -179,13 +208,46 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
         .filter_map(|change| change.role())
         .map(str::to_lowercase)
         .collect();
+    let as_read = plan.initial_cluster.description().clone().with_unread_as_absent(false);
     let is_compared = |setting: &Setting| {
         let (kind, name) = owning_object(setting);
         !planned.contains(&setting.identity())
             && !replicas::is_derived_from_replicas(setting, [planned_state, export])
             && is_specified_in_estate(planned_state, setting)
             && is_specified_in_estate(export, setting)
+            && !is_hidden_state(planned_state, export, setting)
+            && !cannot_show(export, planned_state, kind, name)
+            && !cannot_show(planned_state, export, kind, name)
             && match setting {
+                // A typed estate need not list what Setup installs, and no earlier export has.
+                Setting::File(_, path)
+                    if is_made_by_setup(path)
+                        && [planned_state, export].iter().any(|one| one.read(setting) == Value::None) =>
+                {
+                    false
+                }
+                Setting::File(..) | Setting::RegistryValue { .. } if as_read.is_unseen(setting) => false,
+                // Only the rights that a step grants are known of a folder that the plan's estate does not have.
+                Setting::Rights { volume, path, .. }
+                    if plan.initial_cluster.read(&Setting::Folder(volume.clone(), path.clone()))
+                        == Value::None =>
+                {
+                    false
+                }
+                // The collector has only the SID of a domain account.
+                Setting::Other { .. } if setting.key() == Some(Key::DcomAccess) => {
+                    let [planned, found] = [planned_state, export]
+                        .map(|one| one.read(setting).to_string().contains("S-1-5-21-"));
+                    planned == found
+                        || plan.initial_cluster.description().is_collected()
+                            && export.description().is_collected()
+                }
+                // Each source has its own labels for subnets. The nodes of each network are compared.
+                Setting::Other { .. } if setting.key() == Some(Key::Subnet) => {
+                    let [planned, found] = [planned_state, export]
+                        .map(|one| (is_from_query(one), one.description().is_collected()));
+                    planned == found && plan.initial_cluster.description().has(kind, name)
+                }
                 Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) => true,
                 // Objects that the plan adds have Windows defaults, which the estate does not predict.
                 _ if [&plan.initial_cluster, planned_state, export]

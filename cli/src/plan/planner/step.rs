@@ -82,7 +82,9 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         Setting::Adapter(adapter) => (Kind::Node, &adapter.node),
         Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
         Setting::Witness => (Kind::Quorum, ""),
-        Setting::CloudTaskDone(_) | Setting::ApplicationTest => (Kind::Estate, ""),
+        Setting::PackagesCopied(_) | Setting::CloudTaskDone(_) | Setting::ApplicationTest => {
+            (Kind::Estate, "")
+        }
         Setting::Other { kind, name, .. } | Setting::ObjectName { kind, new: name, .. } => (*kind, name),
     }
 }
@@ -304,6 +306,7 @@ impl PlanStep {
                     setting,
                     Setting::InstanceSetupOnNode { .. }
                         | Setting::DiskFilesMoved { .. }
+                        | Setting::PackagesCopied(_)
                         | Setting::ApplicationTest
                 )
         };

@@ -17,7 +17,7 @@ pub use self::components::{
 use super::trial::{Harm, Pace, Trial};
 use super::{Assessment, AssessmentOptions, SweepUncertainty, Verdict, lacks_quorum};
 use crate::chain::{WhatIfSequence, WhatIfSequenceOutcome};
-use crate::decisions::ssis;
+use crate::decisions::{served, ssis};
 use crate::model::estate::Estate;
 use crate::model::ids::GroupId;
 use crate::model::scenario::Scenario;
@@ -153,6 +153,7 @@ fn roles_needing_replay(estate: &Estate, suspects: &[GroupId]) -> BTreeSet<Group
         .filter(|group| group.server_objects.iter().any(|object| object.is_needed))
         .map(|group| group.resource);
     ssis.chain(with_gaps)
+        .chain(served::names_of_unclustered_ssis(estate))
         .chain(estate.availability_groups_with_unknown_owners.iter().copied())
         .map(|one| estate.resources[one].group)
         .chain(estate.call_graph.service_roles())

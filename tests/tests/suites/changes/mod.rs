@@ -18,5 +18,7 @@ mod printed_sql;
 mod round_trips;
 pub(crate) mod serve;
 mod serve_sql;
+mod ssis_layouts;
+mod ssis_trips;
 mod state_laws;
 mod upgrades;

@@ -88,6 +88,13 @@ pub struct NodeDocument {
     pub unknown: Vec<Located<String>>,
     /// 1 if Windows waits for a restart. Default 0.
     pub restart_pending: Field<Flag>,
+    /// The files and folders that the collector looked for on the node's own disks. Those that are not listed do not exist, and all
+    /// other paths are unknown. `import` writes it, and `diff` ignores it. Default: not stated.
+    pub looked_for: Field<Vec<Located<String>>>,
+    /// The names of the registry values that the collector looked for: "ServiceConfigFile". Any other value that
+    /// `registry` lacks is unknown. `import` writes it, and `diff` ignores it. Default: that one if the node has
+    /// `read-at`, else all.
+    pub looked_for_values: Field<Vec<Located<String>>>,
 }
 
 /// A Windows service on a node.

@@ -233,6 +233,9 @@ pub struct ResourceDocument {
     pub status_dns: Field<u32>,
     /// StatusKerberos of a network name: the error of the last update of its computer object. Default 0.
     pub status_kerberos: Field<u32>,
+    /// The files and folders that the collector looked for on a disk. Those that are not listed do not exist, and all
+    /// other paths are unknown. `import` writes it, and `diff` ignores it. Default: not stated.
+    pub looked_for: Field<Vec<Located<String>>>,
 }
 
 /// A registry checkpoint: a key that the cluster saves with a resource and restores on its next owner node.

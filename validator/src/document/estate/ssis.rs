@@ -62,6 +62,9 @@ pub struct FolderDocument {
     pub packages: Vec<Located<String>>,
     /// The permissions on the folder. Default: permissions are not checked.
     pub grant: Vec<Located<GrantDocument>>,
+    /// The number of packages in the folder and its subfolders. `import` writes it, and `diff` ignores it. Default:
+    /// not counted.
+    pub package_count: Field<u32>,
 }
 
 /// A permission on a folder.

@@ -69,6 +69,10 @@ impl Key {
             || matches!(
                 self,
                 Key::ReadAt
+                    | Key::NodeLookedFor
+                    | Key::DiskLookedFor
+                    | Key::LookedForValues
+                    | Key::PackageCount
                     | Key::ReplicaReadAt
                     | Key::DynamicWeight
                     | Key::Readers

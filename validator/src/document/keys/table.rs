@@ -688,4 +688,8 @@ keys! {
         .read_from_export(L::ResourceParameters).default_omitted_on_import(0)
         .not_settable("it is a state that Windows reports; state it in the estate"),
     + ImportWarning: CouldDecide "could-decide" => changed_with_table(Flag).default_to_number(1),
+    + Node: NodeLookedFor "looked-for" => non_windows_key(UnorderedList(Path)),
+    + Node: LookedForValues "looked-for-values" => non_windows_key(UnorderedList(M::Other)),
+    + Resource: DiskLookedFor "looked-for" => non_windows_key(UnorderedList(Path)).for_resource_types(DISK_TYPES),
+    + Folder: PackageCount "package-count" => non_windows_key(Number(0, u32::MAX)),
 }

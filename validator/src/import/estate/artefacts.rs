@@ -14,6 +14,7 @@ use crate::import::inventory::{
 };
 use crate::import::record::ObjectKind;
 use crate::source::text::{Encoding, encode};
+use crate::survey::keys::CONFIGURATION_VALUE;
 use crate::words::names::{folded, same_name, strip_prefix_ignore_case};
 use crate::words::resource_types::ResourceType;
 
@@ -42,26 +43,29 @@ impl StorageLocation {
 #[derive(Default)]
 pub(super) struct FileTablesByLocation {
     tables: BTreeMap<StorageLocation, Vec<EstateSection>>,
-    /// The nodes and disks where `collect.ps1` looked for a file and did not find it.
-    locations_with_missing_file: BTreeSet<StorageLocation>,
+    /// The paths that `collect.ps1` looked for on each node and disk, whether it found them or not.
+    looked_for: BTreeMap<StorageLocation, BTreeSet<String>>,
 }
 
 impl FileTablesByLocation {
-    /// Removes and returns the TOML tables for the files of a node or disk, and records in `section` whether
-    /// its list of files is known. `collect.ps1` reads only the files that the registry names.
+    /// Records that the collector ran on a node, even if it could not look for any path there.
+    pub(super) fn note_visit(&mut self, location: StorageLocation) {
+        self.looked_for.entry(location).or_default();
+    }
+
+    /// Removes and returns the TOML tables for the files of a node or disk, and records in `section` which paths
+    /// `collect.ps1` looked for.
     pub(super) fn take_tables_for_location(
         &mut self,
         location: &StorageLocation,
         section: &mut EstateSection,
     ) -> Vec<EstateSection> {
         let tables = self.tables.remove(location).unwrap_or_default();
-        match (self.locations_with_missing_file.contains(location), tables.is_empty()) {
-            (true, true) => section.set_value("file", FactValue::List(Vec::new())),
-            (false, false) => section.mark_unknown_if_missing(&["file"]),
-            (false, true) if section.keys.contains_key("registry") => {
-                section.mark_unknown_if_missing(&["file"]);
-            }
-            _ => {}
+        if let Some(paths) = self.looked_for.remove(location) {
+            section.set_value("looked-for", FactValue::List(paths.into_iter().collect()));
+        }
+        if !tables.is_empty() || section.keys.contains_key("registry") {
+            section.mark_unknown_if_missing(&["file"]);
         }
         tables
     }
@@ -137,7 +141,7 @@ impl<'a> EstateBuilder<'a> {
                     {
                         placed.entry(place).or_insert(file);
                     }
-                    contents.locations_with_missing_file.insert(location);
+                    contents.looked_for.entry(location).or_default().insert(path.to_owned());
                 }
             } else if let Some(first) = placed.get(&place) {
                 if first.text_fact("Content") != file.text_fact("Content") {
@@ -148,6 +152,10 @@ impl<'a> EstateBuilder<'a> {
             } else {
                 placed.insert(place, file);
                 let tables = self.build_file_or_folder_tables(file, path, &location);
+                // A file whose content could not be read has no table, and must not count as missing.
+                if file.has_fact("Exists") && !tables.is_empty() {
+                    contents.looked_for.entry(location.clone()).or_default().insert(path.to_owned());
+                }
                 contents.tables.entry(location).or_default().extend(tables);
             }
         }
@@ -158,7 +166,7 @@ impl<'a> EstateBuilder<'a> {
     /// `ServiceConfigFile` registry entries agree on it.
     fn ssis_configuration_path(&self, file: &InventoryObject) -> Option<&'a str> {
         let is_entry = |value: &&InventoryObject| {
-            value.names.iter().any(|name| name.ends_with("ServiceConfigFile"))
+            value.names.iter().any(|name| name.ends_with(CONFIGURATION_VALUE))
                 && (file.parent_name().is_empty() || same_name(value.parent_name(), file.parent_name()))
         };
         let mut paths = self
@@ -235,6 +243,9 @@ impl<'a> EstateBuilder<'a> {
         if path.to_lowercase().ends_with(".xml") {
             return Vec::new();
         }
+        table
+            .keys
+            .extend(file.facts.get("Packages").map(|count| ("package-count".to_owned(), count.clone())));
         let rules = file.text_fact("Rights").unwrap_or_default().lines();
         let inheriting_accounts: BTreeSet<&str> = rules
             .filter_map(|rule| {

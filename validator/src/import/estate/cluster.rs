@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
 use callboard_sim::model::platform::Platform;
-use callboard_sim::model::version::{WindowsVersion, ssis_versions_of_service};
+use callboard_sim::model::version::{SqlVersion, WindowsVersion, ssis_versions_of_service};
 use jiff::Timestamp;
 
 use super::EstateBuilder;
@@ -21,6 +21,7 @@ use crate::import::inventory::{
 };
 use crate::import::record::ObjectKind;
 use crate::import::views::MEMBER_STATE_PROPERTY;
+use crate::survey::keys::CONFIGURATION_VALUE;
 use crate::words::names::{folded, strip_prefix_ignore_case};
 use crate::words::releases;
 use crate::words::resource_types::ResourceType;
@@ -72,12 +73,7 @@ impl EstateBuilder<'_> {
         self.windows = self.detect_windows_version();
         top.set_text("windows-server", self.windows.map(WindowsVersion::name));
         let resources = inventory.objects_of_kind(ObjectKind::Resource);
-        let ssis = resources
-            .iter()
-            .filter_map(|resource| ssis_versions_of_service(resource.text_fact("service-name")?).next());
-        let instances =
-            inventory.objects_of_kind(ObjectKind::Instance).into_iter().filter_map(sql_release_of);
-        self.sql_server = ssis.max().or_else(|| instances.min());
+        self.sql_server = self.detect_sql_version(&resources);
         top.set_text("sql-server", self.sql_server.map(|release| release.ssis_names().name));
         top.mark_unknown_if_missing(&["windows-server"]);
         let is_platform = |word: &&str| Platform::NAMED.iter().any(|(name, _)| name == word);
@@ -150,6 +146,26 @@ impl EstateBuilder<'_> {
             section.mark_unknown_if_missing(&["nodes", "role"]);
             self.toml_sections.push(section);
         }
+    }
+
+    /// Determines the release of SQL Server from what is installed. Anybody can type any service name into a resource,
+    /// so that counts only if nothing else shows the release of SSIS.
+    fn detect_sql_version(&self, resources: &[&InventoryObject]) -> Option<SqlVersion> {
+        let of_kind = |kind| self.inventory.objects_of_kind(kind).into_iter();
+        let release = |service: &str| ssis_versions_of_service(service).next();
+        let engine = of_kind(ObjectKind::Instance).filter_map(sql_release_of).min();
+        let Some(typed) =
+            resources.iter().filter_map(|resource| release(resource.text_fact("service-name")?)).max()
+        else {
+            return engine;
+        };
+        let installed: BTreeSet<_> =
+            of_kind(ObjectKind::Service).filter_map(|service| release(service.name())).collect();
+        let ssis = installed.get(&typed).or(installed.last()).copied();
+        // Microsoft's procedure gives the name of 2005 for every release.
+        let is_from_procedure = ssis.is_none() && typed == SqlVersion::Sql2005;
+        let is_collected = of_kind(ObjectKind::Node).any(|node| node.has_fact(COLLECTION_TIME_PROPERTY));
+        engine.filter(|_| is_collected || is_from_procedure).or(ssis).or(Some(typed))
     }
 
     /// Determines the Windows Server version of the cluster. During a rolling upgrade it behaves like the
@@ -227,6 +243,10 @@ impl EstateBuilder<'_> {
             section.set_text("subnet", self.node_subnet(node).as_deref());
             section.set_text("site", self.node_site(node));
             section.set_text("registry", self.write_registry_export(node).as_deref());
+            if node.has_fact(COLLECTION_TIME_PROPERTY) && self.has_ssis(node) {
+                section.set_value("looked-for-values", FactValue::List(vec![CONFIGURATION_VALUE.to_owned()]));
+                contents.note_visit(StorageLocation::Node(folded(node.name())));
+            }
             let read_at =
                 node.number_fact(COLLECTION_TIME_PROPERTY).and_then(|at| Timestamp::from_second(at).ok());
             section.set_text("read-at", read_at.map(|at| at.to_string()).as_deref());
@@ -245,6 +265,11 @@ impl EstateBuilder<'_> {
             self.add_services(node.name(), &instances);
             self.toml_sections.extend(files);
         }
+    }
+
+    fn has_ssis(&self, node: &InventoryObject) -> bool {
+        let services = self.inventory.children_of(ObjectKind::Service, &[node.name()]);
+        services.iter().any(|service| ssis_versions_of_service(service.name()).next().is_some())
     }
 
     /// Returns the subnet of the node's first client network.

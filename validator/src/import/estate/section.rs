@@ -79,7 +79,7 @@ impl EstateSection {
             FactValue::List(items) => {
                 items.is_empty()
                     && !self.stated_if_empty.contains(&key)
-                    && !["file", "dcom-access", "service-principal-name", "nodes"].contains(&key)
+                    && !["looked-for", "dcom-access", "service-principal-name", "nodes"].contains(&key)
             }
             value => *value == FactValue::LeftOut,
         };

@@ -90,6 +90,7 @@ impl Survey {
                 at: self.effective_file_location(at, &path.value),
                 path,
                 packages,
+                package_count: folder.value.package_count.value().copied(),
                 grants,
             });
         }

@@ -2,16 +2,18 @@
 //! not specify keeps its current value.
 
 pub(crate) mod groups;
-pub(super) mod packages;
+pub(crate) mod packages;
 pub(crate) mod releases;
 mod renames;
 pub(super) mod replicas;
 pub(super) mod server_objects;
 pub(crate) mod subnets;
+mod unread;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::resource::ResourceKind;
+use callboard_validator::change::ssis::stores::StoreMove;
 use callboard_validator::change::{
     AVAILABLE_STORAGE, ClusterDescription, Key, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
 };
@@ -59,6 +61,8 @@ pub(super) struct Differences {
     pub(super) release_obstacles: BTreeSet<ReleaseObstacle>,
     pub(super) subnet_moves: Vec<SubnetMove>,
     pub(super) package_copies: Vec<PackageCopy>,
+    /// The package stores that move, other than with the files of a disk.
+    pub(super) store_moves: Vec<StoreMove>,
 }
 
 /// Returns the union of two clusters' settings, without duplicates.
@@ -163,14 +167,18 @@ impl Differences {
             manual_follow_ups: not_included,
             release_obstacles: BTreeSet::new(),
             package_copies: Vec::new(),
+            store_moves: Vec::new(),
         };
         differences.package_copies = differences.find_package_copies();
+        differences.add_store_moves();
         // A rolling patch compares a cluster with itself, and a large one has thousands of settings.
         let is_unchanged = current.estate().unknown.is_empty()
             && current.description().has_same_files(differences.desired.description());
         let settings = (!is_unchanged).then(|| union_of_settings(&differences.desired, &current));
         for setting in settings.into_iter().flatten() {
-            if replicas::is_derived_from_replicas(&setting, [&current, &differences.desired]) {
+            if replicas::is_derived_from_replicas(&setting, [&current, &differences.desired])
+                || differences.leaves_alone(&setting)
+            {
                 continue;
             }
             if differences.needs_change(&setting) {
@@ -209,6 +217,7 @@ impl Differences {
             release_obstacles: BTreeSet::new(),
             subnet_moves: Vec::new(),
             package_copies: Vec::new(),
+            store_moves: Vec::new(),
         }
     }
 
@@ -367,7 +376,9 @@ impl Differences {
                     false
                 }
                 Setting::Folder(volume, path) if to == Value::None => {
-                    differs && current.description().packages(volume, path).is_empty()
+                    differs
+                        && current.description().is_without_packages(volume, path)
+                        && !self.is_copied_from(volume, path)
                 }
                 Setting::Rights { volume, path, .. }
                     if read_setting_even_offline(desired, &Setting::Folder(volume.clone(), path.clone()))
@@ -419,15 +430,14 @@ impl Differences {
         let is_left_behind = |volume: &Volume| {
             self.exists_in_both(volume.kind(), volume.name())
                 && new.file_or_folder_value(setting).is_none()
+                && !new.is_unseen(setting)
                 && self.desired_value(setting).is_none()
         };
         let note = match setting {
             Setting::Folder(volume, path) | Setting::File(volume, path) if is_left_behind(volume) => {
                 format!("Delete {path} on {} when nobody needs it.", volume.name())
             }
-            Setting::Folder(volume, path)
-                if self.package_copies.iter().any(|copy| copy.volume == *volume && copy.to == *path) =>
-            {
+            Setting::Folder(volume, path) if self.is_copied_to(volume, path) => {
                 return;
             }
             Setting::Folder(volume, path)

@@ -1,9 +1,12 @@
-//! Finds the SSIS packages that must be copied off a disk before it leaves its role.
+//! Finds the SSIS packages that must be copied: off a disk before it leaves its role, and to a new store.
 
+use callboard_sim::second_hop::target::StoreTarget;
+use callboard_validator::change::ssis::stores::{PackageFolder, StoreMove};
 use callboard_validator::change::{AVAILABLE_STORAGE, ClusterDescription, Kind, Setting, Volume};
 use callboard_validator::words::names::same_name;
 
 use super::Differences;
+use crate::text::phrases::join_list;
 
 /// A folder with packages on a retired disk, and a folder that has one of them in the desired estate.
 pub(in crate::plan::planner) struct PackageCopy {
@@ -23,7 +26,93 @@ fn package_folders(estate: &ClusterDescription) -> impl Iterator<Item = (Volume,
     })
 }
 
+/// Names the folders that packages come from. A path that several nodes have stands once.
+pub(crate) fn describe_sources(moved: &StoreMove) -> String {
+    let describe = |folders: &[PackageFolder]| {
+        let nodes = folders[1..].iter().filter_map(|folder| Some(folder.volume.as_ref()?.name().to_owned()));
+        join_list(std::iter::once(folders[0].to_string()).chain(nodes), "and")
+    };
+    join_list(moved.from.chunk_by(|one, next| one.path == next.path).map(describe), "and")
+}
+
 impl Differences {
+    /// Whether the plan copies packages whenever their store moves. Those of earlier versions keep their steps.
+    pub(in crate::plan::planner) fn copies_stores(&self) -> bool {
+        !self.current.description().takes_unread_as_absent()
+    }
+
+    /// Returns a sentence for each copy that a stored plan has no step for.
+    pub(in crate::plan::planner) fn missing_copies(&self) -> Vec<String> {
+        let missing = self.store_moves.iter().filter(|_| !self.copies_stores());
+        missing
+            .map(|moved| {
+                format!(
+                    "Copy the packages from {} to {} as soon as that folder exists: no step does.",
+                    describe_sources(moved),
+                    moved.to
+                )
+            })
+            .collect()
+    }
+
+    pub(super) fn is_copied_from(&self, volume: &Volume, path: &str) -> bool {
+        let is_moved = self.package_copies.iter().any(|copy| copy.disk == volume.name() && copy.from == path);
+        self.copies_stores()
+            && (is_moved
+                || self.store_moves.iter().flat_map(|moved| &moved.from).any(|from| from.is_at(volume, path)))
+    }
+
+    pub(super) fn is_copied_to(&self, volume: &Volume, path: &str) -> bool {
+        self.package_copies.iter().any(|copy| copy.volume == *volume && copy.to == path)
+            || self.store_moves.iter().any(|moved| moved.to.is_at(volume, path))
+    }
+
+    pub(super) fn add_store_moves(&mut self) {
+        for StoreMove { mut from, to } in self.current.store_moves(&self.desired) {
+            from.retain(|source| !self.move_with_disk(source, &to));
+            self.store_moves.extend((!from.is_empty()).then_some(StoreMove { from, to }));
+        }
+        self.manual_follow_ups.extend(self.missing_copies());
+        let (old, new) = (self.current.served_msdbs(), self.desired.served_msdbs());
+        // An instance that gets another name keeps its msdb.
+        let desired = self.desired.estate();
+        let remains = |name: &String| {
+            desired.stores.ids().any(|store| StoreTarget::of_store(desired, store).name(desired) == *name)
+        };
+        if let Some(heir) = new.iter().find(|name| !old.contains(name)) {
+            let left = old.iter().filter(|name| !new.contains(name) && remains(name));
+            self.manual_preparations.extend(left.map(|name| {
+                format!("Before you start, copy the packages in {name} to {heir}, with dtutil /COPY.")
+            }));
+        }
+    }
+
+    /// Leaves a folder to the step that moves all files off its disk, and returns whether there is such a step.
+    fn move_with_disk(&mut self, from: &PackageFolder, to: &PackageFolder) -> bool {
+        let (Some(source @ Volume::Disk(disk)), Some(volume)) = (&from.volume, &to.volume) else {
+            return false;
+        };
+        if self
+            .package_copies
+            .iter()
+            .any(|copy| from.is_at(source, &copy.from) && to.is_at(&copy.volume, &copy.to))
+        {
+            return true;
+        }
+        let stays_clustered =
+            [&self.current, &self.desired].iter().all(|cluster| !cluster.estate().intended.is_empty());
+        let is_moved = self.copies_stores() && stays_clustered && self.is_disk_retired(disk);
+        if is_moved {
+            self.package_copies.push(PackageCopy {
+                disk: disk.clone(),
+                from: from.path.clone(),
+                volume: volume.clone(),
+                to: to.path.clone(),
+            });
+        }
+        is_moved
+    }
+
     /// Returns true if a disk is removed from the cluster, or goes back to Available Storage.
     pub(in crate::plan::planner) fn is_disk_retired(&self, disk: &str) -> bool {
         let is_available = |estate: &ClusterDescription| same_name(estate.role_of(disk), AVAILABLE_STORAGE);

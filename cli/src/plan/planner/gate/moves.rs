@@ -204,6 +204,7 @@ impl RoleMoveAssessment {
             | UnknownWitnessShareSite
             | UnknownRequestResult(_)
             | UnknownDcomAccess(_)
+            | UnknownUnclusteredSsis(_)
             | SettingChangeNotSimulated(_)
             | NewValidationError
             | UnknownCallChainResult(_) => {

@@ -35,7 +35,7 @@ impl SafetyGate {
             steps.iter().flat_map(|step| &step.changes).filter(|change| change.lifecycle == Lifecycle::Kept)
         {
             let (kind, name) = owning_object(&change.setting);
-            if !differences.current.is_known(&change.setting) || lacks_path(&change.from) {
+            if !differences.current.is_known_or_checked(&change.setting) || lacks_path(&change.from) {
                 unread.push(change.setting.clone());
             }
             if lacks_path(&change.to) {
@@ -206,7 +206,9 @@ fn unknown_current_values(differences: &Differences, steps: &[PlanStep]) -> Vec<
     let wanted = differences.changes.iter().map(|(setting, _)| setting);
 
     wanted
-        .filter(|setting| !differences.current.is_known(setting) && !derived.contains(&setting.identity()))
+        .filter(|setting| {
+            !differences.current.is_known_or_checked(setting) && !derived.contains(&setting.identity())
+        })
         .cloned()
         .collect()
 }

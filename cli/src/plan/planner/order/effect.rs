@@ -57,6 +57,7 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
         | Setting::Adapter(_)
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
+        | Setting::PackagesCopied(_)
         | Setting::SqlFilePathsUpdated(_) => true,
     }
 }

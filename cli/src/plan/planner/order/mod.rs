@@ -137,7 +137,7 @@ fn simulate_task(
     // A write is never skipped if its old value is a guess: the owner of a new role, or a missing fact.
     let is_certain = |setting: &Setting, lifecycle| {
         if lifecycle == Lifecycle::Kept {
-            start.is_known(setting)
+            start.is_known_or_checked(setting)
         } else {
             !matches!(setting, Setting::Owner(_))
         }

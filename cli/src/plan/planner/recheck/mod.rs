@@ -69,7 +69,9 @@ impl Recheck {
 /// export lacks, so they are dropped rather than make it invalid.
 fn complete(export: &LiveCluster, planned: &LiveCluster) -> LiveCluster {
     let earlier = planned.snapshot();
-    let with_settings = export.description().with_unread_settings_from(&earlier);
+    let is_unread = |kind, name: &str| super::other_source::cannot_show(export, planned, kind, name);
+    let with_settings =
+        export.description().with_objects_from(&earlier, is_unread).with_unread_settings_from(&earlier);
     let candidates =
         [with_settings.with_annotations_from(&earlier), with_settings, export.description().clone()];
     let mut valid =

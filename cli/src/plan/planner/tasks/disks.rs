@@ -213,10 +213,15 @@ impl DiskChanges {
             // A folder on a disk that takes over the old drive letter exists only after the move.
             let folders = copies.filter(|copy| !self.changes_drive_letter(copy.volume.name()));
             let what = if packages.is_empty() { "files" } else { "files and packages" };
+            let task = Task::new(format!("Move the {what} from {disk} to {place}"));
+            let task = if packages.is_empty() {
+                task
+            } else {
+                super::machines::before_ssis_starts(task, differences)
+            };
             let moved = Setting::DiskFilesMoved { from: disk.clone(), to: targets.clone(), packages };
             tasks.push(
-                Task::new(format!("Move the {what} from {disk} to {place}"))
-                    .with_write(moved, Value::DONE)
+                task.with_write(moved, Value::DONE)
                     .requires_each(ResourceStopped, users)
                     .requires_each(ResourceStarted, targets)
                     .requires_each(ResourceInFinalRole, targets)

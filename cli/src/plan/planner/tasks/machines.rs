@@ -305,6 +305,40 @@ pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<Task> {
     tasks
 }
 
+/// Orders a task before every start of SSIS with its new configuration.
+pub(super) fn before_ssis_starts(mut task: Task, differences: &Differences) -> Task {
+    let estate = differences.desired.estate();
+    for (_, service) in
+        estate.services.pairs().filter(|(id, _)| differences.copies_stores() && estate.is_ssis(*id))
+    {
+        let one = NodeService { node: &estate.cluster.nodes[service.node].name, service: &service.name };
+        task = task
+            .provides(ServiceConfigured, &one.label())
+            .provides_each(ResourceConfigured, &resources_of_service(&differences.desired, one.service));
+    }
+    task
+}
+
+pub(super) fn package_copy_tasks(differences: &Differences) -> Vec<Task> {
+    let mut tasks = Vec::new();
+    for moved in differences.store_moves.iter().filter(|_| differences.copies_stores()) {
+        let target = moved.to.volume.as_ref().map_or("", Volume::name);
+        let disks = moved.from.iter().filter_map(|from| Some(from.volume.as_ref()?.name().to_owned()));
+        let disks = Vec::from_iter(disks.filter(|disk| disk != target && differences.is_disk_retired(disk)));
+        let task = Task::new(format!("Copy the packages to {}", moved.to))
+            .with_write(Setting::PackagesCopied(Box::new(moved.clone())), Value::DONE)
+            .requires(ServicesInstalled, "")
+            .requires(FolderCreated, &moved.to.path)
+            .requires(ResourceStarted, target)
+            .requires(DriveLetterSet, target)
+            .provides_each(ResourceReadyToStop, &disks)
+            .provides_each(ResourceUnreferenced, &disks)
+            .provides_each(FilesMoved, &disks);
+        tasks.push(before_ssis_starts(task, differences));
+    }
+    tasks
+}
+
 /// Returns the parent folders to create, outermost first. Only for cluster disks, because an estate lists too
 /// little of a local drive.
 fn missing_folders(differences: &Differences, volume: &Volume, parents: &[String]) -> Vec<(Setting, Value)> {

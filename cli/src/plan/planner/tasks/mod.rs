@@ -183,6 +183,7 @@ fn build_tasks(differences: &Differences) -> Vec<Task> {
         resources::resource_setting_tasks(differences, &stopped),
         resources::checkpoint_tasks(differences, &stopped),
         machines::file_and_folder_tasks(differences),
+        machines::package_copy_tasks(differences),
         machines::service_tasks(differences),
         machines::registry_tasks(differences),
         disks.build_tasks(differences),
@@ -196,6 +197,12 @@ fn build_tasks(differences: &Differences) -> Vec<Task> {
     .concat();
     tasks.retain(|task| !task.writes.is_empty() || task.title.is_empty());
 
+    // Setup may restart a node, so it runs before anything is half done.
+    if differences.copies_stores() {
+        tasks.sort_by_key(|task| {
+            !task.provided.iter().any(|(milestone, _)| *milestone == Milestone::ServicesInstalled)
+        });
+    }
     tasks.sort_by_key(|task| {
         task.writes.last().is_some_and(|(setting, to, _)| differences.should_defer_change(setting, to))
     });

@@ -1,0 +1,63 @@
+//! What `compare` adds for a single cluster: what it has assumed, and the command that plans a layout.
+
+use callboard_validator::change::LiveCluster;
+use callboard_validator::change::ssis::{PLACEHOLDER_NAME, Request, Setup};
+
+use crate::answer::{Answer, Priority};
+use crate::json::parts::LabelV1;
+use crate::text::phrases::{join_list, quote_argument};
+
+pub(crate) fn add_choices(
+    answer: &mut Answer,
+    path: &str,
+    cluster: &LiveCluster,
+    request: Request<'_>,
+    [same, own]: [&Setup; 2],
+) {
+    let estate = cluster.estate();
+    let exists = |setup: &Setup| cluster.resource(&setup.disk.name).is_ok();
+    let disk = |setup: &Setup| {
+        setup
+            .has_assumed_disk
+            .then(|| if exists(setup) { setup.disk.to_string() } else { "a new disk".to_owned() })
+    };
+    let version = same.version.ssis_names();
+    let lacking = Vec::from_iter(
+        estate
+            .cluster
+            .nodes
+            .iter()
+            .map(|node| node.name.clone())
+            .filter(|node| cluster.service(node, version.service_name).is_err()),
+    );
+    let mut assumed = Vec::from_iter(disk(same).map(|disk| format!("the packages go on {disk}")));
+    let mut of_own_role = Vec::from_iter(disk(own));
+    of_own_role.extend((own.server == PLACEHOLDER_NAME).then(|| "a new name with an address".to_owned()));
+    assumed.extend(
+        (!of_own_role.is_empty()).then(|| format!("an own role gets {}", join_list(of_own_role, "and"))),
+    );
+    assumed.extend(
+        (!lacking.is_empty())
+            .then(|| format!("{} will have SSIS {}", join_list(lacking.clone(), "and"), version.name)),
+    );
+    answer.state(LabelV1::Assumed, (!assumed.is_empty()).then(|| assumed.join("; ")));
+    answer.assumed.extend(assumed);
+
+    let mut words = vec!["plan", path, "--change", "ssis", "--ssis", "same-role"];
+    if request.sql_role.is_some() {
+        words.extend(["--sql-role", &same.role]);
+    }
+    if request.version.is_some() || lacking.len() == estate.cluster.nodes.len() {
+        words.extend(["--ssis-version", version.name]);
+    }
+    if exists(same) {
+        words.extend(
+            same.disk
+                .root
+                .strip_suffix(':')
+                .map_or(["--ssis-disk", &same.disk.name], |drive| ["--ssis-drive", drive]),
+        );
+    }
+    let command = Vec::from_iter(words.into_iter().map(quote_argument)).join(" ");
+    answer.suggest(Priority::Fix, "plan this layout, or own-role or not-clustered", command);
+}

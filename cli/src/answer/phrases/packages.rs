@@ -1,0 +1,70 @@
+//! Phrases about SSIS packages, and about those who manage them.
+
+use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::record_text::source_text;
+use callboard_sim::second_hop::target::StoreTarget;
+
+use super::wording::format_node;
+use crate::answer::Statement;
+use crate::json::parts::CommandV1;
+use crate::text::phrases::quote_argument;
+
+/// Says that a workstation is assumed, if it is.
+pub(crate) fn describe_assumed_workstation(estate: &Estate) -> Option<String> {
+    let client = estate.clients.iter().find(|client| client.is_assumed)?;
+    let server = client.connects_to.as_ref().map(|server| format!(", and connects to {}", server.name));
+    Some(format!(
+        "an administrator manages SSIS from a workstation ({}){}",
+        client.name,
+        server.unwrap_or_default()
+    ))
+}
+
+/// Says who is assumed to connect, or by which name.
+pub(crate) fn describe_assumed_users(estate: &Estate) -> Option<String> {
+    describe_assumed_workstation(estate).or_else(|| {
+        let server = estate.clients.iter().find(|client| client.has_assumed_server)?.connects_to.as_ref()?;
+        Some(format!("users connect to SSIS as {}; set `connects-to` if they use another name", server.name))
+    })
+}
+
+pub(crate) fn describe_unserved(estate: &Estate, unserved: UnservedStore) -> String {
+    let store = StoreTarget::of_store(estate, unserved.store).name(estate);
+    format!("SSIS on {} does not serve the packages in {store}", format_node(estate, unserved.node))
+}
+
+pub(crate) fn describe_why_unserved(estate: &Estate, unserved: UnservedStore) -> String {
+    let node = format_node(estate, unserved.node);
+    match unserved.cause {
+        UnservedCause::NoService => format!("no SSIS service runs on {node}"),
+        UnservedCause::NotConfigured(loaded) => {
+            let setting = match StoreTarget::of_store(estate, unserved.store) {
+                StoreTarget::Msdb(_) => "ServerName",
+                StoreTarget::Folder(_) | StoreTarget::Share(_) => "StorePath",
+            };
+            format!("SSIS on {node} has another {setting}, from {}", source_text(estate, loaded))
+        }
+        UnservedCause::LocalFolder => {
+            format!("StorePath is on a local disk, so {node} has a folder of its own")
+        }
+        UnservedCause::MissingFolder => "the folder in StorePath does not exist".to_owned(),
+        UnservedCause::DiskElsewhere => format!("the disk in StorePath is not online on {node}"),
+    }
+}
+
+/// Points to the plan that sets up SSIS correctly in the layout that it has. That takes a failover cluster instance.
+pub(crate) fn advise_ssis_plan(path: &str, estate: &Estate) -> Option<Statement> {
+    let engines = estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. }));
+    let roles = Vec::from_iter(engines.map(|engine| engine.group));
+    let layout = match estate.intended.as_slice() {
+        _ if roles.is_empty() => return None,
+        [] => "not-clustered",
+        [ssis] if roles.contains(&estate.resources[ssis.resource].group) => "same-role",
+        [_] => "own-role",
+        _ => return None,
+    };
+    let plan = CommandV1::callboard(format!("plan {} --change ssis --ssis {layout}", quote_argument(path)));
+    Some(Statement::to_do("plan the same SSIS configuration for every node").with_commands([plan]))
+}

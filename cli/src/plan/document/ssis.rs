@@ -1,0 +1,34 @@
+//! What a plan of `--change ssis` says beside its steps.
+
+use callboard_validator::change::ssis::Layout;
+
+use crate::json::plan::SsisChangeV1;
+
+impl SsisChangeV1 {
+    pub(super) fn title(&self) -> String {
+        match self.layout {
+            Layout::SameRole => format!("Cluster SSIS in the role {}", self.role),
+            Layout::OwnRole => format!("Cluster SSIS in its own role {}", self.role),
+            Layout::NotClustered => "Run SSIS on each node, outside the cluster".to_owned(),
+        }
+    }
+
+    pub(super) fn follow_ups(&self) -> Vec<String> {
+        let users = self.managers.as_deref().unwrap_or("users who are not administrators");
+        vec![
+            format!("Grant {users} DCOM access to SSIS on every node, in dcomcnfg."),
+            format!("Test a failover of {}, and open a package through {} after it.", self.role, self.server),
+        ]
+    }
+
+    pub(crate) fn describe_double_hop(&self) -> Option<&'static str> {
+        (self.layout != Layout::SameRole)
+            .then_some("in this layout, users on a workstation can't manage packages in msdb (double hop)")
+    }
+
+    pub(crate) fn describe_assumed_managers(&self) -> Option<&'static str> {
+        self.managers.is_none().then_some(
+            "administrators manage the packages, from a workstation; --ssis-group names another group",
+        )
+    }
+}

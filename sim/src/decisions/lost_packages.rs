@@ -1,0 +1,82 @@
+//! The SSIS packages that clients lose in a run.
+
+use crate::decisions::clients::{self, Answer, RequestVerdict};
+use crate::decisions::served::{ServedStores, Serving};
+use crate::model::estate::Estate;
+use crate::model::ids::{ClientId, NodeSet};
+use crate::model::verb::{Request, RequestAction, StoreName};
+use crate::second_hop::target::StoreTarget;
+use crate::world::World;
+
+type State<'a> = (&'a Estate, &'a World);
+
+/// Returns the refused requests for the package stores that SSIS served in the state `before` and does not in
+/// `after`, and those of the clients that could list a store and no longer can.
+pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<Answer> {
+    let mut lost = new_refusals(before, after);
+    for (client, serving) in serving_afterwards(before, after) {
+        let Serving::Unserved(unserved) = serving else { continue };
+        let answer = StoreTarget::of_store(after.0, unserved.store).request(
+            after.0,
+            after.1,
+            client,
+            RequestAction::List,
+        );
+        match lost.iter_mut().find(|known| known.client == client && known.request == answer.request) {
+            Some(known) => known.unserved = known.unserved.or(Some(unserved)),
+            None => lost.push(answer.for_unserved_store(unserved)),
+        }
+    }
+    lost
+}
+
+/// Returns the nodes whose own SSIS service takes over a store, although it was not read.
+pub(crate) fn nodes_with_unknown_stores(before: State<'_>, after: State<'_>) -> NodeSet {
+    // A clustered service reports its own unknown configuration.
+    if !after.0.intended.is_empty() {
+        return NodeSet::EMPTY;
+    }
+    let unknown = |(_, serving)| if let Serving::Unknown(node) = serving { Some(node) } else { None };
+    serving_afterwards(before, after).into_iter().filter_map(unknown).collect()
+}
+
+/// Follows each store that was served, for the first client of each server name.
+fn serving_afterwards(before: State<'_>, after: State<'_>) -> Vec<(ClientId, Serving)> {
+    let [mut earlier, mut later] = [before, after].map(|(estate, world)| ServedStores::new(estate, world));
+    let mut names = Vec::new();
+    let mut all = Vec::new();
+    for (id, client) in before.0.clients.pairs() {
+        let name = (client.connects_to.as_ref().map(|name| name.target), client.has_assumed_server);
+        if names.contains(&name) {
+            continue;
+        }
+        names.push(name);
+        for (store, _) in before.0.stores.pairs().filter(|(_, store)| !store.is_unused_default) {
+            if earlier.serving(id, store) == Serving::Served {
+                all.push((id, later.serving(id, store)));
+            }
+        }
+    }
+    all
+}
+
+/// The double hop and the rights of an assumed workstation are no harm, and neither is the loss of an assumed server.
+fn new_refusals(before: State<'_>, after: State<'_>) -> Vec<Answer> {
+    let mut refusals = Vec::new();
+    for (id, client) in before.0.clients.pairs().filter(|(_, client)| !client.is_assumed) {
+        for store in [StoreName::Msdb, StoreName::FileSystem] {
+            let request = Request { action: RequestAction::List, store, package: None };
+            if clients::evaluate_client_request(before.0, before.1, id, request).verdict
+                != RequestVerdict::Allowed
+            {
+                continue;
+            }
+            let answer = clients::evaluate_client_request(after.0, after.1, id, request);
+            let tries_elsewhere = client.has_assumed_server && answer.verdict == RequestVerdict::Unavailable;
+            if answer.verdict.is_refusal() && !tries_elsewhere {
+                refusals.push(answer);
+            }
+        }
+    }
+    refusals
+}

@@ -1,0 +1,188 @@
+//! Decides which package stores SSIS serves, whatever a user may do with them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::clients::{RequestVerdict, node_at, ssis_service_for_client};
+use super::ssis;
+use crate::model::client::{ConnectName, NameTarget};
+use crate::model::estate::Estate;
+use crate::model::ids::{ClientId, ContentId, NodeId, ResourceId, ServiceId, StoreId};
+use crate::model::object::Object;
+use crate::model::resource::ResourceKind;
+use crate::model::ssis::FolderStore;
+use crate::model::storage::{StoreKind, Volume};
+use crate::world::{LoadedSsisConfig, World};
+
+/// Whether a store is served at the server name that a client uses.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Serving {
+    Served,
+    /// No computer answers at that name.
+    NoServer,
+    /// The services of this node, or the configuration that it loads, were not read.
+    Unknown(NodeId),
+    Unserved(UnservedStore),
+}
+
+/// A store that a running node does not serve.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct UnservedStore {
+    pub store: StoreId,
+    pub node: NodeId,
+    pub cause: UnservedCause,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum UnservedCause {
+    NoService,
+    /// The service has loaded this configuration, which names other stores.
+    NotConfigured(LoadedSsisConfig),
+    /// The folder is on the disk of another node, although the path is the same.
+    LocalFolder,
+    MissingFolder,
+    /// The disk of the folder is not online on the node.
+    DiskElsewhere,
+}
+
+impl UnservedCause {
+    /// Returns the result of a request for the store, and its reason.
+    pub(crate) fn verdict(self) -> (RequestVerdict, &'static str) {
+        match self {
+            UnservedCause::NoService => {
+                (RequestVerdict::Unavailable, "the server answers, but no SSIS service runs on that node")
+            }
+            UnservedCause::NotConfigured(_) => {
+                (RequestVerdict::WrongStore, "the loaded configuration does not list this store")
+            }
+            UnservedCause::LocalFolder => {
+                (RequestVerdict::WrongStore, "each node has its own package folder")
+            }
+            UnservedCause::MissingFolder | UnservedCause::DiskElsewhere => {
+                (RequestVerdict::Unavailable, "that node cannot reach the folder in StorePath")
+            }
+        }
+    }
+}
+
+/// The stores that each running SSIS service lists, in one state of a cluster.
+pub struct ServedStores<'a> {
+    estate: &'a Estate,
+    world: &'a World,
+    listed: BTreeMap<ServiceId, BTreeSet<StoreId>>,
+}
+
+impl<'a> ServedStores<'a> {
+    pub fn new(estate: &'a Estate, world: &'a World) -> ServedStores<'a> {
+        ServedStores { estate, world, listed: BTreeMap::new() }
+    }
+
+    pub fn serving(&mut self, client: ClientId, store: StoreId) -> Serving {
+        let (estate, world) = (self.estate, self.world);
+        let server = server_for(estate, client, store);
+        let Some(node) = server.and_then(|name| node_at(estate, world, name.target)) else {
+            return Serving::NoServer;
+        };
+        let unserved = |cause| Serving::Unserved(UnservedStore { store, node, cause });
+        let Some((service, running)) = ssis_service_for_client(estate, world, client, node) else {
+            return if has_unread_services(estate, node) {
+                Serving::Unknown(node)
+            } else {
+                unserved(UnservedCause::NoService)
+            };
+        };
+        let Some(loaded) = running.loaded.filter(|_| !ssis::is_loaded_config_unknown(estate, world, running))
+        else {
+            return Serving::Unknown(node);
+        };
+        let listed = (self.listed.entry(service))
+            .or_insert_with(|| listed_stores(estate, loaded.content, running.by, node).flatten().collect());
+        match estate.stores[store].kind {
+            StoreKind::Folder { volume: Volume::Local(home), .. } if home != node => {
+                unserved(UnservedCause::LocalFolder)
+            }
+            _ if !listed.contains(&store) => unserved(UnservedCause::NotConfigured(loaded)),
+            StoreKind::Folder { exists: false, .. } => unserved(UnservedCause::MissingFolder),
+            StoreKind::Folder { volume, .. } if !world.can_read_volume(estate, node, volume) => {
+                unserved(UnservedCause::DiskElsewhere)
+            }
+            StoreKind::Folder { .. } | StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) => {
+                Serving::Served
+            }
+        }
+    }
+}
+
+/// Returns whether a node may run SSIS outside the cluster, although the estate does not list it.
+pub(crate) fn has_unread_services(estate: &Estate, node: NodeId) -> bool {
+    !estate.services_on(node).any(|service| estate.is_ssis(service))
+        && estate.unknown.iter().any(|fact| fact.of == Object::Node(node) && fact.key == "service")
+}
+
+/// Iterates over the stores of a configuration as a node sees them. `None` is a `ServerName` that leads to no instance
+/// of the estate.
+pub fn listed_stores(
+    estate: &Estate,
+    content: ContentId,
+    by: Option<ResourceId>,
+    node: NodeId,
+) -> impl Iterator<Item = Option<StoreId>> {
+    estate.configuration(content).folders.iter().filter_map(move |folder| match &folder.store {
+        FolderStore::FileSystem { folder, .. } => Some(Some(folder.as_ref()?.on(node))),
+        FolderStore::SqlServer { .. } => Some(ssis::sql_target(estate, &folder.store, by, node)?.store()),
+    })
+}
+
+/// Returns the server name that a client uses for one store.
+pub fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> Option<ConnectName> {
+    let client = &estate.clients[client];
+    let usual = client.connects_to.clone()?;
+    if !estate.intended.is_empty() || usual.target == NameTarget::Nothing {
+        return Some(usual);
+    }
+    let store = &estate.stores[store];
+    let follows_role = matches!(usual.target, NameTarget::NetworkName(_));
+    let is_free = client.has_assumed_server;
+    let nearer = match store.kind {
+        StoreKind::Folder { volume: Volume::Local(node), .. } => {
+            let is_per_node = if follows_role { store.is_unused_default } else { is_free };
+            is_per_node.then(|| name_of_node(estate, node))
+        }
+        StoreKind::LocalMsdb(engine) => Some(estate.services[engine].node)
+            .filter(|node| is_free && estate.services_on(*node).any(|service| estate.is_ssis(service)))
+            .map(|node| name_of_node(estate, node)),
+        StoreKind::ClusteredMsdb(resource) | StoreKind::Folder { volume: Volume::Disk(resource), .. } => {
+            name_beside(estate, resource).filter(|_| is_free && follows_role)
+        }
+        StoreKind::Folder { volume: Volume::Share, .. } => None,
+    };
+    nearer.or(Some(usual))
+}
+
+/// Returns the network names by which clients find packages of SSIS outside the cluster. When one of them moves,
+/// another service takes over.
+pub fn names_of_unclustered_ssis(estate: &Estate) -> BTreeSet<ResourceId> {
+    let mut names = BTreeSet::new();
+    if !estate.intended.is_empty() {
+        return names;
+    }
+    for client in estate.clients.ids() {
+        for server in estate.stores.ids().filter_map(|store| server_for(estate, client, store)) {
+            if let NameTarget::NetworkName(name) = server.target {
+                names.insert(name);
+            }
+        }
+    }
+    names
+}
+
+fn name_of_node(estate: &Estate, node: NodeId) -> ConnectName {
+    ConnectName { name: estate.cluster.nodes[node].name.clone(), target: NameTarget::Node(node) }
+}
+
+/// Returns a network name in the role of a resource, if possible one that it depends on.
+fn name_beside(estate: &Estate, resource: ResourceId) -> Option<ConnectName> {
+    let names = estate.network_names(estate.resources[resource].group);
+    let name = names.min_by_key(|name| estate.dependency_path(resource, *name).is_empty())?;
+    let ResourceKind::NetworkName { dns_name } = &estate.resources[name].kind else { return None };
+    Some(ConnectName { name: dns_name.clone(), target: NameTarget::NetworkName(name) })
+}

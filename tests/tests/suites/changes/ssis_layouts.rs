@@ -1,0 +1,168 @@
+//! `plan --change ssis` and `compare` for one cluster, and what a plan does with what nobody has read.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::changes::{Change, erp};
+use serde_json::Value;
+
+pub(super) const SAME: &str = "--change ssis --ssis same-role --ssis-drive E";
+pub(super) const OWN: &str = "--change ssis --ssis own-role --ssis-name ETL --ssis-address 192.0.2.20";
+pub(super) const OUTSIDE: &str = "--change ssis --ssis not-clustered --ssis-drive E";
+
+pub(super) const SECOND_INSTANCE: &str = "group = [{ name = 'FIN', owner-node = 'ERPDB02' }]
+resource = [{ name = 'Fin Disk', type = 'Physical Disk', group = 'FIN', volumes = ['F:'] },
+  { name = 'Fin IP', type = 'IP Address', group = 'FIN', address = '192.0.2.11' },
+  { name = 'Fin Name', type = 'Network Name', group = 'FIN', dns-name = 'FINSQL', depends-on = ['Fin IP'] },
+  { name = 'SQL Server (FIN)', type = 'SQL Server', group = 'FIN', instance-name = 'FIN', virtual-server-name = 'FINSQL', depends-on = ['Fin Name', 'Fin Disk'] }]";
+
+fn plan(change: &Change, arguments: &str) -> Value {
+    let said = change.run(&format!("plan {arguments} --format json"));
+    assert_eq!(said.code, 0, "{arguments}: {}{}", said.err, change.run(&format!("plan {arguments}")).out);
+    serde_json::from_str(&said.out).unwrap()
+}
+
+fn titles(plan: &Value) -> Vec<&str> {
+    plan["steps"].as_array().unwrap().iter().map(|step| step["title"].as_str().unwrap()).collect()
+}
+
+/// Writes the desired estate of a plan into a folder.
+fn keep_desired(change: &Change, plan: &Value, folder: &str) {
+    std::fs::create_dir_all(change.path(&format!("{folder}/files"))).unwrap();
+    for (name, text) in plan["origin"]["desired"].as_object().unwrap() {
+        change.write(&format!("{folder}/{name}"), text.as_str().unwrap());
+    }
+}
+
+#[test]
+fn the_procedure_is_planned_from_an_export_and_copies_the_packages_before_ssis_starts() {
+    let plan = plan(&erp(&[]), &format!("shipped:erp.json {SAME}"));
+    let titles = titles(&plan);
+    let at = |words: &str| {
+        titles
+            .iter()
+            .position(|title| title.contains(words))
+            .unwrap_or_else(|| panic!("{words}: {titles:#?}"))
+    };
+    assert!([r"folder E:\Packages", "Copy the packages", "SSIS online"].map(at).is_sorted(), "{titles:#?}");
+    assert!(plan["steps"].to_string().contains("<ServerName>ERPSQL<"));
+    assert!(
+        ["DCOM", "Test a failover"].iter().all(|words| plan["answer"]["to_do"].to_string().contains(words))
+    );
+}
+
+#[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+fn each_layout_leads_to_each_other_and_needs_no_steps_itself() {
+    for first in [SAME, OWN, OUTSIDE] {
+        let change = erp(&[]);
+        keep_desired(&change, &plan(&change, &format!("shipped:erp.json {first}")), "first");
+        for second in [SAME, OWN, OUTSIDE] {
+            let plan = plan(&change, &format!("@first {second}"));
+            let titles = titles(&plan);
+            assert_eq!(titles.is_empty(), first == second, "{first}, {second}: {titles:#?}");
+            let copies = titles.iter().filter(|title| title.contains(" packages ")).count();
+            assert_eq!(
+                copies,
+                usize::from((first == OWN) != (second == OWN)),
+                "{first}, {second}: {titles:#?}"
+            );
+            assert!(!titles.iter().any(|title| title.starts_with("Delete")), "{titles:#?}");
+        }
+    }
+}
+
+#[test]
+fn what_the_cluster_leaves_open_is_listed_with_its_option() {
+    let second_version = "node = [{ name = 'ERPDB01', service = [{ name = 'MsDtsServer130' }] }]";
+    for (patch, options, expected) in [
+        ("", "", "add --ssis same-role, own-role or not-clustered"),
+        ("", "--ssis same-role", "--ssis-drive or --ssis-disk: E: (Cluster Disk 2), L: (Cluster Disk 3)"),
+        ("", "--ssis own-role --ssis-drive Q", "--ssis-disk: P: (Cluster Disk 4)"),
+        ("", "--ssis own-role --ssis-drive E", "--ssis-disk: P: (Cluster Disk 4)"),
+        ("", "--ssis own-role --ssis-name ETL", "--ssis-address"),
+        ("", "--ssis own-role --ssis-name erpsql --ssis-address 192.0.2.20", "already uses ERPSQL"),
+        ("", "--ssis own-role --ssis-name ETL --ssis-address 192.0.2.10", "already uses 192.0.2.10"),
+        (SECOND_INSTANCE, "--ssis same-role", "--sql-role: FIN or "),
+        (second_version, "--ssis same-role", "--ssis-version: 2016 or 2019"),
+        ("resource = [{ name = 'Cluster Disk 4', remove = true }]", "--ssis own-role", "there is none"),
+        (
+            "node = [{ name = 'ERPDB02', file = false, looked-for = [] }]",
+            "--ssis not-clustered --ssis-drive E",
+            "collect again",
+        ),
+    ] {
+        let said = erp(&[patch]).run(&format!("plan @current.toml --change ssis {options}"));
+        assert!(said.code == 2 && said.err.contains(expected), "{options}: {said:?}");
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+fn other_folders_stay_and_a_node_without_ssis_gets_it_first() {
+    let change = erp(&[SECOND_INSTANCE, "node = [{ name = 'ERPDB03' }]"]);
+    let other = "<!-- ours --><Folder xsi:type=\"SqlServerFolder\"><Name>Erp</Name><ServerName>ERPSQL</ServerName></Folder></TopLevelFolders>";
+    change.write("local.ini.xml", &change.read("local.ini.xml").replace("</TopLevelFolders>", other));
+    let plan =
+        plan(&change, r"@current.toml --change ssis --ssis same-role --sql-role fin --ssis-group CORP\Etl");
+    assert_eq!(titles(&plan)[0], "Install MsDtsServer150 on ERPDB03");
+    let steps = plan["steps"].to_string();
+    for text in ["<!-- ours -->", ">ERPSQL<", r">FINSQL\\FIN<", r">F:\\Packages<", r"CORP\\Etl"] {
+        assert!(steps.contains(text), "{text}");
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+fn compare_assumes_what_a_layout_lacks_and_ends_with_a_plan_that_is_ready() {
+    let change = erp(&["resource = [{ name = 'Cluster Disk 4', remove = true }]"]);
+    let out = change.run("compare @current.toml").out;
+    assert!(
+        out.contains("an own role gets a new disk") && out.matches("no (double hop)").count() == 2,
+        "{out}"
+    );
+    let command = out.lines().find_map(|line| Some(line.split_once("callboard plan ")?.1)).unwrap();
+    assert!(!titles(&plan(&change, command)).is_empty());
+}
+
+#[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+fn a_registry_value_that_was_not_collected_is_left_to_a_person() {
+    let change = erp(&[]);
+    let value = "\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\150\\SSIS\\Setup\\DTSPath]\n@=\"D:\"\n";
+    change.write("local.reg", &(change.read("local.reg") + value));
+    let plan = plan(&change, "shipped:erp.json @current.toml");
+    assert!(
+        !plan["steps"].to_string().contains("DTSPath")
+            && plan["not_included"].to_string().contains("DTSPath")
+    );
+}
+
+#[test]
+fn local_packages_are_lost_by_a_move_unless_the_folder_is_setups_and_not_known_to_hold_any() {
+    for (count, is_lost) in [("", false), (", package-count = 0", false), (", package-count = 3", true)] {
+        let folder = r"C:\Program Files\Microsoft SQL Server\150\DTS\Packages";
+        let change =
+            erp(&[&format!("node = [{{ name = 'ERPDB01', folder = [{{ path = '{folder}'{count} }}] }}]")]);
+        let out = change.run("what-if @current.toml lose ERPDB01").out;
+        assert_eq!((out.starts_with("NO"), out.contains("Setup's own")), (is_lost, !is_lost), "{out}");
+        assert_eq!(change.run("hop @current.toml --fail-on broken").code, u8::from(is_lost));
+    }
+}
+
+#[test]
+fn the_double_hop_of_the_assumed_workstation_fails_a_check_only_if_it_is_named() {
+    let change = Change::of(
+        "k2d",
+        "client = false\nnode = [{ name = 'N1', dcom-access = false }, { name = 'N2', dcom-access = false }]",
+        "",
+    );
+    let said = change.run("hop @current.toml --fail-on broken");
+    assert!(
+        said.code == 0 && said.out.starts_with("FAILS") && said.out.contains("from a workstation"),
+        "{said:?}"
+    );
+    assert_eq!(change.run("hop @current.toml --client WORKSTATION --fail-on broken").code, 1);
+    assert!(
+        change.run("what-if @current.toml client-list WORKSTATION store=msdb").out.contains("double hop")
+    );
+}

@@ -1,0 +1,75 @@
+//! `gate` takes a plan from one source and an export from another.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::changes::{Change, estate};
+use callboard_validator::import::EXPORT_SCRIPT_TEXT;
+use serde_json::Value;
+
+use super::collect_all::{collect, query};
+use crate::changes::serve::holds;
+
+/// Returns the cluster as typed, as queried and, if wanted and possible, as collected.
+fn sources(text: &str, servers: &str, collects: bool) -> (Change, Vec<String>) {
+    let change = Change::between(text, "");
+    let mut names = vec!["current.toml"];
+    change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
+    if collects && holds(&change, &collect(&change, "all", "")) {
+        names.push("all");
+    }
+    std::fs::create_dir(change.path("queried")).unwrap();
+    servers
+        .split_whitespace()
+        .for_each(|server| change.write(&format!("queried/{server}.txt"), &query(&change, server, "")));
+    names.extend((!servers.is_empty()).then_some("queried"));
+    let paths = names.iter().map(|name| change.path(name)).collect();
+    (change, paths)
+}
+
+fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
+    let mut wrong = Vec::new();
+    for (shipped, servers) in clusters {
+        let text = estate(shipped, &[]);
+        let (change, same) = sources(&text, servers, collects);
+        let manual = text.replacen("failover-mode = \"AUTOMATIC\"", "failover-mode = \"MANUAL\"", 1);
+        let changed = (manual != text).then(|| sources(&manual, servers, collects));
+        for planned in &same {
+            let said = change.run(&format!("plan {planned} --change patch --override test -o @plan.json"));
+            assert_eq!(said.code, 0, "{shipped}: {said:?}");
+            let plan: Value = serde_json::from_str(&change.read("plan.json")).unwrap();
+            let exports = same
+                .iter()
+                .map(|one| (one, true))
+                .chain(changed.iter().flat_map(|(_, all)| all).map(|one| (one, false)));
+            for (export, is_same) in exports {
+                let said = change.run(&format!(
+                    "gate @plan.json --approved {} --current {export}",
+                    plan["hash"].as_str().unwrap()
+                ));
+                if (said.code == 0, said.err.contains("MANUAL")) != (is_same, !is_same) {
+                    wrong.push(format!("{shipped}, {planned}, {export}: {}{}", said.out, said.err));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+fn a_typed_estate_and_the_query_pass_each_others_gate_until_a_mode_changes() {
+    assert_each_pair_agrees(&[("two-data-centers", "N1 N2 N3")], false);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn all_sources_pass_each_others_gate_until_a_mode_changes() {
+    let clusters = [
+        ("two-data-centers", "N1 N2 N3"),
+        ("contoso", "SQL1 SQL2 SQL3"),
+        ("k2", ""),
+        ("k2d", ""),
+        ("stand-alone", ""),
+    ];
+    assert_each_pair_agrees(&clusters, true);
+}

@@ -1,0 +1,277 @@
+//! Chooses the instance, the release and the disk. Only a single one that fits, or the one in use, is taken unasked.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::service::ServiceKind;
+use callboard_sim::model::ssis::FolderStore;
+use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
+
+use super::{Disk, Layout, OWN_DISK, Obstacle, Request};
+use crate::change::{AVAILABLE_STORAGE, Key, LiveCluster, Volume};
+use crate::survey::server_names::server_name_matches;
+use crate::words::names::same_name;
+
+/// A failover cluster instance.
+#[derive(Clone, Copy)]
+pub(super) struct Instance<'a> {
+    pub(super) id: ResourceId,
+    pub(super) role: &'a str,
+    pub(super) host: &'a str,
+    name: &'a str,
+}
+
+impl Instance<'_> {
+    pub(super) fn server_name(self) -> String {
+        if same_name(self.name, "MSSQLSERVER") {
+            self.host.to_owned()
+        } else {
+            format!(r"{}\{}", self.host, self.name)
+        }
+    }
+
+    pub(super) fn answers_to(self, server_name: &str) -> bool {
+        server_name_matches(server_name, self.host, self.name)
+    }
+}
+
+pub(super) struct Choice<'a> {
+    pub(super) cluster: &'a LiveCluster,
+    pub(super) layout: Layout,
+    pub(super) request: Request<'a>,
+    pub(super) instance: Instance<'a>,
+    pub(super) version: SqlVersion,
+    /// The SSIS resource of today.
+    pub(super) resource: Option<ResourceId>,
+    /// Its role, if that has no SQL Server.
+    pub(super) own_role: Option<GroupId>,
+    pub(super) disk: Disk,
+    pub(super) has_assumed_disk: bool,
+    /// The nodes that must be able to run SSIS.
+    pub(super) nodes: Vec<NodeId>,
+}
+
+fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+    items.next().filter(|_| items.next().is_none())
+}
+
+impl<'a> Choice<'a> {
+    pub(super) fn new(
+        cluster: &'a LiveCluster,
+        layout: Layout,
+        request: Request<'a>,
+    ) -> Result<Choice<'a>, Obstacle> {
+        let estate = cluster.estate();
+        let instance = choose_instance(cluster, request)?;
+        let is_unread = |node: &NodeId| {
+            !request.may_assume
+                && cluster.description().is_marked_unknown(&estate.cluster.nodes[*node].name, Key::Services)
+        };
+        let unread = |node: NodeId| Obstacle::UnreadNode(estate.cluster.nodes[node].name.clone());
+        let version = choose_version(estate, request)
+            .map_err(|open| estate.cluster.nodes.ids().find(is_unread).map_or(open, unread))?;
+        let resource = find_resource(estate, version)?;
+        let own_role = resource.map(|ssis| estate.resources[ssis].group).filter(|role| {
+            let role = &estate.groups[*role];
+            !role.core
+                && !same_name(&role.name, AVAILABLE_STORAGE)
+                && !role
+                    .resources
+                    .iter()
+                    .any(|one| estate.resources[*one].is_sql_instance_or_availability_group())
+        });
+        let nodes: Vec<NodeId> = match (layout, own_role.and(resource)) {
+            (Layout::OwnRole, None) => estate.cluster.nodes.ids().collect(),
+            (Layout::OwnRole, Some(ssis)) => estate.resources[ssis].possible_owners.iter().collect(),
+            (Layout::SameRole | Layout::NotClustered, _) => {
+                estate.resources[instance.id].possible_owners.iter().collect()
+            }
+        };
+        if let Some(node) = nodes.iter().copied().find(is_unread) {
+            return Err(unread(node));
+        }
+        let roles = match layout {
+            Layout::OwnRole => own_role
+                .map(|role| estate.groups[role].name.as_str())
+                .into_iter()
+                .chain([AVAILABLE_STORAGE])
+                .collect(),
+            Layout::SameRole | Layout::NotClustered => vec![instance.role],
+        };
+        let (disk, has_assumed_disk) = choose_disk(cluster, &roles, resource, request)?;
+        Ok(Choice {
+            cluster,
+            layout,
+            request,
+            instance,
+            version,
+            resource,
+            own_role,
+            disk,
+            has_assumed_disk,
+            nodes,
+        })
+    }
+}
+
+impl Request<'_> {
+    fn names_a_disk(self) -> bool {
+        self.drive.is_some() || self.disk.is_some()
+    }
+
+    fn admits(self, disk: &Disk) -> bool {
+        self.drive.is_none_or(|drive| disk.root == format!("{drive}:"))
+            && self.disk.is_none_or(|name| same_name(name, &disk.name))
+    }
+}
+
+fn choose_instance<'a>(cluster: &'a LiveCluster, request: Request<'_>) -> Result<Instance<'a>, Obstacle> {
+    let estate = cluster.estate();
+    let all = Vec::from_iter(estate.resources.pairs().filter_map(|(id, resource)| {
+        let ResourceKind::SqlServer { virtual_server_name, instance_name, .. } = &resource.kind else {
+            return None;
+        };
+        Some(Instance {
+            id,
+            role: &estate.groups[resource.group].name,
+            host: virtual_server_name,
+            name: instance_name,
+        })
+    }));
+    let single = |fits: &dyn Fn(&Instance<'_>) -> bool| only(all.iter().copied().filter(|one| fits(one)));
+    let has_named_disk = |one: &Instance<'_>| {
+        request.names_a_disk() && disks_of(cluster, one.role).iter().any(|disk| request.admits(disk))
+    };
+    let is_served = |one: &Instance<'_>| {
+        cluster.top_level_folders().any(|(_, folder)| matches!(&folder.store, FolderStore::SqlServer { server_name, .. } if one.answers_to(server_name)))
+    };
+    let has_ssis = |one: &Instance<'_>| {
+        estate
+            .intended
+            .iter()
+            .any(|ssis| estate.resources[ssis.resource].group == estate.resources[one.id].group)
+    };
+    let chosen = match request.sql_role {
+        Some(given) => single(&|one| same_name(one.role, given)).or_else(|| {
+            single(&|one| same_name(one.host, given) || same_name(one.name, given) || one.answers_to(given))
+        }),
+        None => single(&|_| true)
+            .or_else(|| single(&has_named_disk))
+            .or_else(|| single(&is_served))
+            .or_else(|| single(&has_ssis)),
+    };
+    chosen.ok_or_else(|| Obstacle::Instance(all.iter().map(|one| one.role.to_owned()).collect()))
+}
+
+fn installed_versions(estate: &Estate) -> BTreeSet<SqlVersion> {
+    estate
+        .services
+        .iter()
+        .filter_map(
+            |service| if let ServiceKind::Ssis(version) = service.kind { Some(version) } else { None },
+        )
+        .collect()
+}
+
+/// Returns the installed release that a resource names.
+fn version_of(estate: &Estate, resource: ResourceId) -> Option<SqlVersion> {
+    let ResourceKind::GenericService { service_name, .. } = &estate.resources[resource].kind else {
+        return None;
+    };
+    let installed = installed_versions(estate);
+    ssis_versions_of_service(service_name).find(|version| installed.contains(version))
+}
+
+fn choose_version(estate: &Estate, request: Request<'_>) -> Result<SqlVersion, Obstacle> {
+    let installed = installed_versions(estate);
+    let chosen = match request.version {
+        Some(given) => (installed.is_empty() || installed.contains(&given)).then_some(given),
+        None if installed.is_empty() => estate.sql_server.filter(|_| request.may_assume),
+        None => only(installed.iter().copied())
+            .or_else(|| only(estate.intended.iter().filter_map(|ssis| version_of(estate, ssis.resource)))),
+    };
+    chosen.ok_or_else(|| Obstacle::Version(Vec::from_iter(installed)))
+}
+
+/// A resource with a mistyped service name counts, and one that runs another release does not.
+fn find_resource(estate: &Estate, version: SqlVersion) -> Result<Option<ResourceId>, Obstacle> {
+    let all = estate.intended.iter().map(|ssis| ssis.resource);
+    let all = Vec::from_iter(all.filter(|ssis| version_of(estate, *ssis).is_none_or(|own| own == version)));
+    if all.len() > 1 {
+        return Err(Obstacle::SeveralResources(
+            all.iter().map(|ssis| estate.resources[*ssis].name.clone()).collect(),
+        ));
+    }
+    Ok(all.first().copied())
+}
+
+/// Lists the volumes of a role, without the witness and Cluster Shared Volumes.
+pub(super) fn disks_of(cluster: &LiveCluster, role: &str) -> Vec<Disk> {
+    let estate = cluster.estate();
+    let members = cluster.role(role).into_iter().flat_map(|role| &estate.groups[role].resources);
+    let mut disks = Vec::new();
+    for id in members.filter(|id| estate.cluster.witness.is_none_or(|witness| witness.resource != **id)) {
+        let name = &estate.resources[*id].name;
+        let roots = cluster.description().mount_points(name).into_iter();
+        let roots = roots.filter(|root| root.get(1..2) == Some(":") && !root.contains(r":\clusterstorage"));
+        disks.extend(
+            roots.map(|root| Disk { name: name.clone(), root: root[..1].to_uppercase() + &root[1..] }),
+        );
+    }
+    disks
+}
+
+/// Returns a disk of one of the roles, and whether it is assumed.
+fn choose_disk(
+    cluster: &LiveCluster,
+    roles: &[&str],
+    resource: Option<ResourceId>,
+    request: Request<'_>,
+) -> Result<(Disk, bool), Obstacle> {
+    let (estate, description) = (cluster.estate(), cluster.description());
+    let fitting = Vec::from_iter(roles.iter().flat_map(|role| disks_of(cluster, role)));
+    let mut admitted = Vec::from_iter(fitting.iter().filter(|disk| request.admits(disk)));
+    let everywhere = Vec::from_iter(estate.groups.iter().flat_map(|role| disks_of(cluster, &role.name)));
+    // In a comparison, the named disk is for the layouts that it fits.
+    let may_assume =
+        request.may_assume && (!request.names_a_disk() || everywhere.iter().any(|disk| request.admits(disk)));
+    if admitted.is_empty() && may_assume {
+        admitted.extend(&fitting);
+    }
+    let served = cluster.served_folders().into_iter().filter_map(|served| served.folder.volume);
+    let files = estate
+        .intended
+        .iter()
+        .filter(|ssis| Some(ssis.resource) == resource)
+        .filter_map(|ssis| ssis.configuration_file);
+    let mut used = served.chain(files.filter_map(|file| cluster.volume_by_name(estate.files[file].volume)));
+    let in_use = used
+        .find_map(|volume| only(admitted.iter().filter(|disk| volume == Volume::Disk(disk.name.clone()))));
+    if let Some(disk) = only(admitted.iter()).or(in_use) {
+        return Ok(((*disk).clone(), false));
+    }
+    if may_assume {
+        let is_free = |root: &String| {
+            estate
+                .resources
+                .iter()
+                .flat_map(|one| description.mount_points(&one.name))
+                .all(|used| !same_name(&used, root))
+        };
+        let root = ('D'..='Z').rev().map(|letter| format!("{letter}:")).find(is_free);
+        let new = root.map(|root| Disk { name: OWN_DISK.to_owned(), root });
+        if let Some(disk) = admitted.first().copied().cloned().or(new) {
+            return Ok((disk, true));
+        }
+    }
+    let mut disks = estate
+        .resources
+        .iter()
+        .filter(|one| one.is_disk() && roles.contains(&estate.groups[one.group].name.as_str()));
+    if fitting.is_empty() && disks.any(|disk| description.is_marked_unknown(&disk.name, Key::Volumes)) {
+        return Err(Obstacle::UnreadDisks);
+    }
+    Err(Obstacle::Disk { role: roles.join(" or "), fitting })
+}

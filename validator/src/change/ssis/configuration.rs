@@ -1,0 +1,88 @@
+//! Writes and edits MsDtsSrvr.ini.xml. An edit keeps all other text, with its comments.
+
+use quick_xml::escape::partial_escape;
+
+use crate::artefact::service_configuration::{self, Folder, FolderKind};
+use crate::source::Place;
+use crate::words::names::same_name;
+
+const END_OF_FOLDERS: &str = "</TopLevelFolders";
+
+/// Returns a file with one folder of each kind.
+pub fn with_stores(server: &str, folder: &str) -> String {
+    format!(
+        r#"<?xml version="1.0" encoding="utf-8"?>
+<DtsServiceConfiguration xmlns:xsd="http://www.w3.org/2001/XMLSchema" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">
+  <StopExecutingPackagesOnShutdown>true</StopExecutingPackagesOnShutdown>
+  <TopLevelFolders>
+    <Folder xsi:type="SqlServerFolder">
+      <Name>MSDB</Name>
+      <ServerName>{server}</ServerName>
+    </Folder>
+    <Folder xsi:type="FileSystemFolder">
+      <Name>File System</Name>
+      <StorePath>{folder}</StorePath>
+    </Folder>
+  </TopLevelFolders>
+</DtsServiceConfiguration>
+"#
+    )
+}
+
+/// Returns the file that Setup installs.
+pub fn of_setup() -> String {
+    with_stores(".", r"..\Packages")
+}
+
+/// Returns the name that Setup gives a folder.
+pub(super) fn usual_name(kind: FolderKind) -> &'static str {
+    match kind {
+        FolderKind::SqlServer => "MSDB",
+        FolderKind::FileSystem => "File System",
+    }
+}
+
+pub(super) fn name_of(folder: &Folder) -> &str {
+    folder.name.as_ref().map_or("", |name| &name.value)
+}
+
+pub(super) fn location_of(folder: &Folder) -> &str {
+    folder.location.as_ref().map_or("", |location| &location.value)
+}
+
+/// Lists the folders that have a location; none if the service would reject the file.
+pub(super) fn folders(text: &str) -> Vec<Folder> {
+    let read = service_configuration::read(Place::from_parts(0, 0, 0).source, text).0;
+    read.into_iter().flat_map(|file| file.folders).filter(|folder| folder.location.is_some()).collect()
+}
+
+/// Changes the location of a folder. The places of the folders after it are out of date afterwards.
+pub(super) fn set_location(text: &mut String, folder: &Folder, location: &str) {
+    let Some(old) = &folder.location else { return };
+    let (span, element, value) = (old.place.span(), folder.kind.location_element(), partial_escape(location));
+    // The place of an empty element includes its tags.
+    let has_tags = text[span.clone()].starts_with(&format!("<{element}"));
+    text.replace_range(
+        span,
+        &if has_tags { format!("<{element}>{value}</{element}>") } else { value.into_owned() },
+    );
+}
+
+/// Adds a folder at the end, with a number if its name is taken.
+pub(super) fn add_folder(text: &mut String, kind: FolderKind, wanted: &str, location: &str) {
+    let Some(end) = text.rfind(END_OF_FOLDERS) else { return };
+    let known = folders(text);
+    let mut names =
+        std::iter::once(wanted.to_owned()).chain((2..).map(|number| format!("{wanted} {number}")));
+    let name =
+        names.find(|name| known.iter().all(|folder| !same_name(name_of(folder), name))).unwrap_or_default();
+    let element = kind.location_element();
+    let lines = [
+        format!("  <Folder xsi:type=\"{}\">", kind.type_name()),
+        format!("      <Name>{}</Name>", partial_escape(name.as_str())),
+        format!("      <{element}>{}</{element}>", partial_escape(location)),
+        "    </Folder>".to_owned(),
+        "  ".to_owned(),
+    ];
+    text.insert_str(end, &lines.join(if text.contains("\r\n") { "\r\n" } else { "\n" }));
+}

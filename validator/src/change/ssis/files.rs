@@ -1,0 +1,304 @@
+//! The services, registry entries, configuration files and package folders of an SSIS layout.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::registry::is_at_or_below;
+use serde_json::{Value as Json, json};
+
+use super::choice::{Choice, disks_of};
+use super::configuration::{self, add_folder, folders, location_of, name_of, set_location, usual_name};
+use super::{Disk, FOLDER_RIGHT, Layout, Obstacle, default_account, package_folder, shared_configuration};
+use crate::artefact::service_configuration::{Folder, FolderKind};
+use crate::change::object::{
+    find_or_insert_table, json_table, list_as_strings, list_items, list_items_mut, text_or_empty,
+};
+use crate::change::storage::find_or_insert_path;
+use crate::change::{
+    ClusterDescription, Key, Kind, RegistryData, Setting, TextFile, Value, Volume, format_icacls_rights,
+};
+use crate::survey::Survey;
+use crate::survey::paths::{canonical, has_drive, unc_host};
+use crate::survey::server_names::split_server_name;
+use crate::words::accounts::{ADMINISTRATORS, built_in_sid, normalize_account, same_account};
+use crate::words::names::same_name;
+
+impl Choice<'_> {
+    /// Configures SSIS on its nodes. `role` has the disk with the packages.
+    pub(super) fn configure_nodes(
+        &self,
+        desired: &mut ClusterDescription,
+        role: &str,
+    ) -> Result<(), Obstacle> {
+        let mut nodes = Vec::from_iter(
+            self.nodes.iter().map(|node| self.cluster.estate().cluster.nodes[*node].name.as_str()),
+        );
+        nodes.sort_by_key(|node| self.cluster.owner(self.instance.role) != Some(node));
+        nodes.iter().for_each(|node| self.set_start_type(desired, node));
+        let common = self.adapt(self.configuration_of_today(&nodes)?, desired, role);
+        for node in &nodes {
+            let path = self.wanted_path(node, desired, role);
+            let own = self.read_file(node, &path, self.layout == Layout::NotClustered)?;
+            let is_in_use = self.layout == Layout::NotClustered && self.resource.is_none();
+            let file = own
+                .filter(|_| is_in_use)
+                .map_or_else(|| common.clone(), |own| self.adapt(own, desired, role));
+            self.add_package_folders(desired, &file, &nodes);
+            desired.put_file(&self.volume_of(node, &path), &path, file);
+            if canonical(&self.named_path(node)) != canonical(&path)
+                || self.layout != Layout::NotClustered && self.registry_entry(node).is_none()
+            {
+                self.set_registry_entry(desired, node, path);
+            }
+        }
+        Ok(())
+    }
+
+    fn set_start_type(&self, desired: &mut ClusterDescription, node: &str) {
+        let name = self.version.ssis_names().service_name;
+        let account = self.cluster.service(node, name).is_err().then(|| self.account_on(node));
+        let service = find_or_insert_table(
+            &mut desired.table_mut(Kind::Node, node)[Key::Services],
+            Key::InstalledService,
+            name,
+        );
+        service[Key::StartType] = json!(self.layout.start_type());
+        service[Key::Stopped] = Json::Null;
+        if let Some(account) = account {
+            service[Key::ServiceAccount] = json!(account);
+        }
+    }
+
+    /// Returns the account of the service on a node. A new installation gets that of the others.
+    fn account_on(&self, node: &str) -> String {
+        let service = self.version.ssis_names().service_name;
+        let nodes = std::iter::once(node.to_owned()).chain(self.cluster.description().names(Kind::Node));
+        let mut accounts = nodes
+            .map(|node| self.cluster.read(&Setting::ServiceAccount { node, service: service.to_owned() }));
+        accounts
+            .find(|account| *account != Value::None)
+            .map_or_else(|| default_account(self.version), |account| account.to_string())
+    }
+
+    fn registry_entry(&self, node: &str) -> Option<&RegistryData> {
+        let registry = self.cluster.description().registry(node)?;
+        Survey::configuration_path_entries(self.version)
+            .iter()
+            .find_map(|(key, name)| registry.get(key, name))
+    }
+
+    /// Sets the default value of the key, which the checkpoint covers, and the other form of the entry if it exists.
+    fn set_registry_entry(&self, desired: &mut ClusterDescription, node: &str, path: String) {
+        let (registry, data) =
+            (desired.registry_mut(node), RegistryData { kind: RegistryData::STRING, text: path });
+        for (key, name) in Survey::configuration_path_entries(self.version) {
+            if name.is_empty() || registry.get(&key, &name).is_some() {
+                registry.set_value(&key, &name, Some(data.clone()));
+            }
+        }
+    }
+
+    /// Returns the path of the file that the service of a node tries to read today.
+    fn named_path(&self, node: &str) -> String {
+        let named =
+            self.registry_entry(node).map(|entry| entry.text.clone()).filter(|path| !path.trim().is_empty());
+        named.unwrap_or_else(|| self.cluster.description().file_of_setup(node, self.version))
+    }
+
+    /// Returns the path of the file that the clustered service is meant to read today.
+    fn shared_path(&self) -> Option<&str> {
+        let estate = self.cluster.estate();
+        let intended = estate.intended.iter().find(|ssis| Some(ssis.resource) == self.resource)?;
+        Some(&estate.files[intended.configuration_file?].path)
+    }
+
+    fn wanted_path(&self, node: &str, desired: &ClusterDescription, role: &str) -> String {
+        if self.layout != Layout::NotClustered {
+            let may_stay = |disk: Disk| {
+                disk == self.disk
+                    || self.request.drive.is_none()
+                        && self.request.disk.is_none()
+                        && desired.role_of(&disk.name) == role
+            };
+            let kept = self.shared_path().filter(|path| self.disk_of(path).is_some_and(may_stay));
+            return kept.map_or_else(|| shared_configuration(&self.disk.root), str::to_owned);
+        }
+        let (named, current) = (self.named_path(node), self.cluster.description());
+        let is_local = current
+            .file_or_folder_value(&Setting::File(Volume::Local(node.to_owned()), named.clone()))
+            .is_some();
+        if is_local { named } else { current.file_of_setup(node, self.version) }
+    }
+
+    fn disk_of(&self, path: &str) -> Option<Disk> {
+        let all = self.cluster.estate().groups.iter().flat_map(|role| disks_of(self.cluster, &role.name));
+        let holders = all
+            .chain([self.disk.clone()])
+            .filter(|disk| is_at_or_below(&canonical(path), &canonical(&disk.root)));
+        holders.max_by_key(|disk| disk.root.len())
+    }
+
+    fn volume_of(&self, node: &str, path: &str) -> Volume {
+        self.disk_of(path).map_or_else(|| Volume::Local(node.to_owned()), |disk| Volume::Disk(disk.name))
+    }
+
+    /// Returns a file if it has folders. One that `must_be_seen` and was skipped may have some.
+    fn read_file(&self, node: &str, path: &str, must_be_seen: bool) -> Result<Option<TextFile>, Obstacle> {
+        let current = self.cluster.description();
+        let setting = Setting::File(self.volume_of(node, path), path.to_owned());
+        let mut on_shares = list_items(current.value("", Key::Shares))
+            .iter()
+            .flat_map(|share| list_items(&share[Key::ShareFiles]));
+        let file = match current.file_or_folder_value(&setting) {
+            Some(Value::File(file)) => Some(file),
+            _ => on_shares
+                .find(|file| canonical(text_or_empty(&file[Key::FilePath])) == canonical(path))
+                .and_then(|file| current.stored_file(file).cloned()),
+        };
+        let is_installed = self.cluster.service(node, self.version.ssis_names().service_name).is_ok();
+        let can_be_collected =
+            (has_drive(path) || unc_host(path).is_some()) && canonical(path).ends_with(".xml");
+        if file.is_none()
+            && must_be_seen
+            && is_installed
+            && can_be_collected
+            && !self.request.may_assume
+            && current.is_unseen(&setting)
+        {
+            return Err(Obstacle::UnreadFile(path.to_owned()));
+        }
+        Ok(file.filter(|file| !folders(&file.text).is_empty()))
+    }
+
+    /// Returns the shared file, or else the first node's with the folders that only other nodes have.
+    fn configuration_of_today(&self, nodes: &[&str]) -> Result<TextFile, Obstacle> {
+        if let Some((path, node)) = self.shared_path().zip(nodes.first())
+            && let Some(shared) = self.read_file(node, path, true)?
+        {
+            return Ok(shared);
+        }
+        let mut merged: Option<TextFile> = None;
+        for node in nodes {
+            let Some(file) = self.read_file(node, &self.named_path(node), true)? else { continue };
+            let own = folders(&file.text);
+            let text = &mut merged.get_or_insert(file).text;
+            let known = folders(text);
+            for folder in own.iter().filter(|folder| {
+                !known.iter().any(|other| {
+                    same_name(name_of(other), name_of(folder))
+                        || same_name(location_of(other), location_of(folder))
+                })
+            }) {
+                add_folder(text, folder.kind, name_of(folder), location_of(folder));
+            }
+        }
+        Ok(merged.unwrap_or_else(|| TextFile { text: configuration::of_setup(), is_utf16: false }))
+    }
+
+    /// Makes a file name the instance and a folder on the disk. Its other folders stay, unless their disk is in another
+    /// role.
+    fn adapt(&self, mut file: TextFile, desired: &ClusterDescription, role: &str) -> TextFile {
+        let is_of_node = |server: &str| {
+            let host = split_server_name(server).0;
+            ["", ".", "localhost", "(local)", self.instance.host].iter().any(|own| same_name(own, &host))
+                || desired.has(Kind::Node, &host)
+        };
+        set_main_folder(
+            &mut file.text,
+            FolderKind::SqlServer,
+            &self.instance.server_name(),
+            |server| self.instance.answers_to(server),
+            is_of_node,
+        );
+        let is_on_disk = |path: &str| self.disk_of(path).as_ref() == Some(&self.disk);
+        set_main_folder(
+            &mut file.text,
+            FolderKind::FileSystem,
+            &package_folder(&self.disk.root),
+            is_on_disk,
+            |path| unc_host(path).is_none(),
+        );
+        for folder in folders(&file.text).iter().rev().filter(|folder| folder.kind == FolderKind::FileSystem)
+        {
+            let path = location_of(folder).trim();
+            // Outside the cluster, SSIS reaches the disks of any role on its node.
+            let is_reachable = |disk: &Disk| {
+                desired.role_of(&disk.name) == role
+                    || self.layout == Layout::NotClustered && self.own_role.is_none()
+            };
+            if let Some(end) = self
+                .disk_of(path)
+                .filter(|disk| !is_reachable(disk))
+                .and_then(|disk| path.get(disk.root.len()..))
+            {
+                set_location(&mut file.text, folder, &format!("{}{end}", self.disk.root));
+            }
+        }
+        file
+    }
+
+    /// Adds the folders of a file that the disk lacks. An existing folder keeps its rights, and gains a named group.
+    fn add_package_folders(&self, desired: &mut ClusterDescription, file: &TextFile, nodes: &[&str]) {
+        let (current, volume) = (self.cluster.description(), Volume::Disk(self.disk.name.clone()));
+        let served = self.cluster.served_folders();
+        for folder in folders(&file.text)
+            .iter()
+            .filter(|folder| self.disk_of(location_of(folder)).as_ref() == Some(&self.disk))
+        {
+            let path = location_of(folder).trim().trim_end_matches('\\');
+            let is_new = !current.has_folder(&volume, path);
+            let is_served = served.iter().any(|one| one.folder.is_at(&volume, path));
+            let mut accounts = BTreeSet::from_iter(self.request.managers.map(normalize_account));
+            if is_new || !is_served && current.are_folder_rights_known(&volume, path) {
+                accounts.extend(self.request.managers.is_none().then(|| ADMINISTRATORS.to_owned()));
+                accounts.extend(nodes.iter().map(|node| normalize_account(&self.account_on(node))));
+            }
+            if accounts.is_empty() {
+                continue;
+            }
+            let table =
+                find_or_insert_path(desired.file_or_folder_entries_mut(&volume, Key::DiskFolders), path);
+            let grants = list_items_mut(&mut table[Key::Grants]);
+            // Whoever was given rights in the old shared folder keeps them.
+            if is_new
+                && grants.is_empty()
+                && let Some(old) = served.iter().find(|old| same_name(&old.name, name_of(folder)))
+                && let Some(disk @ Volume::Disk(_)) = &old.folder.volume
+            {
+                let is_given = |to: &str| to.contains('\\') && built_in_sid(to).is_none();
+                let all = list_items(&current.folder_table(disk, &old.folder.path)[Key::Grants]).iter();
+                grants.extend(all.filter(|grant| is_given(text_or_empty(&grant[Key::GrantTo]))).cloned());
+            }
+            accounts.iter().for_each(|account| grant_folder_right(grants, account));
+        }
+    }
+}
+
+fn grant_folder_right(grants: &mut Vec<Json>, account: &str) {
+    let is_own = |grant: &Json| same_account(text_or_empty(&grant[Key::GrantTo]), account);
+    let suffices = |grant: &Json| {
+        ["F", "M"].contains(&format_icacls_rights(&list_as_strings(&grant[Key::Rights])).as_str())
+    };
+    grants.retain(|grant| !is_own(grant) || suffices(grant));
+    if !grants.iter().any(is_own) {
+        grants.push(json_table([(Key::GrantTo, json!(account)), (Key::Rights, json!([FOLDER_RIGHT]))]));
+    }
+}
+
+/// Unless a folder `is_right`, changes that of Setup, or else the first that `may_be_replaced`, or else adds one.
+fn set_main_folder(
+    text: &mut String,
+    kind: FolderKind,
+    location: &str,
+    is_right: impl Fn(&str) -> bool,
+    may_be_replaced: impl Fn(&str) -> bool,
+) {
+    let all: Vec<Folder> = folders(text).into_iter().filter(|folder| folder.kind == kind).collect();
+    if all.iter().any(|folder| is_right(location_of(folder))) {
+        return;
+    }
+    let of_setup = all.iter().find(|folder| same_name(name_of(folder), usual_name(kind)));
+    match of_setup.or_else(|| all.iter().find(|folder| may_be_replaced(location_of(folder)))) {
+        Some(folder) => set_location(text, folder, location),
+        None => add_folder(text, kind, usual_name(kind), location),
+    }
+}
