@@ -1,9 +1,13 @@
 //! Selects the validation findings that affect a simulation's answer: errors, and problems that the
 //! simulation cannot show.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::meaning_of_flaw;
 use callboard_sim::impact::{LostCoordinator, lost_coordinators};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::RunEffects;
@@ -62,6 +66,23 @@ pub(crate) fn role_of_finding(estate: &Estate, finding: &Finding) -> Option<Grou
         | Subject::File
         | Subject::Other => None,
     }
+}
+
+/// Returns a flaw of the model for each cause of a finding about flaws.
+pub(crate) fn flaws_of_finding<'a>(
+    estate: &'a Estate,
+    finding: &Finding,
+) -> BTreeMap<CauseId, (ResourceId, &'a Flaw)> {
+    let Some(resource) = finding.flaw.and_then(|_| estate.resources.find(|one| one.name == finding.object))
+    else {
+        return BTreeMap::new();
+    };
+    let reported = BTreeSet::from_iter(&finding.stated_causes);
+    let identify = |flaw: &Flaw| {
+        CauseId::from_flaw(flaw.kind, &finding.object, &estate.cluster.nodes[flaw.node].name, &flaw.subject)
+    };
+    let own = estate.resources[resource].flaws.iter().filter(|flaw| Some(flaw.kind) == finding.flaw);
+    own.map(|flaw| (identify(flaw), (resource, flaw))).filter(|(id, _)| reported.contains(id)).collect()
 }
 
 /// Returns true if a finding concerns a role that `is_about` accepts. A finding about a file or a node

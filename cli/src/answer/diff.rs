@@ -10,7 +10,9 @@ use super::phrases::wording::{
 };
 use super::phrases::{data_loss, validation};
 use super::simulation::uncertainty;
-use super::{Answer, Headline, Statement, broken_chains};
+use super::{Answer, Headline, Statement, broken_chains, checkup};
+use crate::analysis::checkup::causes::{Cause, Part};
+use crate::analysis::difference::causes::{CauseChanges, ExclusiveCauses};
 use crate::analysis::difference::comparison::UnmatchedItemKind;
 use crate::analysis::difference::estates::NO_FAULT;
 use crate::analysis::difference::knowledge::{Exclusive, ReplicaFact, ReplicaGaps};
@@ -40,12 +42,14 @@ pub(crate) fn diff_answer(
     summary: &ComparisonSummary,
     changes: &FindingChanges,
     [before, after]: &[Exclusive; 2],
+    causes: Option<&CauseChanges>,
     estates: &[(String, Box<Estate>)],
 ) -> AnswerV1 {
     let DiffV1 { a, b, .. } = diff;
     let mut answer = open_answer(diff);
     let gravest = after.objections.first().map_or(Gravity::Irrelevant, |one| one.gravity);
     let is_worse = summary.worse_case_count > 0
+        || causes.is_some_and(|causes| !causes.new.ids.is_empty())
         || !after.gaps.is_empty()
         || gravest == Gravity::Harm
         || !changes.new_errors.is_empty()
@@ -53,6 +57,7 @@ pub(crate) fn diff_answer(
         || !changes.lost_coordinators.is_empty()
         || diff.chains.iter().any(|chain| chain.is_worse);
     let is_corrected = changes.first_corrected_finding.is_some()
+        || causes.is_some_and(|causes| !causes.fixed.ids.is_empty())
         || before
             .objections
             .iter()
@@ -73,9 +78,19 @@ pub(crate) fn diff_answer(
     let old_remarks =
         describe_objections(estates.first(), before, |one| one.gravity < Gravity::Harm && one.is_fault());
     let remarks = [new_remarks.clone(), old_remarks, describe_redo(estates)].concat();
-    if results.is_empty() && remarks.is_empty() || !diff.differences.is_empty() {
+    let other_causes = causes
+        .map(|causes| {
+            [
+                describe_causes(b, &causes.new, after, changes),
+                describe_causes(a, &causes.fixed, before, changes),
+            ]
+            .concat()
+        })
+        .unwrap_or_default();
+    if results.is_empty() && remarks.is_empty() && other_causes.is_empty() || !diff.differences.is_empty() {
         results.push(describe_cases(diff, summary));
     }
+    results.extend(other_causes);
     results.extend(remarks);
     results.extend(describe_failovers(summary));
     let unknown = Headline::new(ToneV1::Unknown, "UNKNOWN");
@@ -173,6 +188,40 @@ fn describe_objections(
     own.objections.iter().filter(|one| selects(one)).map(describe).collect()
 }
 
+/// Describes the causes that only one file has, unless an obstacle or a finding has named them.
+fn describe_causes(
+    file: &str,
+    causes: &ExclusiveCauses,
+    own: &Exclusive,
+    changes: &FindingChanges,
+) -> Vec<String> {
+    let exam = &causes.checkup.exam;
+    let mut untold = causes.ids.clone();
+    let objections =
+        own.objections.iter().flat_map(|one| one.objection.causes(&exam.estate, one.role, one.node));
+    let findings = changes
+        .new_errors
+        .first()
+        .into_iter()
+        .chain(&changes.first_new_finding)
+        .chain(&changes.first_corrected_finding);
+    for id in objections.chain(findings.flat_map(|one| one.causes().into_owned())) {
+        untold.remove(&id);
+    }
+    let all = causes.checkup.causes().all;
+    let describe = |cause: &Cause<'_>| {
+        let text = checkup::describe_cause(exam, cause);
+        if matches!(cause.part, Part::Gap(_)) {
+            format!("in {file}, {text}, which is now the primary")
+        } else {
+            format!("only in {file}, {text}")
+        }
+    };
+    let mut clauses = Vec::from_iter(all.iter().filter(|cause| untold.contains(&cause.id)).map(describe));
+    clauses.dedup();
+    clauses
+}
+
 fn describe_failovers(summary: &ComparisonSummary) -> Option<String> {
     let moves = summary
         .failovers
@@ -246,6 +295,9 @@ fn describe_same_results(DiffV1 { a, b, chains, settings, .. }: &DiffV1, compare
 
 /// Says what the simulated cases leave out.
 fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, changes: &FindingChanges) {
+    if summary.has_uncovered_effects {
+        answer.state(LabelV1::Caution, [format!("some rows differ because a role now meets a problem that {} has too; `callboard report` lists it", diff.a)]);
+    }
     if !diff.incomplete.is_empty() {
         let faults = count_with_noun(diff.incomplete.len(), "fault");
         answer.state(

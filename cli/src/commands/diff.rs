@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
+use crate::analysis::difference::causes::CauseChanges;
 use crate::analysis::difference::knowledge::Exclusive;
 use crate::analysis::difference::partners::AfterFailover;
 use crate::analysis::findings::FindingChanges;
@@ -18,6 +19,7 @@ use callboard_sim::sweep::vocabulary::{MAX_FAULTS, TooManyFaults};
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::finding::Finding;
 use callboard_validator::source::input::FileFormat;
+use callboard_validator::words::names::folded;
 use callboard_validator::{check, settings};
 
 use super::{read_estate_cluster_optional, report_cannot_simulate, what_if};
@@ -75,6 +77,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut both = Vec::new();
     let mut chain_differences = Vec::new();
     let mut exclusive = <[Exclusive; 2]>::default();
+    let mut causes = None;
     let mut failovers = Vec::new();
     let mut beyond_failovers = None;
     let comparison =
@@ -95,6 +98,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 let moved = AfterFailover::of(&input_a, &input_b);
                 let earlier = moved.as_ref().map_or(&*input_a, |moved| &moved.estate);
                 exclusive = [Exclusive::to(earlier, &input_b), Exclusive::to(&input_b, earlier)];
+                causes = CauseChanges::between((&input_a, &findings_a), (&input_b, &findings_b), &io.stop);
+                if let Some(causes) = &causes {
+                    causes.drop_remaining(&mut exclusive[1].objections, &mut finding_changes);
+                }
                 if let Some(AfterFailover { estate, roles }) = moved {
                     let groups = roles.iter().map(|role| &estate.groups[*role]);
                     failovers.extend(groups.map(|group| {
@@ -124,16 +131,19 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Err(Error::NothingInCommon { a, b });
     }
     let judged = beyond_failovers.as_ref().unwrap_or(&comparison);
+    let is_uncovered =
+        |name: &str| causes.as_ref().is_some_and(|causes| causes.uncovered.contains(&folded(name)));
     let summary = ComparisonSummary {
         failovers,
-        ..ComparisonSummary::from_comparison(judged, &|name| services.contains(name))
+        ..ComparisonSummary::from_comparison(judged, &|name| services.contains(name), &is_uncovered)
     };
     let result = DiffV1 {
         settings: changed.into_iter().map(Into::into).collect(),
         chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         ..DiffV1::of(a, b, comparison)
     };
-    let answer = answer::diff::diff_answer(&result, &summary, &finding_changes, &exclusive, &both);
+    let answer =
+        answer::diff::diff_answer(&result, &summary, &finding_changes, &exclusive, causes.as_ref(), &both);
     write_diff(args, &answer, &result, io)
 }
 

@@ -56,7 +56,18 @@ impl ProblemsV1 {
 
     /// Returns whether `plan --change fix` has a step to plan.
     pub(crate) fn has_cure(&self) -> bool {
-        self.mistakes.iter().any(|one| one.remedy == RemedyV1::Change)
+        self.planned().next().is_some()
+    }
+
+    pub(crate) fn planned(&self) -> impl Iterator<Item = &ProblemV1> {
+        self.broken_now.iter().chain(&self.mistakes).filter(|one| one.is_planned())
+    }
+}
+
+impl ProblemV1 {
+    /// Returns whether `plan --change fix` cures it.
+    pub(crate) fn is_planned(&self) -> bool {
+        self.remedy == RemedyV1::Change
     }
 }
 
@@ -77,6 +88,9 @@ pub struct ProblemV1 {
     /// The cause, as a clause; null if none is known beside `summary`.
     #[serde(default)]
     pub cause: Option<String>,
+    /// The other wrong facts that `fix` is for, each as a clause.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub further_causes: Vec<String>,
     /// Whether it breaks a promise, beside what `summary` says.
     #[serde(default)]
     pub breaks_promise: bool,

@@ -1,5 +1,7 @@
 //! The list of clusters in `report/1`, which `report --since` reads again.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -21,6 +23,10 @@ pub(crate) struct ClusterRowV1 {
     pub(crate) read_at: Option<String>,
     /// The causes of its problems, and those of the earlier report.
     pub(crate) causes: Vec<ClusterCauseV1>,
+    /// What these causes explain or would hide, and so is not new when they are fixed. Reports whose causes have no
+    /// `fact` lack this list.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) masked: Option<Vec<CauseFactV1>>,
     /// The reasons why the result is incomplete. Their keys begin with `missing`, `stale`, `unreadable` or
     /// `undecided`.
     pub(crate) unknown: Vec<ClusterCauseV1>,
@@ -35,13 +41,23 @@ pub(crate) struct ClusterRowV1 {
     /// The lines of its own report, with the fixes.
     #[serde(skip_deserializing)]
     pub(crate) lines: Vec<LineV1>,
+    /// All that a stored report without facts says about the cluster.
+    #[serde(skip)]
+    pub(crate) stored_texts: Vec<String>,
 }
 
 /// One cause of a problem, or one reason for an incomplete result.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct ClusterCauseV1 {
-    /// The rule or kind, and the object. It stays the same from one report to the next.
+    /// The rule or kind, and the object. A further cause with the same key has its `fact` appended. It stays the same
+    /// from one report to the next.
     pub(crate) key: String,
+    /// What reports compare. A reason for an incomplete result has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) fact: Option<CauseFactV1>,
+    /// Whether it is new, but another problem may have kept the earlier report from showing it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) may_have_been_masked: bool,
     /// The cause as a clause, whose wording may change.
     pub(crate) text: String,
     /// The harm that it does, as a clause; null if `text` says it.
@@ -51,6 +67,35 @@ pub(crate) struct ClusterCauseV1 {
     pub(crate) state: CauseStateV1,
     /// The UTC time of the results that first showed it; null if they had none.
     pub(crate) first_seen: Option<String>,
+}
+
+/// One wrong fact, or an effect that none explains. Names are in lower case, and empty where they do not apply.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct CauseFactV1 {
+    /// A word such as `login`, `manual-failover` or `tempdb-folder-missing`, or the code of a rule.
+    kind: String,
+    /// The role or resource.
+    object: String,
+    /// The node or instance.
+    server: String,
+    /// The database, login, folder or other thing.
+    item: String,
+}
+
+impl From<&CauseId> for CauseFactV1 {
+    fn from(id: &CauseId) -> CauseFactV1 {
+        let CauseId { kind, object, server, item } = id.clone();
+        CauseFactV1 { kind: kind.keyword().to_owned(), object, server, item }
+    }
+}
+
+impl CauseFactV1 {
+    /// `None` for a kind that only a later version knows.
+    pub(crate) fn to_id(&self) -> Option<CauseId> {
+        let kind =
+            CauseKind::named(&self.kind).or_else(|| Some(CauseKind::Rule(by_code(&self.kind)?.code)))?;
+        Some(CauseId::new(kind).of(&self.object).on(&self.server).about(&self.item))
+    }
 }
 
 /// The change since the earlier report. Without one, everything is new.
@@ -89,10 +134,16 @@ pub(crate) struct ShareWitnessV1 {
 }
 
 impl ClusterCauseV1 {
+    pub(crate) fn id(&self) -> Option<CauseId> {
+        self.fact.as_ref()?.to_id()
+    }
+
     pub(crate) fn new(key: String, text: String) -> ClusterCauseV1 {
         ClusterCauseV1 {
             key,
             text,
+            fact: None,
+            may_have_been_masked: false,
             problem: None,
             broken_now: false,
             state: CauseStateV1::New,

@@ -13,7 +13,6 @@ use crate::answer;
 use crate::answer::plan::Remaining;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::availability::DataLossV1;
-use crate::json::checkup::RemedyV1;
 use crate::json::parts::BlockV1;
 use crate::json::plan::{
     PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
@@ -228,8 +227,7 @@ fn describe_data_loss(failover: &DataLossV1) -> String {
 }
 
 fn describe_cures(document: &PlanV1) -> Vec<String> {
-    let mistakes = document.origin.problems.iter().flat_map(|problems| &problems.mistakes);
-    let cured = mistakes.filter(|mistake| mistake.remedy == RemedyV1::Change);
+    let cured = document.origin.problems.iter().flat_map(|problems| problems.planned());
     cured.map(|mistake| format!("It fixes a problem: {}.", mistake.text)).collect()
 }
 

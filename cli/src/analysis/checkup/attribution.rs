@@ -21,7 +21,8 @@ use callboard_sim::world::reason::Reason;
 use callboard_sim::world::{Machine, World};
 use callboard_validator::finding::Severity;
 
-use super::{Problem, Symptom};
+use super::effects::{RuleEffect, effect_of};
+use super::{Problem, Symptom, WrongSetting, is_primary};
 use crate::analysis::findings::role_of_finding;
 
 /// The part that a problem has in a run.
@@ -129,7 +130,12 @@ impl RunHarms {
             }
             _ => false,
         };
-        judge(&self.keys, &known, is_harmed)
+        let involvement = judge(&self.keys, &known, is_harmed);
+        if problem.is_broken_now() && !matches!(involvement, Involvement::Cause(_)) {
+            Involvement::AlreadyBroken
+        } else {
+            involvement
+        }
     }
 }
 
@@ -149,6 +155,11 @@ fn judge(of_run: &[HarmKey], of_problem: &[HarmKey], has_harmed_victim: bool) ->
     } else {
         Involvement::Unrelated
     }
+}
+
+pub(super) fn have_same_mechanism(estate: &Estate, one: &Symptom, other: &Symptom) -> bool {
+    let known = Names(estate).of_symptom(one);
+    Names(estate).of_symptom(other).iter().any(|key| known.contains(key))
 }
 
 pub(crate) fn is_quorum_loss(cause: &OfflineCause) -> bool {
@@ -199,11 +210,46 @@ impl Names<'_> {
             ),
             // An error in the files of SSIS can leave it misconfigured on every node, which no fault shows.
             Symptom::Finding(finding)
-                if finding.severity == Severity::Error && finding.code.starts_with("SSIS") =>
+                if finding.severity == Severity::Error
+                    && effect_of(finding) == Some(RuleEffect::WrongConfiguration) =>
             {
                 self.0.intended.iter().map(|ssis| self.wrong_configuration(ssis.resource)).collect()
             }
-            _ => Vec::new(),
+            Symptom::Setting(setting) => self.of_setting(*setting),
+            Symptom::Finding(_) | Symptom::Defect(_) | Symptom::Unsupported(..) => Vec::new(),
+        }
+    }
+
+    fn of_setting(self, setting: WrongSetting) -> Vec<HarmKey> {
+        use FailoverObstacle::*;
+        let estate = self.0;
+        let HarmedObject::Role(role) = setting.victim(estate) else { return Vec::new() };
+        let replicas = estate.availability_group_in_role(role).map_or(&[][..], |group| &group.replicas);
+        // The mode of the primary is an obstacle to each secondary.
+        let of_mode = |id, own, of_primary| {
+            if is_primary(estate, id) {
+                replicas.iter().map(|other| self.replica(*other, of_primary)).collect()
+            } else {
+                vec![self.replica(id, own)]
+            }
+        };
+        match setting {
+            WrongSetting::ManualFailover(id) => of_mode(id, ManualFailoverMode, ManualFailoverModeOnPrimary),
+            WrongSetting::Asynchronous(id) => of_mode(id, AsynchronousCommit, AsynchronousCommitOnPrimary),
+            WrongSetting::NotPossibleOwner(_, node) => {
+                let barred = replicas.iter().find(|id| estate.replica_nodes(**id).contains(node));
+                vec![barred.map_or_else(
+                    || self.outage(role, Mechanism::NoPossibleOwner),
+                    |id| self.replica(*id, NotAPossibleOwner),
+                )]
+            }
+            WrongSetting::AntiAffinity(_) => vec![self.outage(role, Mechanism::AntiAffinity)],
+            WrongSetting::RequiredSecondaries(..)
+            | WrongSetting::NoAutoStart(_)
+            | WrongSetting::DiskOnly
+            | WrongSetting::NoVote(_)
+            | WrongSetting::NoWitness
+            | WrongSetting::WitnessOnNode => Vec::new(),
         }
     }
 

@@ -2,6 +2,7 @@
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::Gap;
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use callboard_sim::model::estate::Estate;
@@ -13,45 +14,95 @@ use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::GroupOutageCause;
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle, UnfitTarget, lost_nodes};
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, UnfitTarget, lost_nodes};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::{Finding, Severity};
 
 use super::edit::{Edit, are_near};
+use super::effects::{RuleEffect, effect_of};
+use super::problem::are_alike;
 use super::symptom::victim_of_finding;
 use super::{Exam, Symptom};
-use crate::analysis::findings::role_of_finding;
+use crate::analysis::findings::{flaws_of_finding, role_of_finding};
 
 /// The most nodes that are tried as the new owner of a role.
 const MAX_TARGETS: usize = 3;
 
 /// Lists the candidates for a symptom, the most modest first.
 pub(super) fn candidates(exam: &Exam, symptom: &Symptom) -> Vec<Vec<Edit>> {
+    let estate = &exam.estate;
     let mut all = match symptom {
-        Symptom::Finding(finding) => {
-            let role = role_of_finding(&exam.estate, finding);
-            let policy = role.map(|role| for_policy(&exam.estate, role, None));
-            let flaws = role.map(|role| for_flaws(&exam.estate, role));
-            vec![Vec::from_iter(suggestion(finding)), policy.unwrap_or_default(), flaws.unwrap_or_default()]
-        }
-        Symptom::UnfitTarget(target) => vec![for_unfit_target(&exam.estate, target)],
-        Symptom::Incomplete(incomplete) => vec![vec![Edit::Supply(incomplete.replica)]],
-        Symptom::Defect(_) | Symptom::Unsupported(..) => Vec::new(),
-        Symptom::Harm(fault, consequence) => for_harm(&exam.estate, std::slice::from_ref(fault), consequence),
+        Symptom::Harm(fault, consequence) => for_harm(estate, std::slice::from_ref(fault), consequence),
         Symptom::BrokenPromise(breach) => {
-            breach.consequences.iter().flat_map(|one| for_harm(&exam.estate, &breach.faults, one)).collect()
+            breach.consequences.iter().flat_map(|one| for_harm(estate, &breach.faults, one)).collect()
         }
+        // The modes of a pair of replicas are of use only together.
+        Symptom::Setting(_) => {
+            let alike = exam
+                .symptoms
+                .iter()
+                .filter(|one| matches!(one, Symptom::Setting(_)) && are_alike(estate, one, symptom));
+            vec![corrections(estate, alike)]
+        }
+        Symptom::Finding(_)
+        | Symptom::UnfitTarget(_)
+        | Symptom::Incomplete(_)
+        | Symptom::Defect(_)
+        | Symptom::Unsupported(..) => vec![corrections(estate, [symptom])],
     };
-    match symptom.victim(&exam.estate) {
-        Some(HarmedObject::Cluster) if symptom.finding().is_some() => {
-            all.extend(for_quorum(&exam.estate));
-        }
+    // The fix of another finding would only hide a fact that has a correction of its own.
+    let may_follow_from_others =
+        symptom.causes(estate).iter().all(|cause| matches!(cause.kind, CauseKind::Rule(_)));
+    match symptom.victim(estate).filter(|_| may_follow_from_others) {
+        Some(HarmedObject::Cluster) if symptom.finding().is_some() => all.extend(for_quorum(estate)),
         Some(victim) => all.push(suggestions_about(exam, victim)),
         None => {}
     }
     all.retain(|edits| !edits.is_empty());
     all.dedup();
     all
+}
+
+/// Returns the edits that correct the facts of some symptoms, and nothing else.
+pub(super) fn corrections<'a>(estate: &Estate, symptoms: impl IntoIterator<Item = &'a Symptom>) -> Vec<Edit> {
+    let mut all = Vec::new();
+    for symptom in symptoms {
+        let edits = match symptom {
+            Symptom::Finding(finding) => for_finding(estate, finding),
+            Symptom::UnfitTarget(target) => for_unfit_target(estate, target),
+            Symptom::Incomplete(incomplete) => vec![Edit::Supply(incomplete.replica)],
+            Symptom::Setting(setting) => setting.edits(estate),
+            Symptom::Harm(..) | Symptom::BrokenPromise(_) | Symptom::Defect(_) | Symptom::Unsupported(..) => {
+                Vec::new()
+            }
+        };
+        for edit in edits {
+            if !all.contains(&edit) {
+                all.push(edit);
+            }
+        }
+    }
+    all.sort_by_key(|edit| matches!(edit, Edit::ResetOwners(_)));
+    all
+}
+
+fn for_finding(estate: &Estate, finding: &Finding) -> Vec<Edit> {
+    let Some(role) = role_of_finding(estate, finding).filter(|_| finding.suggestion.is_empty()) else {
+        return Vec::from_iter(suggestion(finding));
+    };
+    if effect_of(finding) == Some(RuleEffect::FailoverThreshold) {
+        return vec![raise_threshold(estate, role, 0)];
+    }
+    let replicas = estate.availability_group_in_role(role).into_iter().flat_map(|group| &group.replicas);
+    let locked = replicas.filter(|id| {
+        finding
+            .stated_causes
+            .contains(&CauseId::new(CauseKind::NoPermissions).on(&estate.replicas[**id].server_name))
+    });
+    let flaws = flaws_of_finding(estate, finding)
+        .into_values()
+        .filter_map(|(resource, flaw)| for_flaw(resource, flaw));
+    flaws.chain(locked.map(|id| Edit::GrantPermissions(*id))).collect()
 }
 
 fn suggestion(finding: &Finding) -> Option<Edit> {
@@ -95,25 +146,20 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
 }
 
 fn for_unfit_target(estate: &Estate, target: &UnfitTarget) -> Vec<Edit> {
-    match &target.obstacle {
-        Obstacle::Replica(replica, Unfitness::NoPermissions) => vec![Edit::GrantPermissions(*replica)],
-        Obstacle::Replica(_, Unfitness::NotPossibleOwner(_)) => {
-            let members = estate.groups[target.role].resources.iter().copied();
-            let barred = members.filter(|id| {
-                let resource = &estate.resources[*id];
-                !resource.possible_owners.contains(target.node)
-                    && !resource.is_availability_group()
-                    && !estate.is_alternative(*id)
-            });
-            barred.map(|id| Edit::AllowOwner(id, target.node)).collect()
+    let Some(objection) = &target.objection else {
+        return for_target(estate, target.role, target.node).unwrap_or_default();
+    };
+    Vec::from_iter(match objection {
+        Objection::Unfit(replica, Unfitness::NoPermissions) => Some(Edit::GrantPermissions(*replica)),
+        Objection::Unfit(_, Unfitness::NotPossibleOwner(name)) => {
+            let barred = estate.resources.find(|one| one.name == *name && !one.is_availability_group());
+            barred.map(|resource| Edit::AllowOwner(resource, target.node))
         }
-        Obstacle::Objection(Objection::Flaw(..)) => for_flaws(estate, target.role),
-        Obstacle::InstanceDisabled(service) => vec![Edit::StartType(target.node, service.clone(), "Manual")],
-        Obstacle::ResourceFails(_) => for_target(estate, target.role, target.node).unwrap_or_default(),
-        Obstacle::Replica(_, Unfitness::NoListenerAddress)
-        | Obstacle::WrongConfiguration(_)
-        | Obstacle::Objection(_) => Vec::new(),
-    }
+        Objection::Flaw(resource, flaw) => for_flaw(*resource, flaw),
+        Objection::NoService(resource) => for_service(estate, *resource, target.node),
+        // An address or a file is for a person to choose.
+        _ => None,
+    })
 }
 
 /// Returns the changes of quorum that need no decision, and then all.
@@ -132,8 +178,7 @@ fn for_quorum(estate: &Estate) -> Vec<Vec<Edit>> {
 /// Returns the edits of the policies that keep a role offline on any node.
 fn for_policy(estate: &Estate, role: GroupId, cause: Option<&OfflineCause>) -> Vec<Edit> {
     let group = &estate.groups[role];
-    let raise =
-        |limit: u32| Edit::FailoverThreshold(role, (limit + 1).max(estate.cluster.all_nodes().len() - 1));
+    let raise = |limit| raise_threshold(estate, role, limit);
     let mut edits = Vec::from_iter(match cause {
         Some(OfflineCause::FailoverThresholdReached { limit, .. }) => Some(raise(*limit)),
         Some(OfflineCause::BlockedByAntiAffinity) => Some(Edit::RelaxAntiAffinity),
@@ -159,18 +204,28 @@ fn for_policy(estate: &Estate, role: GroupId, cause: Option<&OfflineCause>) -> V
     edits
 }
 
-/// Returns the fixes of the flaws that can keep a role from starting, on any node.
-fn for_flaws(estate: &Estate, role: GroupId) -> Vec<Edit> {
-    let fix = |(resource, flaw): (ResourceId, &Flaw)| match flaw.kind {
-        FlawKind::ServiceDisabled => Some(Edit::StartType(flaw.node, flaw.subject.clone(), "Manual")),
-        FlawKind::NodeNotRead
-        | FlawKind::NeedUnknown
-        | FlawKind::NewerVersion
-        | FlawKind::ConnectMissing
-        | FlawKind::PartnerLacksConnect => None,
-        kind => (kind.info().effect != FlawEffect::Warning).then(|| Edit::FixFlaw(resource, flaw.clone())),
+fn raise_threshold(estate: &Estate, role: GroupId, limit: u32) -> Edit {
+    Edit::FailoverThreshold(role, (limit + 1).max(estate.cluster.all_nodes().len() - 1))
+}
+
+/// A simulation cannot show what the fix of a mere warning gains.
+fn for_flaw(resource: ResourceId, flaw: &Flaw) -> Option<Edit> {
+    if flaw.kind == FlawKind::ServiceDisabled {
+        return Some(Edit::StartType(flaw.node, flaw.subject.clone(), "Manual"));
+    }
+    (flaw.kind.info().effect != FlawEffect::Warning).then(|| Edit::FixFlaw(resource, flaw.clone()))
+}
+
+fn for_service(estate: &Estate, resource: ResourceId, node: NodeId) -> Option<Edit> {
+    let ResourceKind::GenericService { service_name, installed, .. } = &estate.resources[resource].kind
+    else {
+        return None;
     };
-    estate.flaws_of(role).filter_map(fix).collect()
+    match installed[node].map(|service| estate.services[service].start_type) {
+        None => Some(Edit::Install(node, service_name.clone())),
+        Some(StartType::Disabled) => Some(Edit::StartType(node, service_name.clone(), "Manual")),
+        Some(_) => None,
+    }
 }
 
 /// Returns the edits that let a role run on a node; `None` if that needs a new replica.
@@ -179,7 +234,6 @@ fn for_target(estate: &Estate, role: GroupId, node: NodeId) -> Option<Vec<Edit>>
         Some(group) => for_replica(estate, group, node)?,
         None => Vec::new(),
     };
-    edits.extend(for_flaws(estate, role));
     for id in estate.groups[role].resources.iter().copied() {
         let resource = &estate.resources[id];
         if !resource.possible_owners.contains(node) {
@@ -189,13 +243,7 @@ fn for_target(estate: &Estate, role: GroupId, node: NodeId) -> Option<Vec<Edit>>
             }
             edits.push(Edit::AllowOwner(id, node));
         }
-        if let ResourceKind::GenericService { service_name, installed, .. } = &resource.kind {
-            edits.extend(match installed[node].map(|service| estate.services[service].start_type) {
-                None => Some(Edit::Install(node, service_name.clone())),
-                Some(StartType::Disabled) => Some(Edit::StartType(node, service_name.clone(), "Manual")),
-                Some(_) => None,
-            });
-        }
+        edits.extend(for_service(estate, id, node));
     }
     Some(edits)
 }

@@ -150,7 +150,7 @@ pub(super) fn are_near(estate: &Estate, a: NodeId, b: NodeId) -> bool {
         && estate.cluster.networks_of(a).any(|one| estate.cluster.networks[one].nodes.contains(b))
 }
 
-fn is_primary(estate: &Estate, replica: ReplicaId) -> bool {
+pub(crate) fn is_primary(estate: &Estate, replica: ReplicaId) -> bool {
     estate.availability_groups.iter().any(|group| group.initial_primary == replica)
 }
 

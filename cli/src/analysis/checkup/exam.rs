@@ -6,10 +6,13 @@ use std::sync::atomic::AtomicBool;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::Action;
+use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::{Diagnosis, IncompleteReplica, Intent, Known, is_meant_for_one_node};
-use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 
+use super::effects::{Fit, RuleEffect, Suspect, best_fit, effect_of};
+use super::settings;
 use super::symptom::{Symptom, is_about_gap};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
 
@@ -19,22 +22,25 @@ pub(crate) struct Exam {
     pub(crate) estate: Estate,
     pub(crate) findings: Vec<Finding>,
     pub(crate) diagnosis: Diagnosis,
-    /// In the order in which cures are sought: an error is often the cause of the rest.
+    /// In the order in which cures are sought: facts before their effects, and errors first.
     pub(super) symptoms: Vec<Symptom>,
 }
 
 impl Exam {
-    pub(super) fn new(estate: Estate, findings: Vec<Finding>, known: Known<'_>, stop: &AtomicBool) -> Exam {
+    pub(crate) fn new(estate: Estate, findings: Vec<Finding>, known: Known<'_>, stop: &AtomicBool) -> Exam {
         let intent = read_intent(&estate, &findings);
         let diagnosis = Diagnosis::new(&estate, &intent, known, stop);
-        let serious = findings.iter().filter(|finding| is_symptom(&estate, &diagnosis, finding));
+        let serious = findings.iter().filter(|finding| {
+            is_symptom(&estate, &diagnosis, finding)
+                || !intent.accepts_refusals && refuses_on_some_nodes(&estate, &findings, finding)
+        });
         let (errors, warnings): (Vec<_>, Vec<_>) =
             serious.cloned().partition(|finding| finding.severity == Severity::Error);
         let harms = diagnosis.losses.iter().flat_map(|loss| {
             loss.mistakes().map(|consequence| Symptom::Harm(loss.fault.clone(), consequence.clone()))
         });
         let unfit = diagnosis.unfit_targets.iter().filter(|one| !is_accepted(&estate, &findings, one.role));
-        let symptoms = (errors.into_iter().map(Symptom::Finding))
+        let mut symptoms: Vec<Symptom> = (errors.into_iter().map(Symptom::Finding))
             .chain(harms)
             .chain(diagnosis.promises.breaches.iter().cloned().map(Symptom::BrokenPromise))
             .chain(unfit.cloned().map(Symptom::UnfitTarget))
@@ -42,6 +48,11 @@ impl Exam {
             .chain(warnings.into_iter().map(Symptom::Finding))
             .chain(unsupported_releases(&estate))
             .collect();
+        symptoms.sort_by_cached_key(|symptom| symptom.is_effect(&estate));
+        // These come last, because the search for the cure of their outage tries more than one node.
+        symptoms.extend(
+            settings::find(&estate, &diagnosis, &intent, &findings).into_iter().map(Symptom::Setting),
+        );
         Exam { estate, findings, diagnosis, symptoms }
     }
 
@@ -62,7 +73,20 @@ impl Exam {
             |symptom: &&Symptom| matches!(symptom, Symptom::Harm(..) | Symptom::UnfitTarget(_));
         self.diagnosis.is_worse_than(&other.diagnosis)
             || self.findings.iter().filter(is_serious).any(is_new)
-            || self.symptoms.iter().filter(is_simulated).any(|symptom| !other.shows(symptom))
+            || self.symptoms.iter().filter(is_simulated).any(|symptom| !other.accounts_for(symptom))
+    }
+
+    /// Returns whether this estate has a symptom, or the facts behind it. A cure that only uncovers it does no harm.
+    fn accounts_for(&self, symptom: &Symptom) -> bool {
+        if self.shows(symptom) {
+            return true;
+        }
+        let estate = &self.estate;
+        if symptom.is_effect(estate) {
+            return best_fit(estate, &Suspect::among(estate, &self.symptoms), symptom) > Fit::Unrelated;
+        }
+        let known: BTreeSet<_> = self.symptoms.iter().flat_map(|one| one.causes(estate)).collect();
+        symptom.causes(estate).iter().all(|cause| known.contains(cause))
     }
 }
 
@@ -85,6 +109,24 @@ fn is_unrefuted(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bo
     role_of_finding(estate, finding).is_some_and(|role| {
         let loss = diagnosis.loss(&Action::NodePowerOff(estate.groups[role].owner_node));
         !is_meant_for_one_node(estate, role) && loss.is_some_and(|loss| loss.doubt.is_some())
+    })
+}
+
+/// Returns whether a warning says that one node refuses the clients of SSIS whom another lets in. A failover shows that
+/// only while nothing else keeps SSIS or its clients from the node.
+fn refuses_on_some_nodes(estate: &Estate, findings: &[Finding], finding: &Finding) -> bool {
+    if finding.severity != Severity::Warning || effect_of(finding) != Some(RuleEffect::Refusal) {
+        return false;
+    }
+    let is_about = |one: &Finding, node| {
+        one.code == finding.code && one.name_of(Subject::Node) == Some(&estate.cluster.nodes[node].name)
+    };
+    estate.intended.iter().map(|ssis| &estate.resources[ssis.resource]).any(|ssis| {
+        let owners = Some(possible_owners(estate, ssis.group))
+            .filter(|all| all.len() > 1)
+            .unwrap_or(ssis.possible_owners);
+        owners.iter().any(|node| is_about(finding, node))
+            && owners.iter().any(|node| !findings.iter().any(|one| is_about(one, node)))
     })
 }
 

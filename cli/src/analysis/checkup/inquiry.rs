@@ -1,5 +1,7 @@
 //! Looks up the possible causes of a symptom or message in a checkup. It has no checks of its own.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::readiness::{Objection, Readiness};
 use callboard_sim::model::ids::{GroupId, ReplicaId};
@@ -10,7 +12,7 @@ use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Severity};
 
-use super::{Checkup, Problem, Symptom};
+use super::{Checkup, Problem, Symptom, WrongSetting};
 use crate::analysis::findings::role_of_finding;
 use crate::reference::complaints::{Cause, Sign};
 
@@ -32,6 +34,8 @@ pub(crate) enum Fact<'a> {
     Problem(&'a Problem),
     Finding(&'a Finding),
     Gap(&'a Gap),
+    /// The name of a database user whose SID the login of that name has on no replica.
+    OrphanedUser(&'a str),
     ManualFailover(ReplicaId),
 }
 
@@ -40,6 +44,7 @@ pub(crate) struct Inquiry<'a> {
     rows: Vec<Readiness>,
     /// Those of the primaries too, because people ask after the failover.
     gaps: Vec<(GroupId, Cost, Gap)>,
+    orphaned_users: BTreeSet<(GroupId, &'a str)>,
     /// In lower case.
     question: String,
 }
@@ -47,21 +52,44 @@ pub(crate) struct Inquiry<'a> {
 impl<'a> Inquiry<'a> {
     pub(crate) fn new(checkup: &'a Checkup, question: &str) -> Inquiry<'a> {
         let estate = &checkup.exam.estate;
+        let mut orphaned_users = BTreeSet::new();
+        for group in &estate.availability_groups {
+            let own = group.server_objects.iter().filter(|one| one.has_orphaned_user(group.replicas.len()));
+            orphaned_users
+                .extend(own.map(|login| (estate.resources[group.resource].group, login.name.as_str())));
+        }
         let mut gaps = Vec::new();
         for (id, replica) in estate.replicas.pairs() {
             let role = estate.resources[replica.availability_group].group;
             for cost in [Cost::NotWorking, Cost::ManualStep, Cost::NoneKnown] {
-                gaps.extend(Gap::find(estate, id, cost).into_iter().map(|gap| (role, cost, gap)));
+                let own = Gap::find(estate, id, cost).into_iter().filter(|gap| {
+                    gap.kind != ServerObjectKind::Login
+                        || !orphaned_users.contains(&(role, gap.name.as_str()))
+                });
+                gaps.extend(own.map(|gap| (role, cost, gap)));
             }
         }
-        Inquiry { checkup, gaps, rows: checkup.exam.readiness(), question: question.to_lowercase() }
+        Inquiry {
+            checkup,
+            gaps,
+            orphaned_users,
+            rows: checkup.exam.readiness(),
+            question: question.to_lowercase(),
+        }
     }
 
     pub(crate) fn judge(&self, cause: &Cause) -> Standing<'_> {
         let mut proofs = match cause.sign {
             None | Some(Sign::SystemPermissions) => self.findings(cause),
-            Some(Sign::ManualFailover) => self.manual_replicas(cause),
-            Some(Sign::Login) => self.gaps(ServerObjectKind::Login),
+            Some(Sign::ManualFailover) => self.manual_replicas(),
+            Some(Sign::Login) => {
+                let orphaned = self.orphaned_users.iter().map(|(role, name)| Proof {
+                    fact: Fact::OrphanedUser(name),
+                    problem: None,
+                    role: Some(*role),
+                });
+                self.gaps(ServerObjectKind::Login).into_iter().chain(orphaned).collect()
+            }
             Some(Sign::Job) => self.gaps(ServerObjectKind::Job),
             Some(Sign::LinkedServer) => self.gaps(ServerObjectKind::LinkedServer),
             Some(sign) => self.problems(sign),
@@ -89,7 +117,7 @@ impl<'a> Inquiry<'a> {
     }
 
     /// A manual replica is no cause while its group has an automatic partner.
-    fn manual_replicas(&self, cause: &Cause) -> Vec<Proof<'_>> {
+    fn manual_replicas(&self) -> Vec<Proof<'_>> {
         let exam = &self.checkup.exam;
         let mut proofs = Vec::new();
         for (id, replica) in exam.estate.replicas.pairs().filter(|(_, one)| !one.modes.is_automatic()) {
@@ -97,7 +125,11 @@ impl<'a> Inquiry<'a> {
             let mut targets = self.rows.iter().filter(|row| row.role == role);
             if targets.all(|row| row.objections.contains(&Objection::ManualFailover)) {
                 let problem = self.checkup.mistakes().find(|one| {
-                    self.role_of(one) == Some(role) && one.findings(exam).any(|it| reports(cause, it))
+                    self.role_of(one) == Some(role)
+                        && one
+                            .symptoms
+                            .iter()
+                            .any(|it| matches!(it, Symptom::Setting(WrongSetting::ManualFailover(_))))
                 });
                 proofs.push(Proof { fact: Fact::ManualFailover(id), problem, role: Some(role) });
             }
@@ -246,9 +278,14 @@ impl<'a> Inquiry<'a> {
     /// Whether the question names a role, secondary or server object, and the proof is about another one.
     fn is_about_another(&self, proof: &Proof<'_>) -> bool {
         let estate = &self.checkup.exam.estate;
+        let quotes_name =
+            ["user '", "login '", "job '", "server '"].iter().any(|lead| self.question.contains(lead));
+        if let Fact::OrphanedUser(name) = proof.fact
+            && quotes_name
+        {
+            return !self.names(name);
+        }
         if let Fact::Gap(gap) = proof.fact {
-            let quotes_name =
-                ["user '", "login '", "job '", "server '"].iter().any(|lead| self.question.contains(lead));
             let is_unneeded = self.gaps.iter().any(|(_, cost, one)| one == gap && *cost == Cost::NoneKnown);
             if is_unneeded
                 || quotes_name

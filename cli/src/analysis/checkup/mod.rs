@@ -2,15 +2,18 @@
 //!
 //! `exam` lists the `symptom`s of one estate, `candidates` is the table of the `edit`s that may cure a
 //! symptom, `search` keeps those that do in a simulation, and `problem` joins the symptoms of one problem.
+//! `settings` and `effects` trace outages to wrong facts, and `causes` lists and compares those facts.
 
 pub(crate) mod attribution;
 mod candidates;
 pub(crate) mod causes;
 mod edit;
+mod effects;
 mod exam;
 pub(crate) mod inquiry;
 mod problem;
 mod search;
+mod settings;
 mod symptom;
 mod takeover;
 
@@ -25,10 +28,12 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-pub(crate) use self::edit::Edit;
+pub(crate) use self::edit::{Edit, is_primary};
+pub(crate) use self::effects::Fit;
 pub(crate) use self::exam::Exam;
 pub(crate) use self::problem::Problem;
 use self::search::Search;
+pub(crate) use self::settings::WrongSetting;
 pub(crate) use self::symptom::Symptom;
 use super::findings::is_problem;
 
@@ -65,6 +70,18 @@ pub(crate) struct Cure {
     pub(crate) outage: Option<Millis>,
     /// Whether an unread fact can still spoil the result.
     pub(crate) is_in_doubt: bool,
+    pub(crate) reach: Reach,
+}
+
+/// What it takes to end the effects of a problem.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Reach {
+    /// Its cure.
+    Alone,
+    /// Its cure and those of other problems, which were simulated with it.
+    Together,
+    /// More than was simulated. Its cure removes only its own facts.
+    Partial,
 }
 
 impl Checkup {
@@ -86,14 +103,14 @@ impl Checkup {
                 checkup
             }
             None => {
-                let joined = problem::join(exam.symptoms.iter().map(|one| (vec![one.clone()], ())), estate);
+                let joined = problem::join(&exam, Vec::new(), &exam.symptoms);
                 let problems =
-                    joined.into_iter().map(|(symptoms, _)| Problem::new(symptoms, Remedy::NotFound));
+                    joined.into_iter().map(|draft| Problem::new(estate, draft.symptoms, Remedy::NotFound));
                 Checkup { problems: problems.collect(), exam, fixed: None }
             }
         };
         let defects = checkup.exam.diagnosis.defects.iter().cloned().map(Symptom::Defect);
-        checkup.problems.extend(defects.map(|defect| Problem::new(vec![defect], Remedy::NotFound)));
+        checkup.problems.extend(defects.map(|defect| Problem::new(estate, vec![defect], Remedy::NotFound)));
         problem::sort(&mut checkup.problems, &checkup.exam.estate);
         checkup
     }
@@ -128,8 +145,9 @@ impl Checkup {
         verdict >= Verdict::Unknown || findings.iter().any(may_be_problem) || !find_defects(estate).is_empty()
     }
 
+    /// Returns the problems of the configuration, even if they do harm already.
     pub(crate) fn mistakes(&self) -> impl Iterator<Item = &Problem> {
-        self.problems.iter().filter(|problem| !problem.is_broken_now())
+        self.problems.iter().filter(|problem| !matches!(problem.lead(), Symptom::Defect(_)))
     }
 
     /// Returns the warnings that belong to no problem. The first of each rule come first, so that many of one
@@ -140,7 +158,7 @@ impl Checkup {
         let is_other = |finding: &&Finding| {
             finding.severity == Severity::Warning
                 && !finding.implies(Implication::SimulationLimit)
-                && !shown.iter().any(|one| one.is_same(finding) && one.message == finding.message)
+                && !shown.iter().any(|one| one.severity == finding.severity && one.is_same(finding))
         };
         let mut others: Vec<&Finding> = self.exam.findings.iter().filter(is_other).collect();
         others.sort_by_key(|finding| !finding.implies(Implication::UnsimulatedFailure));
@@ -155,6 +173,7 @@ impl Checkup {
             symptom.finding().is_some_and(|lost| self.exam.findings.iter().all(|one| one.code != lost.code))
         };
         let lost = first.symptoms.iter().filter(is_lost).cloned();
-        self.problems.extend(lost.map(|symptom| Problem::new(vec![symptom], Remedy::NotFound)));
+        self.problems
+            .extend(lost.map(|symptom| Problem::new(&first.estate, vec![symptom], Remedy::NotFound)));
     }
 }

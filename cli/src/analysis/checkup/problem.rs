@@ -1,28 +1,53 @@
 //! Joins the symptoms that are one problem to a reader.
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::verdict::availability::GroupOutageCause;
-use callboard_sim::verdict::diagnosis::{Damage, Defect, Obstacle};
-use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::is_runtime_state_rule;
 
+use super::effects::{Fit, Suspect, best_fit};
+use super::settings::of_replica;
 use super::symptom::{is_about_gap, victim_of_finding};
-use super::{Exam, Remedy, Symptom};
+use super::{Edit, Exam, Remedy, Symptom};
 
-const NOT_ONLINE_RULE: &str = "CLU040";
-
-/// Symptoms that have one remedy.
+/// Wrong facts of one kind with their effects, or effects that no fact explains. They have one remedy.
 pub(crate) struct Problem {
     /// Never empty. The one that shows best what is at stake comes first.
     pub(crate) symptoms: Vec<Symptom>,
     pub(crate) remedy: Remedy,
+    is_broken_now: bool,
 }
 
 impl Problem {
-    pub(super) fn new(symptoms: Vec<Symptom>, remedy: Remedy) -> Problem {
-        Problem { symptoms, remedy }
+    pub(crate) fn new(estate: &Estate, symptoms: Vec<Symptom>, remedy: Remedy) -> Problem {
+        let lead = &symptoms[0];
+        let is_broken_now =
+            matches!(lead, Symptom::Defect(_)) || lead.gaps().iter().any(|gap| lead.locks_out(estate, gap));
+        Problem { symptoms, remedy, is_broken_now }
+    }
+
+    /// Returns the fewest symptoms that state all of its facts, beginning with the one that explains the lead best.
+    pub(crate) fn facts(&self, estate: &Estate) -> Vec<(Fit, &Symptom)> {
+        let suspects = Suspect::among(estate, &self.symptoms);
+        let is_effect = self.lead().is_effect(estate);
+        let fit = |one: &Suspect<'_>| if is_effect { one.fit(estate, self.lead()) } else { Fit::Unrelated };
+        let mut facts = Vec::from_iter(suspects.iter().map(|one| (fit(one), one.symptom)));
+        facts.sort_by_key(|(fit, _)| Reverse(*fit));
+        let mut stated = BTreeSet::new();
+        facts.retain(|(_, symptom)| {
+            let before = stated.len();
+            stated.extend(symptom.causes(estate));
+            stated.len() > before
+        });
+        facts
     }
 
     pub(crate) fn lead(&self) -> &Symptom {
@@ -30,7 +55,7 @@ impl Problem {
     }
 
     pub(crate) fn is_broken_now(&self) -> bool {
-        matches!(self.lead(), Symptom::Defect(_))
+        self.is_broken_now
     }
 
     /// Returns the errors and warnings of `validate` that show the problem.
@@ -50,6 +75,11 @@ fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
     if !symptom.gaps().is_empty() {
         return symptom.gaps().iter().any(|gap| is_about_gap(warning, gap));
     }
+    if !warning.stated_causes.is_empty()
+        && symptom.causes(estate).iter().any(|cause| warning.stated_causes.contains(cause))
+    {
+        return true;
+    }
     let is_about_failover =
         warning.implies(Implication::NoFailoverTarget) || warning.implies(Implication::QuorumLoss);
     let victim = victim_of_finding(estate, warning);
@@ -60,12 +90,10 @@ fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
                 && warning.name_of(Subject::Node) == Some(&estate.cluster.nodes[*node].name)
         }
         Symptom::Defect(Defect::Offline(..)) => is_runtime_state_rule(warning.code) && has_same_victim,
-        Symptom::Defect(Defect::ReplicaWithoutData(replica)) if warning.code == NOT_ONLINE_RULE => {
-            // The object of the finding is the group, so only its message tells the replicas apart.
-            has_same_victim
-                && warning.message.contains(&format!("`{}`", estate.replicas[*replica].server_name))
+        Symptom::Defect(Defect::ReplicaWithoutData(replica)) if is_runtime_state_rule(warning.code) => {
+            warning.causes().contains(&of_replica(estate, CauseKind::NotSynchronizing, *replica))
         }
-        Symptom::Defect(_) | Symptom::Harm(..) | Symptom::UnfitTarget(_) => {
+        Symptom::Defect(_) | Symptom::Harm(..) | Symptom::UnfitTarget(_) | Symptom::Setting(_) => {
             is_about_failover && has_same_victim
         }
         Symptom::BrokenPromise(_)
@@ -75,67 +103,126 @@ fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
     }
 }
 
-/// Merges the entries that are one problem. Each has its symptoms, and something that goes with them.
-pub(super) fn join<T>(
-    entries: impl IntoIterator<Item = (Vec<Symptom>, T)>,
-    estate: &Estate,
-) -> Vec<(Vec<Symptom>, Vec<T>)> {
-    let mut entries: Vec<(Vec<Symptom>, T)> = entries.into_iter().collect();
-    entries.iter_mut().for_each(|(symptoms, _)| symptoms.sort_by_key(Symptom::rank));
-    entries.sort_by_key(|(symptoms, _)| symptoms[0].rank());
-    let mut joined: Vec<(Vec<Symptom>, Vec<T>)> = Vec::new();
-    for (mut symptoms, rest) in entries {
-        match joined.iter_mut().find(|(known, _)| belongs_to(estate, &symptoms[0], &known[0])) {
-            Some(known) => {
-                known.0.append(&mut symptoms);
-                known.0.sort_by_key(Symptom::rank);
-                known.1.push(rest);
-            }
-            None => joined.push((symptoms, vec![rest])),
-        }
-    }
-    joined
+/// Symptoms with the edits that have removed them; none if they remain.
+pub(super) struct Draft {
+    pub(super) symptoms: Vec<Symptom>,
+    pub(super) edits: Vec<Edit>,
 }
 
-/// Returns whether a symptom is part of the problem that `lead` shows, which ranks no lower.
-fn belongs_to(estate: &Estate, symptom: &Symptom, lead: &Symptom) -> bool {
-    let victim = symptom.victim(estate);
-    let has_same_victim = victim.is_some() && victim == lead.victim(estate);
-    // What one replica lacks is a problem of its own, with a cure of its own.
-    let [own, of_lead] = [symptom, lead].map(|one| one.gaps().first().map(|gap| &gap.replica));
-    if own != of_lead && !matches!(symptom, Symptom::BrokenPromise(_)) {
-        return false;
-    }
-    match (symptom, lead) {
-        (Symptom::Finding(one), Symptom::Finding(other)) if have_one_remedy(one, other) => {
-            one.severity == Severity::Warning || has_same_victim
-        }
-        // Other warnings about a role, such as a threshold of 0, remain when its target is fixed.
-        (Symptom::Finding(warning), _) if warning.severity == Severity::Warning => {
-            has_same_victim && warning.implies(Implication::NoFailoverTarget)
-        }
-        (Symptom::UnfitTarget(target), Symptom::Harm(_, harm)) => match target.obstacle {
-            Obstacle::Replica(replica, _) => match &harm.damage {
-                Damage::Outage(Some(OfflineCause::AvailabilityGroupDown(outage))) => matches!(
-                    &outage.cause,
-                    GroupOutageCause::NoFailoverTarget(unfit) if unfit.first().is_some_and(|one| one.replica == replica)
-                ),
-                _ => false,
-            },
-            _ => has_same_victim,
-        },
-        (Symptom::UnfitTarget(one), Symptom::UnfitTarget(other)) => match (&one.obstacle, &other.obstacle) {
-            (Obstacle::Replica(_, why), Obstacle::Replica(_, other)) => has_same_victim && why == other,
-            _ => has_same_victim,
-        },
-        _ => has_same_victim,
-    }
-}
+/// What the facts of one problem have in common: their victim, and a part of their identity. An effect has only a victim.
+type Likeness = (Option<HarmedObject>, Option<CauseId>);
 
 /// One mistake on several nodes or in several files is one problem. In several roles it is not.
-fn have_one_remedy(one: &Finding, other: &Finding) -> bool {
-    let is_in_role = [one, other].iter().any(|it| matches!(it.subject, Subject::Role | Subject::Resource));
-    one.is_same(other) || one.code == other.code && !is_in_role
+fn likeness(estate: &Estate, symptom: &Symptom) -> Likeness {
+    use CauseKind::{
+        Asynchronous, DiskOnly, Gap, ManualFailover, NoService, NoVote, NoWitness, Quorum, WitnessOnNode,
+    };
+    let common = |cause: CauseId| match cause.kind {
+        // All that one replica lacks has one cure.
+        Gap(_) => CauseId::new(Gap(ServerObjectKind::Login)).on(&cause.server),
+        Asynchronous => CauseId::new(ManualFailover),
+        DiskOnly | NoVote | NoWitness | WitnessOnNode => CauseId::new(Quorum),
+        NoService => CauseId::new(NoService).about(&cause.item),
+        kind => CauseId::new(kind),
+    };
+    (symptom.victim(estate), symptom.causes(estate).into_iter().next().map(common))
+}
+
+pub(super) fn are_alike(estate: &Estate, one: &Symptom, other: &Symptom) -> bool {
+    likeness(estate, one) == likeness(estate, other)
+}
+
+/// Makes one draft of each problem, from the cures that were found and the symptoms that they leave.
+pub(super) fn join(stated: &Exam, cured: Vec<Draft>, left: &[Symptom]) -> Vec<Draft> {
+    let estate = &stated.estate;
+    // A cure changes how the remaining faults show, and the reader has the cluster without it.
+    let as_stated = |symptom: &Symptom| {
+        stated.symptoms.iter().find(|one| one.is_same(symptom)).unwrap_or(symptom).clone()
+    };
+    let open_facts = Suspect::among(estate, left);
+    let (explained, open): (Vec<_>, Vec<_>) = left
+        .iter()
+        .partition(|one| one.is_effect(estate) && best_fit(estate, &open_facts, one) > Fit::Unrelated);
+    let cured =
+        cured.into_iter().map(|one| Draft { symptoms: one.symptoms.iter().map(as_stated).collect(), ..one });
+    let open = open.into_iter().map(|one| Draft { symptoms: vec![one.clone()], edits: Vec::new() });
+    let mut drafts = merge_alike(estate, cured.chain(open));
+    place_effects(
+        estate,
+        &mut drafts,
+        explained.into_iter().map(|one| [as_stated(one), one.clone()]).collect(),
+    );
+    drafts.iter_mut().for_each(|draft| draft.symptoms.sort_by_key(Symptom::rank));
+    drafts
+}
+
+fn merge_alike(estate: &Estate, drafts: impl Iterator<Item = Draft>) -> Vec<Draft> {
+    let mut merged: Vec<Draft> = Vec::new();
+    let mut positions: BTreeMap<(bool, Likeness), usize> = BTreeMap::new();
+    for draft in drafts {
+        let first = draft.symptoms.iter().find(|one| !one.is_effect(estate)).unwrap_or(&draft.symptoms[0]);
+        let likeness = likeness(estate, first);
+        let at = match likeness {
+            (None, None) => merged.len(),
+            _ => *positions.entry((draft.edits.is_empty(), likeness)).or_insert(merged.len()),
+        };
+        match merged.get_mut(at) {
+            Some(known) => {
+                known.symptoms.extend(draft.symptoms);
+                known.edits.extend(draft.edits);
+            }
+            None => merged.push(draft),
+        }
+    }
+    merged
+}
+
+/// Gives each effect to the facts that explain it best, because the cure that ends an outage is only the last of those
+/// that it needs. `loose` has the effects that are in no draft, each as stated and as the cures leave it.
+fn place_effects(estate: &Estate, drafts: &mut [Draft], loose: Vec<[Symptom; 2]>) {
+    let mut effects = Vec::from_iter(loose.into_iter().map(|forms| (None, Vec::from(forms))));
+    for (at, draft) in drafts.iter_mut().enumerate() {
+        if !draft.symptoms.iter().all(|one| one.is_effect(estate)) {
+            effects.extend(
+                draft.symptoms.extract_if(.., |one| one.is_effect(estate)).map(|one| (Some(at), vec![one])),
+            );
+        }
+    }
+    let facts = Vec::from_iter(drafts.iter().map(|draft| Suspect::among(estate, &draft.symptoms)));
+    let find_place = |(home, forms): (Option<usize>, Vec<Symptom>)| {
+        forms.into_iter().find_map(|effect| {
+            let ranks = facts
+                .iter()
+                .enumerate()
+                .map(|(at, own)| (best_fit(estate, own, &effect), Some(at) == home, Reverse(at)));
+            let (fit, is_home, Reverse(at)) = ranks.max()?;
+            (fit > Fit::Unrelated || is_home).then_some((at, effect))
+        })
+    };
+    for (at, effect) in Vec::from_iter(effects.into_iter().filter_map(find_place)) {
+        drafts[at].symptoms.push(effect);
+    }
+}
+
+/// Returns, for each draft, the others that would spoil the same failover.
+pub(super) fn find_overlaps(estate: &Estate, drafts: &[Draft]) -> Vec<Vec<usize>> {
+    let reach = |draft: &Draft| {
+        let lead = &draft.symptoms[0];
+        let spoils =
+            draft.symptoms.iter().any(|one| matches!(one, Symptom::Harm(..) | Symptom::UnfitTarget(_)))
+                || Suspect::among(estate, &draft.symptoms).iter().any(Suspect::spoils_failover);
+        let nodes = draft.symptoms.iter().fold(NodeSet::EMPTY, |all, one| all.union(one.nodes(estate)));
+        let nodes = if nodes.is_empty() { estate.cluster.all_nodes() } else { nodes };
+        Some((lead.victim(estate).filter(|_| spoils)?, nodes))
+    };
+    let all = Vec::from_iter(drafts.iter().map(reach));
+    let overlap = |one: usize, other: usize| {
+        one != other
+            && all[one]
+                .zip(all[other])
+                .is_some_and(|((a, on_a), (b, on_b))| a == b && !on_a.intersection(on_b).is_empty())
+    };
+    (0..all.len()).map(|one| (0..all.len()).filter(|other| overlap(one, *other)).collect()).collect()
 }
 
 /// Puts the problems that matter most first. Defects keep their order, which is already that.
@@ -143,5 +230,5 @@ pub(super) fn sort(problems: &mut [Problem], estate: &Estate) {
     let victim = |problem: &Problem| -> Option<HarmedObject> {
         if problem.is_broken_now() { None } else { problem.lead().victim(estate) }
     };
-    problems.sort_by_key(|problem| (problem.lead().rank(), victim(problem)));
+    problems.sort_by_key(|problem| (!problem.is_broken_now(), problem.lead().rank(), victim(problem)));
 }

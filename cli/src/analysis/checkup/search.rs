@@ -2,14 +2,16 @@
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use callboard_sim::impact::cause::CauseKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Setting, Value, Witness};
 use serde_json::Value as Json;
 
-use super::candidates::candidates;
-use super::problem::join;
-use super::{Checkup, Cure, Edit, Exam, Problem, Remedy, Symptom};
+use super::candidates::{candidates, corrections};
+use super::effects::{Fit, Suspect};
+use super::problem::{Draft, find_overlaps, join};
+use super::{Checkup, Cure, Edit, Exam, Problem, Reach, Remedy, Symptom};
 
 /// The work budget for all candidates, each of which costs nodes times resources.
 const WORK_BUDGET: usize = 400_000;
@@ -23,7 +25,7 @@ pub(super) struct Search<'a> {
     stated: State,
     /// The stated estate with the edits of `cured`.
     current: State,
-    cured: Vec<(Vec<Symptom>, Vec<Edit>)>,
+    cured: Vec<Draft>,
     exams_left: usize,
     is_quick: bool,
     stop: &'a AtomicBool,
@@ -49,42 +51,94 @@ impl<'a> Search<'a> {
             }
         }
         self.drop_needless_cures();
-        let estate = &self.stated.1.estate;
-        let cured = join(std::mem::take(&mut self.cured), estate);
-        let open = join(self.current.1.symptoms.iter().map(|symptom| (vec![symptom.clone()], ())), estate);
-        let is_changed = !cured.is_empty();
+        let is_changed = !self.cured.is_empty();
+        let drafts = join(&self.stated.1, std::mem::take(&mut self.cured), &self.current.1.symptoms);
+        let overlaps = find_overlaps(&self.stated.1.estate, &drafts);
         let mut problems = Vec::new();
-        for (symptoms, edits) in cured {
-            let remedy = Remedy::Change(Cure::new(edits.concat(), &symptoms, &self.current.1));
-            problems.push(Problem::new(symptoms, remedy));
+        for (Draft { symptoms, edits }, others) in drafts.into_iter().zip(&overlaps) {
+            let remedy = if edits.is_empty() {
+                self.find_decision(&symptoms, others.is_empty())
+            } else {
+                Remedy::Change(Cure::new(edits, &symptoms, &self.current.1))
+            };
+            problems.push(Problem::new(&self.stated.1.estate, symptoms, remedy));
         }
-        for (symptoms, _) in open {
-            let remedy = self.find_decision(&symptoms);
-            problems.push(Problem::new(symptoms, remedy));
-        }
+        self.try_together(&mut problems, &overlaps);
         Checkup { exam: self.stated.1, problems, fixed: is_changed.then_some(self.current.0) }
     }
 
     fn cure(&mut self, symptom: &Symptom) {
-        if !self.current.1.shows(symptom) {
+        if !self.current.1.shows(symptom) || self.must_wait(symptom) {
             return;
         }
         let Some((edits, next)) = self.first_cure(symptom, false) else { return };
         let gone = self.current.1.symptoms.iter().filter(|one| !next.1.shows(one));
-        self.cured.push((gone.cloned().collect(), edits));
+        self.cured.push(Draft { symptoms: gone.cloned().collect(), edits });
         self.current = next;
     }
 
-    fn find_decision(&mut self, symptoms: &[Symptom]) -> Remedy {
+    /// Returns whether a planned cure would only work around a fact that remains, or send a role to where it fails.
+    fn must_wait(&self, symptom: &Symptom) -> bool {
+        let Exam { estate, symptoms, .. } = &self.current.1;
+        let victim = symptom.victim(estate);
+        let others = || {
+            symptoms.iter().filter(|one| !matches!(one, Symptom::Setting(_)) && one.victim(estate) == victim)
+        };
+        if matches!(symptom, Symptom::Setting(_)) {
+            return others().any(|one| matches!(one, Symptom::Harm(..)))
+                || Suspect::among(estate, others()).iter().any(Suspect::spoils_failover);
+        }
+        symptom.is_effect(estate)
+            && Suspect::among(estate, others())
+                .iter()
+                .any(|fact| fact.spoils_failover() && fact.fit(estate, symptom) == Fit::Exact)
+    }
+
+    /// `is_alone` says that no other problem spoils the same failover, so that a cure must end the effects too.
+    fn find_decision(&mut self, symptoms: &[Symptom], is_alone: bool) -> Remedy {
         let lead = &symptoms[0];
+        let estate = &self.current.1.estate;
         // A witness is Microsoft's first advice, and costs less than votes in another site.
-        if lead.victim(&self.current.1.estate) == Some(HarmedObject::Cluster) && self.does_witness_help() {
+        if lead.victim(estate) == Some(HarmedObject::Cluster) && self.does_witness_help() {
             return Remedy::Witness;
         }
-        match self.first_cure(lead, true) {
+        let edits = corrections(estate, symptoms);
+        let due = Vec::from_iter(
+            symptoms.iter().filter(|one| !one.is_effect(estate) || is_alone && one.is_same(lead)),
+        );
+        if let Some(first) = due.first().filter(|_| !edits.is_empty() && !self.is_over())
+            && let Some((_, exam)) = self.try_edits(&edits, first)
+            && !due.iter().any(|one| exam.shows(one))
+        {
+            return Remedy::Decision(Cure::new(edits, symptoms, &exam));
+        }
+        let found = if self.must_wait(lead) { None } else { self.first_cure(lead, true) };
+        match found.filter(|(_, (_, exam))| !due.iter().any(|one| exam.shows(one))) {
             Some((edits, (_, exam))) => Remedy::Decision(Cure::new(edits, symptoms, &exam)),
-            None if self.is_over() => Remedy::NotSought,
+            None if self.is_over() && (!edits.is_empty() || lead.finding().is_none()) => Remedy::NotSought,
             None => Remedy::NotFound,
+        }
+    }
+
+    /// Gives the cures of problems that spoil the same failover the result of all of them.
+    fn try_together(&self, problems: &mut [Problem], overlaps: &[Vec<usize>]) {
+        let shared = Vec::from_iter((0..problems.len()).filter(|at| !overlaps[*at].is_empty()));
+        let decisions = shared.iter().filter_map(|at| {
+            if let Remedy::Decision(cure) = &problems[*at].remedy { Some(cure.edits.clone()) } else { None }
+        });
+        let edits = Vec::from_iter(decisions.flatten());
+        let decided = if edits.is_empty() { None } else { self.edited(&self.current, &edits) };
+        let (_, after) = decided.as_ref().unwrap_or(&self.current);
+        for at in shared {
+            let is_rest_cured =
+                overlaps[at].iter().flat_map(|other| &problems[*other].symptoms).all(|one| !after.shows(one));
+            let Problem { symptoms, remedy: Remedy::Change(cure) | Remedy::Decision(cure), .. } =
+                &mut problems[at]
+            else {
+                continue;
+            };
+            *cure = Cure::new(std::mem::take(&mut cure.edits), symptoms, after);
+            cure.reach = cure.reach.max(if is_rest_cured { Reach::Together } else { Reach::Partial });
         }
     }
 
@@ -121,8 +175,8 @@ impl<'a> Search<'a> {
 
     /// Returns the current estate after some edits, if they cure a symptom and make nothing worse.
     fn try_edits(&mut self, edits: &[Edit], symptom: &Symptom) -> Option<State> {
-        self.exams_left = self.exams_left.saturating_sub(1);
         let next = self.edited(&self.current, edits)?;
+        self.exams_left = self.exams_left.saturating_sub(1);
         // A promise whose search was cut short is not known to be kept.
         let is_unproven = matches!(symptom, Symptom::BrokenPromise(breach) if next.1.diagnosis.promises.open.contains(&breach.promise));
         (!next.1.shows(symptom) && !is_unproven && !next.1.is_worse_than(&self.current.1)).then_some(next)
@@ -136,19 +190,26 @@ impl<'a> Search<'a> {
     /// Drops each cure that a later one for the same object has made needless.
     fn drop_needless_cures(&mut self) {
         for at in (0..self.cured.len()).rev() {
-            let victim = |cure: &(Vec<Symptom>, _)| cure.0[0].victim(&self.stated.1.estate);
+            let estate = &self.stated.1.estate;
+            // Nothing but its own correction removes a fact that the takeover grid knows.
+            let mut causes = self.cured[at].symptoms.iter().flat_map(|one| one.causes(estate));
+            if causes.any(|cause| !matches!(cause.kind, CauseKind::Rule(_))) {
+                continue;
+            }
+            let victim = |cure: &Draft| cure.symptoms[0].victim(estate);
             let Some(later) =
                 (at + 1..self.cured.len()).find(|one| victim(&self.cured[*one]) == victim(&self.cured[at]))
             else {
                 continue;
             };
             let others = self.cured.iter().enumerate().filter(|(other, _)| *other != at);
-            let edits: Vec<Edit> = others.flat_map(|(_, (_, edits))| edits.clone()).collect();
+            let edits: Vec<Edit> = others.flat_map(|(_, cure)| cure.edits.clone()).collect();
             if let Some(next) = self.edited(&self.stated, &edits)
                 && !next.1.is_worse_than(&self.current.1)
+                && next.1.symptoms.iter().all(|one| self.current.1.shows(one))
             {
-                let (symptoms, _) = self.cured.remove(at);
-                self.cured[later - 1].0.extend(symptoms);
+                let Draft { symptoms, .. } = self.cured.remove(at);
+                self.cured[later - 1].symptoms.extend(symptoms);
                 self.current = next;
             }
         }
@@ -188,12 +249,18 @@ fn examine(description: ClusterDescription, is_quick: bool, stop: &AtomicBool) -
 
 impl Cure {
     fn new(edits: Vec<Edit>, symptoms: &[Symptom], after: &Exam) -> Cure {
-        let mut cure = Cure { edits, outage: None, is_in_doubt: false };
+        let mut cure = Cure { edits, outage: None, is_in_doubt: false, reach: Reach::Alone };
+        if symptoms.iter().any(|one| after.shows(one)) {
+            cure.reach = Reach::Partial;
+        }
         for symptom in symptoms {
             let Symptom::Harm(fault, harm) = symptom else { continue };
             let Some(loss) = after.diagnosis.loss(fault) else { continue };
             let own = loss.outages.iter().find(|one| HarmedObject::Role(one.role) == harm.victim);
             cure.outage = cure.outage.max(own.and_then(|one| one.downtime()));
+            if loss.mistakes().any(|one| one.victim == HarmedObject::Cluster) {
+                cure.reach = Reach::Partial;
+            }
             cure.is_in_doubt |= loss.doubt.is_some();
         }
         cure

@@ -1,19 +1,25 @@
 //! The signs of a problem.
 
 use callboard_sim::impact::Gap;
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::verb::Action;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{
-    Breach, Consequence, Damage, Defect, IncompleteReplica, UnfitTarget,
+    Breach, Consequence, Damage, Defect, IncompleteReplica, UnfitTarget, intended_partner,
 };
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 
+use super::WrongSetting;
+use super::edit::is_primary;
+use super::effects::reports_effect;
 use crate::analysis::findings::role_of_finding;
 
-/// One sign of a problem.
+/// One sign of a problem. It states wrong facts, which are its `causes`, or else is only an effect of some.
 #[derive(Clone)]
 pub(crate) enum Symptom {
     /// Something is broken before any further failure.
@@ -27,6 +33,7 @@ pub(crate) enum Symptom {
     /// Microsoft does not support this release of SQL Server on this one of Windows.
     Unsupported(WindowsVersion, SqlVersion),
     Incomplete(IncompleteReplica),
+    Setting(WrongSetting),
 }
 
 impl Symptom {
@@ -35,12 +42,73 @@ impl Symptom {
             (Symptom::Defect(a), Symptom::Defect(b)) => a == b,
             (Symptom::Harm(a, of_a), Symptom::Harm(b, of_b)) => a == b && of_a.victim == of_b.victim,
             (Symptom::BrokenPromise(a), Symptom::BrokenPromise(b)) => a.promise == b.promise,
-            (Symptom::UnfitTarget(a), Symptom::UnfitTarget(b)) => a.role == b.role && a.node == b.node,
+            (Symptom::UnfitTarget(a), Symptom::UnfitTarget(b)) => {
+                a.role == b.role && a.node == b.node && a.objection == b.objection
+            }
+            (Symptom::Setting(a), Symptom::Setting(b)) => a == b,
             (Symptom::Finding(a), Symptom::Finding(b)) => a.is_same(b),
             (Symptom::Unsupported(a, of_a), Symptom::Unsupported(b, of_b)) => a == b && of_a == of_b,
             (Symptom::Incomplete(a), Symptom::Incomplete(b)) => a.replica == b.replica,
             _ => false,
         }
+    }
+
+    /// Returns the wrong facts of the configuration that it states. `causes::states` has those of a defect.
+    pub(crate) fn causes(&self, estate: &Estate) -> Vec<CauseId> {
+        match self {
+            Symptom::Defect(_) | Symptom::BrokenPromise(_) => Vec::new(),
+            Symptom::Harm(..) | Symptom::Incomplete(_) => self.gaps().iter().map(CauseId::from_gap).collect(),
+            Symptom::UnfitTarget(target) => {
+                target.objection.iter().flat_map(|one| one.causes(estate, target.role, target.node)).collect()
+            }
+            Symptom::Finding(finding) if reports_effect(finding) => Vec::new(),
+            Symptom::Finding(finding) => finding.causes().into_owned(),
+            Symptom::Setting(setting) => setting.causes(estate),
+            Symptom::Unsupported(windows, sql) => {
+                vec![CauseId::new(CauseKind::Unsupported).of(windows.name()).about(&sql.to_string())]
+            }
+        }
+    }
+
+    pub(crate) fn is_effect(&self, estate: &Estate) -> bool {
+        self.gaps().is_empty() && self.causes(estate).is_empty()
+    }
+
+    /// Returns whether it can change the course of a simulated failure.
+    pub(crate) fn affects_runs(&self, estate: &Estate) -> bool {
+        match self {
+            Symptom::Finding(finding) => finding.flaw.is_none_or(|kind| kind.stops_start()),
+            Symptom::Harm(..) | Symptom::BrokenPromise(_) => self.is_effect(estate),
+            Symptom::Defect(_) | Symptom::UnfitTarget(_) | Symptom::Setting(_) => true,
+            Symptom::Incomplete(_) | Symptom::Unsupported(..) => false,
+        }
+    }
+
+    /// Returns the nodes to which it is confined; empty if it can concern any.
+    pub(super) fn nodes(&self, estate: &Estate) -> NodeSet {
+        match self {
+            Symptom::UnfitTarget(UnfitTarget { node, .. })
+            | Symptom::Setting(WrongSetting::NotPossibleOwner(_, node)) => NodeSet::of(*node),
+            Symptom::Incomplete(incomplete) => estate.replica_nodes(incomplete.replica),
+            Symptom::Setting(WrongSetting::ManualFailover(id) | WrongSetting::Asynchronous(id)) => {
+                let group = estate.availability_group(estate.replicas[*id].availability_group);
+                group
+                    .and_then(|group| intended_partner(estate, group))
+                    .map_or(NodeSet::EMPTY, |partner| estate.replica_nodes(partner))
+            }
+            Symptom::Defect(_)
+            | Symptom::Harm(..)
+            | Symptom::BrokenPromise(_)
+            | Symptom::Finding(_)
+            | Symptom::Setting(_)
+            | Symptom::Unsupported(..) => NodeSet::EMPTY,
+        }
+    }
+
+    /// Returns whether one of its gaps locks an application out now: it is a login, and the primary has the gap.
+    pub(super) fn locks_out(&self, estate: &Estate, gap: &Gap) -> bool {
+        gap.kind == ServerObjectKind::Login
+            && matches!(self, Symptom::Incomplete(one) if is_primary(estate, one.replica))
     }
 
     pub(crate) fn finding(&self) -> Option<&Finding> {
@@ -70,6 +138,7 @@ impl Symptom {
             Symptom::UnfitTarget(target) => Some(HarmedObject::Role(target.role)),
             Symptom::Finding(finding) => victim_of_finding(estate, finding),
             Symptom::Unsupported(..) => None,
+            Symptom::Setting(setting) => Some(setting.victim(estate)),
             Symptom::Incomplete(replica) => Some(HarmedObject::Role(replica.role)),
         }
     }
@@ -83,7 +152,8 @@ impl Symptom {
             Symptom::Finding(finding) if finding.severity == Severity::Error => 3,
             Symptom::UnfitTarget(_) | Symptom::Incomplete(_) => 4,
             Symptom::Finding(_) => 5,
-            Symptom::Unsupported(..) => 6,
+            Symptom::Setting(_) => 6,
+            Symptom::Unsupported(..) => 7,
         }
     }
 }
@@ -111,5 +181,5 @@ pub(super) fn victim_of_finding(estate: &Estate, finding: &Finding) -> Option<Ha
 
 pub(super) fn is_about_gap(finding: &Finding, gap: &Gap) -> bool {
     finding.name_of(Subject::ServerObject) == Some(&gap.name)
-        && finding.implies(Implication::NeededObjectDiffers)
+        && finding.causes().contains(&CauseId::from_gap(gap))
 }

@@ -2,6 +2,7 @@
 //!
 //! The unit of comparison is an [`EndState`], which comes from a simulation or from a stored JSON result.
 
+pub(crate) mod causes;
 pub(crate) mod chains;
 pub mod compare;
 pub mod comparison;

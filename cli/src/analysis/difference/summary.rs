@@ -86,6 +86,8 @@ pub(crate) struct ComparisonSummary {
     /// The number of compared faults or runs in which the second input has a worse result for some object.
     pub(crate) worse_case_count: usize,
     pub(crate) rows: Vec<ChangeRow>,
+    /// Whether some worse result was not counted, because a repair has only uncovered it.
+    pub(crate) has_uncovered_effects: bool,
     /// The roles that have only moved to an equal partner, each with its new node. The rows leave that out.
     pub(crate) failovers: Vec<(String, String)>,
     /// The faults, runs, resources and clients that exist in only one of two compared inputs: one list for
@@ -95,10 +97,11 @@ pub(crate) struct ComparisonSummary {
 
 impl ComparisonSummary {
     /// Summarizes a comparison as table rows. `is_service` selects the resources that users care about, as
-    /// opposed to supporting disks and addresses.
+    /// opposed to supporting disks and addresses. `is_uncovered` selects those whose worse results are those of an old fault.
     pub(crate) fn from_comparison(
         comparison: &Comparison,
         is_service: &dyn Fn(&str) -> bool,
+        is_uncovered: &dyn Fn(&str) -> bool,
     ) -> ComparisonSummary {
         // The case without a fault is the most significant, followed by the loss of a node.
         let weight = |when: &str| (when == NO_FAULT, comparison.node_and_site_faults.contains(when));
@@ -109,7 +112,13 @@ impl ComparisonSummary {
         let mut rows: BTreeMap<(DifferenceKind, String), ChangeRow> = BTreeMap::new();
         for (cases, difference) in &comparison.differences {
             let when = cases.iter().max_by_key(|when| weight(when)).map_or("", String::as_str);
-            let changes = change_rows(difference, is_service, when, cases.len());
+            let mut changes = change_rows(difference, is_service, when, cases.len());
+            for row in &mut changes {
+                if row.direction() == ChangeDirection::Worse && is_uncovered(&row.object_name) {
+                    row.kind = DifferenceKind::OtherChange;
+                    summary.has_uncovered_effects = true;
+                }
+            }
             let count =
                 |direction| cases.len() * usize::from(changes.iter().any(|row| row.direction() == direction));
             summary.better_case_count += count(ChangeDirection::Better);

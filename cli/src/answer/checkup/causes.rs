@@ -1,40 +1,79 @@
-//! Words each cause of a problem by itself, for a list of many clusters.
+//! Words each cause of a problem by itself, for a list of many clusters and for `diff`.
 
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::verdict::diagnosis::Defect;
+
+use super::defects::name_replica;
 use super::describe_problem;
-use crate::analysis::checkup::{Checkup, Problem, Remedy, Symptom};
+use crate::analysis::checkup::causes::{Cause, Part};
+use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::answer::model::unquote;
+use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
 use crate::json::parts::LineV1;
 use crate::text::phrases::display_host;
 use crate::text::side_effects::describe_gaps;
+use crate::text::takeover::describe_flaw;
 
-pub(crate) fn describe_causes(checkup: &Checkup) -> Vec<ClusterCauseV1> {
-    let causes = checkup.causes();
+pub(crate) fn describe_causes(checkup: &Checkup, causes: &[Cause<'_>]) -> Vec<ClusterCauseV1> {
     let mut all = Vec::new();
-    for of_problem in causes.chunk_by(|one, next| std::ptr::eq(one.problem, next.problem)) {
-        let problem = of_problem[0].problem;
-        let whole = describe_problem(&checkup.exam, problem);
+    for of_problem in causes.chunk_by(|one, next| one.problem == next.problem) {
+        let whole = describe_problem(&checkup.exam, &checkup.problems[of_problem[0].problem]);
         for cause in of_problem {
-            let text = match cause.gap {
-                Some(gap) => {
-                    format!("{} on {}", describe_gaps(std::slice::from_ref(gap)), display_host(&gap.replica))
-                }
-                None => describe_alone(checkup, cause.symptom),
-            };
+            let text = describe_cause(&checkup.exam, cause);
+            // The summary of a finding is about the first fact of its kind, which can be another.
+            let says_more =
+                text != whole.summary && checkup.problems[cause.problem].lead().finding().is_none();
             all.push(ClusterCauseV1 {
-                problem: (text != whole.summary).then(|| whole.summary.clone()),
-                broken_now: problem.is_broken_now(),
-                ..ClusterCauseV1::new(cause.key.clone(), unquote(&text))
+                problem: says_more.then(|| whole.summary.clone()),
+                broken_now: cause.is_broken_now,
+                fact: Some((&cause.id).into()),
+                ..ClusterCauseV1::new(cause.keys[0].clone(), unquote(&text))
             });
         }
     }
     all
 }
 
-fn describe_alone(checkup: &Checkup, symptom: &Symptom) -> String {
-    let alone = Problem { symptoms: vec![symptom.clone()], remedy: Remedy::NotSought };
-    let described = describe_problem(&checkup.exam, &alone);
-    described.cause.unwrap_or(described.summary)
+pub(crate) fn describe_cause(exam: &Exam, cause: &Cause<'_>) -> String {
+    let estate = &exam.estate;
+    match (cause.part, cause.symptom) {
+        (Part::Gap(gap), _) => {
+            format!("{} on {}", describe_gaps(std::slice::from_ref(gap)), display_host(&gap.replica))
+        }
+        (Part::Flaw(flaw), Symptom::Finding(finding)) if finding.causes().len() > 1 => {
+            format!("{} ({})", describe_flaw(estate, flaw), finding.code)
+        }
+        (Part::Database(name), Symptom::Defect(Defect::ReplicaWithoutData(replica))) => {
+            describe_database(estate, *replica, name)
+        }
+        (Part::Resource(resource), _) => {
+            describe_alone(
+                exam,
+                Symptom::Defect(Defect::Offline(estate.resources[resource].group, vec![resource])),
+            )
+            .summary
+        }
+        (Part::Whole | Part::Flaw(_) | Part::Database(_), symptom) => {
+            let described = describe_alone(exam, symptom.clone());
+            described.cause.unwrap_or(described.summary)
+        }
+    }
+}
+
+fn describe_database(estate: &Estate, id: ReplicaId, name: &str) -> String {
+    let replica = &estate.replicas[id];
+    let state = match replica.health.unusable_databases.iter().find(|(own, _)| own == name) {
+        Some((_, state)) => state.name(),
+        None if replica.missing_databases.iter().any(|own| own == name) => "not joined",
+        None => "suspended",
+    };
+    format!("database {} is {state} on {}", display_host(name), name_replica(estate, id))
+}
+
+fn describe_alone(exam: &Exam, symptom: Symptom) -> ProblemV1 {
+    describe_problem(exam, &Problem::new(&exam.estate, vec![symptom], Remedy::NotSought))
 }
 
 /// Returns the first reason why the result for a cluster is in doubt.

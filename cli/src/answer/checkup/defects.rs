@@ -8,7 +8,9 @@ use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::words::names::same_name;
 
+use crate::analysis::checkup::causes::failed_beside;
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
@@ -24,9 +26,21 @@ pub(super) fn describe(estate: &Estate, defect: &Defect, problem: &mut ProblemV1
         return;
     }
     problem.fix = vec![advise(estate, defect)];
-    if let Some(cause) = super::replica_causes::find(estate, defect) {
-        problem.cause = Some(cause.clause);
-        problem.fix = vec![cause.fix];
+    let causes = super::replica_causes::find(estate, defect);
+    if defect.replica().is_some_and(|id| !estate.replicas[id].missing_databases.is_empty()) {
+        // These do not explain the databases that it has not joined.
+        problem.further_causes.extend(causes.iter().map(|cause| cause.clause.clone()));
+    } else if let [first, further @ ..] = &causes[..] {
+        problem.cause = Some(first.clause.clone());
+        problem.further_causes.extend(further.iter().map(|cause| cause.clause.clone()));
+        problem.fix.clear();
+    }
+    problem.fix.extend(causes.into_iter().map(|cause| cause.fix));
+    if let Defect::Offline(role, named) = defect {
+        let failed = failed_beside(estate, *role, named).into_iter();
+        problem
+            .further_causes
+            .extend(failed.map(|one| format!("{} has failed", format_resource(estate, one))));
     }
     problem.command = match defect {
         Defect::Offline(..) => Some("Get-ClusterLog -TimeSpan 60".to_owned()),
@@ -191,4 +205,42 @@ pub(super) fn describe_held_log(estate: &Estate, defects: &[Defect]) -> Option<S
             join_list(names, "and")
         )
     })
+}
+
+/// Says that replication and change data capture wait for the secondaries that get no data.
+pub(super) fn describe_stalled_capture(estate: &Estate, defects: &[Defect]) -> Vec<String> {
+    let mut clauses = Vec::new();
+    for group in estate.availability_groups.iter().filter(|_| !defects.contains(&Defect::NoQuorum)) {
+        let primary = &estate.replicas[group.initial_primary];
+        for &id in group.replicas.iter().filter(|id| **id != group.initial_primary) {
+            let replica = &estate.replicas[id];
+            let is_awaited = !primary.has_trace_flag_1448
+                || primary.modes.is_synchronous() && replica.modes.is_synchronous();
+            let is_down =
+                estate.replica_nodes(id).iter().all(|node| defects.contains(&Defect::NodeDown(node)));
+            if !is_awaited || !is_down && !defects.contains(&Defect::ReplicaWithoutData(id)) {
+                continue;
+            }
+            let health = &replica.health;
+            let unusable = health.unusable_databases.iter().map(|(name, _)| name);
+            let named = Vec::from_iter(
+                replica.missing_databases.iter().chain(&replica.suspended_databases).chain(unusable),
+            );
+            let is_cut_off =
+                is_down || named.is_empty() || health.is_endpoint_stopped || health.connect_error.is_some();
+            let stalled = group
+                .replicated_databases
+                .iter()
+                .filter(|name| is_cut_off || named.iter().any(|one| same_name(one, name)));
+            let stalled = Vec::from_iter(stalled.map(|name| display_host(name)));
+            if !stalled.is_empty() {
+                clauses.push(format!(
+                    "replication or CDC waits for {}, and reads no changes of {} until it synchronizes",
+                    name_replica(estate, id),
+                    join_list(stalled, "and")
+                ));
+            }
+        }
+    }
+    clauses
 }

@@ -3,7 +3,7 @@
 use super::defects::name_replica;
 use super::{MAX_LISTED, describe_problem, statements};
 use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
-use crate::analysis::checkup::{Exam, Remedy};
+use crate::analysis::checkup::{Exam, Problem, Remedy};
 use crate::answer::phrases::validation::{finding_clause, help_clause};
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::LabelV1;
@@ -86,6 +86,10 @@ fn describe_fact(exam: &Exam, fact: &Fact<'_>) -> String {
             gap.difference.predicate(gap.kind),
             display_host(&gap.replica)
         ),
+        Fact::OrphanedUser(name) => format!(
+            "database user \"{}\" is orphaned: the login of that name has its SID on no replica",
+            printable(name)
+        ),
         Fact::ManualFailover(replica) => {
             format!("{} is set to manual failover", name_replica(&exam.estate, *replica))
         }
@@ -93,7 +97,13 @@ fn describe_fact(exam: &Exam, fact: &Fact<'_>) -> String {
 }
 
 fn describe_fix(exam: &Exam, proof: &Proof<'_>) -> Option<Statement> {
-    let fix = match (proof.problem, &proof.fact) {
+    // Advice on several like findings would repeat the fix of each under every other.
+    let is_shared = |problem: &&Problem| {
+        matches!((&proof.fact, &problem.remedy), (Fact::Finding(_), Remedy::NotFound))
+            && problem.facts(&exam.estate).len() > 1
+    };
+    let fix = match (proof.problem.filter(|one| !is_shared(one)), &proof.fact) {
+(_, Fact::OrphanedUser(_)) => Statement::new(LabelV1::Fix, "if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary").not_simulated(),
         (Some(problem), _) => statements::fix(&describe_problem(exam, problem)),
         (None, Fact::Finding(finding)) => Statement::new(LabelV1::Fix, help_clause(finding)?).not_simulated(),
         (None, Fact::Problem(_) | Fact::Gap(_) | Fact::ManualFailover(_)) => return None,

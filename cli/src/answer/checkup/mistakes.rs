@@ -7,10 +7,9 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
 use callboard_sim::verdict::diagnosis::{Breach, Consequence, Damage, Obstacle, UnfitTarget};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
-use callboard_validator::finding::Severity;
 
 use super::{name_loss, other_side};
-use crate::analysis::checkup::{Exam, Problem, Symptom};
+use crate::analysis::checkup::{Exam, Fit, Problem, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_chain_change;
 use crate::answer::phrases::actions::describe_action_sequence;
 use crate::answer::phrases::failure_causes::describe_resource_failure;
@@ -21,14 +20,16 @@ use crate::answer::phrases::wording::{
 use crate::json::checkup::ProblemV1;
 use crate::text::phrases::{display_host, join_list, quoted_name};
 use crate::text::side_effects::describe_gaps;
-use crate::text::takeover::describe_objection;
+use crate::text::takeover::{describe_flaw, describe_objection};
 
-/// Fills in `summary`, `cause` and `breaks_promise`.
+/// Fills in `summary`, `cause`, `further_causes` and `breaks_promise`.
 pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
     let estate = &exam.estate;
     let (lead, others) = (problem.lead(), &problem.symptoms[1..]);
-    let mut errors = others.iter().filter_map(Symptom::finding).filter(|one| one.severity == Severity::Error);
-    let error = errors.next().map(finding_clause);
+    let facts = problem.facts(estate);
+    let mut clauses = Vec::from_iter(facts.iter().filter_map(|(_, fact)| describe_fact(estate, fact)));
+    let first = clauses.first().cloned();
+    let mut is_first_told = true;
     match lead {
         Symptom::Defect(_) => unreachable!("a defect is no mistake"),
         Symptom::Harm(_, harm) => {
@@ -37,34 +38,86 @@ pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1
                 _ => None,
             });
             described.summary = describe_harm(estate, harm, &join_list(losses, "or"));
-            described.cause = describe_cause(estate, harm).or(error);
+            let simulated = describe_cause(estate, harm);
+            is_first_told = simulated.is_none()
+                || !lead.gaps().is_empty()
+                || facts.first().is_some_and(|(fit, _)| *fit == Fit::Exact);
+            described.cause = simulated.or(first);
         }
         Symptom::BrokenPromise(breach) => {
             described.summary = describe_breach(estate, breach);
-            described.cause = error;
+            described.cause = first;
         }
         Symptom::UnfitTarget(target) => {
             described.summary = describe_unfit_targets(estate, target, &problem.symptoms);
             described.cause = Some(describe_unfitness(estate, target));
+            is_first_told = !lead.is_effect(estate);
         }
         Symptom::Finding(finding) => {
             described.summary = finding_clause(finding);
-            let alike =
-                others.iter().filter_map(Symptom::finding).filter(|one| one.code == finding.code).count();
-            if alike > 0 {
-                described.summary += &format!(", and {alike} more like it");
-            }
+            is_first_told = !lead.is_effect(estate);
         }
         Symptom::Incomplete(incomplete) => {
-            described.summary = other_side::describe_unfit(estate, incomplete.role, &incomplete.gaps);
+            described.summary = other_side::describe_unfit(estate, incomplete);
             described.cause = Some(describe_gaps(&incomplete.gaps));
         }
-        Symptom::Unsupported(windows, sql) => {
-            described.summary =
-                format!("Microsoft does not support SQL Server {sql} on Windows Server {windows}");
+        Symptom::Unsupported(..) => described.summary = first.unwrap_or_default(),
+        Symptom::Setting(_) => {
+            described.summary = match lead.victim(estate) {
+                Some(HarmedObject::Role(role)) => {
+                    format!("{} cannot fail over by itself", format_role(estate, role))
+                }
+                _ => "one failure can stop the whole cluster".to_owned(),
+            };
+            described.cause = first;
         }
     }
+    described.further_causes = clauses.split_off(usize::from(is_first_told).min(clauses.len()));
     described.breaks_promise = others.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_)));
+}
+
+/// Returns the clause for what a symptom states; `None` for one that can only be an effect.
+fn describe_fact(estate: &Estate, symptom: &Symptom) -> Option<String> {
+    Some(match symptom {
+        Symptom::Finding(finding) => finding_clause(finding),
+        Symptom::UnfitTarget(target) => describe_unfitness(estate, target),
+        Symptom::Setting(setting) => describe_setting(estate, *setting),
+        Symptom::Harm(..) | Symptom::Incomplete(_) => {
+            format!("{} on {}", describe_gaps(symptom.gaps()), other_side::name_replica(symptom.gaps()))
+        }
+        Symptom::Unsupported(windows, sql) => {
+            format!("Microsoft does not support SQL Server {sql} on Windows Server {windows}")
+        }
+        Symptom::Defect(_) | Symptom::BrokenPromise(_) => return None,
+    })
+}
+
+fn describe_setting(estate: &Estate, setting: WrongSetting) -> String {
+    let server = |replica| display_host(&estate.replicas[replica].server_name);
+    match setting {
+        WrongSetting::NotPossibleOwner(resource, node) => format!(
+            "{} is not a possible owner of {}",
+            format_node(estate, node),
+            format_resource(estate, resource)
+        ),
+        WrongSetting::Asynchronous(replica) => format!("replica {} is asynchronous", server(replica)),
+        WrongSetting::ManualFailover(replica) => {
+            format!("replica {} is set to manual failover", server(replica))
+        }
+        WrongSetting::RequiredSecondaries(_, count) => {
+            format!("each commit needs more synchronized secondaries ({count}) than a failure leaves")
+        }
+        WrongSetting::NoAutoStart(role) => {
+            format!("{} has the priority No Auto Start", format_role(estate, role))
+        }
+        WrongSetting::AntiAffinity(_) => "enforced anti-affinity rules out every remaining node".to_owned(),
+        WrongSetting::DiskOnly => "only the witness disk votes".to_owned(),
+        WrongSetting::NoVote(nodes) => {
+            format!("too few votes are left for quorum (none for {})", format_nodes(estate, nodes))
+        }
+        WrongSetting::NoWitness => "too few votes are left for quorum, and there is no witness".to_owned(),
+        WrongSetting::WitnessOnNode => "the cluster itself hosts the witness share".to_owned(),
+    }
 }
 
 /// `first` is the first unfit target among `symptoms`.
@@ -98,7 +151,14 @@ fn describe_unfitness(estate: &Estate, target: &UnfitTarget) -> String {
         Obstacle::Replica(_, Unfitness::NotPossibleOwner(resource)) => {
             format!("{node} is not a possible owner of {}", quoted_name(resource))
         }
-        Obstacle::ResourceFails(failure) => describe_resource_failure(estate, failure),
+        Obstacle::ResourceFails(failure) => match target.objection.as_ref().and_then(|one| one.flaw()) {
+            Some(flaw) => format!(
+                "{} does not start on {node}: {}",
+                format_resource(estate, failure.resource),
+                describe_flaw(estate, flaw)
+            ),
+            None => describe_resource_failure(estate, failure),
+        },
         Obstacle::Objection(objection) => describe_objection(estate, objection),
         Obstacle::InstanceDisabled(service) => {
             format!("the service {} is disabled on {node}", quoted_name(service))
@@ -178,11 +238,9 @@ fn describe_votes(estate: &Estate) -> String {
     let voteless = cluster.all_nodes().difference(cluster.weighted_nodes());
     match cluster.witness {
         _ if cluster.nodes.len() == 1 => "it has no other server".to_owned(),
-        _ if cluster.disk_only => "only the witness disk votes".to_owned(),
-        _ if !voteless.is_empty() => {
-            format!("too few votes are left for quorum (none for {})", format_nodes(estate, voteless))
-        }
-        None => "too few votes are left for quorum, and there is no witness".to_owned(),
+        _ if cluster.disk_only => describe_setting(estate, WrongSetting::DiskOnly),
+        _ if !voteless.is_empty() => describe_setting(estate, WrongSetting::NoVote(voteless)),
+        None => describe_setting(estate, WrongSetting::NoWitness),
         Some(_) => "too few votes are left for quorum".to_owned(),
     }
 }
@@ -203,9 +261,7 @@ fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) 
                 format_node(estate, *node)
             )
         }
-        OfflineCause::BlockedByAntiAffinity => {
-            "enforced anti-affinity rules out every remaining node".to_owned()
-        }
+        OfflineCause::BlockedByAntiAffinity => describe_setting(estate, WrongSetting::AntiAffinity(role)),
         OfflineCause::NoAddressInSubnet(node) => {
             format!("it has no address in the subnet of {}", format_node(estate, *node))
         }
@@ -237,12 +293,16 @@ fn describe_obstacle(estate: &Estate, unfit: &IneligibleReplica) -> String {
         FailoverObstacle::NotAPossibleOwner => {
             format!("its possible owners were set manually and exclude {name}")
         }
-        FailoverObstacle::ManualFailoverMode => format!("replica {name} is set to manual failover"),
+        FailoverObstacle::ManualFailoverMode => {
+            describe_setting(estate, WrongSetting::ManualFailover(unfit.replica))
+        }
         FailoverObstacle::ManualFailoverModeOnPrimary => {
             "its primary replica is set to manual failover".to_owned()
         }
         FailoverObstacle::OlderRelease => format!("replica {name} runs an older version of SQL Server"),
-        FailoverObstacle::AsynchronousCommit => format!("replica {name} is asynchronous"),
+        FailoverObstacle::AsynchronousCommit => {
+            describe_setting(estate, WrongSetting::Asynchronous(unfit.replica))
+        }
         FailoverObstacle::AsynchronousCommitOnPrimary => "its primary replica is asynchronous".to_owned(),
         _ => "no other replica is ready".to_owned(),
     }

@@ -19,7 +19,7 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 
-pub(crate) use self::causes::{describe_causes, describe_first_doubt};
+pub(crate) use self::causes::{describe_cause, describe_causes, describe_first_doubt};
 pub(crate) use self::doubts::deciding_facts;
 pub(crate) use self::inquiry::Facts;
 pub(super) use self::run::add_to_run;
@@ -74,6 +74,11 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
         |role| possible_owners(estate, role).difference(NodeSet::of(estate.groups[role].owner_node));
     answer.add_all(takeover::unchecked_starts(estate, passive));
     answer.state(LabelV1::Risk, defects::describe_held_log(estate, &checkup.exam.diagnosis.defects));
+    answer.state_first(
+        MAX_LISTED,
+        LabelV1::Risk,
+        defects::describe_stalled_capture(estate, &checkup.exam.diagnosis.defects),
+    );
 }
 
 /// Returns the verdict on a cluster, without its clause.
@@ -118,6 +123,12 @@ fn join_problem(problem: &ProblemV1) -> String {
     let mut text = problem.summary.clone();
     if let Some(cause) = &problem.cause {
         text += &format!(", because {cause}");
+    }
+    for cause in problem.further_causes.iter().take(MAX_LISTED) {
+        text += &format!("; {cause}");
+    }
+    if let more @ 1.. = problem.further_causes.len().saturating_sub(MAX_LISTED) {
+        text += &format!(", and {more} more like it");
     }
     text + statements::missed_objective(problem)
 }

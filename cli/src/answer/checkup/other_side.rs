@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::Gap;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, ReplicaId};
+use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::server_object::{Cost, ServerObjectKind};
+use callboard_sim::verdict::diagnosis::IncompleteReplica;
 use callboard_validator::finding::Finding;
 
-use crate::analysis::checkup::Edit;
+use crate::analysis::checkup::{Edit, is_primary};
 use crate::answer::Statement;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::validation::finding_clause;
@@ -25,9 +26,13 @@ const MAX_OF_RULE: usize = 3;
 /// The most objects of one replica that get a step of their own.
 const MAX_STEPS: usize = 3;
 
-/// Says that a role would not work on the replica of these gaps.
-pub(super) fn describe_unfit(estate: &Estate, role: GroupId, gaps: &[Gap]) -> String {
-    format!("{} would be Online on {}, but not working", format_role(estate, role), name_replica(gaps))
+/// Says that a role does not work on a replica, or would not.
+pub(super) fn describe_unfit(
+    estate: &Estate,
+    IncompleteReplica { role, replica, gaps }: &IncompleteReplica,
+) -> String {
+    let verb = if is_primary(estate, *replica) { "is" } else { "would be" };
+    format!("{} {verb} Online on {}, but not working", format_role(estate, *role), name_replica(gaps))
 }
 
 pub(super) fn name_replica(gaps: &[Gap]) -> String {

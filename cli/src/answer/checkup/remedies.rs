@@ -11,13 +11,16 @@ use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
 
 use super::defects::name_replica;
 use super::other_side;
-use crate::analysis::checkup::{Cure, Edit, Problem, Remedy, Symptom};
+use crate::analysis::checkup::{Cure, Edit, Problem, Reach, Remedy, Symptom};
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::{format_node, format_resource, format_resources, format_role};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::text::phrases::{display_host, quoted_name, rough_duration};
 use crate::text::takeover::describe_fix;
 use crate::text::tsql;
+
+/// The most like facts that get advice of their own, after the first.
+const MAX_FURTHER_STEPS: usize = 4;
 
 /// Fills in `remedy`, `fix`, `result` and `price`.
 pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut ProblemV1) {
@@ -49,7 +52,22 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
             described.fix = vec![step.to_owned()];
             described.result = Some("the cluster then keeps quorum".to_owned());
         }
-        Remedy::NotFound => described.fix = vec![describe_open_question(estate, problem)],
+        Remedy::NotFound => {
+            described.fix = vec![describe_open_question(estate, problem)];
+            let further = problem
+                .facts(estate)
+                .into_iter()
+                .skip(1)
+                .filter(|(_, fact)| {
+                    !matches!(fact, Symptom::Setting(_)) || matches!(problem.lead(), Symptom::Setting(_))
+                })
+                .filter_map(|(_, fact)| advise(estate, fact));
+            for step in further.take(MAX_FURTHER_STEPS) {
+                if !described.fix.contains(&step) {
+                    described.fix.push(step);
+                }
+            }
+        }
         Remedy::NotSought => {
             described.fix =
                 vec!["fix the others and run this again: the search for fixes reached its limit".to_owned()];
@@ -58,30 +76,46 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
 }
 
 fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
+    let fixes = if cure.reach == Reach::Together { "together with the other fixes" } else { "with this fix" };
+    let lead_in = if cure.reach == Reach::Together { format!("{fixes}, ") } else { String::new() };
     let result = match lead {
-        Symptom::Finding(finding) => {
+        Symptom::Finding(finding) if cure.reach == Reach::Alone => {
             format!("this clears the {} and makes no failover worse", finding.severity.name())
         }
-        Symptom::BrokenPromise(_) => "the recovery objective is then met".to_owned(),
+        _ if cure.reach == Reach::Partial => {
+            "this removes the cause, but a failover also needs the other problems fixed".to_owned()
+        }
+        Symptom::Finding(finding) => {
+            format!("this clears the {}; a failover needs the other fixes too", finding.severity.name())
+        }
+        Symptom::BrokenPromise(_) => format!("{lead_in}the recovery objective is then met"),
         Symptom::UnfitTarget(target) => {
-            format!("{} can then run {}", format_node(estate, target.node), format_role(estate, target.role))
+            format!(
+                "{lead_in}{} can then run {}",
+                format_node(estate, target.node),
+                format_role(estate, target.role)
+            )
         }
         Symptom::Harm(_, harm) => match (harm.victim, cure.outage) {
             (HarmedObject::Role(role), Some(outage)) => {
                 format!(
-                    "with this fix, {} is back within {} of a failure",
+                    "{fixes}, {} is back within {} of a failure",
                     format_role(estate, role),
                     rough_duration(outage)
                 )
             }
-            (HarmedObject::Role(role), None) => format!("{} then works again", format_role(estate, role)),
+            (HarmedObject::Role(role), None) => {
+                format!("{lead_in}{} then works again", format_role(estate, role))
+            }
             (HarmedObject::Cluster, _) => "the cluster then keeps quorum".to_owned(),
             _ => "this resolves it".to_owned(),
         },
         Symptom::Incomplete(incomplete) => {
-            format!("{} then works there", format_role(estate, incomplete.role))
+            format!("{lead_in}{} then works there", format_role(estate, incomplete.role))
         }
-        Symptom::Defect(_) | Symptom::Unsupported(..) => "this resolves it".to_owned(),
+        Symptom::Defect(_) | Symptom::Unsupported(..) | Symptom::Setting(_) => {
+            format!("{lead_in}this resolves it")
+        }
     };
     if cure.is_in_doubt { format!("{result}, based on the facts collected so far") } else { result }
 }
@@ -167,9 +201,27 @@ fn describe_price(estate: &Estate, edit: &Edit) -> Option<String> {
     })
 }
 
+/// Returns the advice on one fact that was not simulated.
+fn advise(estate: &Estate, fact: &Symptom) -> Option<String> {
+    match fact {
+        Symptom::Finding(finding) => help_clause(finding),
+        Symptom::UnfitTarget(target) => Some(describe_fix(estate, target.objection.as_ref()?.flaw()?)),
+        Symptom::Setting(setting) => {
+            let edits = setting.edits(estate);
+            Some(describe_edit(estate, edits.first()?, &edits))
+        }
+        Symptom::Defect(_)
+        | Symptom::Harm(..)
+        | Symptom::BrokenPromise(_)
+        | Symptom::Incomplete(_)
+        | Symptom::Unsupported(..) => None,
+    }
+}
+
 /// Says what a person must provide or find out where no candidate works.
 fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
-    let help = problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause);
+    let of_fact = problem.facts(estate).first().and_then(|(_, fact)| advise(estate, fact));
+    let help = of_fact.or_else(|| problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause));
     let harm = match problem.lead() {
         Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {
             return "decide whether the other site must take over automatically; if so, give both sites the \
@@ -192,17 +244,17 @@ fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
                 Obstacle::Replica(..) => help.unwrap_or(format!("allow the role's resources on {node}")),
                 Obstacle::ResourceFails(_)
                 | Obstacle::InstanceDisabled(_)
-                | Obstacle::WrongConfiguration(_) => {
-                    format!("set {node} up like the role's owner node, or remove it from the possible owners")
-                }
+                | Obstacle::WrongConfiguration(_) => help.unwrap_or(format!(
+                    "set {node} up like the role's owner node, or remove it from the possible owners"
+                )),
             };
         }
         Symptom::Incomplete(incomplete) => return other_side::describe_supply(estate, incomplete.replica),
         Symptom::Unsupported(..) => return "upgrade SQL Server or Windows to a supported pair".to_owned(),
-        Symptom::Finding(_) | Symptom::Defect(_) => None,
+        Symptom::Finding(_) | Symptom::Defect(_) | Symptom::Setting(_) => None,
     };
     let of_harm = harm.and_then(|harm| match (harm.victim, &harm.damage) {
-        (_, Damage::BrokenChain(_) | Damage::Refusal) => {
+        (_, Damage::BrokenChain(_) | Damage::Refusal) if help.is_none() => {
             Some("choose one of the fixes that `callboard hop` simulates".to_owned())
         }
         (HarmedObject::Cluster, _) => {

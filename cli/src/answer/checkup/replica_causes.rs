@@ -6,7 +6,7 @@ use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::replica_health::UnusableState;
 use callboard_sim::verdict::diagnosis::Defect;
 
-use crate::text::phrases::display_host;
+use crate::text::phrases::{display_host, join_list};
 use crate::text::printable;
 
 pub(super) struct Cause {
@@ -14,20 +14,28 @@ pub(super) struct Cause {
     pub(super) fix: String,
 }
 
-pub(super) fn find(estate: &Estate, defect: &Defect) -> Option<Cause> {
-    let replica = &estate.replicas[defect.replica()?];
+pub(super) fn find(estate: &Estate, defect: &Defect) -> Vec<Cause> {
+    let Some(replica) = defect.replica().map(|id| &estate.replicas[id]) else { return Vec::new() };
     match defect {
-        Defect::ReplicaWithoutData(_) if replica.missing_databases.is_empty() => {
-            unusable_database(replica).or_else(|| lost_connection(replica)).or_else(|| suspension(replica))
+        Defect::ReplicaWithoutData(_) => {
+            let unusable =
+                UnusableState::ALL.into_iter().filter_map(|state| unusable_databases(replica, state));
+            unusable.chain(lost_connection(replica)).chain(suspension(replica)).collect()
         }
-        Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_) => send_queue(replica),
-        _ => None,
+        Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_) => Vec::from_iter(send_queue(replica)),
+        _ => Vec::new(),
     }
 }
 
-fn unusable_database(replica: &Replica) -> Option<Cause> {
-    let (database, state) = replica.health.unusable_databases.first()?;
-    let database = display_host(database);
+fn unusable_databases(replica: &Replica, state: UnusableState) -> Option<Cause> {
+    let own = replica.health.unusable_databases.iter().filter(|(_, own)| *own == state);
+    let names = Vec::from_iter(own.map(|(name, _)| display_host(name)));
+    let (noun, verb) = match names.len() {
+        0 => return None,
+        1 => ("database", "is"),
+        _ => ("databases", "are"),
+    };
+    let database = join_list(names, "and");
     let server = display_host(&replica.server_name);
     let step = match state {
         UnusableState::Suspect => {
@@ -38,7 +46,7 @@ fn unusable_database(replica: &Replica) -> Option<Cause> {
         }
     };
     Some(Cause {
-        clause: format!("database {database} is {} there", state.name()),
+        clause: format!("{noun} {database} {verb} {} there", state.name()),
         fix: format!("{step}; do not force a failover, after which it would not start"),
     })
 }
@@ -58,6 +66,13 @@ fn lost_connection(replica: &Replica) -> Option<Cause> {
 
 fn suspension(replica: &Replica) -> Option<Cause> {
     let reason = replica.health.suspend_reason.as_ref()?;
+    // SQL Server suspends a database that it cannot use, which has a cause of its own.
+    let unusable = &replica.health.unusable_databases;
+    if !unusable.is_empty()
+        && replica.suspended_databases.iter().all(|name| unusable.iter().any(|(own, _)| own == name))
+    {
+        return None;
+    }
     let first = match reason.as_str() {
         "SUSPEND_FROM_USER" => "ask why somebody suspended it",
         "SUSPEND_FROM_PARTNER" => "save the changes that the forced failover left behind",

@@ -33,7 +33,7 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
         };
         answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
     }
-    if problems.has_cure() && problems.broken_now.is_empty() {
+    if problems.has_cure() && problems.broken_now.iter().all(ProblemV1::is_planned) {
         suggest_fix_plan(answer, Priority::Fix, path);
     } else if problems.has_cure() {
         answer.add(Statement::to_do("plan the fix for the configuration").with_commands([fix_command(path)]));
@@ -61,12 +61,12 @@ pub(crate) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
 
 /// Adds to the answer of a plan what it fixes, and what it leaves to the reader.
 pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
-    let (cured, open): (Vec<_>, Vec<_>) =
-        problems.mistakes.iter().partition(|one| one.remedy == RemedyV1::Change);
+    let [broken, open] =
+        [&problems.broken_now, &problems.mistakes].map(|list| list.iter().filter(|one| !one.is_planned()));
     let cure = |one| vec![summary(LabelV1::Cures, "", one), fix(one).without_advice()];
-    answer.add_first(MAX_LISTED, cured.into_iter().map(cure).collect());
-    answer.add_first(MAX_LISTED, problems.broken_now.iter().map(|one| in_full(BROKEN_NOW, one)).collect());
-    answer.add_first(MAX_LISTED, open.into_iter().map(|one| in_full("needs a manual fix: ", one)).collect());
+    answer.add_first(MAX_LISTED, problems.planned().map(cure).collect());
+    answer.add_first(MAX_LISTED, broken.map(|one| in_full(BROKEN_NOW, one)).collect());
+    answer.add_first(MAX_LISTED, open.map(|one| in_full("needs a manual fix: ", one)).collect());
     let doubts = problems.undecided.iter().map(|doubt| vec![Statement::verbatim(LabelV1::Caution, doubt)]);
     answer.add_first(MAX_LISTED, doubts.collect());
     if !problems.undecided.is_empty() {
@@ -76,14 +76,28 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
 }
 
 fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
-    let cause = one.cause.iter().map(|cause| Statement::new(LabelV1::Cause, cause));
-    [summary(LabelV1::Problem, lead, one)].into_iter().chain(cause).chain([fix(one)]).collect()
+    let summary = summary(LabelV1::Problem, lead, one);
+    match &one.cause {
+        Some(cause) => {
+            vec![summary, with_further_causes(Statement::new(LabelV1::Cause, cause), one), fix(one)]
+        }
+        None => vec![with_further_causes(summary, one), fix(one)],
+    }
+}
+
+fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
+    let (listed, rest) = one.further_causes.split_at(one.further_causes.len().min(MAX_LISTED - 1));
+    let count = (!rest.is_empty()).then(|| format!("and {} more like it", rest.len()));
+    first.with_remarks(listed.iter().cloned().chain(count)).with_details(rest.iter().cloned())
 }
 
 /// Returns the statements of a problem whose harm the answer has already named.
 pub(super) fn as_cause(one: &ProblemV1) -> Vec<Statement> {
-    let cause = one.cause.as_ref().filter(|_| !one.faults.is_empty()).unwrap_or(&one.text);
-    vec![Statement::new(LabelV1::Cause, cause), fix(one)]
+    let cause = match one.cause.as_ref().filter(|_| !one.faults.is_empty()) {
+        Some(cause) => with_further_causes(Statement::new(LabelV1::Cause, cause), one),
+        None => Statement::new(LabelV1::Cause, &one.text),
+    };
+    vec![cause, fix(one)]
 }
 
 fn summary(label: LabelV1, lead: &str, one: &ProblemV1) -> Statement {

@@ -241,9 +241,22 @@ fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
     let Some(first) = cluster.causes_in(CauseStateV1::New).next() else { return Vec::new() };
     let causes = cells::first_of(cluster.causes_in(CauseStateV1::New));
     let problem = |clause: &str| Statement::new(LabelV1::Problem, format!("new in {name}: {clause}"));
+    let new = || cluster.causes_in(CauseStateV1::New);
+    let caveat = match new().filter(|cause| cause.may_have_been_masked).count() {
+        0 => None,
+        count if count == new().count() => {
+            Some("this may be older: another problem could have masked it in the earlier report".to_owned())
+        }
+        count => Some(format!(
+            "{count} of these may be older, and masked by another problem in the earlier report"
+        )),
+    };
+    let complete = |statement: Statement| {
+        statement.with_remarks(caveat).with_details(new().skip(1).map(|cause| cause.text.clone()))
+    };
     match &first.problem {
-        Some(harm) => vec![problem(harm), Statement::new(LabelV1::Cause, causes)],
-        None => vec![problem(&causes)],
+        Some(harm) => vec![problem(harm), complete(Statement::new(LabelV1::Cause, causes))],
+        None => vec![complete(problem(&causes))],
     }
 }
 

@@ -11,6 +11,7 @@ use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::fleet::ClusterRowV1;
+use crate::report::fleet::older_reports;
 
 /// Twenty full reports can exceed the limit for other input.
 const MAX_SIZE: u64 = 256 << 20;
@@ -43,7 +44,7 @@ impl EarlierReport {
         if !text.trim_start().starts_with('{') {
             return Err(refused("it is not JSON".to_owned()));
         }
-        let Stored { schema, version, clusters } =
+        let Stored { schema, version, mut clusters } =
             serde_json::from_str(&text).map_err(|why| refused(format!("it is damaged ({why})")))?;
         if schema != "report/1" {
             return Err(refused("it is not a report".to_owned()));
@@ -52,6 +53,14 @@ impl EarlierReport {
             return Err(refused(
                 "it is the report of a plan or of an older version, and lists no clusters".to_owned(),
             ));
+        }
+        if clusters.iter().any(|row| row.masked.is_none() && row.path.is_some()) {
+            let whole = serde_json::from_str(&text).unwrap_or_default();
+            for (at, row) in
+                clusters.iter_mut().enumerate().filter(|(_, row)| row.masked.is_none() && row.path.is_some())
+            {
+                row.stored_texts = older_reports::texts_of(&whole, at);
+            }
         }
         Ok(EarlierReport { file, version, clusters })
     }

@@ -1,6 +1,8 @@
-//! The report of many clusters: `row` sums one cluster up, `since` compares the rows with those of an earlier
-//! report, and `page` arranges them for `fleet.html`.
+//! The report of many clusters: `row` sums one cluster up, `since` and `causes` compare the rows with those of an
+//! earlier report, and `page` arranges them for `fleet.html`.
 
+mod causes;
+pub(crate) mod older_reports;
 pub(super) mod page;
 pub(crate) mod row;
 pub(crate) mod since;

@@ -1,7 +1,8 @@
 //! Sums the report of one cluster up as a row, with what was read for it and when.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::cluster::WitnessKind;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::object::Object;
@@ -12,6 +13,7 @@ use callboard_validator::import::ClusterInstances;
 use callboard_validator::words::names::{folded, same_name, short_computer_name};
 use jiff::Timestamp;
 
+use super::older_reports::Signs;
 use crate::analysis::checkup::causes::Evidence;
 use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::Statement;
@@ -27,6 +29,8 @@ use crate::json::parts::{LineV1, PartsV1, ToneV1};
 pub(crate) struct Row {
     pub(crate) json: ClusterRowV1,
     pub(super) evidence: Evidence,
+    /// How an older report would show each cause.
+    pub(super) signs: BTreeMap<CauseId, Signs>,
     /// The folded names of the nodes and replicas; `None` if the cluster could not be read.
     pub(super) servers: Option<BTreeSet<String>>,
     /// The instances that its results list.
@@ -57,6 +61,8 @@ impl Row {
             word: String::new(),
             read_at: None,
             causes: Vec::new(),
+            masked: None,
+            stored_texts: Vec::new(),
             unknown: Vec::new(),
             readings: Vec::new(),
             witness: None,
@@ -67,6 +73,7 @@ impl Row {
         Row {
             json,
             evidence: Evidence::default(),
+            signs: BTreeMap::new(),
             servers: None,
             instances: ClusterInstances::default(),
             unreadable: Vec::new(),
@@ -92,7 +99,14 @@ impl Row {
         let replicas = estate.replicas.iter().map(|replica| &replica.server_name);
         row.servers = Some(row.json.nodes.iter().chain(replicas).map(|name| folded(name)).collect());
         row.json.status = problems.status();
-        row.json.causes = checkup::describe_causes(checkup);
+        let causes = checkup.causes();
+        row.json.causes = checkup::describe_causes(checkup, &causes.all);
+        row.json.masked = Some(causes.masked.iter().map(Into::into).collect());
+        row.signs = causes
+            .all
+            .iter()
+            .map(|cause| (cause.id.clone(), Signs::of(&checkup.exam.estate, cause)))
+            .collect();
         row.doubt = checkup::describe_first_doubt(checkup);
         row.json.witness = share_witness(&checkup.exam);
         row.json.warnings = problems.other_warnings;

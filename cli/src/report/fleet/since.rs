@@ -1,14 +1,13 @@
-//! Decides what is new, what remains and what is fixed. What was not read again is never fixed.
+//! Pairs each cluster with its earlier row, and finds what was not read again.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use callboard_validator::words::names::{folded, same_name};
 use jiff::{SignedDuration, Timestamp};
 
+use super::causes;
 use super::row::{Row, parse_time};
-use crate::analysis::checkup::causes::have_same_object;
-use crate::analysis::checkup::causes::is_second_key;
 use crate::answer::checkup;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
 use crate::cluster_exports::grouping::is_named_after;
@@ -35,12 +34,13 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
         }
         if let Some(before) = before {
             carry_readings(&mut row, before);
-            compare_causes(&mut row, before);
+            causes::compare(&mut row, before);
             // The causes of an excluded instance leave the history, but nobody has fixed them.
             if row.excludes_result_of(before) {
                 row.json.causes.retain(|cause| cause.state != CauseStateV1::Fixed);
             }
         }
+        causes::make_keys_unique(&mut row.json.causes);
         conclude(&mut row, is_stale);
         for reason in &mut row.json.unknown {
             reason.first_seen = newest.map(|time| time.to_string());
@@ -186,72 +186,4 @@ fn carry_readings(row: &mut Row, before: &ClusterRowV1) {
         row.json.readings.push(reading.clone());
     }
     row.json.readings.sort();
-}
-
-fn compare_causes(row: &mut Row, before: &ClusterRowV1) {
-    let open = || before.causes.iter().filter(|cause| cause.state != CauseStateV1::Fixed);
-    let by_key: BTreeMap<&str, &ClusterCauseV1> = open().map(|cause| (cause.key.as_str(), cause)).collect();
-    let causes = &mut row.json.causes;
-    for cause in causes.iter_mut() {
-        if let Some(old) = by_key.get(cause.key.as_str()).filter(|old| old.broken_now || !cause.broken_now) {
-            cause.state = CauseStateV1::Same;
-            cause.first_seen.clone_from(&old.first_seen);
-        }
-    }
-    let present: BTreeSet<&str> = causes.iter().map(|cause| cause.key.as_str()).collect();
-    let mut gone = Vec::new();
-    for old in open().filter(|old| !present.contains(old.key.as_str())) {
-        if is_second_key(&old.key, by_key.keys().copied()) {
-            continue;
-        }
-        // A replica that has stopped synchronizing reports no lag, but its lag is not fixed.
-        let is_hidden =
-            old.broken_now && causes.iter().any(|one| one.broken_now && have_same_object(&one.key, &old.key));
-        let is_fixed =
-            row.json.unknown.is_empty() && !is_hidden && row.evidence.rules_out(&old.key, old.broken_now);
-        let state = if is_fixed { CauseStateV1::Fixed } else { CauseStateV1::NotChecked };
-        gone.push(ClusterCauseV1 { state, ..old.clone() });
-    }
-    causes.extend(gone);
-    causes.sort_by_key(|cause| cause.state);
-}
-
-#[cfg(test)]
-mod tests {
-    use super::CauseStateV1::*;
-    use super::*;
-    use crate::analysis::checkup::causes::Evidence;
-
-    fn cluster(key: &str, broken_now: bool) -> Row {
-        let mut row = Row::unread("PROD".to_owned());
-        row.servers = Some(BTreeSet::new());
-        row.evidence = Evidence::complete();
-        row.json.status = StatusV1::Mistakes;
-        row.json
-            .causes
-            .push(ClusterCauseV1 { broken_now, ..ClusterCauseV1::new(key.to_owned(), String::new()) });
-        row
-    }
-
-    fn states(before: Row, now: Row) -> Vec<CauseStateV1> {
-        compare(vec![now], &[before.json], true)[0].json.causes.iter().map(|cause| cause.state).collect()
-    }
-
-    #[test]
-    fn a_mistake_that_breaks_is_new_but_not_the_reverse() {
-        assert_eq!(states(cluster("quorum/cluster", false), cluster("quorum/cluster", true)), [New]);
-        assert_eq!(states(cluster("quorum/cluster", true), cluster("quorum/cluster", false)), [Same]);
-    }
-
-    #[test]
-    fn another_defect_of_the_same_object_fixes_nothing() {
-        assert_eq!(
-            states(cluster("lag/ag/n2", true), cluster("not-synchronizing/ag/n2", true)),
-            [New, NotChecked]
-        );
-        assert_eq!(
-            states(cluster("lag/ag/n2", true), cluster("not-synchronizing/ag/n3", true)),
-            [New, Fixed]
-        );
-    }
 }

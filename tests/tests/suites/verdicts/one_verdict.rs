@@ -226,6 +226,7 @@ fn a_missing_tempdb_folder_is_one_cause_also_beside_a_report_with_two_keys() {
     let mut earlier = ask(&change, "report @current.toml");
     let causes = earlier["clusters"][0]["causes"].as_array_mut().unwrap();
     assert_eq!(Vec::from_iter(causes.iter().map(|one| &one["key"])), ["takeover/sqlg/n3"]);
+    causes[0].as_object_mut().unwrap().remove("fact");
     causes.push(causes[0].clone());
     causes[1]["key"] = json!("CLU064/sql server");
     change.write("earlier.json", &earlier.to_string());

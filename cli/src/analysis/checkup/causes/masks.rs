@@ -1,0 +1,136 @@
+//! Lists what the problems of a cluster would hide. While they last it is not fixed, and when they end it is not new.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::Gap;
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, ReplicaId};
+use callboard_sim::model::server_object::Cost;
+use callboard_sim::placement::possible_owners;
+use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::{Damage, Defect};
+use callboard_validator::finding::Severity;
+
+use super::states::of_node;
+use crate::analysis::checkup::effects::{RuleEffect, effect_of, wrong_configuration};
+use crate::analysis::checkup::settings::{barring, of_replica, wrong_modes};
+use crate::analysis::checkup::{Exam, Symptom, WrongSetting};
+
+pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
+    let estate = &exam.estate;
+    let mut all = BTreeSet::new();
+    for defect in &exam.diagnosis.defects {
+        all.extend(behind_defect(exam, defect));
+    }
+    for symptom in &exam.symptoms {
+        let Some(HarmedObject::Role(role)) = symptom.victim(estate) else { continue };
+        match symptom {
+            Symptom::Harm(_, harm) if matches!(harm.damage, Damage::Outage(_)) => {
+                all.extend(behind_outage(estate, role))
+            }
+            Symptom::Harm(..) | Symptom::UnfitTarget(_) => all.extend(of_clients(estate, role)),
+            Symptom::Setting(WrongSetting::ManualFailover(_)) => all.extend(of_other_partners(estate, role)),
+            // A client that an error shuts out already loses nothing in a failover.
+            Symptom::Finding(finding) if finding.severity == Severity::Error => {
+                all.extend(of_clients(estate, role))
+            }
+            Symptom::Finding(_)
+            | Symptom::Setting(_)
+            | Symptom::Defect(_)
+            | Symptom::BrokenPromise(_)
+            | Symptom::Incomplete(_)
+            | Symptom::Unsupported(..) => {}
+        }
+    }
+    all
+}
+
+fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
+    let estate = &exam.estate;
+    match *defect {
+        Defect::Offline(role, _) => {
+            let mut all = behind_outage(estate, role);
+            // These are known, but do their harm only once the service runs.
+            let errors = exam.findings.iter().filter(|one| {
+                effect_of(one) == Some(RuleEffect::WrongConfiguration) && one.severity == Severity::Error
+            });
+            all.extend(errors.flat_map(|one| one.causes().into_owned()));
+            all
+        }
+        Defect::NodeDown(node) => {
+            let hosted = estate.replicas.ids().filter(|id| estate.replica_nodes(*id).contains(node));
+            hosted
+                .flat_map(|id| behind_unready(estate, id))
+                .chain([of_node(estate, CauseKind::NodePaused, node)])
+                .collect()
+        }
+        Defect::ReplicaWithoutData(id) | Defect::ReplicaBehind(id) | Defect::LongRedo(id) => {
+            behind_unready(estate, id)
+        }
+        Defect::NoQuorum
+        | Defect::ForcedQuorum
+        | Defect::WrongConfiguration(..)
+        | Defect::BrokenChains(_)
+        | Defect::WitnessOffline(_)
+        | Defect::NodePaused(_)
+        | Defect::ReplicaFarBehind(_) => Vec::new(),
+    }
+}
+
+/// A replica shows only its worst state, and is no possible owner until it is ready.
+fn behind_unready(estate: &Estate, id: ReplicaId) -> Vec<CauseId> {
+    let mut all = Vec::from([CauseKind::Lag, CauseKind::Redo].map(|kind| of_replica(estate, kind, id)));
+    all.extend(of_stated_owners(estate, id));
+    all
+}
+
+fn of_stated_owners(estate: &Estate, id: ReplicaId) -> Vec<CauseId> {
+    let group = estate.replicas[id].availability_group;
+    let Some(owners) = estate.availability_group(group).and_then(|one| one.initial_possible_owners) else {
+        return Vec::new();
+    };
+    let barred = estate.replica_nodes(id).difference(owners).iter();
+    barred.flat_map(|node| WrongSetting::NotPossibleOwner(group, node).causes(estate)).collect()
+}
+
+/// A role that does not come back shows nothing of how it would work.
+fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
+    let of_role = |kind| CauseId::new(kind).of(&estate.groups[role].name);
+    let mut all = vec![of_role(CauseKind::Outage), of_role(CauseKind::DataLoss)];
+    let services = estate.intended.iter().filter(|ssis| estate.resources[ssis.resource].group == role);
+    all.extend(services.map(|ssis| wrong_configuration(estate, ssis.resource)));
+    all.extend(of_clients(estate, role));
+    let owners = possible_owners(estate, role);
+    if owners.len() < 2 && estate.availability_group_in_role(role).is_none() {
+        for node in estate.cluster.all_nodes().difference(owners).iter() {
+            all.extend(barring(estate, role, node).flat_map(|one| one.causes(estate)));
+            all.extend(
+                [CauseKind::NoAddress, CauseKind::Takeover]
+                    .map(|kind| of_role(kind).on(&estate.cluster.nodes[node].name)),
+            );
+        }
+    }
+    all
+}
+
+fn of_clients(estate: &Estate, role: GroupId) -> Vec<CauseId> {
+    let has_ssis = !estate.intended.is_empty() && !estate.clients.is_empty();
+    let clients = estate.clients.iter().filter(|_| has_ssis);
+    let mut all = Vec::from_iter(clients.map(|client| CauseId::new(CauseKind::Refusal).of(&client.name)));
+    if has_ssis || estate.call_graph.service_roles().any(|called| called == role) {
+        all.push(CauseId::new(CauseKind::Authentication));
+    }
+    all
+}
+
+/// Any secondary of a group without automatic failover may become its partner.
+fn of_other_partners(estate: &Estate, role: GroupId) -> Vec<CauseId> {
+    let mut all = Vec::new();
+    for &id in estate.availability_group_in_role(role).into_iter().flat_map(|group| &group.replicas) {
+        all.extend(wrong_modes(estate, id).flat_map(|one| one.causes(estate)));
+        all.extend(Gap::find(estate, id, Cost::NotWorking).iter().map(CauseId::from_gap));
+        all.extend(of_stated_owners(estate, id));
+    }
+    all
+}

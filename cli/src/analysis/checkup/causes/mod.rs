@@ -1,0 +1,191 @@
+//! Lists each wrong fact of a cluster once, however many rules and failures show it.
+//!
+//! `states` has the causes of what is broken now, and `masks` what they would hide. `comparison` decides what is new
+//! and, with `evidence`, what is fixed. `keys` has the keys of stored reports.
+
+mod comparison;
+mod evidence;
+pub(crate) mod keys;
+mod masks;
+mod states;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::impact::Gap;
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::Flaw;
+use callboard_sim::model::ids::ResourceId;
+use callboard_sim::verdict::diagnosis::Defect;
+
+pub(crate) use self::comparison::{CauseSet, Comparison};
+pub(crate) use self::evidence::Evidence;
+pub(crate) use self::states::failed_beside;
+use super::effects::{self, Fit, Suspect};
+use super::{Checkup, Exam, Symptom};
+use crate::analysis::findings::flaws_of_finding;
+
+/// One wrong fact, or an effect that none explains. A problem can have several, such as six missing logins.
+pub(crate) struct Cause<'a> {
+    pub(crate) id: CauseId,
+    /// The position of its problem in the checkup.
+    pub(crate) problem: usize,
+    /// The first symptom that states it.
+    pub(crate) symptom: &'a Symptom,
+    pub(crate) part: Part<'a>,
+    pub(crate) is_broken_now: bool,
+    /// The keys of the symptoms that state it, and then those of its effects. Never empty.
+    pub(crate) keys: Vec<String>,
+}
+
+/// The part of a symptom that is one cause.
+#[derive(Clone, Copy)]
+pub(crate) enum Part<'a> {
+    Whole,
+    Gap(&'a Gap),
+    Flaw(&'a Flaw),
+    Database(&'a str),
+    Resource(ResourceId),
+}
+
+/// The causes of all problems, the worst first.
+pub(crate) struct Causes<'a> {
+    pub(crate) all: Vec<Cause<'a>>,
+    /// What they explain or would hide.
+    pub(crate) masked: BTreeSet<CauseId>,
+    positions: BTreeMap<CauseId, usize>,
+}
+
+impl Checkup {
+    pub(crate) fn causes(&self) -> Causes<'_> {
+        let estate = &self.exam.estate;
+        let symptoms = Vec::from_iter(
+            self.problems
+                .iter()
+                .enumerate()
+                .flat_map(|(at, problem)| problem.symptoms.iter().map(move |one| (at, one))),
+        );
+        let suspects = Suspect::among(estate, symptoms.iter().map(|(_, one)| *one));
+        let mut causes =
+            Causes { all: Vec::new(), masked: masks::find(&self.exam), positions: BTreeMap::new() };
+        for &(problem, symptom) in &symptoms {
+            for (id, part) in split(estate, symptom) {
+                let is_broken_now = matches!(part, Part::Gap(gap) if symptom.locks_out(estate, gap));
+                let keys = vec![keys::of_symptom(estate, symptom, &id)];
+                causes.add(Cause { id, problem, symptom, part, is_broken_now, keys });
+            }
+        }
+        // A defect can explain another that comes before it, so all are listed before any is traced.
+        let mut traces = Vec::new();
+        for &(problem, symptom) in symptoms.iter().filter(|(_, one)| one.is_effect(estate)) {
+            let is_broken_now = matches!(symptom, Symptom::Defect(_));
+            for Trace { id, part, origins } in trace(&self.exam, &suspects, symptom) {
+                let keys = vec![keys::of_symptom(estate, symptom, &id)];
+                traces.push((Cause { id, problem, symptom, part, is_broken_now, keys }, origins));
+            }
+        }
+        traces.sort_by_key(|(_, origins)| !origins.is_empty());
+        for (effect, origins) in traces {
+            causes.add_effect(effect, &origins);
+        }
+        causes.all.sort_by_key(|cause| (!cause.is_broken_now, cause.problem));
+        causes
+    }
+}
+
+/// A state or effect, with the facts that would explain it.
+struct Trace<'a> {
+    id: CauseId,
+    part: Part<'a>,
+    origins: Vec<CauseId>,
+}
+
+fn trace<'a>(exam: &'a Exam, suspects: &[Suspect<'_>], effect: &Symptom) -> Vec<Trace<'a>> {
+    let estate = &exam.estate;
+    if let Symptom::Defect(defect) = effect {
+        return states::trace(estate, suspects, defect);
+    }
+    let Some(id) = effects::identify(estate, effect) else { return Vec::new() };
+    let facts = suspects.iter().filter(|one| one.fit(estate, effect) > Fit::Unrelated);
+    let mut origins = Vec::from_iter(facts.flat_map(|one| one.symptom.causes(estate)));
+    let victim = effect.victim(estate);
+    let is_broken_already = id.kind == CauseKind::Offline
+        || matches!(effect, Symptom::BrokenPromise(breach) if breach.faults.is_empty());
+    if is_broken_already {
+        let outages = exam.diagnosis.defects.iter().filter(|one| {
+            matches!(one, Defect::Offline(..) | Defect::NoQuorum | Defect::WrongConfiguration(..))
+        });
+        for state in outages.flat_map(|one| states::trace(estate, suspects, one)) {
+            if id.kind != CauseKind::Offline || state.id == id || state.id.kind == CauseKind::Quorum {
+                origins.push(state.id);
+                origins.extend(state.origins);
+            }
+        }
+    } else if matches!(id.kind, CauseKind::Promise | CauseKind::Takeover) {
+        // These only repeat the harm of a single failure, even one that no fact explains.
+        let harms = exam
+            .symptoms
+            .iter()
+            .filter(|one| matches!(one, Symptom::Harm(..)) && one.victim(estate) == victim);
+        origins.extend(harms.filter_map(|harm| effects::identify(estate, harm)));
+    }
+    vec![Trace { id, part: Part::Whole, origins }]
+}
+
+/// Pairs each fact of a symptom with the part that states it.
+fn split<'a>(estate: &'a Estate, symptom: &'a Symptom) -> Vec<(CauseId, Part<'a>)> {
+    if !symptom.gaps().is_empty() {
+        return symptom.gaps().iter().map(|gap| (CauseId::from_gap(gap), Part::Gap(gap))).collect();
+    }
+    let flaws = symptom.finding().map(|finding| flaws_of_finding(estate, finding)).unwrap_or_default();
+    let of_target = if let Symptom::UnfitTarget(target) = symptom {
+        target.objection.as_ref().and_then(|one| one.flaw())
+    } else {
+        None
+    };
+    let with_part = |id| {
+        let flaw = flaws.get(&id).map(|(_, flaw)| *flaw).or(of_target);
+        (id, flaw.map_or(Part::Whole, Part::Flaw))
+    };
+    symptom.causes(estate).into_iter().map(with_part).collect()
+}
+
+impl<'a> Causes<'a> {
+    fn add(&mut self, cause: Cause<'a>) {
+        match self.positions.get(&cause.id) {
+            Some(at) => self.all[*at].absorb(&cause),
+            None => {
+                self.positions.insert(cause.id.clone(), self.all.len());
+                self.all.push(cause);
+            }
+        }
+    }
+
+    /// An effect is a cause of its own only if none of its possible origins is there.
+    fn add_effect(&mut self, effect: Cause<'a>, origins: &[CauseId]) {
+        let found = Vec::from_iter(origins.iter().filter_map(|id| self.positions.get(id).copied()));
+        if found.is_empty() {
+            return self.add(effect);
+        }
+        for at in found {
+            self.all[at].absorb(&effect);
+        }
+        self.masked.insert(effect.id);
+    }
+
+    pub(crate) fn to_set(&self) -> CauseSet {
+        let shown = self.all.iter().map(|cause| (cause.id.clone(), cause.is_broken_now)).collect();
+        CauseSet { shown, masked: self.masked.clone(), ..CauseSet::default() }
+    }
+}
+
+impl Cause<'_> {
+    fn absorb(&mut self, other: &Cause<'_>) {
+        self.is_broken_now |= other.is_broken_now;
+        for key in &other.keys {
+            if !self.keys.contains(key) {
+                self.keys.push(key.clone());
+            }
+        }
+    }
+}

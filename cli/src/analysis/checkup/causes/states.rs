@@ -1,0 +1,178 @@
+//! Splits what is broken now into single states, each with the facts that would explain it.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::{Flaw, FlawKind};
+use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::finding::{Severity, Subject};
+
+use super::{Part, Trace};
+use crate::analysis::checkup::effects::{RuleEffect, Suspect, wrong_configuration};
+use crate::analysis::checkup::settings::of_replica;
+
+pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &Defect) -> Vec<Trace<'a>> {
+    let (id, origins) = match *defect {
+        Defect::Offline(role, ref resources) => return of_offline_role(estate, suspects, role, resources),
+        Defect::ReplicaWithoutData(replica) => return of_replica_without_data(estate, suspects, replica),
+        Defect::WrongConfiguration(service, _) => {
+            let errors =
+                causing(estate, suspects, estate.resources[service].group, RuleEffect::WrongConfiguration);
+            (wrong_configuration(estate, service), errors)
+        }
+        // The same nodes can be down with and without quorum, so they do not explain its loss.
+        Defect::NoQuorum => (CauseId::new(CauseKind::Quorum), Vec::new()),
+        Defect::ForcedQuorum => (CauseId::new(CauseKind::ForcedQuorum), Vec::new()),
+        Defect::BrokenChains(_) => (CauseId::new(CauseKind::Authentication), Vec::new()),
+        Defect::WitnessOffline(_) => (CauseId::new(CauseKind::WitnessOffline), Vec::new()),
+        Defect::NodeDown(node) => (of_node(estate, CauseKind::NodeDown, node), Vec::new()),
+        Defect::NodePaused(node) => (of_node(estate, CauseKind::NodePaused, node), Vec::new()),
+        Defect::ReplicaBehind(replica) | Defect::ReplicaFarBehind(replica) => {
+            (of_replica(estate, CauseKind::Lag, replica), Vec::new())
+        }
+        Defect::LongRedo(replica) => (of_replica(estate, CauseKind::Redo, replica), Vec::new()),
+    };
+    vec![Trace { id, part: Part::Whole, origins }]
+}
+
+pub(super) fn of_node(estate: &Estate, kind: CauseKind, node: NodeId) -> CauseId {
+    CauseId::new(kind).on(&estate.cluster.nodes[node].name)
+}
+
+fn causing(estate: &Estate, suspects: &[Suspect<'_>], role: GroupId, effect: RuleEffect) -> Vec<CauseId> {
+    let own = suspects
+        .iter()
+        .filter(|one| one.effect == Some(effect) && one.victim == Some(HarmedObject::Role(role)));
+    own.flat_map(|one| one.symptom.causes(estate)).collect()
+}
+
+/// The defect names the services that clients miss. Each resource that has failed is a state too.
+fn of_offline_role<'a>(
+    estate: &'a Estate,
+    suspects: &[Suspect<'_>],
+    role: GroupId,
+    named: &[ResourceId],
+) -> Vec<Trace<'a>> {
+    let offline =
+        |resource: ResourceId| CauseId::new(CauseKind::Offline).of(&estate.resources[resource].name);
+    let mut down = named.to_vec();
+    down.extend(failed_beside(estate, role, named));
+    let trace = |resource: &ResourceId| {
+        let mut origins = start_blockers(estate, suspects, *resource);
+        // A resource that only waits for another is Offline, not Failed.
+        if !estate.resources[*resource].starts_failed {
+            for provider in providers(estate, *resource) {
+                origins.extend(start_blockers(estate, suspects, provider));
+                origins.extend(down.contains(&provider).then(|| offline(provider)));
+            }
+        }
+        Trace { id: offline(*resource), part: Part::Resource(*resource), origins }
+    };
+    // Providers come first, so that they are known when their dependents are traced.
+    let mut order = down.clone();
+    order.sort_by_cached_key(|resource| providers(estate, *resource).len());
+    order.iter().map(trace).collect()
+}
+
+/// Lists the resources of a role that have failed, other than those that its defect names.
+pub(crate) fn failed_beside(estate: &Estate, role: GroupId, named: &[ResourceId]) -> Vec<ResourceId> {
+    let mut failed = estate.groups[role].resources.clone();
+    failed.retain(|one| {
+        estate.resources[*one].starts_failed
+            && !named.contains(one)
+            && !estate.is_helper(*one)
+            && !estate.is_alternative(*one)
+            && estate.cluster.witness.is_none_or(|witness| witness.resource != *one)
+    });
+    failed
+}
+
+fn providers(estate: &Estate, resource: ResourceId) -> BTreeSet<ResourceId> {
+    let mut all = BTreeSet::new();
+    let mut open = vec![resource];
+    while let Some(next) = open.pop() {
+        open.extend(estate.resources[next].depends_on.providers().filter(|one| all.insert(*one)));
+    }
+    all
+}
+
+/// Lists the facts that would keep a resource from starting on its owner node.
+fn start_blockers(estate: &Estate, suspects: &[Suspect<'_>], id: ResourceId) -> Vec<CauseId> {
+    let resource = &estate.resources[id];
+    let role = &estate.groups[resource.group];
+    let owner = &estate.cluster.nodes[role.owner_node].name;
+    let mut all = Vec::new();
+    for finding in suspects
+        .iter()
+        .filter(|one| one.effect == Some(RuleEffect::NoStart))
+        .filter_map(|one| one.symptom.finding())
+    {
+        let is_own = finding.name_of(Subject::Resource) == Some(&resource.name)
+            || finding.name_of(Subject::Role) == Some(&role.name);
+        if is_own && finding.severity == Severity::Error {
+            all.extend_from_slice(&finding.causes());
+        }
+    }
+    // One that runs is not stopped by what would stop its next start.
+    if !resource.starts_online {
+        let flaws = resource.flaws.iter().filter(|flaw| {
+            flaw.node == role.owner_node && flaw.kind.stops_start() && !flaw.kind.stops_reconnect()
+        });
+        all.extend(flaws.map(|flaw| CauseId::from_flaw(flaw.kind, &resource.name, owner, &flaw.subject)));
+    }
+    if let ResourceKind::GenericService { service_name, .. } = &resource.kind {
+        all.push(CauseId::no_service(owner, service_name));
+    }
+    all
+}
+
+fn of_replica_without_data<'a>(
+    estate: &'a Estate,
+    suspects: &[Suspect<'_>],
+    id: ReplicaId,
+) -> Vec<Trace<'a>> {
+    let replica = &estate.replicas[id];
+    let group = &estate.resources[replica.availability_group];
+    let whole = of_replica(estate, CauseKind::NotSynchronizing, id);
+    let unusable = replica.health.unusable_databases.iter().map(|(name, _)| name);
+    let databases = replica.missing_databases.iter().chain(&replica.suspended_databases).chain(unusable);
+    let mut all = Vec::from_iter(databases.map(|name| Trace {
+        id: whole.clone().about(name),
+        part: Part::Database(name),
+        origins: Vec::new(),
+    }));
+    let nodes = estate.replica_nodes(id);
+    let is_disconnected = replica.health.is_endpoint_stopped || replica.health.connect_error.is_some();
+    let is_suspended = !all.is_empty() || replica.health.suspend_reason.is_some();
+    let mut origins = Vec::new();
+    if nodes.iter().all(|node| !estate.cluster.nodes[node].starts_up) {
+        origins.extend(nodes.iter().map(|node| of_node(estate, CauseKind::NodeDown, node)));
+    } else if is_disconnected || !is_suspended {
+        let primary = estate.groups[group.group].owner_node;
+        let cuts_off = |flaw: &&Flaw| match flaw.kind {
+            FlawKind::EndpointStopped => nodes.contains(flaw.node) || flaw.node == primary,
+            // These leave an open connection alone, so only a failed attempt points to them.
+            kind => {
+                kind.stops_reconnect()
+                    && replica.health.connect_error.is_some()
+                    && (nodes.contains(flaw.node) || flaw.subject == replica.server_name)
+            }
+        };
+        origins.extend(group.flaws.iter().filter(cuts_off).map(|flaw| {
+            CauseId::from_flaw(flaw.kind, &group.name, &estate.cluster.nodes[flaw.node].name, &flaw.subject)
+        }));
+        origins.extend(
+            causing(estate, suspects, group.group, RuleEffect::OlderRelease)
+                .into_iter()
+                .filter(|one| one.server == whole.server),
+        );
+    }
+    if all.is_empty() || is_disconnected {
+        all.push(Trace { id: whole, part: Part::Whole, origins });
+    }
+    all
+}

@@ -1,0 +1,267 @@
+//! Decides which wrong facts explain an effect, such as an outage.
+
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::impact::readiness::Objection;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::ResourceId;
+use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle};
+use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
+
+use super::attribution::have_same_mechanism;
+use super::{Symptom, WrongSetting};
+use crate::analysis::findings::{is_problem, role_of_finding};
+
+/// The rule that only says that SSIS is offline.
+const SSIS_OFFLINE_RULE: &str = "SSIS019";
+
+/// What the fact of a rule can lead to in a simulation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RuleEffect {
+    /// Its resource or role comes online nowhere.
+    NoStart,
+    FailoverThreshold,
+    OlderRelease,
+    OutOfReach,
+    WrongConfiguration,
+    Refusal,
+}
+
+/// The table for the rules that report no flaw. The effect of a rule that is missing here counts as a second cause.
+pub(super) fn effect_of(finding: &Finding) -> Option<RuleEffect> {
+    Some(match finding.code {
+        "CLU001" | "CLU002" | "CLU016" | "CLU021" | "CLU028" | "CLU031" | "CLU032" | "CLU033" | "CLU034"
+        | "SSIS009" | "SSIS023" => RuleEffect::NoStart,
+        "CLU005" => RuleEffect::FailoverThreshold,
+        "CLU049" => RuleEffect::OlderRelease,
+        "CLU050" => RuleEffect::OutOfReach,
+        "SSIS007" | "SSIS010" | "SSIS011" | "SSIS012" | "SSIS015" | "SSIS016" | "SSIS017" | "SSIS018"
+        | "SSIS021" | "SSIS022" => RuleEffect::WrongConfiguration,
+        "SSIS020" | "SSIS026" => RuleEffect::Refusal,
+        _ => return None,
+    })
+}
+
+/// Returns whether a finding says that something stops or has nowhere to go, for any of several reasons.
+pub(super) fn reports_effect(finding: &Finding) -> bool {
+    finding.code == SSIS_OFFLINE_RULE
+        || finding.implies(Implication::QuorumLoss)
+        || finding.implies(Implication::NoFailoverTarget) && !is_problem(finding)
+}
+
+/// How well a fact explains an effect.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Fit {
+    Unrelated,
+    /// It would have that effect too.
+    Possible,
+    /// It is what the simulation ran into.
+    Exact,
+}
+
+impl Fit {
+    fn possible_if(holds: bool) -> Fit {
+        if holds { Fit::Possible } else { Fit::Unrelated }
+    }
+}
+
+/// Returns the identity that an effect has while no fact explains it.
+pub(super) fn identify(estate: &Estate, effect: &Symptom) -> Option<CauseId> {
+    let role = |kind, role| CauseId::new(kind).of(&estate.groups[role].name);
+    Some(match effect {
+        Symptom::Harm(_, harm) => match (&harm.damage, harm.victim) {
+            (Damage::NotWorking(_), _) => return None,
+            (Damage::WrongConfiguration(service, ..), _) => wrong_configuration(estate, *service),
+            (Damage::BrokenChain(_), _) => CauseId::new(CauseKind::Authentication),
+            (_, HarmedObject::Role(id)) => role(CauseKind::Outage, id),
+            (_, HarmedObject::CommittedData(id)) => role(CauseKind::DataLoss, id),
+            (_, HarmedObject::Client(client)) => {
+                CauseId::new(CauseKind::Refusal).of(&estate.clients[client].name)
+            }
+            (_, HarmedObject::Cluster | HarmedObject::FailedCommand) => CauseId::new(CauseKind::Quorum),
+        },
+        Symptom::BrokenPromise(breach) => {
+            CauseId::new(CauseKind::Promise).of(&estate.promises[breach.promise].text)
+        }
+        Symptom::UnfitTarget(target) => match target.obstacle {
+            Obstacle::WrongConfiguration(service) => wrong_configuration(estate, service),
+            Obstacle::Objection(Objection::ClientsRefused) => CauseId::new(CauseKind::Authentication),
+            Obstacle::Replica(..)
+            | Obstacle::ResourceFails(_)
+            | Obstacle::InstanceDisabled(_)
+            | Obstacle::Objection(_) => {
+                role(CauseKind::Takeover, target.role).on(&estate.cluster.nodes[target.node].name)
+            }
+        },
+        Symptom::Finding(finding) if finding.code == SSIS_OFFLINE_RULE => {
+            CauseId::new(CauseKind::Offline).of(&finding.object)
+        }
+        Symptom::Finding(finding) if finding.implies(Implication::QuorumLoss) => {
+            CauseId::new(CauseKind::Quorum)
+        }
+        Symptom::Finding(finding) => role(CauseKind::Outage, role_of_finding(estate, finding)?),
+        Symptom::Defect(_) | Symptom::Incomplete(_) | Symptom::Setting(_) | Symptom::Unsupported(..) => {
+            return None;
+        }
+    })
+}
+
+pub(super) fn wrong_configuration(estate: &Estate, service: ResourceId) -> CauseId {
+    CauseId::new(CauseKind::Configuration).of(&estate.resources[service].name)
+}
+
+/// A symptom that states wrong facts, with what its comparison with many effects needs.
+pub(crate) struct Suspect<'a> {
+    pub(crate) symptom: &'a Symptom,
+    pub(super) victim: Option<HarmedObject>,
+    pub(super) effect: Option<RuleEffect>,
+}
+
+impl<'a> Suspect<'a> {
+    pub(crate) fn among(
+        estate: &Estate,
+        symptoms: impl IntoIterator<Item = &'a Symptom>,
+    ) -> Vec<Suspect<'a>> {
+        let facts = symptoms.into_iter().filter(|one| !one.is_effect(estate));
+        facts
+            .map(|symptom| Suspect {
+                symptom,
+                victim: symptom.victim(estate),
+                effect: symptom.finding().and_then(effect_of),
+            })
+            .collect()
+    }
+
+    /// Returns whether it keeps its victim from running on some node.
+    fn stops_failover(&self) -> bool {
+        match self.symptom {
+            Symptom::Setting(_) | Symptom::UnfitTarget(_) => true,
+            Symptom::Finding(finding) => {
+                finding.implies(Implication::NoFailoverTarget) || self.has(CauseKind::NoService)
+            }
+            Symptom::Defect(_)
+            | Symptom::Harm(..)
+            | Symptom::BrokenPromise(_)
+            | Symptom::Incomplete(_)
+            | Symptom::Unsupported(..) => false,
+        }
+    }
+
+    /// Returns whether its victim would not run or not work after a failover.
+    pub(super) fn spoils_failover(&self) -> bool {
+        self.stops_failover()
+            || !self.symptom.gaps().is_empty()
+            || matches!(self.effect, Some(RuleEffect::NoStart | RuleEffect::OlderRelease))
+    }
+
+    fn has(&self, kind: CauseKind) -> bool {
+        self.symptom
+            .finding()
+            .is_some_and(|finding| finding.stated_causes.iter().any(|cause| cause.kind == kind))
+    }
+
+    pub(crate) fn fit(&self, estate: &Estate, effect: &Symptom) -> Fit {
+        let fit = match effect {
+            Symptom::Harm(_, harm) => self.fit_to_harm(estate, harm),
+            Symptom::BrokenPromise(breach) => breach
+                .consequences
+                .iter()
+                .map(|harm| self.fit_to_harm(estate, harm))
+                .max()
+                .unwrap_or(Fit::Unrelated),
+            Symptom::UnfitTarget(target) => Fit::possible_if(
+                self.victim == Some(HarmedObject::Role(target.role))
+                    && match target.obstacle {
+                        Obstacle::WrongConfiguration(_) => {
+                            self.effect == Some(RuleEffect::WrongConfiguration)
+                        }
+                        Obstacle::Objection(_) => {
+                            matches!(self.effect, Some(RuleEffect::Refusal | RuleEffect::WrongConfiguration))
+                        }
+                        Obstacle::ResourceFails(_)
+                        | Obstacle::InstanceDisabled(_)
+                        | Obstacle::Replica(..) => {
+                            self.effect == Some(RuleEffect::NoStart) || self.has(CauseKind::NoService)
+                        }
+                    },
+            ),
+            Symptom::Finding(finding) => {
+                let can_cause = if finding.code == SSIS_OFFLINE_RULE {
+                    self.effect == Some(RuleEffect::NoStart)
+                        && self.symptom.finding().is_some_and(|own| own.severity == Severity::Error)
+                } else {
+                    self.stops_failover()
+                };
+                Fit::possible_if(can_cause && self.victim == effect.victim(estate))
+            }
+            Symptom::Defect(_) | Symptom::Incomplete(_) | Symptom::Setting(_) | Symptom::Unsupported(..) => {
+                Fit::Unrelated
+            }
+        };
+        if fit == Fit::Possible && have_same_mechanism(estate, self.symptom, effect) {
+            Fit::Exact
+        } else {
+            fit
+        }
+    }
+
+    fn fit_to_harm(&self, estate: &Estate, harm: &Consequence) -> Fit {
+        let has_same_victim = self.victim == Some(harm.victim);
+        match &harm.damage {
+            Damage::Refusal => Fit::possible_if(matches!(
+                self.effect,
+                Some(RuleEffect::Refusal | RuleEffect::WrongConfiguration)
+            )),
+            // A finding about a file or a node does not say which of several SSIS roles it concerns.
+            Damage::WrongConfiguration(..) => Fit::possible_if(
+                self.effect == Some(RuleEffect::WrongConfiguration)
+                    && (has_same_victim
+                        || self.symptom.finding().is_some_and(|one| role_of_finding(estate, one).is_none())),
+            ),
+            Damage::NotWorking(gaps) => {
+                Fit::possible_if(has_same_victim && self.symptom.gaps().first() == gaps.first())
+            }
+            Damage::Outage(cause) if has_same_victim => {
+                if self.is_named_by(cause.as_ref()) {
+                    Fit::Exact
+                } else {
+                    Fit::possible_if(self.stops_failover() || self.effect == Some(RuleEffect::NoStart))
+                }
+            }
+            Damage::Outage(_) | Damage::BrokenChain(_) | Damage::DataLoss => Fit::Unrelated,
+        }
+    }
+
+    /// Covers the reasons for an outage that `attribution` has no mechanism of a fact for.
+    fn is_named_by(&self, cause: Option<&OfflineCause>) -> bool {
+        use WrongSetting::{DiskOnly, NoVote, NoWitness, RequiredSecondaries};
+        match cause {
+            None => matches!(self.symptom, Symptom::Setting(DiskOnly | NoVote(_) | NoWitness)),
+            Some(OfflineCause::AvailabilityGroupDown(outage)) => match &outage.cause {
+                GroupOutageCause::TooFewSynchronizedSecondaries { .. } => {
+                    matches!(self.symptom, Symptom::Setting(RequiredSecondaries(..)))
+                }
+                GroupOutageCause::FailoverThresholdReached { .. } => {
+                    self.effect == Some(RuleEffect::FailoverThreshold)
+                }
+                GroupOutageCause::NoFailoverTarget(unfit) => {
+                    self.effect == Some(RuleEffect::OlderRelease)
+                        && unfit.iter().any(|one| one.obstacle == FailoverObstacle::OlderRelease)
+                }
+                GroupOutageCause::NoQuorum | GroupOutageCause::ForcedQuorum => false,
+            },
+            Some(cause) => {
+                matches!(cause, OfflineCause::NoAddressInSubnet(_)) && self.has(CauseKind::NoAddress)
+                    || matches!(cause, OfflineCause::OutOfReach(_))
+                        && self.effect == Some(RuleEffect::OutOfReach)
+            }
+        }
+    }
+}
+
+/// Returns how well the best of some facts explains an effect.
+pub(super) fn best_fit(estate: &Estate, suspects: &[Suspect<'_>], effect: &Symptom) -> Fit {
+    suspects.iter().map(|one| one.fit(estate, effect)).max().unwrap_or(Fit::Unrelated)
+}

@@ -1,0 +1,248 @@
+//! Finds the settings behind an outage. A simulated failure stops at the first, so they are read from the estate.
+
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance, SynchronizationState};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::group::Priority;
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
+use callboard_sim::model::verb::Action;
+use callboard_sim::placement::possible_owners;
+use callboard_sim::verdict::availability::GroupOutageCause;
+use callboard_sim::verdict::diagnosis::{
+    Damage, Defect, Diagnosis, Intent, intended_partner, is_meant_for_one_node,
+};
+use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
+
+use super::edit::{Edit, are_near};
+use crate::analysis::findings::role_of_finding;
+
+const ANTI_AFFINITY_RULE: &str = "CLU018";
+
+/// A setting that is a choice in other clusters, and keeps this one from surviving a failure.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum WrongSetting {
+    NotPossibleOwner(ResourceId, NodeId),
+    Asynchronous(ReplicaId),
+    ManualFailover(ReplicaId),
+    /// The commits of an availability group need so many secondaries that none may fail.
+    RequiredSecondaries(ResourceId, u8),
+    NoAutoStart(GroupId),
+    AntiAffinity(GroupId),
+    DiskOnly,
+    NoVote(NodeSet),
+    NoWitness,
+    WitnessOnNode,
+}
+
+impl WrongSetting {
+    pub(super) fn victim(self, estate: &Estate) -> HarmedObject {
+        let role_of = |resource: ResourceId| HarmedObject::Role(estate.resources[resource].group);
+        match self {
+            Self::NotPossibleOwner(resource, _) | Self::RequiredSecondaries(resource, _) => role_of(resource),
+            Self::Asynchronous(replica) | Self::ManualFailover(replica) => {
+                role_of(estate.replicas[replica].availability_group)
+            }
+            Self::NoAutoStart(role) | Self::AntiAffinity(role) => HarmedObject::Role(role),
+            Self::DiskOnly | Self::NoVote(_) | Self::NoWitness | Self::WitnessOnNode => HarmedObject::Cluster,
+        }
+    }
+
+    pub(super) fn causes(self, estate: &Estate) -> Vec<CauseId> {
+        let node_name = |node: NodeId| &estate.cluster.nodes[node].name;
+        let only = match self {
+            Self::NotPossibleOwner(resource, node) => CauseId::new(CauseKind::NotPossibleOwner)
+                .of(&estate.resources[resource].name)
+                .on(node_name(node)),
+            Self::Asynchronous(replica) => of_replica(estate, CauseKind::Asynchronous, replica),
+            Self::ManualFailover(replica) => of_replica(estate, CauseKind::ManualFailover, replica),
+            Self::RequiredSecondaries(group, _) => {
+                CauseId::new(CauseKind::RequiredSecondaries).of(&estate.resources[group].name)
+            }
+            Self::NoAutoStart(role) => CauseId::new(CauseKind::NoAutoStart).of(&estate.groups[role].name),
+            Self::AntiAffinity(_) => CauseId::new(CauseKind::AntiAffinity),
+            Self::DiskOnly => CauseId::new(CauseKind::DiskOnly),
+            Self::NoVote(nodes) => {
+                return nodes
+                    .iter()
+                    .map(|node| CauseId::new(CauseKind::NoVote).on(node_name(node)))
+                    .collect();
+            }
+            Self::NoWitness => CauseId::new(CauseKind::NoWitness),
+            Self::WitnessOnNode => CauseId::new(CauseKind::WitnessOnNode),
+        };
+        vec![only]
+    }
+
+    /// Returns the edits that correct it. A witness has none, because somebody must choose it.
+    pub(crate) fn edits(self, estate: &Estate) -> Vec<Edit> {
+        match self {
+            Self::NotPossibleOwner(group, _) if estate.resources[group].is_availability_group() => {
+                vec![Edit::ResetOwners(group)]
+            }
+            Self::NotPossibleOwner(resource, node) => vec![Edit::AllowOwner(resource, node)],
+            Self::Asynchronous(replica) => vec![Edit::Synchronous(replica)],
+            Self::ManualFailover(replica) => {
+                let group = estate.availability_group(estate.replicas[replica].availability_group);
+                let stated = group.filter(|group| group.initial_possible_owners.is_some());
+                [Edit::Automatic(replica)]
+                    .into_iter()
+                    .chain(stated.map(|group| Edit::ResetOwners(group.resource)))
+                    .collect()
+            }
+            Self::RequiredSecondaries(group, count) => vec![Edit::RequiredSecondaries(group, count - 1)],
+            Self::NoAutoStart(role) => vec![Edit::AutoStart(role)],
+            Self::AntiAffinity(_) => vec![Edit::RelaxAntiAffinity],
+            Self::DiskOnly => vec![Edit::NodeAndDiskMajority],
+            Self::NoVote(nodes) => nodes.iter().map(Edit::Vote).collect(),
+            Self::NoWitness | Self::WitnessOnNode => Vec::new(),
+        }
+    }
+}
+
+pub(super) fn of_replica(estate: &Estate, kind: CauseKind, replica: ReplicaId) -> CauseId {
+    let replica = &estate.replicas[replica];
+    CauseId::new(kind).of(&estate.resources[replica.availability_group].name).on(&replica.server_name)
+}
+
+/// Lists the wrong settings of all that a failure stops, or would stop if the simulation got that far.
+pub(super) fn find(
+    estate: &Estate,
+    diagnosis: &Diagnosis,
+    intent: &Intent,
+    findings: &[Finding],
+) -> Vec<WrongSetting> {
+    let harms = Vec::from_iter(diagnosis.losses.iter().flat_map(|loss| loss.mistakes()));
+    let warnings = findings
+        .iter()
+        .filter(|one| one.severity == Severity::Warning && one.implies(Implication::NoFailoverTarget));
+    let warnings = Vec::from_iter(warnings.filter_map(|one| Some((role_of_finding(estate, one)?, one.code))));
+    let mut all = Vec::new();
+    if harms.iter().any(|harm| harm.victim == HarmedObject::Cluster) {
+        all.extend(of_quorum(estate));
+    }
+    for (role, group) in estate.groups.pairs() {
+        let own = harms.iter().filter(|harm| harm.victim == HarmedObject::Role(role));
+        let outages = Vec::from_iter(own.filter_map(|harm| {
+            if let Damage::Outage(cause) = &harm.damage { Some(cause.as_ref()) } else { None }
+        }));
+        let is_offline = !group.core
+            && diagnosis.defects.iter().any(|one| matches!(one, Defect::Offline(of, _) if *of == role));
+        let is_unrefuted = warnings.iter().any(|(of, _)| *of == role)
+            && diagnosis
+                .loss(&Action::NodePowerOff(group.owner_node))
+                .is_some_and(|loss| loss.doubt.is_some());
+        let is_at_stake = !outages.is_empty() || is_offline || is_unrefuted;
+        if !is_at_stake || intent.pinned_roles.contains(&role) || is_meant_for_one_node(estate, role) {
+            continue;
+        }
+        let causes = Vec::from_iter(outages.into_iter().flatten());
+        match estate.availability_group_in_role(role) {
+            Some(group) => {
+                all.extend(of_partners(estate, group));
+                all.extend(required_secondaries(group, &causes));
+            }
+            None => all.extend(of_owners(estate, role)),
+        }
+        if group.priority == Priority::NoAutoStart && group.persistent_state {
+            all.push(WrongSetting::NoAutoStart(role));
+        }
+        if warnings.contains(&(role, ANTI_AFFINITY_RULE))
+            || causes.iter().any(|cause| matches!(cause, OfflineCause::BlockedByAntiAffinity))
+        {
+            all.push(WrongSetting::AntiAffinity(role));
+        }
+    }
+    all
+}
+
+fn of_quorum(estate: &Estate) -> Vec<WrongSetting> {
+    let cluster = &estate.cluster;
+    let voters = cluster.weighted_nodes();
+    // A site that is only for recovery has no votes by design.
+    let voteless: NodeSet = cluster
+        .all_nodes()
+        .difference(voters)
+        .iter()
+        .filter(|node| !Edit::Vote(*node).is_decision(estate))
+        .collect();
+    let all = [
+        (WrongSetting::DiskOnly, cluster.disk_only),
+        (WrongSetting::NoVote(voteless), !voteless.is_empty()),
+        (
+            WrongSetting::NoWitness,
+            cluster.witness.is_none() && voters.union(voteless).len().is_multiple_of(2),
+        ),
+        (
+            WrongSetting::WitnessOnNode,
+            cluster.witness.is_some()
+                && cluster.witness_share.as_ref().is_some_and(|share| share.host.is_some()),
+        ),
+    ];
+    all.into_iter().filter_map(|(setting, holds)| holds.then_some(setting)).collect()
+}
+
+/// Lists the resources that keep a role with one possible owner from the node that would take the fewest changes.
+fn of_owners(estate: &Estate, role: GroupId) -> Vec<WrongSetting> {
+    let group = &estate.groups[role];
+    // SQL Server sets the owners of an availability group, whose replicas are not known here.
+    let has_replicas = group.resources.iter().any(|one| estate.resources[*one].is_availability_group());
+    let owners = possible_owners(estate, role);
+    if owners != NodeSet::of(group.owner_node) || has_replicas {
+        return Vec::new();
+    }
+    let others = estate.cluster.all_nodes().difference(owners).iter();
+    let best = others.min_by_key(|node| {
+        (!are_near(estate, group.owner_node, *node), barring(estate, role, *node).count())
+    });
+    best.into_iter().flat_map(|node| barring(estate, role, node)).collect()
+}
+
+pub(super) fn barring(estate: &Estate, role: GroupId, node: NodeId) -> impl Iterator<Item = WrongSetting> {
+    let members = estate.groups[role].resources.iter();
+    members
+        .filter(move |one| !estate.resources[**one].possible_owners.contains(node))
+        .map(move |one| WrongSetting::NotPossibleOwner(*one, node))
+}
+
+fn of_partners(estate: &Estate, group: &AvailabilityGroup) -> Vec<WrongSetting> {
+    let Some(partner) = intended_partner(estate, group) else { return Vec::new() };
+    let pair = [group.initial_primary, partner];
+    // A failover cluster instance fails over by itself, and its replica can't be AUTOMATIC (`ag:AG-92`).
+    if !pair.iter().all(|id| matches!(estate.replicas[*id].instance, ReplicaInstance::StandAlone(_))) {
+        return Vec::new();
+    }
+    let modes = Vec::from_iter(pair.into_iter().flat_map(|id| wrong_modes(estate, id)));
+    let replica = &estate.replicas[partner];
+    // SQL Server itself takes a partner off the possible owners while it is not ready (`ag:AG-42`).
+    let is_ready = replica.synchronization_state == SynchronizationState::Synchronized
+        && !replica.synchronization_state_is_unknown;
+    let Some(owners) =
+        group.initial_possible_owners.filter(|owners| modes.is_empty() && is_ready && owners.len() == 1)
+    else {
+        return modes;
+    };
+    let barred = estate
+        .replica_nodes(partner)
+        .difference(owners)
+        .iter()
+        .filter(|node| estate.cluster.nodes[*node].starts_up);
+    barred.map(|node| WrongSetting::NotPossibleOwner(group.resource, node)).collect()
+}
+
+pub(super) fn wrong_modes(estate: &Estate, replica: ReplicaId) -> impl Iterator<Item = WrongSetting> {
+    let modes = estate.replicas[replica].modes;
+    let commit = (!modes.is_synchronous()).then_some(WrongSetting::Asynchronous(replica));
+    commit.into_iter().chain((!modes.is_automatic()).then_some(WrongSetting::ManualFailover(replica)))
+}
+
+fn required_secondaries(group: &AvailabilityGroup, causes: &[&OfflineCause]) -> Option<WrongSetting> {
+    let required = group.required_synchronized_secondaries;
+    let is_shown = causes.iter().any(|cause| {
+        matches!(cause, OfflineCause::AvailabilityGroupDown(outage) if matches!(outage.cause, GroupOutageCause::TooFewSynchronizedSecondaries { .. }))
+    });
+    let needs_all = usize::from(required) + 1 >= group.replicas.len();
+    (required > 0 && (is_shown || needs_all))
+        .then_some(WrongSetting::RequiredSecondaries(group.resource, required))
+}
