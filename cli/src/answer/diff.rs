@@ -143,7 +143,10 @@ pub(crate) fn diff_answer(
         answer
             .add(Statement::new(LabelV1::Note, "the times in the table leave out the redo after a failover"));
     }
-    if gravest == Gravity::Harm {
+    if gravest == Gravity::Harm
+        || summary.has_uncovered_effects
+        || summary.worse_case_count == 0 && causes.is_some_and(|causes| !causes.new.ids.is_empty())
+    {
         answer.suggest(
             Priority::Advice,
             "see the problems and their fixes",
@@ -296,7 +299,10 @@ fn describe_same_results(DiffV1 { a, b, chains, settings, .. }: &DiffV1, compare
 /// Says what the simulated cases leave out.
 fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, changes: &FindingChanges) {
     if summary.has_uncovered_effects {
-        answer.state(LabelV1::Caution, [format!("some rows differ because a role now meets a problem that {} has too; `callboard report` lists it", diff.a)]);
+        answer.state(
+            LabelV1::Caution,
+            [format!("some rows differ because a role now meets a problem that {} has too", diff.a)],
+        );
     }
     if !diff.incomplete.is_empty() {
         let faults = count_with_noun(diff.incomplete.len(), "fault");

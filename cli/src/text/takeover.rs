@@ -58,6 +58,7 @@ pub(crate) fn describe_objection(estate: &Estate, objection: &Objection) -> Stri
         Objection::NoQuorum => "the cluster can lose quorum with the owner node".to_owned(),
         Objection::StaysOffline => "the role stays offline when its owner node fails".to_owned(),
         Objection::WrongConfiguration(service) => format!("{} loads the wrong configuration", name(*service)),
+        Objection::PackagesUnserved(_) => "SSIS does not serve the same packages".to_owned(),
         Objection::ClientsRefused => "authentication through the role breaks at a failover".to_owned(),
     }
 }

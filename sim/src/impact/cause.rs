@@ -45,6 +45,7 @@ macro_rules! cause_kinds {
 cause_kinds! {
     // Settings.
     NoService "no-service",
+    PackagesUnserved "packages-unserved",
     NoPermissions "system-permissions",
     NoAddress "no-address",
     NotPossibleOwner "not-possible-owner",
@@ -168,6 +169,7 @@ impl Objection {
             Unfit(_, Unfitness::NotPossibleOwner(resource)) => {
                 CauseId::new(CauseKind::NotPossibleOwner).of(resource).on(node)
             }
+            PackagesUnserved(_) => CauseId::new(CauseKind::PackagesUnserved).on(node),
             NodeDown => CauseId::new(CauseKind::NodeDown).on(node),
             NodePaused => CauseId::new(CauseKind::NodePaused).on(node),
             NotPossibleOwner

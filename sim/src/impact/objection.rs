@@ -3,6 +3,7 @@
 use super::cause::CauseId;
 use super::side_effects::Gap;
 use crate::decisions::availability::fitness::Unfitness;
+use crate::decisions::served::UnservedStore;
 use crate::model::flaw::{Flaw, FlawKind, TakeoverCondition};
 use crate::model::ids::{ReplicaId, ResourceId};
 use crate::model::replica_health::ReplicaCheck;
@@ -57,6 +58,8 @@ pub enum Objection {
     StaysOffline,
     WrongConfiguration(ResourceId),
     ClientsRefused,
+    /// The SSIS service of the node, which is no cluster resource, lacks a store that clients use today.
+    PackagesUnserved(UnservedStore),
 }
 
 /// The effect of an objection on an answer, from the mildest to the worst.
@@ -188,6 +191,7 @@ impl Objection {
             Objection::Unfit(..) => Meaning::simulated("cannot-take-over", MayRun, Failed),
             Objection::WrongConfiguration(_) => Meaning::simulated("wrong-configuration", Works, Failed),
             Objection::ClientsRefused => Meaning::simulated("client-refused", ClientsConnect, Failed),
+            Objection::PackagesUnserved(_) => Meaning::simulated("client-refused", Works, Failed),
             Objection::OutOfReach => {
                 Meaning::simulated("out-of-reach", ClientsConnect, Failed).listed_as(Problem)
             }

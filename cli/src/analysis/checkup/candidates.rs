@@ -102,7 +102,21 @@ fn for_finding(estate: &Estate, finding: &Finding) -> Vec<Edit> {
     let flaws = flaws_of_finding(estate, finding)
         .into_values()
         .filter_map(|(resource, flaw)| for_flaw(resource, flaw));
-    flaws.chain(locked.map(|id| Edit::GrantPermissions(*id))).collect()
+    let places = estate.groups[role]
+        .resources
+        .iter()
+        .flat_map(|one| estate.cluster.nodes.ids().map(|node| (*one, node)));
+    // A service that its owner node lacks too is more likely misnamed.
+    let services = places
+        .filter(|(resource, node)| {
+            estate.service_of(*resource, estate.groups[role].owner_node).is_some()
+                && Objection::NoService(*resource)
+                    .causes(estate, role, *node)
+                    .iter()
+                    .any(|cause| finding.stated_causes.contains(cause))
+        })
+        .filter_map(|(resource, node)| for_service(estate, resource, node));
+    flaws.chain(services).chain(locked.map(|id| Edit::GrantPermissions(*id))).collect()
 }
 
 fn suggestion(finding: &Finding) -> Option<Edit> {

@@ -16,6 +16,8 @@ use crate::analysis::findings::{is_problem, role_of_finding};
 
 /// The rule that only says that SSIS is offline.
 const SSIS_OFFLINE_RULE: &str = "SSIS019";
+/// The rule on the startup type of SSIS.
+pub(super) const EARLY_START_RULE: &str = "SSIS035";
 
 /// What the fact of a rule can lead to in a simulation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,9 +39,10 @@ pub(super) fn effect_of(finding: &Finding) -> Option<RuleEffect> {
         "CLU005" => RuleEffect::FailoverThreshold,
         "CLU049" => RuleEffect::OlderRelease,
         "CLU050" => RuleEffect::OutOfReach,
-        "SSIS007" | "SSIS010" | "SSIS011" | "SSIS012" | "SSIS015" | "SSIS016" | "SSIS017" | "SSIS018"
-        | "SSIS021" | "SSIS022" => RuleEffect::WrongConfiguration,
-        "SSIS020" | "SSIS026" => RuleEffect::Refusal,
+        "SSIS007" | "SSIS010" | "SSIS011" | "SSIS012" | "SSIS013" | "SSIS015" | "SSIS016" | "SSIS017"
+        | "SSIS018" | "SSIS021" | "SSIS022" => RuleEffect::WrongConfiguration,
+        EARLY_START_RULE if finding.severity == Severity::Warning => RuleEffect::WrongConfiguration,
+        "SSIS020" => RuleEffect::Refusal,
         _ => return None,
     })
 }
@@ -137,7 +140,8 @@ impl<'a> Suspect<'a> {
     /// Returns whether it keeps its victim from running on some node.
     fn stops_failover(&self) -> bool {
         match self.symptom {
-            Symptom::Setting(_) | Symptom::UnfitTarget(_) => true,
+            Symptom::Setting(_) => true,
+            Symptom::UnfitTarget(_) => self.symptom.unserved().is_none(),
             Symptom::Finding(finding) => {
                 finding.implies(Implication::NoFailoverTarget) || self.has(CauseKind::NoService)
             }
@@ -210,6 +214,11 @@ impl<'a> Suspect<'a> {
     fn fit_to_harm(&self, estate: &Estate, harm: &Consequence) -> Fit {
         let has_same_victim = self.victim == Some(harm.victim);
         match &harm.damage {
+            Damage::Refusal
+                if harm.unserved.zip(self.symptom.unserved()).is_some_and(|(a, b)| a.node == b.node) =>
+            {
+                Fit::Exact
+            }
             Damage::Refusal => Fit::possible_if(matches!(
                 self.effect,
                 Some(RuleEffect::Refusal | RuleEffect::WrongConfiguration)
@@ -224,7 +233,7 @@ impl<'a> Suspect<'a> {
                 Fit::possible_if(has_same_victim && self.symptom.gaps().first() == gaps.first())
             }
             Damage::Outage(cause) if has_same_victim => {
-                if self.is_named_by(cause.as_ref()) {
+                if self.is_named_by(estate, cause.as_ref()) {
                     Fit::Exact
                 } else {
                     Fit::possible_if(self.stops_failover() || self.effect == Some(RuleEffect::NoStart))
@@ -235,7 +244,7 @@ impl<'a> Suspect<'a> {
     }
 
     /// Covers the reasons for an outage that `attribution` has no mechanism of a fact for.
-    fn is_named_by(&self, cause: Option<&OfflineCause>) -> bool {
+    fn is_named_by(&self, estate: &Estate, cause: Option<&OfflineCause>) -> bool {
         use WrongSetting::{DiskOnly, NoVote, NoWitness, RequiredSecondaries};
         match cause {
             None => matches!(self.symptom, Symptom::Setting(DiskOnly | NoVote(_) | NoWitness)),
@@ -252,6 +261,19 @@ impl<'a> Suspect<'a> {
                 }
                 GroupOutageCause::NoQuorum | GroupOutageCause::ForcedQuorum => false,
             },
+            Some(
+                OfflineCause::ResourcesFailed { failure, .. }
+                | OfflineCause::KeepsFailing { failure, .. }
+                | OfflineCause::FailoverThresholdReached { failure, .. },
+            ) => {
+                let resource = &estate.resources[failure.resource];
+                let lacking =
+                    Objection::NoService(failure.resource).causes(estate, resource.group, failure.node);
+                self.symptom.finding().is_some_and(|finding| {
+                    lacking.iter().any(|cause| finding.stated_causes.contains(cause))
+                        || self.effect == Some(RuleEffect::NoStart) && finding.object == resource.name
+                })
+            }
             Some(cause) => {
                 matches!(cause, OfflineCause::NoAddressInSubnet(_)) && self.has(CauseKind::NoAddress)
                     || matches!(cause, OfflineCause::OutOfReach(_))

@@ -7,11 +7,12 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
+use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Diagnosis, IncompleteReplica, Intent, Known, is_meant_for_one_node};
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 
-use super::effects::{Fit, RuleEffect, Suspect, best_fit, effect_of};
+use super::effects::{EARLY_START_RULE, Fit, RuleEffect, Suspect, best_fit, effect_of};
 use super::settings;
 use super::symptom::{Symptom, is_about_gap};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
@@ -96,7 +97,29 @@ fn is_symptom(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool
     if finding.implies(Implication::QuorumLoss) && diagnosis.exposed().next().is_some() {
         return false;
     }
-    is_problem(finding) || is_unrefuted(estate, diagnosis, finding)
+    is_problem(finding)
+        || is_unrefuted(estate, diagnosis, finding)
+        || starts_ssis_too_early(estate, diagnosis, finding)
+}
+
+/// Returns whether a warning says that SSIS starts without its configuration, and a failover shows a wrong one or does
+/// not get that far.
+fn starts_ssis_too_early(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool {
+    if finding.code != EARLY_START_RULE || finding.severity != Severity::Warning {
+        return false;
+    }
+    estate.intended.iter().map(|ssis| estate.resources[ssis.resource].group).any(|role| {
+        diagnosis
+            .losses
+            .iter()
+            .flat_map(|loss| loss.mistakes())
+            .any(|harm| harm.victim == HarmedObject::Role(role))
+            || diagnosis.unfit_targets.iter().any(|target| target.role == role)
+            || diagnosis
+                .defects
+                .iter()
+                .any(|one| Symptom::Defect(one.clone()).victim(estate) == Some(HarmedObject::Role(role)))
+    })
 }
 
 /// Returns whether a warning says that a role has nowhere to go, and an unread fact keeps the simulation from

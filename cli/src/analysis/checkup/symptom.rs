@@ -1,9 +1,12 @@
 //! The signs of a problem.
 
+use callboard_sim::decisions::served::UnservedStore;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::verb::Action;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
@@ -58,6 +61,12 @@ impl Symptom {
         match self {
             Symptom::Defect(_) | Symptom::BrokenPromise(_) => Vec::new(),
             Symptom::Harm(..) | Symptom::Incomplete(_) => self.gaps().iter().map(CauseId::from_gap).collect(),
+            // A service that no node has is a wrong name, which a rule reports once.
+            Symptom::UnfitTarget(UnfitTarget { objection: Some(Objection::NoService(service)), .. })
+                if estate.cluster.nodes.ids().all(|node| estate.service_of(*service, node).is_none()) =>
+            {
+                Vec::new()
+            }
             Symptom::UnfitTarget(target) => {
                 target.objection.iter().flat_map(|one| one.causes(estate, target.role, target.node)).collect()
             }
@@ -109,6 +118,19 @@ impl Symptom {
     pub(super) fn locks_out(&self, estate: &Estate, gap: &Gap) -> bool {
         gap.kind == ServerObjectKind::Login
             && matches!(self, Symptom::Incomplete(one) if is_primary(estate, one.replica))
+    }
+
+    /// Returns the store that SSIS does not serve after a failover, if that is the symptom.
+    pub(crate) fn unserved(&self) -> Option<UnservedStore> {
+        if let Symptom::Harm(_, Consequence { unserved: Some(store), .. })
+        | Symptom::UnfitTarget(UnfitTarget {
+            objection: Some(Objection::PackagesUnserved(store)), ..
+        }) = self
+        {
+            Some(*store)
+        } else {
+            None
+        }
     }
 
     pub(crate) fn finding(&self) -> Option<&Finding> {
@@ -176,6 +198,14 @@ pub(super) fn victim_of_finding(estate: &Estate, finding: &Finding) -> Option<Ha
     }
     let ssis = estate.intended.first().filter(|_| finding.implies(Implication::ConcernsSsis));
     let role = role_of_finding(estate, finding);
+    // A finding about a service on a node concerns the role that runs it.
+    let runs_service = |one: &&Resource| matches!(&one.kind, ResourceKind::GenericService { service_name, .. } if finding.stated_causes.contains(&CauseId::no_service(&finding.object, service_name)));
+    let role = role.or_else(|| {
+        finding
+            .name_of(Subject::Node)
+            .and_then(|_| estate.resources.iter().find(runs_service))
+            .map(|one| one.group)
+    });
     role.or(ssis.map(|ssis| estate.resources[ssis.resource].group)).map(HarmedObject::Role)
 }
 

@@ -1,18 +1,22 @@
 //! Words a mistake: what it costs, and why.
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
+use callboard_sim::impact::cause::CauseKind;
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
 use callboard_sim::verdict::diagnosis::{Breach, Consequence, Damage, Obstacle, UnfitTarget};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_validator::finding::Severity;
 
 use super::{name_loss, other_side};
 use crate::analysis::checkup::{Exam, Fit, Problem, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_chain_change;
 use crate::answer::phrases::actions::describe_action_sequence;
 use crate::answer::phrases::failure_causes::describe_resource_failure;
+use crate::answer::phrases::packages::{describe_unserved, describe_why_unserved};
 use crate::answer::phrases::validation::finding_clause;
 use crate::answer::phrases::wording::{
     describe_promise, format_node, format_nodes, format_resource, format_role,
@@ -41,7 +45,9 @@ pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1
             let simulated = describe_cause(estate, harm);
             is_first_told = simulated.is_none()
                 || !lead.gaps().is_empty()
-                || facts.first().is_some_and(|(fit, _)| *fit == Fit::Exact);
+                || facts
+                    .first()
+                    .is_some_and(|(fit, fact)| *fit == Fit::Exact && !says_more_than_simulation(fact));
             described.cause = simulated.or(first);
         }
         Symptom::BrokenPromise(breach) => {
@@ -74,6 +80,13 @@ pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1
     }
     described.further_causes = clauses.split_off(usize::from(is_first_told).min(clauses.len()));
     described.breaks_promise = others.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_)));
+}
+
+/// An error that only a rule knows, such as an invalid address, shows in a simulation as a bare failure.
+fn says_more_than_simulation(fact: &Symptom) -> bool {
+    fact.finding().is_some_and(|one| {
+        one.severity == Severity::Error && matches!(one.causes()[0].kind, CauseKind::Rule(_))
+    })
 }
 
 /// Returns the clause for what a symptom states; `None` for one that can only be an effect.
@@ -129,6 +142,9 @@ fn describe_unfit_targets(estate: &Estate, first: &UnfitTarget, symptoms: &[Symp
     let nodes = format_nodes(estate, nodes.collect());
     let role = format_role(estate, first.role);
     match first.obstacle {
+        Obstacle::Objection(Objection::PackagesUnserved(store)) => {
+            format!("{role} can move to {nodes}, but {}", describe_unserved(estate, store))
+        }
         Obstacle::Replica(..) => format!("{nodes} cannot take over {role}, even by a forced failover"),
         Obstacle::ResourceFails(_)
         | Obstacle::InstanceDisabled(_)
@@ -159,6 +175,7 @@ fn describe_unfitness(estate: &Estate, target: &UnfitTarget) -> String {
             ),
             None => describe_resource_failure(estate, failure),
         },
+        Obstacle::Objection(Objection::PackagesUnserved(store)) => describe_why_unserved(estate, *store),
         Obstacle::Objection(objection) => describe_objection(estate, objection),
         Obstacle::InstanceDisabled(service) => {
             format!("the service {} is disabled on {node}", quoted_name(service))
@@ -183,6 +200,9 @@ fn describe_breach(estate: &Estate, breach: &Breach) -> String {
 
 fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
     let verb = |certain, by_chance| if harm.is_by_chance { by_chance } else { certain };
+    if let Some(store) = harm.unserved {
+        return format!("if {lost} fails, {}", describe_unserved(estate, store));
+    }
     match (harm.victim, &harm.damage) {
         (_, Damage::WrongConfiguration(service, node, _)) => format!(
             "{} {} on {} with the wrong configuration if {lost} fails",
@@ -225,6 +245,7 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
 fn describe_cause(estate: &Estate, harm: &Consequence) -> Option<String> {
     match (harm.victim, &harm.damage) {
         (HarmedObject::Cluster, _) => Some(describe_votes(estate)),
+        (_, Damage::Refusal) => harm.unserved.map(|store| describe_why_unserved(estate, store)),
         (_, Damage::NotWorking(gaps)) => Some(describe_gaps(gaps)),
         (HarmedObject::Role(role), Damage::Outage(Some(cause))) => {
             describe_offline_cause(estate, role, cause)

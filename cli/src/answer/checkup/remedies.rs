@@ -1,6 +1,7 @@
 //! Words the remedy of a mistake, with its simulated result and its price.
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
+use callboard_sim::decisions::served::UnservedCause;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::model::verb::Action;
@@ -12,6 +13,7 @@ use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
 use super::defects::name_replica;
 use super::other_side;
 use crate::analysis::checkup::{Cure, Edit, Problem, Reach, Remedy, Symptom};
+use crate::answer::phrases::packages::ssis_layout;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::{format_node, format_resource, format_resources, format_role};
 use crate::json::checkup::{ProblemV1, RemedyV1};
@@ -222,6 +224,16 @@ fn advise(estate: &Estate, fact: &Symptom) -> Option<String> {
 fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
     let of_fact = problem.facts(estate).first().and_then(|(_, fact)| advise(estate, fact));
     let help = of_fact.or_else(|| problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause));
+    if let Some(store) = problem.lead().unserved().filter(|_| help.is_none()) {
+        let step = if store.cause == UnservedCause::NoService {
+            "install and start SSIS on every node, with the same configuration"
+        } else {
+            "give SSIS the same configuration on every node"
+        };
+        let plan = ssis_layout(estate)
+            .map(|layout| format!("; `callboard plan --change ssis --ssis {layout}` has the steps"));
+        return step.to_owned() + &plan.unwrap_or_default();
+    }
     let harm = match problem.lead() {
         Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {
             return "decide whether the other site must take over automatically; if so, give both sites the \

@@ -54,17 +54,22 @@ pub(crate) fn describe_why_unserved(estate: &Estate, unserved: UnservedStore) ->
     }
 }
 
-/// Points to the plan that sets up SSIS correctly in the layout that it has. That takes a failover cluster instance.
-pub(crate) fn advise_ssis_plan(path: &str, estate: &Estate) -> Option<Statement> {
+/// Returns the word of `plan --ssis` for the layout that SSIS has. That plan takes a failover cluster instance.
+pub(crate) fn ssis_layout(estate: &Estate) -> Option<&'static str> {
     let engines = estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. }));
     let roles = Vec::from_iter(engines.map(|engine| engine.group));
-    let layout = match estate.intended.as_slice() {
+    Some(match estate.intended.as_slice() {
         _ if roles.is_empty() => return None,
         [] => "not-clustered",
         [ssis] if roles.contains(&estate.resources[ssis.resource].group) => "same-role",
         [_] => "own-role",
         _ => return None,
-    };
+    })
+}
+
+/// Points to the plan that sets up SSIS correctly in the layout that it has.
+pub(crate) fn advise_ssis_plan(path: &str, estate: &Estate) -> Option<Statement> {
+    let layout = ssis_layout(estate)?;
     let plan = CommandV1::callboard(format!("plan {} --change ssis --ssis {layout}", quote_argument(path)));
     Some(Statement::to_do("plan the same SSIS configuration for every node").with_commands([plan]))
 }

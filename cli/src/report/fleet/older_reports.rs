@@ -159,6 +159,7 @@ fn patterns(estate: &Estate, cause: &Cause<'_>, role: &str) -> Vec<String> {
         ],
         RequiredSecondaries => vec![format!("{role}{ANY}each commit needs more synchronized secondaries")],
         NoAutoStart => vec![format!("give {role} the priority medium")],
+        PackagesUnserved => vec!["loses access to packages".to_owned()],
         AntiAffinity => vec!["anti-affinity".to_owned()],
         DiskOnly => vec!["only the witness disk votes".to_owned()],
         NoVote => vec![format!("for quorum none for{ANY}{server}"), format!("give {server} a vote")],

@@ -1,9 +1,12 @@
 //! The takeover grid: the readiness of each target, completed by moving the role there.
 
+use std::collections::BTreeSet;
+
 use super::losses::{assess, without_helpers};
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::fitness::Unfitness;
 use crate::decisions::placement::possible_owners;
+use crate::decisions::served::{UnservedStore, names_of_unclustered_ssis};
 use crate::impact::readiness::{Objection, Readiness};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, ResourceId};
@@ -27,19 +30,27 @@ pub struct MoveResult {
     pub misconfigured: Option<ResourceId>,
     /// Whether a client or a chain of calls is refused although the role is online.
     pub locks_clients_out: bool,
+    /// The first store that clients lose because SSIS outside the cluster does not serve it there.
+    pub unserved: Option<UnservedStore>,
 }
 
 /// Judges the targets of one estate.
 pub struct Grid<'a> {
     estate: &'a Estate,
     world: World,
+    ssis_names: BTreeSet<ResourceId>,
     /// Most estates need no move, so this is made at its first use.
     trial: Option<Trial>,
 }
 
 impl<'a> Grid<'a> {
     pub fn new(estate: &'a Estate) -> Grid<'a> {
-        Grid { estate, world: World::new(&Scenario::without_script(estate.clone())), trial: None }
+        Grid {
+            estate,
+            world: World::new(&Scenario::without_script(estate.clone())),
+            ssis_names: names_of_unclustered_ssis(estate),
+            trial: None,
+        }
     }
 
     /// Returns the stated state of the cluster.
@@ -86,7 +97,8 @@ impl<'a> Grid<'a> {
             return MoveResult::default();
         }
         row.objections.extend(result.misconfigured.map(Objection::WrongConfiguration));
-        row.object_if(result.locks_clients_out, Objection::ClientsRefused);
+        row.objections.extend(result.unserved.map(Objection::PackagesUnserved));
+        row.object_if(result.locks_clients_out && result.unserved.is_none(), Objection::ClientsRefused);
         result
     }
 
@@ -105,6 +117,11 @@ impl<'a> Grid<'a> {
             misconfigured: wrong_starts.find(|(_, (on, _))| *on == node).map(|(service, _)| *service),
             locks_clients_out: own.failed_commands.is_empty()
                 && (own.broken_call_chains().next().is_some() || !effects.new_client_refusals.is_empty()),
+            unserved: effects
+                .new_client_refusals
+                .iter()
+                .find_map(|one| one.unserved)
+                .filter(|one| one.node == node && self.estate.intended.is_empty()),
             ..MoveResult::default()
         };
         // A forced failover suspends the other replicas, which can stop commits on the fittest node.
@@ -147,7 +164,9 @@ impl<'a> Grid<'a> {
         let mut resources = estate.groups[role].resources.iter();
         node != owner
             && (estate.call_graph.service_roles().any(|called| called == role)
-                || resources.any(|one| may_service_differ(estate, *one, [owner, node])))
+                || resources.any(|one| {
+                    self.ssis_names.contains(one) || may_service_differ(estate, *one, [owner, node])
+                }))
     }
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Intent;
 use crate::call_chain::ChainRegression;
+use crate::decisions::served::UnservedStore;
 use crate::decisions::ssis::EffectiveConfig;
 use crate::impact::{Gap, RoleImpact};
 use crate::model::estate::Estate;
@@ -43,6 +44,9 @@ pub struct Consequence {
     pub is_by_chance: bool,
     /// Whether it is a limit of the design, and so no mistake.
     pub is_by_design: bool,
+    /// The store that a refused client loses because SSIS no longer serves it.
+    #[doc(hidden)]
+    pub unserved: Option<UnservedStore>,
 }
 
 /// The way in which an object is harmed.
@@ -133,6 +137,11 @@ pub(super) fn certain_harm(estate: &Estate, assessment: &Assessment) -> Vec<Cons
         damage: Damage::to(estate, victim, effects),
         is_by_chance: chance.is_some(),
         is_by_design: false,
+        unserved: effects
+            .new_client_refusals
+            .iter()
+            .filter(|one| HarmedObject::Client(one.client) == victim)
+            .find_map(|one| one.unserved),
     };
     victims.into_iter().filter(|victim| *victim != HarmedObject::FailedCommand).map(consequence).collect()
 }
@@ -177,7 +186,9 @@ impl Loss {
             for one in &mut found {
                 one.is_by_design = match one.damage {
                     Damage::Outage(_) => intent.allows_outage(stated.estate(), &self.fault, one.victim),
-                    Damage::BrokenChain(_) | Damage::Refusal => intent.accepts_refusals,
+                    Damage::BrokenChain(_) | Damage::Refusal => {
+                        intent.accepts_refusals && one.unserved.is_none()
+                    }
                     Damage::WrongConfiguration(..) | Damage::DataLoss | Damage::NotWorking(_) => false,
                 };
             }

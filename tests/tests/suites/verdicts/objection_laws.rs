@@ -69,6 +69,8 @@ cases! {
         (Group, CALL, replica(r"account = 'CONTOSO\svc-two'")),
         (Instance, SSIS_CLIENT, node("dcom-access = []")),
     ],
+    // It takes SSIS outside the cluster: see the transcript `several-faults`.
+    PackagesUnserved(_) => [],
     // These belong to no target, and have a test of their own below.
     NoQuorum | StaysOffline => [],
 }

@@ -84,11 +84,10 @@ impl Evidence {
             Gap(_) => self.has_objects,
             NodeDown | NodePaused | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag
             | Redo => self.has_states && !self.unmeasured.contains(id),
-            Rule(_) | NoAddress | NotPossibleOwner | ManualFailover | Asynchronous | RequiredSecondaries
-            | NoAutoStart | AntiAffinity | NoWitness | WitnessOnNode | DiskOnly | NoVote | Unsupported
-            | Outage | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
-                self.has_failovers
-            }
+            Rule(_) | PackagesUnserved | NoAddress | NotPossibleOwner | ManualFailover | Asynchronous
+            | RequiredSecondaries | NoAutoStart | AntiAffinity | NoWitness | WitnessOnNode | DiskOnly
+            | NoVote | Unsupported | Outage | Takeover | Configuration | Authentication | Refusal
+            | DataLoss | Quorum | Promise => self.has_failovers,
         }
     }
 

@@ -115,7 +115,7 @@ fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
 }
 
 fn of_clients(estate: &Estate, role: GroupId) -> Vec<CauseId> {
-    let has_ssis = !estate.intended.is_empty() && !estate.clients.is_empty();
+    let has_ssis = !estate.stores.is_empty() && !estate.clients.is_empty();
     let clients = estate.clients.iter().filter(|_| has_ssis);
     let mut all = Vec::from_iter(clients.map(|client| CauseId::new(CauseKind::Refusal).of(&client.name)));
     if has_ssis || estate.call_graph.service_roles().any(|called| called == role) {

@@ -12,7 +12,7 @@ use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Severity, Subject};
 
 use super::{Part, Trace};
-use crate::analysis::checkup::effects::{RuleEffect, Suspect, wrong_configuration};
+use crate::analysis::checkup::effects::{EARLY_START_RULE, RuleEffect, Suspect, wrong_configuration};
 use crate::analysis::checkup::settings::of_replica;
 
 pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &Defect) -> Vec<Trace<'a>> {
@@ -22,7 +22,16 @@ pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &D
         Defect::WrongConfiguration(service, _) => {
             let errors =
                 causing(estate, suspects, estate.resources[service].group, RuleEffect::WrongConfiguration);
-            (wrong_configuration(estate, service), errors)
+            // What another node does at its start has no effect yet.
+            let owner = of_node(
+                estate,
+                CauseKind::Rule(EARLY_START_RULE),
+                estate.groups[estate.resources[service].group].owner_node,
+            );
+            (
+                wrong_configuration(estate, service),
+                errors.into_iter().filter(|one| one.kind != owner.kind || *one == owner).collect(),
+            )
         }
         // The same nodes can be down with and without quorum, so they do not explain its loss.
         Defect::NoQuorum => (CauseId::new(CauseKind::Quorum), Vec::new()),
