@@ -45,6 +45,9 @@ mod report;
 pub mod formats;
 pub mod render;
 
+// Scenarios as tests: running them, saving them, and guarding a plan with them.
+mod scenarios;
+
 // The short answer of each command.
 mod answer;
 

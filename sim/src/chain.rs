@@ -38,6 +38,26 @@ impl WhatIfSequence {
         WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest }
     }
 
+    /// Returns a what-if in which each step of a scenario has its stated time.
+    #[doc(hidden)]
+    pub fn timed(scenario: Scenario, ends: StopCondition) -> WhatIfSequence {
+        let lines = (0..=u16::MAX).take(scenario.script.len()).collect();
+        let turns = vec![ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines }];
+        WhatIfSequence { scenario, turns, ends }
+    }
+
+    /// Presents a scenario and its run as a what-if and its outcome.
+    #[doc(hidden)]
+    pub fn of_run(scenario: &Scenario, run: &Run) -> (WhatIfSequence, WhatIfSequenceOutcome) {
+        let outcome = WhatIfSequenceOutcome {
+            before: World::new(scenario),
+            starts: vec![SimTime::START],
+            rest: quiescence::remaining_activity(&run.last),
+            run: run.clone(),
+        };
+        (WhatIfSequence::timed(scenario.clone(), StopCondition::AtHorizon), outcome)
+    }
+
     /// Returns the script with absolute times, sorted by time, given the time at which each batch of steps
     /// started.
     pub fn script(&self, starts: &[SimTime]) -> Vec<ScriptStep> {

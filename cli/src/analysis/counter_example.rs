@@ -16,10 +16,7 @@ use crate::error::Error;
 /// Returns the TOML text of a scenario that reproduces a counter-example (a fault sequence that breaks a
 /// promise). The scenario will be stored at `path`, and refers to the estate file `estate`.
 pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Path) -> String {
-    let estate_path = match estate.starts_with(BUILT_IN_FILE_PREFIX) {
-        true => estate.to_owned(),
-        false => relative_path(path.parent().unwrap_or(Path::new("")), Path::new(estate)),
-    };
+    let estate_path = reference_from(path, estate);
     let comments = vec![
         "A counter-example that `callboard sweep` found: `callboard run` breaks the same promise.".to_owned(),
         format!("Broken at {}: {}", example.broken_at, example.instead),
@@ -29,12 +26,22 @@ pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Pa
     let name = portable_file_name(path);
     let text = render(&[]);
     let with_example = FilesWithOverlay { base_files: files, overlay_name: &name, overlay_text: &text };
-    let (report, _) = check::try_load_scenario(&with_example, &name);
+    let (report, _) = check::load_scenario_on(&with_example, &name, Some(estate));
     let errors = report.findings.iter().filter(|finding| finding.severity == Severity::Error);
     let mut codes: Vec<String> = errors.map(|finding| format!("{}:error", finding.code)).collect();
     codes.sort();
     codes.dedup();
     render(&codes)
+}
+
+/// Returns the name by which a scenario that is stored at `path` refers to a file.
+pub(crate) fn reference_from(path: &Path, file: &str) -> String {
+    let file = crate::cluster_exports::without_needless_suffix(file);
+    if file.starts_with(BUILT_IN_FILE_PREFIX) {
+        return file;
+    }
+    let relative = relative_path(path.parent().unwrap_or(Path::new("")), Path::new(&file));
+    if relative.is_empty() { ".".to_owned() } else { relative }
 }
 
 /// A file reader that also serves one in-memory file, which is not on disk.

@@ -12,17 +12,12 @@ use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::world::World;
+pub(crate) use callboard_validator::check::doubts::{
+    is_blocking_finding, role_of_finding, roles_with_unsimulated_problems, unsimulated_problems,
+};
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::blocks_change_plan;
-
-/// Returns the findings about a role that fails over successfully in the simulation but may not work on a
-/// real cluster.
-pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
-    findings.iter().filter(|finding| {
-        finding.severity > Severity::Info && finding.implies(Implication::UnsimulatedFailure)
-    })
-}
 
 /// Returns whether a finding is something to fix by itself. The table of flaws decides for a warning about one. Of the
 /// others, it is all that closes the gate of a plan, and each warning that a failover will fail.
@@ -34,37 +29,6 @@ pub(crate) fn is_problem(finding: &Finding) -> bool {
             blocks_change_plan(finding) || finding.implies(Implication::BreaksFailover)
         }
         (Severity::Info, _) => false,
-    }
-}
-
-/// Returns true if a change that causes this finding must be refused.
-pub(crate) fn is_blocking_finding(finding: &Finding) -> bool {
-    (finding.severity == Severity::Error || finding.implies(Implication::SystemDatabasesLost))
-        && finding.acknowledged.is_none()
-}
-
-/// Returns the roles that a validation finding says may fail on a real cluster, although they work in the
-/// simulation.
-pub(crate) fn roles_with_unsimulated_problems(estate: &Estate, findings: &[Finding]) -> Vec<GroupId> {
-    let mut roles: Vec<GroupId> =
-        unsimulated_problems(findings).filter_map(|one| role_of_finding(estate, one)).collect();
-    roles.sort_unstable();
-    roles.dedup();
-    roles
-}
-
-pub(crate) fn role_of_finding(estate: &Estate, finding: &Finding) -> Option<GroupId> {
-    match finding.subject {
-        Subject::Role => estate.groups.find(|one| one.name == finding.object),
-        Subject::Resource => {
-            estate.resources.iter().find(|one| one.name == finding.object).map(|one| one.group)
-        }
-        Subject::Cluster
-        | Subject::Node
-        | Subject::Client
-        | Subject::ServerObject
-        | Subject::File
-        | Subject::Other => None,
     }
 }
 

@@ -1,20 +1,17 @@
-//! Reads and simulates a scenario, and checks the result against the scenario's expectations.
+//! The result of one scenario. [`Outcome::of`] reads, simulates and checks it.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::FixedChoices;
 use callboard_sim::choices::Seeded;
 use callboard_sim::judge::Judgement;
-use callboard_sim::run::{self, Run, RunVerdict};
+use callboard_sim::run::{Run, RunVerdict};
 use callboard_sim::verdict::Assessment;
-use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
-use callboard_validator::check::{
-    LoadedScenario, RejectedScenario, ScenarioLoadResult, judge_findings, try_load_scenario,
-};
-use callboard_validator::files::Files;
+use callboard_validator::check::{LoadedScenario, RejectedScenario};
 use callboard_validator::finding::{Report, Severity};
-
-use super::recovery::WaysOut;
 
 /// The result of validating and simulating one scenario file.
 #[derive(Debug)]
@@ -27,6 +24,36 @@ pub struct Outcome {
     pub course: SimulationResult,
     /// The results of checking the actual validation findings against those that the scenario expects.
     pub on_findings: Vec<Judgement>,
+    #[doc(hidden)]
+    pub context: OutcomeContext,
+}
+
+/// The facts that explain an [`Outcome`]. Expectations go by their index in [`Outcome::judgements`].
+#[doc(hidden)]
+#[derive(Debug, Default)]
+pub struct OutcomeContext {
+    /// The estate file, unless it is the one that the scenario names.
+    pub(crate) estate: Option<String>,
+    /// A clause for the cause of each unmet expectation that has one.
+    pub(crate) causes: BTreeMap<usize, String>,
+    /// The expectations that are unmet because the simulation cannot tell.
+    pub(crate) undecided: BTreeSet<usize>,
+    /// The phrases that `what-if` has under "Not checked".
+    pub(crate) not_checked: Vec<String>,
+    /// `None` if the roles of `hit-roles` are on their nodes, or the scenario fails where they are.
+    pub(crate) relocation: Option<Relocation>,
+}
+
+/// The result of the second run, with the roles of `hit-roles` on their nodes. It names them, as in `Sales on N1`.
+#[derive(Debug)]
+pub(crate) enum Relocation {
+    Passed(String),
+    /// The outcome shows this run, and not the first.
+    Failed(String),
+    Impossible {
+        placement: String,
+        why: String,
+    },
 }
 
 /// Whether a scenario was simulated or rejected.
@@ -45,6 +72,9 @@ pub struct SimulatedScenario {
     pub rehearsal: LoadedScenario,
     /// The trace and final state of the simulation.
     pub run: Run,
+    /// `None` unless an expectation needed it.
+    #[doc(hidden)]
+    pub impact: Option<ScenarioImpact>,
 }
 
 /// Options for simulating a scenario and checking its result.
@@ -57,28 +87,6 @@ pub struct RunOptions {
 }
 
 impl Outcome {
-    /// Reads and simulates a scenario. Returns the validation report as the error if the file cannot be read.
-    #[expect(clippy::result_large_err, reason = "the signature is released")]
-    pub fn of(files: &dyn Files, path: &str, options: RunOptions) -> Result<Outcome, Report> {
-        let (report, stage) = try_load_scenario(files, path);
-        let expected = match &stage {
-            ScenarioLoadResult::Unreadable => return Err(report),
-            ScenarioLoadResult::Ready(rehearsal) => &rehearsal.expected,
-            ScenarioLoadResult::Refused(refusal) => &refusal.expected,
-        };
-        let on_findings = judge_findings(&report, expected, options.fail_on);
-        let course = match stage {
-            ScenarioLoadResult::Ready(mut rehearsal) => {
-                rehearsal.scenario.expect.findings.clone_from(&on_findings);
-                SimulationResult::Played(Box::new(simulate_scenario(*rehearsal, options.seed)))
-            }
-            ScenarioLoadResult::Refused(refusal) => SimulationResult::Refused(refusal),
-            ScenarioLoadResult::Unreadable => unreachable!("its report was given back"),
-        };
-        let on_findings = on_findings.iter().map(Judgement::from).collect();
-        Ok(Outcome { path: path.to_owned(), report, course, on_findings })
-    }
-
     /// Returns the scenario's short id, if it has one.
     pub fn id(&self) -> Option<&str> {
         match &self.course {
@@ -115,7 +123,9 @@ impl Outcome {
     /// Returns the result of checking each expectation of the scenario.
     pub fn judgements(&self) -> Vec<Judgement> {
         let refusal = match &self.course {
-            SimulationResult::Played(simulated) => return simulated.run.judgements.clone(),
+            SimulationResult::Played(simulated) => {
+                return simulated.run.judgements.iter().cloned().chain(self.unplaced_roles()).collect();
+            }
             SimulationResult::Refused(refusal) => refusal,
         };
         let wanted = refusal.wants_run.then(|| Judgement {
@@ -127,27 +137,43 @@ impl Outcome {
         self.on_findings.iter().cloned().chain(wanted).collect()
     }
 
+    /// A fault that no longer hits its roles proves nothing about them.
+    fn unplaced_roles(&self) -> Option<Judgement> {
+        let Some(Relocation::Impossible { placement, why }) = &self.context.relocation else { return None };
+        Some(Judgement {
+            text: format!("hit-roles: {placement}"),
+            held: false,
+            at: None,
+            detail: why.clone(),
+        })
+    }
+
     /// Returns the line of the scenario file that states the expectation with this index in
     /// [`Outcome::judgements`].
     pub(crate) fn line_of_expectation(&self, number: usize) -> Option<usize> {
         let SimulationResult::Played(simulated) = &self.course else { return None };
+        simulated.run.judgements.get(number)?;
         let places = &simulated.rehearsal.places;
         // All promises share the last recorded position.
         let place = places.get(number.checked_sub(self.on_findings.len())?).or(places.last())?;
         Some(self.report.sources.position(*place).line)
     }
 
-    /// Returns `pass` or `fail`, or `unknown` if the simulation hit its step limit.
+    /// Returns `pass` or `fail`, or `unknown` if the simulation cannot tell or hit its step limit.
     pub fn verdict(&self) -> &'static str {
         let given_up = matches!(
             &self.course,
             SimulationResult::Played(simulated)
                 if simulated.run.verdict() == RunVerdict::Unknown
         );
-        match self.judgements().iter().all(|judgement| judgement.held) {
-            _ if given_up => "unknown",
-            true => "pass",
-            false => "fail",
+        let judgements = self.judgements();
+        let unmet = BTreeSet::from_iter((0..judgements.len()).filter(|number| !judgements[*number].held));
+        if unmet.is_empty() && !given_up {
+            "pass"
+        } else if given_up || unmet.is_subset(&self.context.undecided) {
+            "unknown"
+        } else {
+            "fail"
         }
     }
 
@@ -157,45 +183,42 @@ impl Outcome {
     }
 }
 
-fn simulate_scenario(rehearsal: LoadedScenario, seed: Option<u64>) -> SimulatedScenario {
-    let run = match seed {
-        None => rehearsal.simulate(),
-        Some(seed) => run::run(&rehearsal.scenario, &mut Seeded::new(seed)),
-    };
-    SimulatedScenario { rehearsal, run }
-}
-
-/// The verdict on the run of a scenario, and the ways out of its harm.
-pub(crate) struct ScenarioImpact {
+/// A run with its verdict, in the form of a what-if.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub struct ScenarioImpact {
+    pub(crate) what_if: WhatIfSequence,
+    pub(crate) outcome: WhatIfSequenceOutcome,
     pub(crate) assessment: Assessment,
-    pub(crate) ways_out: WaysOut,
 }
 
 impl Outcome {
     /// Returns `None` if the scenario was not simulated. `seed` must be the one that it was simulated with.
     pub(crate) fn impact(&self, seed: Option<u64>) -> Option<ScenarioImpact> {
         let SimulationResult::Played(simulated) = &self.course else { return None };
-        let scenario = &simulated.rehearsal.scenario;
-        let assessment = simulated.assess_impact(seed, &self.report.findings);
-        let ways_out = WaysOut::find(scenario, &World::new(scenario), &simulated.run, &assessment);
-        Some(ScenarioImpact { assessment, ways_out })
+        Some(simulated.impact.clone().unwrap_or_else(|| simulated.assess_impact(seed)))
+    }
+
+    /// Returns the warnings about the test itself that it does not expect.
+    pub(crate) fn warnings(&self) -> impl Iterator<Item = &Finding> {
+        self.report
+            .findings
+            .iter()
+            .filter(|finding| finding.is_about_scenario() && !self.expects(finding.code))
     }
 }
 
 impl SimulatedScenario {
-    /// Assesses the impact of the run. `seed` must be the one that the run was simulated with.
-    fn assess_impact(&self, seed: Option<u64>, findings: &[Finding]) -> Assessment {
-        let scenario = &self.rehearsal.scenario;
-        let suspects = super::findings::roles_with_unsimulated_problems(&scenario.estate, findings);
-        match seed {
-            None => Assessment::from_run(
-                scenario,
-                &self.run,
-                &mut FixedChoices::new(&scenario.choices),
-                &suspects,
-            ),
-            Some(seed) => Assessment::from_run(scenario, &self.run, &mut Seeded::new(seed), &suspects),
-        }
+    fn assess_impact(&self, seed: Option<u64>) -> ScenarioImpact {
+        let LoadedScenario { scenario, suspects, .. } = &self.rehearsal;
+        let assessment = match seed {
+            None => {
+                Assessment::from_run(scenario, &self.run, &mut FixedChoices::new(&scenario.choices), suspects)
+            }
+            Some(seed) => Assessment::from_run(scenario, &self.run, &mut Seeded::new(seed), suspects),
+        };
+        let (what_if, outcome) = WhatIfSequence::of_run(scenario, &self.run);
+        ScenarioImpact { what_if, outcome, assessment }
     }
 }
 

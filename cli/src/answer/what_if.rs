@@ -23,7 +23,7 @@ use crate::analysis::recovery::WaysOut;
 use crate::analysis::ssis_after_run::taken_over;
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::plan::{PlanV1, WarningWeight};
-use crate::text::phrases::{quote_argument, quoted_name};
+use crate::text::phrases::{capitalize, quote_argument, quoted_name};
 
 const MAX_SSIS_SERVICES: usize = 2;
 
@@ -105,6 +105,44 @@ pub(crate) fn what_if_answer(
         && script.iter().any(|step| matches!(step.action, Action::Resume { .. }));
     propose_next_step(&mut answer, path, is_patch && assessment.verdict < Verdict::Unknown);
     answer
+}
+
+/// Words the good outcome of a what-if as the title of a scenario.
+pub(crate) fn scenario_title(
+    chain: &WhatIfSequence,
+    outcome: &WhatIfSequenceOutcome,
+    assessment: &Assessment,
+) -> String {
+    let mut good = Assessment { verdict: Verdict::Yes, ..assessment.clone() };
+    // Line 1 gives a long downtime, which a title must not pin.
+    good.effects.interrupted_roles.clear();
+    let script = chain.script(&outcome.starts);
+    let simulated = AssessedRun {
+        path: "",
+        scenario: &chain.scenario,
+        injected_actions: script.iter().map(|step| (step.at, &step.action)).collect(),
+        initial_state: &outcome.before,
+        run: &outcome.run,
+        assessment: &good,
+        ways_out: &WaysOut { recovery: None, proven_workarounds: Vec::new() },
+        findings: &[],
+    };
+    capitalize(&Answer::new(simulated.first_line()).finish().parts.clause)
+}
+
+/// Says whether the scenario that was saved at `path` passes.
+pub(crate) fn add_saved_scenario(answer: &mut Answer, path: &str, passes: bool) {
+    if passes {
+        answer.add(Statement::new(LabelV1::Note, format!("saved as the test {path}, which passes")));
+        answer.suggest(
+            Priority::Proceed,
+            "review its limits, and run it",
+            format!("run {}", quote_argument(path)),
+        );
+    } else {
+        let clause = format!("the saved test {path} fails for now, because it expects the good outcome");
+        answer.add(Statement::new(LabelV1::Note, clause));
+    }
 }
 
 fn propose_next_step(answer: &mut Answer, path: &str, is_safe_patch: bool) {

@@ -33,6 +33,7 @@ use crate::json::answer::AnswerV1;
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::json::runs::RunsV1;
 use crate::render;
+use crate::scenarios::files::EstateResolver;
 
 const OUTPUT_SECTIONS: &[&str] = &["settings", "differences"];
 
@@ -211,7 +212,8 @@ fn read_diff_input(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {
 
 /// Simulates a scenario, and reads its end state from the JSON that `run` would write.
 fn simulate_scenario(name: &str, io: &mut Io<'_>) -> Result<BTreeMap<String, EndState>, Error> {
-    match Outcome::of(io.files.as_ref(), name, RunOptions::default()) {
+    let estate = EstateResolver::default().resolve(name, io)?;
+    match Outcome::on_estate(io.files.as_ref(), name, estate.as_deref(), RunOptions::default()) {
         Ok(mut outcome) => {
             // The trace can be very large, and only its answers to clients are compared.
             if let SimulationResult::Played(simulated) = &mut outcome.course {

@@ -12,8 +12,9 @@ use crate::error::Error;
 use crate::library::{self, BuiltInFileOrFolder};
 
 /// Each command with the words that other programs have for its job.
-const SYNONYMS: [(&str, &[&str]); 8] = [
-    ("validate", &["check", "lint", "verify", "test"]),
+const SYNONYMS: [(&str, &[&str]); 9] = [
+    ("validate", &["check", "lint", "verify"]),
+    ("run", &["test", "tests", "scenario", "scenarios"]),
     ("what-if", &["simulate", "failover", "patch", "lose", "fail"]),
     ("new", &["init", "create", "describe"]),
     ("example", &["list", "demo", "template"]),

@@ -8,8 +8,8 @@ use clap::Command;
 /// [`OTHER_COMMANDS_HEADING`].
 const COMMAND_GROUPS: [(&str, &[&str]); 4] = [
     ("Everyday commands", &["example", "new", "import", "report", "what-if", "validate", "hop", "explain"]),
-    ("Commands for changes", &["diff", "plan", "apply", "gate"]),
-    ("Commands for testing", &["run", "sweep", "serve"]),
+    ("Commands for changes", &["diff", "run", "plan", "apply", "gate"]),
+    ("Commands for testing", &["sweep", "serve"]),
     ("Commands for teaching", &["lesson", "compare"]),
 ];
 const OTHER_COMMANDS_HEADING: &str = "More commands";

@@ -1,42 +1,52 @@
 //! The `run` command: simulates scenario files and checks their expectations.
 
-use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
-use callboard_validator::check;
-use callboard_validator::files::{FileNameOrigin, Files};
+use callboard_validator::files::FileNameOrigin;
 use callboard_validator::finding::Report;
 use callboard_validator::finding::Severity;
 use clap::ValueEnum;
 
-use super::FailOn;
-use crate::disk::portable_file_name;
+use super::{FailOn, read_estate};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::junit_of_runs;
-use crate::inputs::{self, FolderScanReader, ResolvedPath};
+use crate::inputs;
 use crate::io::Io;
 use crate::json::runs::RunsV1;
 use crate::render;
+use crate::report::runs::render_runs_page;
+use crate::scenarios::files::{EstateResolver, TypedOnly, find_scenarios};
+use crate::text::phrases::quote_argument;
 
-/// Simulate scenarios and check their expected results
+/// Run scenarios: repeatable failover tests of your cluster
+///
+/// A scenario is a file with faults or commands and the results that you expect. `what-if --save-scenario` writes
+/// one, and `plan --scenarios` runs them before a change. The exit code is 1 if one fails, and 2 if one has errors.
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard what-if shipped:tutorial/after.json lose SQL1 --save-scenario tests/lose-sql1.toml
+  callboard run tests
+  callboard run tests --estate shipped:tutorial/before.json -o tests.html")]
 #[command(mut_arg("show", set_show_values(render::run::SECTION_NAMES)))]
 pub struct Args {
     /// Scenario files, `-` for standard input; a folder is a suite
     #[arg(required = true)]
     scenarios: Vec<PathBuf>,
+    /// Run them on this estate, export or folder of exports, instead of the one that each file names
+    #[arg(long)]
+    estate: Option<PathBuf>,
     /// Seed for random times and choices (default: typical values)
     #[arg(long)]
     seed: Option<u64>,
     /// Fail a scenario on unexpected findings of this severity or above
     #[arg(long, value_enum, default_value_t)]
     fail_on: FailOn,
-    /// Output format
+    /// Output format; `-o NAME.html` and `-o NAME.json` choose it too
     #[arg(long, value_enum, default_value_t)]
     format: RunsFormat,
     #[command(flatten)]
@@ -55,25 +65,37 @@ enum RunsFormat {
     Brief,
     /// JUnit XML, for build servers: a suite for each scenario, a case for each expectation.
     Junit,
+    /// An HTML page that replays the simulations.
+    Html,
 }
 
 /// Runs `callboard run`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let (names, in_folders) = scenario_files(args, io)?;
+    io.cache_standard_input();
+    let names = find_scenarios(&args.scenarios, io)?;
+    let given = args.estate.as_ref().map(|path| read_given_estate(path, io)).transpose()?;
+    let mut resolver = EstateResolver::default();
+    let mut estates = Vec::new();
+    for (name, _) in &names {
+        estates.push(if given.is_some() { given.clone() } else { resolver.resolve(name, io)? });
+    }
     let (progress, all) = (ProgressLine::start("simulating scenarios", io), names.len() as u64);
     let options = RunOptions { seed: args.seed, fail_on: args.fail_on.into() };
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();
-    for (name, done) in names.into_iter().zip(0..) {
+    for (((name, origin), estate), done) in names.into_iter().zip(estates).zip(0..) {
         progress.set_position(done, all);
-        let is_typed = !in_folders.contains(&name);
-        let in_folder = FolderScanReader(io.files.as_ref());
-        let files: &dyn Files = if is_typed { io.files.as_ref() } else { &in_folder };
-        match Outcome::of(files, &name, options) {
+        let is_typed = origin == FileNameOrigin::Typed;
+        let files =
+            TypedOnly { files: io.files.as_ref(), typed: [is_typed.then_some(&name), given.as_deref()] };
+        match Outcome::on_estate(&files, &name, estate.as_deref(), options) {
             Ok(outcome) => outcomes.push(outcome),
             Err(report) => {
                 if let Some(error) = Error::unreadable(&report, &name).filter(|_| is_typed) {
                     return Err(error);
+                }
+                if all == 1 && args.format == RunsFormat::Text {
+                    refuse_estate(&name, &report)?;
                 }
                 unreadable.push((name, report));
             }
@@ -86,6 +108,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         RunsFormat::Json => write(AnswerFormat::Json)?,
         RunsFormat::Brief => write(AnswerFormat::Brief)?,
         RunsFormat::Junit => junit_of_runs::write(&outcomes, &unreadable, io.out)?,
+        RunsFormat::Html => {
+            let (page, parts) = render_runs_page(&outcomes, &unreadable, args.seed);
+            render::parts::announce_verdict(&parts, io)?;
+            io.out.write_all(page.as_bytes())?;
+        }
     }
     for (_, report) in &unreadable {
         render::findings::diagnostics(report, Severity::Error, io.colour, io.err)?;
@@ -95,6 +122,26 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (true, true) => Exit::Ok,
         (true, false) => Exit::Failed,
     })
+}
+
+/// Reports the errors of `--estate` once, and not for each scenario.
+fn read_given_estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
+    let name = inputs::resolve_estate(path, io)?;
+    read_estate(&name, io)?;
+    Ok(name)
+}
+
+/// Fails in one line if the file is no scenario at all.
+fn refuse_estate(name: &str, report: &Report) -> Result<(), Error> {
+    if !matches!(&report.findings[..], [only] if only.code == "SYN005" && only.object == name) {
+        return Ok(());
+    }
+    let file = quote_argument(name);
+    let why = format!(
+        "it is not a scenario; to test an estate, use `callboard run SCENARIOS --estate {file}` or \
+         `callboard validate {file}`"
+    );
+    Err(Error::Unreadable { name: name.to_owned(), why })
 }
 
 /// Writes the result of one scenario or of a suite.
@@ -124,33 +171,4 @@ pub(super) fn write_outcomes(
             io,
         ),
     }
-}
-
-/// Returns all scenario file names, and the subset that was found by scanning a folder. An unreadable file of
-/// that subset does not stop the others.
-fn scenario_files(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet<String>), Error> {
-    let mut names = Vec::new();
-    let mut scanned = BTreeSet::new();
-    for path in &inputs::expand_path_arguments(&args.scenarios) {
-        let mut files = match ResolvedPath::from_path(path, io)? {
-            ResolvedPath::File(name) => {
-                names.push(name);
-                continue;
-            }
-            ResolvedPath::Folder(files) => files,
-        };
-        files.retain(|name| inputs::has_extension(name, &["toml"]));
-        let before = names.len();
-        for name in inputs::keep_supported_files(files, io)? {
-            let text = inputs::read_text(&name, FileNameOrigin::Named, io);
-            if text.map_or(true, |text| check::is_scenario_text(&text)) {
-                scanned.insert(name.clone());
-                names.push(name);
-            }
-        }
-        if names.len() == before {
-            return Err(Error::NothingFound { name: portable_file_name(path), what: "scenario" });
-        }
-    }
-    Ok((names, scanned))
 }

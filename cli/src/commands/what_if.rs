@@ -1,17 +1,15 @@
 //! The `what-if` command: simulates faults and actions given on the command line.
 
 use std::io::{BufWriter, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::analysis::findings;
 use crate::analysis::recovery::WaysOut;
-use crate::answer::simulation::harms::PLAN_WORDING;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::Verb;
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
 use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
-use callboard_sim::verdict::{SettingInfluence, Verdict};
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
@@ -22,21 +20,22 @@ use callboard_validator::words::keywords::same_word;
 use clap::ValueEnum;
 
 use super::options::verbs::ActionArgs;
-use super::{report_cannot_simulate, warn_about_unrecognized_input};
+use super::{report_cannot_simulate, warn_about_unrecognized_input, write_files_to_folder};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::difference::lasting_changes;
-use crate::answer::what_if::{Stated, add_patch_plan, what_if_answer};
+use crate::answer::what_if::{Stated, add_patch_plan, add_saved_scenario, scenario_title, what_if_answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
+use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::plan::{PlanInputsV1, PlanV1};
 use crate::json::what_if::{WhatIfV1, requested_actions};
-use crate::plan::planner::{PlanGoal, build_plan};
 use crate::progress::ProgressLine;
 use crate::render;
+use crate::scenarios::patch_night::plan_patch;
+use crate::scenarios::saved::Draft;
 use crate::text::phrases::quote_argument;
 use crate::text::quoted_words;
 
@@ -64,6 +63,9 @@ pub struct Args {
     /// Exit with 1 if the simulation has this kind of result (default: always 0)
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<FailCondition>,
+    /// Keep these steps as a test for `run` and `plan --scenarios`, in a new .toml file
+    #[arg(long, value_name = "FILE")]
+    save_scenario: Option<PathBuf>,
     /// Output format; `-o NAME.html` and `-o NAME.json` choose it too
     #[arg(long, value_enum, default_value = "text")]
     format: WhatIfFormat,
@@ -149,15 +151,20 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
     check_argument_order(args)?;
     let name = inputs::resolve_estate(&args.estate, io)?;
-    let ValidatedWhatIf { mut chain, asked: verbs, report, new_findings } = read_what_if_request(
-        &name,
-        &args.verbs.0,
-        end_time_option("--horizon", args.horizon.as_deref()),
-        io,
-    )?;
+    if let Some(path) = &args.save_scenario {
+        check_scenario_path(path, &name)?;
+    }
+    let ValidatedWhatIf { mut chain, asked: verbs, report, new_findings, script_tables } =
+        read_what_if_request(
+            &name,
+            &args.verbs.0,
+            end_time_option("--horizon", args.horizon.as_deref()),
+            io,
+        )?;
     let progress = ProgressLine::start("simulating", io);
     let outcome = simulate_actions(&chain, &verbs, args.seed)?;
-    let is_needed = args.format != WhatIfFormat::Lines || !args.fail_on.is_empty();
+    let is_needed =
+        args.format != WhatIfFormat::Lines || !args.fail_on.is_empty() || args.save_scenario.is_some();
     let mut assessment = is_needed.then(|| assess_outcome(&mut chain, &outcome, args.seed, &report, false));
     if let Some(assessment) =
         assessment.as_mut().filter(|_| new_findings.iter().any(findings::is_blocking_finding))
@@ -166,8 +173,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let is_patch_night =
         args.horizon.is_none() && matches!(&args.verbs.0[..], [only] if is_patch_of_all_nodes(only));
-    let patch_plan =
-        assessment.as_mut().filter(|_| is_patch_night).and_then(|one| plan_patch(&name, one, io));
+    let patch_plan = assessment
+        .as_mut()
+        .filter(|_| is_patch_night)
+        .and_then(|one| plan_patch(io.files.as_ref(), &name, one));
     let is_shown = args.format != WhatIfFormat::Lines;
     let needs_checkup = assessment.as_ref().is_some_and(|assessment| {
         is_patch_night || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
@@ -175,12 +184,25 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let is_affordable = Checkup::is_affordable(&chain.scenario.estate);
     let checkup = if is_shown && needs_checkup && is_affordable { check_up(&name, io) } else { None };
     drop(progress);
+    let mut saved = None;
+    if let Some((path, assessment)) = args.save_scenario.as_deref().zip(assessment.as_ref()) {
+        let draft = Draft {
+            path,
+            title: scenario_title(&chain, &outcome, assessment),
+            estate: &name,
+            horizon: args.horizon.as_deref(),
+            steps: &script_tables,
+            new_findings: &new_findings,
+        };
+        saved = Some((portable_file_name(path), save_scenario(&draft, io)?));
+    }
     let requested = requested_actions(&verbs, &chain, &outcome);
     let build_answer = |assessment| {
         let ways_out = WaysOut::of_what_if(&chain, &outcome, assessment);
         let stated = Stated { report: &report, new_findings: &new_findings, checkup: checkup.as_ref() };
         let mut answer = what_if_answer(&name, &chain, &outcome, assessment, &ways_out, stated);
         patch_plan.iter().for_each(|plan| add_patch_plan(&mut answer, plan));
+        saved.iter().for_each(|(path, passes)| add_saved_scenario(&mut answer, path, *passes));
         answer
     };
     if let Some((format, assessment)) = args.format.answer_format().zip(assessment.as_ref()) {
@@ -244,32 +266,41 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     })
 }
 
-fn is_patch_of_all_nodes(requested: &RequestedAction) -> bool {
-    requested.at.is_none() && matches!(&requested.words[..], [verb] if same_word(verb, "patch"))
+/// Refuses a name under which the scenario would not be found in its folder, or would not find its estate.
+fn check_scenario_path(path: &Path, estate: &str) -> Result<(), Error> {
+    let name = portable_file_name(path);
+    inputs::ensure_not_built_in(&name)?;
+    let why = if estate.split('/').next() == Some(STANDARD_INPUT) {
+        "a scenario cannot refer to standard input; save the estate as a file first"
+    } else if !inputs::has_extension(&name, &["toml"]) {
+        "the name of a scenario must end in .toml"
+    } else if is_among_exports(path, estate) {
+        "a folder with a .toml file is no longer read as exports; save the scenario outside it"
+    } else {
+        return Ok(());
+    };
+    Err(Error::Unwritable { name, why: why.to_owned() })
 }
 
-/// Plans the patch night that was simulated, so that both commands give one verdict. Returns the plan if it
-/// has something to add: a closed gate, or a worse verdict, which `assessment` then gets.
-fn plan_patch(name: &str, assessment: &mut Assessment, io: &Io<'_>) -> Option<PlanV1> {
-    let current = ClusterDescription::read(io.files.as_ref(), name)?;
-    let goal = PlanGoal::PatchNodes { can_be_removed: false, sets_modes_by_node: true };
-    let plan = build_plan(current.clone(), &goal).ok()?;
-    if plan.safety_gate.allows_plan_to_run(false) {
-        let verdict = plan.verdict(false, true);
-        if verdict <= assessment.verdict {
-            return None;
-        }
-        assessment.verdict = verdict;
-        let unread = plan.assessed_moves.iter().flat_map(|one| &one.assessment.unknown_settings);
-        for fact in unread.filter(|fact| fact.influence == SettingInfluence::DecidesVerdict) {
-            assessment.unknown_settings.retain(|known| known.object_and_key != fact.object_and_key);
-            assessment.unknown_settings.push(*fact);
-        }
-    } else if plan.safety_gate.blocks_for_harm() && assessment.verdict < Verdict::Unknown {
-        assessment.verdict = Verdict::No;
-    }
-    let origin = PlanInputsV1::for_patch_night(&current);
-    Some(PlanV1::from_plan(&plan, origin, PLAN_WORDING))
+fn is_among_exports(path: &Path, estate: &str) -> bool {
+    let exports = std::path::absolute(crate::cluster_exports::without_needless_suffix(estate));
+    exports.is_ok_and(|folder| {
+        folder.is_dir() && std::path::absolute(path).is_ok_and(|file| file.starts_with(folder))
+    })
+}
+
+/// Writes the scenario, and returns whether it passes. It never replaces a file, which may have edited limits.
+fn save_scenario(draft: &Draft<'_>, io: &mut Io<'_>) -> Result<bool, Error> {
+    let saved = draft.complete(io.files.as_ref())?;
+    let folder = draft.path.parent().unwrap_or(Path::new(""));
+    let name = portable_file_name(Path::new(draft.path.file_name().unwrap_or_default()));
+    let keep = |_: &[u8], _: &[u8]| Err("it exists already; delete it, or name another file");
+    write_files_to_folder(folder, vec![(name, saved.text.into_bytes())], keep, io)?;
+    Ok(saved.passes)
+}
+
+fn is_patch_of_all_nodes(requested: &RequestedAction) -> bool {
+    requested.at.is_none() && matches!(&requested.words[..], [verb] if same_word(verb, "patch"))
 }
 
 /// Examines the estate as it is stated. The report of a what-if is of the estate after its steps.

@@ -26,7 +26,7 @@ pub fn write(outcomes: &[Outcome], unreadable: &[(String, Report)], out: &mut dy
 fn scenario_test_suite(outcome: &Outcome) -> TestSuite {
     let mut suite = TestSuite::new(printable(outcome.title()));
     let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
-    for judgement in outcome.judgements() {
+    for (number, judgement) in outcome.judgements().into_iter().enumerate() {
         let count = name_counts.entry(judgement.text.clone()).or_default();
         *count += 1;
         // Build servers merge test cases that have the same name.
@@ -34,7 +34,7 @@ fn scenario_test_suite(outcome: &Outcome) -> TestSuite {
         suite.add_test_case(test_case_in_file(
             &format!("{}{suffix}", judgement.text),
             &outcome.path,
-            expectation_status(&judgement),
+            expectation_status(&judgement, outcome.context.causes.get(&number)),
         ));
     }
     let given_up = match &outcome.course {
@@ -56,12 +56,17 @@ fn scenario_test_suite(outcome: &Outcome) -> TestSuite {
     suite
 }
 
-fn expectation_status(judgement: &Judgement) -> TestCaseStatus {
+fn expectation_status(judgement: &Judgement, cause: Option<&String>) -> TestCaseStatus {
     if judgement.held {
         return TestCaseStatus::success();
     }
     let at = judgement.at.map_or(String::new(), |at| format!("\ndecided at {} ms", at.0));
-    failure_status("EXP001", &judgement.detail, &format!("{}: {}{at}", judgement.text, judgement.detail))
+    let cause = cause.map_or(String::new(), |cause| format!("\ncause: {cause}"));
+    failure_status(
+        "EXP001",
+        &judgement.detail,
+        &format!("{}: {}{at}{cause}", judgement.text, judgement.detail),
+    )
 }
 
 fn unreadable_file_suite(path: &str, report: &Report) -> TestSuite {

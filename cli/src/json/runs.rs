@@ -105,6 +105,10 @@ pub struct ExpectationV1 {
     pub at_ms: Option<u64>,
     /// A description of the simulated state that the scenario's expectation was checked against.
     pub detail: String,
+    /// Why the expectation was not met, if `detail` does not say so.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cause: Option<String>,
 }
 
 /// A client's request to an SSIS package store, with its result.
@@ -263,7 +267,12 @@ fn outcome_to_json(outcome: &Outcome) -> RunV1<'_> {
         lesson: outcome.lesson(),
         played: matches!(outcome.course, SimulationResult::Played(_)),
         findings: super::findings::findings(&outcome.report),
-        expectations: outcome.judgements().iter().map(expectation_to_json).collect(),
+        expectations: (outcome.judgements().iter().enumerate())
+            .map(|(number, one)| ExpectationV1 {
+                cause: outcome.context.causes.get(&number).cloned(),
+                ..expectation_to_json(one)
+            })
+            .collect(),
         ..RunV1::default()
     };
     match &outcome.course {
@@ -382,6 +391,7 @@ fn expectation_to_json(judgement: &Judgement) -> ExpectationV1 {
         held: judgement.held,
         at_ms: judgement.at.map(|at| at.0),
         detail: judgement.detail.clone(),
+        cause: None,
     }
 }
 

@@ -27,6 +27,7 @@ pub(crate) mod plan;
 mod recovery_table;
 mod replay;
 mod roles;
+pub(crate) mod runs;
 mod source;
 mod statements;
 mod survival;

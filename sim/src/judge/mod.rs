@@ -162,6 +162,13 @@ impl<'a> ExpectationChecker<'a> {
         let expect = &self.scenario.expect;
         let estate = self.scenario.estate_version(world.estate);
         let findings = expect.findings.iter().map(Judgement::from);
+        // `verdict::expectations` replaces these. A driver that does not ask it must not see them pass.
+        let impact = expect.impact.iter().map(|expected| Judgement {
+            text: expected.text.clone(),
+            held: false,
+            at: None,
+            detail: "not checked: one run does not show all random outcomes".to_owned(),
+        });
         let last = expect.last.iter().map(|expected| judge_final_state(estate, world, expected));
         let by = expect
             .by
@@ -179,6 +186,7 @@ impl<'a> ExpectationChecker<'a> {
             .chain(expect.votes.iter().map(|votes| log::judge_votes(estate, world, votes)));
         let promises = judge_promises(expect.promises, self.promise_checkers, self.scenario.horizon);
         findings
+            .chain(impact)
             .chain(last)
             .chain(by)
             .chain(never)
@@ -324,7 +332,14 @@ fn judge_timed_state(
     let detail = match (decided, watch.matching_intervals.first()) {
         (Some((from, _)), _) => format!("from {}", from.human_readable()),
         (None, Some((from, Some(to)))) => {
-            format!("seen from {} to {}", from.human_readable(), to.human_readable())
+            let again = watch.matching_intervals.get(1);
+            let again = again.map(|(from, _)| format!(", and again from {}", from.human_readable()));
+            format!(
+                "seen from {} to {}{}",
+                from.human_readable(),
+                to.human_readable(),
+                again.unwrap_or_default()
+            )
         }
         (None, Some((from, None))) => format!("seen from {}", from.human_readable()),
         (None, None) => format!("never seen; at the end: {}", state_text(estate, world, timed.what.subject)),

@@ -5,6 +5,7 @@ use super::estate::Estate;
 use super::ids::NodeSet;
 use super::ids::{ClientId, GroupId, NodeId, ReplicaId, ResourceId};
 use super::time::{Millis, SimTime};
+use super::verb::{RequestAction, StoreName};
 
 /// An expectation that a node logs a Windows event.
 #[derive(Debug, Clone)]
@@ -55,6 +56,61 @@ pub struct Expectations {
     pub replicas: Vec<ReplicaExpectation>,
     /// The expected data loss of the run's worst availability group failover.
     pub data_loss: Option<DataLossExpectation>,
+    /// The expectations that must hold in every random outcome. Their results follow those of `findings`.
+    #[doc(hidden)]
+    pub impact: Vec<ImpactExpectation>,
+}
+
+/// An expectation about what users notice, which is judged as `what-if` judges the same steps.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub struct ImpactExpectation {
+    pub check: ImpactCheck,
+    /// The expectation as written in the scenario file, for reports.
+    pub text: String,
+}
+
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub enum ImpactCheck {
+    /// The workload works at the end, after no more downtime than the limit, if there is one.
+    Downtime {
+        of: Workload,
+        at_most: Option<Millis>,
+    },
+    Access(AccessExpectation),
+    Verdict {
+        is_yes: bool,
+    },
+}
+
+/// A role or a resource.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Workload {
+    Role(GroupId),
+    Resource(ResourceId),
+}
+
+impl Workload {
+    pub fn role(self, estate: &Estate) -> GroupId {
+        match self {
+            Workload::Role(role) => role,
+            Workload::Resource(resource) => estate.resources[resource].group,
+        }
+    }
+}
+
+/// The expected answer to a client's last request in the script or, if there is none, to one at the end.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub struct AccessExpectation {
+    pub client: ClientId,
+    pub store: StoreName,
+    /// `None` matches any request of the script, and lists the packages at the end.
+    pub action: Option<RequestAction>,
+    /// The name of the expected result, such as `allowed`.
+    pub verdict: String,
 }
 
 /// An expectation about the state of an availability group replica.
@@ -200,7 +256,7 @@ pub struct ClientExpectation {
     pub client: ClientId,
     /// The SSIS package store that the client's request addresses, to tell apart several requests at the same
     /// time.
-    pub store: Option<super::scenario::StoreName>,
+    pub store: Option<StoreName>,
     /// The name of the request's expected result, such as `allowed`.
     pub verdict: String,
     /// The expected result of connecting to the SSIS service, if it is checked.

@@ -18,6 +18,8 @@ pub mod diagnosis;
 mod doubts;
 mod effects;
 mod evaluated;
+#[doc(hidden)]
+pub mod expectations;
 mod failures;
 mod locations;
 mod missing_evidence;

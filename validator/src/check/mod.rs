@@ -2,37 +2,48 @@
 
 mod acknowledge;
 mod artefacts;
+#[doc(hidden)]
+pub mod doubts;
 mod expected;
+mod loading;
+mod pacing;
 mod pending_restarts;
 mod rehearsal;
 pub(crate) mod reusable;
+mod typos;
 mod unknown;
 pub mod what_if;
 
+use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::scenario::Scenario;
 use jiff::civil::Date;
 
 pub use expected::judge_findings;
+#[doc(hidden)]
+pub use expected::{ToleratedFinding, judge_untolerated_findings};
+#[doc(hidden)]
+pub use loading::ScenarioReferences;
+use loading::load_scenario;
+#[doc(hidden)]
+pub use pacing::Pacing;
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::document::estate::EstateDocument;
-use crate::document::scenario::ScenarioDocument;
 use crate::finding::{Findings, Report, Severity};
 use crate::lower;
 use crate::lower::lesson;
-use crate::lower::settings;
 use crate::reader::Reader;
 use crate::reader::{recognition, size};
+use crate::rules::RULES;
 use crate::rules::rule::Check;
-use crate::rules::{self, RULES};
-use crate::source::files::{Files, resolve};
+use crate::source::files::Files;
 use crate::source::input::FileFormat;
 use crate::source::text;
 use crate::source::{Place, SourceId, Sources};
 use crate::survey::Survey;
-use crate::survey::script::{self, Script};
+use crate::survey::script::Script;
 use crate::syntax::overlay::merge_overrides;
-use crate::syntax::tree::{self, Node, Tree};
+use crate::syntax::tree::{self, Tree};
 
 /// A loaded scenario that is ready to simulate, with the findings that it expects from validation.
 #[derive(Debug, Clone)]
@@ -47,6 +58,21 @@ pub struct LoadedScenario {
     pub expected: Vec<ExpectedFinding>,
     /// The one-sentence conclusion that is shown with the scenario's result.
     pub lesson: Option<String>,
+    #[doc(hidden)]
+    pub tolerated: Vec<ToleratedFinding>,
+    #[doc(hidden)]
+    pub hit_roles: Vec<(GroupId, NodeId)>,
+    #[doc(hidden)]
+    pub pacing: Pacing,
+    /// The roles that a finding says may not work on another node.
+    #[doc(hidden)]
+    pub suspects: Vec<GroupId>,
+    /// Whether a `set` step causes a finding for which `what-if` withholds its yes.
+    #[doc(hidden)]
+    pub causes_error: bool,
+    /// Whether the script is just `patch`, on an unchanged estate. `what-if` then asks the planner too.
+    #[doc(hidden)]
+    pub is_patch_night: bool,
 }
 
 /// A scenario whose estate Windows clustering would reject. It cannot be simulated, so only its expected
@@ -63,6 +89,8 @@ pub struct RejectedScenario {
     pub wants_run: bool,
     /// The one-sentence conclusion that is shown with the scenario's result.
     pub lesson: Option<String>,
+    #[doc(hidden)]
+    pub tolerated: Vec<ToleratedFinding>,
 }
 
 /// The result of loading a scenario file.
@@ -93,6 +121,19 @@ pub fn check(files: &dyn Files, name: &str) -> Report {
 /// Validates the file `name` as [`check`] does, except that acknowledgments that expired before `today` no
 /// longer apply.
 pub fn check_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
+    check_with_estate(files, name, today, None)
+}
+
+/// Like [`check_as_of`], but a scenario gets the estate file `estate` in place of the one that it names.
+#[doc(hidden)]
+pub fn check_with_estate(files: &dyn Files, name: &str, today: Option<Date>, estate: Option<&str>) -> Report {
+    let validate = |files: &dyn Files| check_any_file(files, name, today, estate);
+    let mut report = validate(files);
+    typos::drop_consequences(&mut report, files, validate);
+    report
+}
+
+fn check_any_file(files: &dyn Files, name: &str, today: Option<Date>, estate: Option<&str>) -> Report {
     let mut reader = Reader::new(files);
     reader.today = today;
     let Some(source) = reader.load_text(name, None) else { return build_report(reader, None, None) };
@@ -110,7 +151,7 @@ pub fn check_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report
                 reader.report_complaints(lesson::find_lesson_errors(name, Place::new(source, 0..0), tree));
                 build_report(reader, None, None)
             }
-            Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree).0,
+            Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree, estate).0,
             Some(tree) => validate_estate(reader, source, tree),
             None => build_report(reader, None, None),
         },
@@ -137,12 +178,26 @@ pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<LoadedScenario
 /// Validates and loads a scenario file. The result distinguishes a malformed file from a well-formed one
 /// whose cluster Windows would reject.
 pub fn try_load_scenario(files: &dyn Files, name: &str) -> (Report, ScenarioLoadResult) {
+    load_scenario_on(files, name, None)
+}
+
+/// Like [`try_load_scenario`], with the estate file `estate` in place of the one that the scenario names.
+#[doc(hidden)]
+pub fn load_scenario_on(files: &dyn Files, name: &str, estate: Option<&str>) -> (Report, ScenarioLoadResult) {
+    let (mut report, stage) = load_scenario_file(files, name, estate);
+    if matches!(stage, ScenarioLoadResult::Unreadable) {
+        typos::drop_consequences(&mut report, files, |files| load_scenario_file(files, name, estate).0);
+    }
+    (report, stage)
+}
+
+fn load_scenario_file(files: &dyn Files, name: &str, estate: Option<&str>) -> (Report, ScenarioLoadResult) {
     let mut reader = Reader::new(files);
     let Some(source) = reader.load_text(name, None) else {
         return (build_report(reader, None, None), ScenarioLoadResult::Unreadable);
     };
     match reader.load_toml(name, None) {
-        Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree),
+        Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree, estate),
         Some(tree) => {
             let place = Place::new(source, 0..0);
             let message = format!("`{name}` is not a scenario: it has no `estate` and no `script`");
@@ -158,6 +213,15 @@ pub fn try_load_scenario(files: &dyn Files, name: &str) -> (Report, ScenarioLoad
 
 /// Validates a file that must be an estate. The report includes the model if it can be simulated.
 pub fn estate(files: &dyn Files, name: &str) -> Report {
+    let mut report = check_estate_file(files, name);
+    // A model is simulated as it is written, so it keeps the findings that explain its behavior.
+    if report.model_for_call_analysis().is_none() {
+        typos::drop_consequences(&mut report, files, |files| check_estate_file(files, name));
+    }
+    report
+}
+
+fn check_estate_file(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
     let Some(source) = reader.load_text(name, None) else { return build_report(reader, None, None) };
     match reader.load_toml(name, None) {
@@ -271,7 +335,7 @@ fn validate_survey(mut reader: Reader<'_>, survey: &Survey) -> Report {
     run_initial_state_rules(survey, &mut reader);
     let lowered = lower::lower_estate(survey, &script, &mut reader);
     let scenario = lowered.map(|(estate, _)| Scenario::without_script(estate));
-    rehearsal::run_simulation_rules(survey, &script, scenario.as_ref(), &mut reader);
+    rehearsal::run_simulation_rules(survey, &script, scenario.as_ref(), &[], &mut reader);
     let without_cluster = lower::lower_estate_without_cluster(survey, &mut reader).map(Box::new);
     let model = scenario.as_ref().map(|scenario| &scenario.estate).or(without_cluster.as_deref());
     rehearsal::run_call_rules(survey, model, &mut reader);
@@ -279,127 +343,6 @@ fn validate_survey(mut reader: Reader<'_>, survey: &Survey) -> Report {
         model_without_cluster: without_cluster,
         ..build_report(reader, Some(survey), scenario.map(|scenario| scenario.estate))
     }
-}
-
-fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (Report, ScenarioLoadResult) {
-    let change = tree.take("change");
-    let document = reader.deserialize_document::<ScenarioDocument>(tree);
-    let estate_tree = load_scenario_estate(&document, source, change, &mut reader);
-    let Some(estate_tree) = estate_tree.filter(|tree| size::check_estate_size(tree, &mut reader)) else {
-        return (build_report(reader, None, None), ScenarioLoadResult::Unreadable);
-    };
-    let estate_document = reader.deserialize_document::<EstateDocument>(estate_tree.clone());
-    let survey = Survey::build(estate_document, source, &mut reader);
-    acknowledge::check_acknowledged_codes(&survey, &mut reader);
-    if !survey.has_cluster() {
-        let (place, message) = (document.estate.place().unwrap_or(survey.place), "the estate has no node");
-        let help = "a scenario needs a cluster; `callboard hop` follows the calls of an estate without one";
-        reader.report("SYN005", "node", place, message).help(help);
-    }
-    let script = script::read(&document.script, &survey, &mut reader);
-    let lowered = lower::lower_estate(&survey, &script, &mut reader);
-    let first = lowered.as_ref().map(|(estate, _)| estate);
-    let settings = settings::lower_property_changes(&estate_tree, source, &script, first, &mut reader);
-    let after = settings.survey_after_set_steps.as_ref().unwrap_or(&survey).with_script_applied(&script);
-    run_estate_rules(&after, &mut reader);
-    run_script_rules(&survey, &script, &mut reader);
-    let expected = parse_expected_findings(&document, &mut reader);
-    require_title(&document, survey.place, &mut reader);
-    let scenario = lowered.and_then(|(estate, lowered)| {
-        lower::scenario::lower_scenario(&document, &survey, &script, estate, settings, &lowered, &mut reader)
-    });
-    rehearsal::run_simulation_rules(&survey, &script, scenario.as_ref(), &mut reader);
-    let estate = scenario.as_ref().map(|scenario| scenario.estate.clone());
-    let mut stage = match scenario {
-        Some(scenario) => ScenarioLoadResult::Ready(Box::new(LoadedScenario {
-            id: document.id.text().map(str::to_owned),
-            scenario,
-            expected,
-            places: document.expect.expectation_locations(),
-            lesson: document.lesson.text.text().map(str::to_owned),
-        })),
-        None if lower::has_blocking_error(&reader) || survey.is_structurally_valid() => {
-            ScenarioLoadResult::Unreadable
-        }
-        None => ScenarioLoadResult::Refused(RejectedScenario {
-            id: document.id.text().map(str::to_owned),
-            title: document.title.text().unwrap_or_default().trim().to_owned(),
-            expected,
-            wants_run: document.needs_simulation(),
-            lesson: document.lesson.text.text().map(str::to_owned),
-        }),
-    };
-    let mut report = build_report(reader, Some(&after), estate);
-    // Suggested edits address tables by their index in the estate file, which `[change]` may have shifted.
-    report.findings.iter_mut().for_each(|finding| finding.suggestion.clear());
-    if let ScenarioLoadResult::Ready(rehearsal) = &mut stage {
-        let judged = judge_findings(&report, &rehearsal.expected, Severity::default());
-        rehearsal.scenario.expect.findings = judged;
-    }
-    (report, stage)
-}
-
-fn require_title(document: &ScenarioDocument, place: Place, reader: &mut Reader<'_>) {
-    if document.title.text().is_none_or(|title| title.trim().is_empty()) {
-        let help = "add a `title` that says what the scenario shows";
-        reader.report("SYN005", "title", place, "the scenario has no `title`").help(help);
-    }
-}
-
-/// Loads a scenario's estate file, and merges its `[change]` into it.
-fn load_scenario_estate(
-    document: &ScenarioDocument,
-    source: SourceId,
-    change: Option<Tree>,
-    reader: &mut Reader<'_>,
-) -> Option<Tree> {
-    let Some(written) = document.estate.located() else {
-        let help = "add `estate = \"...\"`, relative to this file";
-        let place = Place::new(source, 0..0);
-        reader.report("SYN005", "estate", place, "the scenario names no estate").help(help);
-        return None;
-    };
-    let name = resolve(&reader.sources.get(written.place.source).name, written.value);
-    let mut tree = reader.load_toml(&name, Some(written.place))?;
-    match change {
-        Some(change) if matches!(change.node, Node::Table(_)) => {
-            let complaints = merge_overrides(&mut tree, change);
-            reader.report_complaints(complaints);
-        }
-        Some(change) => {
-            let message = format!("`change` must be a table of estate keys, found {}", change.node.kind());
-            reader.report("SYN003", "change", change.place, message).help("for example `[change.cluster]`");
-        }
-        None => {}
-    }
-    Some(tree)
-}
-
-fn parse_expected_findings(document: &ScenarioDocument, reader: &mut Reader<'_>) -> Vec<ExpectedFinding> {
-    let mut expected = Vec::new();
-    for written in &document.expect.validate {
-        let (code, severity) = match written.value.split_once(':') {
-            Some((code, severity)) => (code.trim(), Some(severity.trim())),
-            None => (written.value.trim(), None),
-        };
-        let known = rules::by_code(code);
-        let severity_known = severity.map(Severity::named);
-        match (known, severity_known) {
-            (Some(rule), None) => {
-                expected.push(ExpectedFinding { code: rule.code.to_owned(), severity: None });
-            }
-            (Some(rule), Some(Some(severity))) => {
-                expected.push(ExpectedFinding { code: rule.code.to_owned(), severity: Some(severity) });
-            }
-            _ => {
-                let message = format!("`{}` is not a rule code with a severity", written.value);
-                reader
-                    .report("SYN003", &written.value, written.place, message)
-                    .help("for example \"SSIS006:error\"");
-            }
-        }
-    }
-    expected
 }
 
 fn run_estate_rules(survey: &Survey, reader: &mut Reader<'_>) {
@@ -472,8 +415,8 @@ fn build_report(
     estate: Option<callboard_sim::model::estate::Estate>,
 ) -> Report {
     let mut findings = std::mem::take(&mut reader.findings).into_findings();
-    findings.retain(|finding| !reader.is_about_invalid_value(finding));
-    let Reader { sources, mut not_checked, today, .. } = reader;
+    findings.retain(|finding| !reader.follows_from_other_error(finding));
+    let Reader { sources, mut not_checked, today, misread, .. } = reader;
     if let Some(survey) = survey {
         unknown::skip_findings_on_unread_keys(survey, &mut findings, &mut not_checked);
         for finding in &mut findings {
@@ -507,6 +450,7 @@ fn build_report(
         profile: profile.map(|profile| profile.name),
         estate: estate.map(Box::new),
         model_without_cluster: None,
+        typos: misread.typos.into_iter().collect(),
         shared_volumes: survey.map(Survey::shared_volume_names).unwrap_or_default(),
     }
 }

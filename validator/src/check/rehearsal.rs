@@ -11,6 +11,7 @@ use crate::finding::Findings;
 use crate::reader::Reader;
 use crate::rules::RULES;
 use crate::rules::rule::{Check, ScenarioWithRun, VotesAtStart};
+use crate::source::Place;
 use crate::survey::Survey;
 use crate::survey::script::Script;
 
@@ -18,13 +19,15 @@ pub(super) fn run_simulation_rules(
     survey: &Survey,
     script: &Script,
     scenario: Option<&Scenario>,
+    expectation_places: &[Place],
     reader: &mut Reader<'_>,
 ) {
     let Some(scenario) = scenario else { return };
     let world = World::new(scenario);
     let start = VotesAtStart::of(scenario, &world);
     let run = run::run_from(world, scenario, &mut Nominal);
-    let rehearsed = ScenarioWithRun { survey, script, scenario, start: &start, run: &run };
+    let rehearsed =
+        ScenarioWithRun { survey, script, scenario, start: &start, run: &run, expectation_places };
     for rule in RULES {
         for check in rule.checks {
             if let Check::Rehearsal(check) = check {

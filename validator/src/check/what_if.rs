@@ -1,13 +1,9 @@
 //! The entry point for the `what-if` command: turns an estate and command-line actions into a sequence of
 //! steps to simulate. It fails only on errors that make a simulation impossible.
 
-use callboard_sim::chain::{
-    self, BatchStartTime, SETTLE_TIMEOUT, ScriptStepBatch, StopCondition, WhatIfSequence,
-};
+use callboard_sim::chain::{self, SETTLE_TIMEOUT, StopCondition, WhatIfSequence};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::expectation::Expectations;
-use callboard_sim::model::scenario::{Scenario, ScriptStep};
 use callboard_sim::model::time::SimTime;
 use callboard_sim::world::World;
 
@@ -17,20 +13,18 @@ use crate::document::estate::EstateDocument;
 use crate::document::values::parse_time;
 use crate::finding::{Finding, Report, Severity};
 use crate::lower::scenario::MAX_SIMULATED_TIME;
-use crate::lower::settings::{self, ScriptedPropertyChanges};
-use crate::lower::{self, ModelIdsAndStorage};
+use crate::lower::sequence::{last_stated_time, lower_sequence};
+use crate::lower::{self, settings};
 use crate::reader::Reader;
 use crate::reader::size;
 use crate::source::SourceId;
 use crate::source::files::Files;
 use crate::survey::Survey;
+use crate::survey::script;
 use crate::survey::script::asked::{self, COMMAND_LINE, RequestedAction};
-use crate::survey::script::{self, Script, TimedScriptStep};
-use crate::syntax::tree::Tree;
+use crate::survey::script::batches::BatchedScript;
+use crate::syntax::tree::{Table, Tree};
 use crate::words::keywords::same_word;
-
-/// The maximum number of steps in a what-if simulation.
-const MAX_WHAT_IF_STEPS: usize = 1_000;
 
 /// The reason why a `what-if` command cannot be simulated.
 #[derive(Debug)]
@@ -90,6 +84,9 @@ pub struct ValidatedWhatIf {
     /// The validation errors and warnings that appear only after the what-if's `set` steps have changed the
     /// configuration.
     pub new_findings: Vec<Finding>,
+    /// The `[[script]]` tables of a scenario with the same steps.
+    #[doc(hidden)]
+    pub script_tables: Vec<Table>,
 }
 
 /// Loads an estate and parses the actions to simulate, as [`read`] does, and also runs the validation rules.
@@ -125,9 +122,10 @@ fn prepare_what_if(
     if !survey.is_structurally_valid() || !survey.has_cluster() || lower::has_blocking_error(&reader) {
         return Err(refused(&reader));
     }
+    let mut script_tables = asked::to_script_tables(asked, &survey);
     let asked =
         script::aliases::expand_aliases(asked, &survey, &|earlier| simulate_actions(files, name, earlier));
-    let parsed = ParsedActions::parse(&asked, &survey, &mut reader);
+    let parsed = BatchedScript::from_command_line(&asked, &survey, &mut reader);
     if lower::has_blocking_error(&reader) {
         return Err(refused(&reader));
     }
@@ -151,17 +149,21 @@ fn prepare_what_if(
         .unwrap_or_default();
     let needing_restart: Vec<_> =
         needing_restart.into_iter().map(|resource| lowered.resource_id(resource)).collect();
-    let chain = parsed
-        .into_chain(estate, settings, &lowered, until)
+    let mut chain =
+        lower_sequence(&parsed, estate, settings, &lowered).expect("an invalid setting was reported");
+    (chain.scenario.horizon, chain.ends) = simulation_end_time(until, last_stated_time(&chain))
         .map_err(|error| WhatIfError::Words(vec![error]))?;
     if let Some(restart) = pending_restarts::restart_online_resources_action(&chain, &needing_restart) {
-        return prepare_what_if(files, name, &[asked, vec![restart]].concat(), until, applies_rules);
+        script_tables.extend(asked::to_script_tables(std::slice::from_ref(&restart), &survey));
+        let with_restart =
+            prepare_what_if(files, name, &[asked, vec![restart]].concat(), until, applies_rules)?;
+        return Ok(ValidatedWhatIf { script_tables, ..with_restart });
     }
     let report = check::build_report(reader, Some(&survey), None);
     let is_changed = applies_rules && !chain.scenario.later.is_empty();
     let new_findings =
         if is_changed { report.new_findings_since(&check::estate(files, name)) } else { Vec::new() };
-    Ok(ValidatedWhatIf { chain, asked, report, new_findings })
+    Ok(ValidatedWhatIf { chain, asked, report, new_findings, script_tables })
 }
 
 /// Simulates command-line actions such as `move SQLG`, and returns the cluster's resulting configuration and
@@ -188,113 +190,12 @@ fn command_line_errors(reader: &Reader<'_>) -> Vec<InvalidArgument> {
         .findings
         .iter_kept_findings()
         .filter(is_in_command_line)
-        .filter(|finding| !reader.is_about_invalid_value(finding));
+        .filter(|finding| !reader.follows_from_other_error(finding));
     let mut errors: Vec<InvalidArgument> = found
         .map(|finding| InvalidArgument { message: finding.message.clone(), help: finding.help.clone() })
         .collect();
     errors.dedup();
     errors
-}
-
-/// The command-line actions, with names resolved against the estate.
-struct ParsedActions {
-    script: Script,
-    /// For each command-line action, its start time and the number of script steps that it became.
-    start_times_and_step_counts: Vec<(BatchStartTime, usize)>,
-}
-
-impl ParsedActions {
-    fn parse(asked: &[RequestedAction], survey: &Survey, reader: &mut Reader<'_>) -> ParsedActions {
-        let mut parsed = ParsedActions { script: Script::default(), start_times_and_step_counts: Vec::new() };
-        for lines in asked::parse_actions(asked, survey, reader) {
-            let mut start = if parsed.start_times_and_step_counts.is_empty() {
-                BatchStartTime::At(SimTime::START)
-            } else {
-                BatchStartTime::Settled
-            };
-            let before = parsed.script.lines.len();
-            for line in &lines {
-                let Some((at, step)) = script::read_from_command_line(line, survey, reader) else { continue };
-                start = at.map_or(start, BatchStartTime::At);
-                let at = if let BatchStartTime::At(at) = start { at } else { SimTime::START };
-                parsed.script.lines.push(TimedScriptStep { at, place: line.place, step });
-            }
-            parsed.start_times_and_step_counts.push((start, parsed.script.lines.len() - before));
-        }
-        parsed.check_count_and_order(reader);
-        parsed
-    }
-
-    fn check_count_and_order(&self, reader: &mut Reader<'_>) {
-        let lines = &self.script.lines;
-        if let Some(line) = lines.get(MAX_WHAT_IF_STEPS) {
-            let message =
-                format!("too many verbs and targets ({}); the limit is {MAX_WHAT_IF_STEPS}", lines.len());
-            reader.report("SYN008", "verbs", line.place, message).help("use fewer");
-        }
-        let stated = self.start_times_and_step_counts.iter().filter_map(|(start, _)| match start {
-            BatchStartTime::At(at) => Some(*at),
-            BatchStartTime::Settled => None,
-        });
-        let stated: Vec<SimTime> = stated.collect();
-        if let Some(pair) = stated.windows(2).find(|pair| pair[1] < pair[0])
-            && let Some(line) = lines.first()
-        {
-            let message = format!(
-                "the step at {} is listed after the step at {}",
-                pair[1].human_readable(),
-                pair[0].human_readable()
-            );
-            reader.report("SYN003", "at", line.place, message).help("list the steps in order of time");
-        }
-    }
-
-    fn into_chain(
-        self,
-        estate: Estate,
-        settings: ScriptedPropertyChanges,
-        lowered: &ModelIdsAndStorage,
-        until: Option<EndTimeOption<'_>>,
-    ) -> Result<WhatIfSequence, InvalidArgument> {
-        let mut steps = lower::scenario::lower_steps(&self.script, &estate, &settings, lowered);
-        let turns = self.group_steps_by_action(&mut steps);
-        let stated =
-            turns.iter().filter(|turn| turn.start != BatchStartTime::Settled).flat_map(|turn| &turn.lines);
-        let last = stated.map(|line| steps[usize::from(*line)].at).max().unwrap_or(SimTime::START);
-        let (horizon, ends) = simulation_end_time(until, last)?;
-        let later = settings.estates_after_set_steps.into_iter().collect::<Option<Vec<_>>>();
-        let later = later.expect("a setting that no cluster can have was reported");
-        let scenario = Scenario {
-            later,
-            script: steps,
-            horizon,
-            expect: Expectations::default(),
-            ..Scenario::without_script(estate)
-        };
-        Ok(WhatIfSequence { scenario, turns, ends })
-    }
-
-    /// Groups the indexes of the script steps by the command-line action that they came from, and appends the
-    /// steps that end temporary faults.
-    fn group_steps_by_action(&self, steps: &mut Vec<ScriptStep>) -> Vec<ScriptStepBatch> {
-        let number = |line: usize| u16::try_from(line).expect("there are at most `MAX_STEPS`");
-        let mut next = 0;
-        let mut turns = Vec::new();
-        for (start, count) in &self.start_times_and_step_counts {
-            let mut lines: Vec<u16> = (next..next + count).map(number).collect();
-            for line in next..next + count {
-                if let Some(end) =
-                    lower::scenario::fault_end_step(&self.script.lines[line].step, &steps[line])
-                {
-                    lines.push(number(steps.len()));
-                    steps.push(end);
-                }
-            }
-            turns.push(ScriptStepBatch { start: *start, lines });
-            next += count;
-        }
-        turns
-    }
 }
 
 /// Returns the end time of the simulation, and whether it stops earlier once the cluster is stable.

@@ -25,8 +25,13 @@ pub struct ScenarioDocument {
     /// The ids of the documented statements that the scenario demonstrates, such as "seed:059" or
     /// "tension:T1". `callboard rules --coverage` lists them.
     pub sources: Vec<Located<String>>,
-    /// The estate file, relative to this file. Required.
+    /// The estate file, an export or a folder of exports, relative to this file. Required, unless `run --estate`
+    /// or `plan --scenarios` supplies the cluster.
     pub estate: Field<String>,
+    /// The roles that the script is meant to hit, each with its owner node. If one runs elsewhere, the scenario is
+    /// also run after a move to that node.
+    #[doc(hidden)]
+    pub hit_roles: Entries<String>,
     /// The end of the simulation, where `final` is checked: at most 100 years. A bare number is milliseconds.
     /// Default: ten minutes after the last time that the script or an expectation names.
     pub horizon: Field<Quantity>,
@@ -62,13 +67,17 @@ impl ExpectDocument {
         fn list_item_locations<T>(list: &[Located<T>]) -> impl Iterator<Item = Place> {
             list.iter().map(|item| item.place)
         }
-        self.last
-            .0
-            .iter()
-            .map(|(name, _)| name.place)
+        let clients = |is_timed: bool| {
+            self.client.iter().filter(move |one| one.value.at.0.is_some() == is_timed).map(|one| one.place)
+        };
+        list_item_locations(&self.downtime)
+            .chain(list_item_locations(&self.works))
+            .chain(clients(false))
+            .chain(self.verdict.place())
+            .chain(self.last.0.iter().map(|(name, _)| name.place))
             .chain(list_item_locations(&self.by))
             .chain(list_item_locations(&self.never))
-            .chain(list_item_locations(&self.client))
+            .chain(clients(true))
             .chain(list_item_locations(&self.outage))
             .chain(list_item_locations(&self.event))
             .chain(self.votes.first().map(|first| first.place))
@@ -82,32 +91,7 @@ impl ExpectDocument {
 impl ScenarioDocument {
     /// Whether the scenario has a script, or an expectation that only a simulation can check.
     pub fn needs_simulation(&self) -> bool {
-        let ExpectDocument {
-            validate: _,
-            last,
-            by,
-            never,
-            client,
-            outage,
-            promises,
-            event,
-            votes,
-            replica,
-            data_loss,
-            estimated_data_loss,
-        } = &self.expect;
-        let expects_nothing = last.0.is_empty()
-            && by.is_empty()
-            && never.is_empty()
-            && client.is_empty()
-            && outage.is_empty()
-            && event.is_empty()
-            && votes.is_empty()
-            && replica.is_empty()
-            && data_loss.0.is_none()
-            && estimated_data_loss.0.is_none()
-            && promises.0.is_none();
-        !self.script.is_empty() || !expects_nothing
+        !self.script.is_empty() || !self.expect.expectation_locations().is_empty()
     }
 }
 
@@ -132,13 +116,17 @@ impl JsonSchema for EstateOverrides {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ScriptDocument {
-    /// The time of the step, since the start. A bare number is milliseconds. Required.
+    /// The time of the step, since the start. A bare number is milliseconds. Default: once the cluster is stable
+    /// after the step above, or 0 for the first step.
     pub at: Field<Quantity>,
-    /// The fault, command or request, such as `node-power-off`. Required.
+    /// The fault, command or request, such as `lose`: any verb of `what-if`. Required.
     #[serde(rename = "do")]
     pub verb: Field<String>,
     /// The name or path of the node, role, resource or other object that the script step acts on.
     pub target: Field<String>,
+    /// Several targets, in place of `target`. They are hit at the same moment; `patch` takes them in turn.
+    #[doc(hidden)]
+    pub targets: Vec<Located<String>>,
     /// The destination node (`move`, `drain`, `failover`).
     pub to: Field<String>,
     /// The variant of the verb: "cluster-service" (default) or "shutdown" for `node-stop`; "normal"
@@ -208,6 +196,19 @@ pub struct ExpectDocument {
     /// The expected findings of validation, as "CODE:severity" or "CODE". Any other finding at or above
     /// `--fail-on` fails the scenario.
     pub validate: Vec<Located<String>>,
+    /// The findings that may be present or not, as "CODE", or "CODE: NAME" for one object.
+    #[doc(hidden)]
+    pub tolerate: Vec<Located<String>>,
+    /// Limits for the downtime that `what-if` shows, in the worst random outcome. Online but not working counts as
+    /// down.
+    #[doc(hidden)]
+    pub downtime: Vec<Located<DowntimeDocument>>,
+    /// The roles and resources that must work at the end of every random outcome, after any downtime.
+    #[doc(hidden)]
+    pub works: Vec<Located<String>>,
+    /// The answer of `what-if` to the same steps: "yes", which includes YES, IF, or "no".
+    #[doc(hidden)]
+    pub verdict: Field<String>,
     /// The expected final states of nodes, roles and resources, by name: "Online", "Online@N2", "Failed",
     /// "Online (wrong configuration)", "Online (wrong-file)".
     #[serde(rename = "final")]
@@ -234,6 +235,17 @@ pub struct ExpectDocument {
     pub data_loss: Field<String>,
     /// The expected estimate of the data that a failover may lose, in s. It must match exactly.
     pub estimated_data_loss: Field<Quantity>,
+}
+
+/// A limit for the downtime of a role or a resource.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+pub struct DowntimeDocument {
+    /// The role or resource. If both have this name, the role.
+    pub object: Field<String>,
+    /// The longest acceptable total of its outages, with redo, such as "60s". It needs a unit.
+    pub at_most: Field<Quantity>,
 }
 
 /// The expected role or synchronization state of a replica, or both.
@@ -285,8 +297,12 @@ pub struct ForbiddenStateDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ClientExpectDocument {
-    /// The time of the client's request.
+    /// The time of the client's request. Default: its last request to `store` or, if the script has none, one at
+    /// the end.
     pub at: Field<Quantity>,
+    /// The kind of request, without `at`: "list" (default), "load" or "save".
+    #[doc(hidden)]
+    pub request: Field<String>,
     /// The client that makes the request.
     pub client: Field<String>,
     /// The SSIS package store, "msdb" or "file-system", of the client request to check, if the client makes

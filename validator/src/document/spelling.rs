@@ -40,7 +40,7 @@ pub(crate) fn normalize_table(name: &str, table: &mut Tree, invisible: &mut Vec<
         _ => return,
     };
     let (keys_are_types, keys_are_names) =
-        (matches!(name, "online" | "offline"), matches!(name, "final" | "assumptions"));
+        (matches!(name, "online" | "offline"), matches!(name, "final" | "hit-roles" | "assumptions"));
     let kind = TableKind::from_header(name);
     for (key, value) in entries {
         if !is_printable_scalar(value) {

@@ -385,6 +385,8 @@ pub struct Report {
     pub model_without_cluster: Option<Box<Estate>>,
     /// The names of the disks that are Cluster Shared Volumes. The simulation treats them as plain disks.
     pub shared_volumes: Vec<String>,
+    #[doc(hidden)]
+    pub typos: Vec<crate::syntax::misspelled::Typo>,
 }
 
 impl Report {

@@ -9,7 +9,7 @@ use crate::reader::Reader;
 use crate::source::Located;
 use crate::syntax::nearest::nearest;
 
-pub(super) fn lower_fixed_random_choices(
+pub(crate) fn lower_fixed_random_choices(
     choices: &[Located<ChoiceDocument>],
     reader: &mut Reader<'_>,
 ) -> Vec<FixedRandomChoice> {

@@ -1,8 +1,11 @@
 //! Converts the `[expect]` table of a scenario to the simulator's model: resolves names and validates states.
 
+mod impact;
+
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::refusal::KrbError;
 use callboard_sim::model::expectation::*;
+use callboard_sim::model::ids::ClientId;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::second_hop::words;
 use callboard_sim::ssis::EffectiveConfig;
@@ -70,8 +73,8 @@ pub(super) fn lower_expectations(
             )
         })
         .collect();
-    let clients =
-        document.client.iter().filter_map(|client| lowering.lower_client_expectation(client)).collect();
+    let timed_clients = document.client.iter().filter(|client| client.value.at.0.is_some());
+    let clients = timed_clients.filter_map(|client| lowering.lower_client_expectation(client)).collect();
     let outages =
         document.outage.iter().filter_map(|outage| lowering.lower_outage_expectation(outage)).collect();
     let promises = document.promises.located().and_then(|written| lowering.lower_promises(written));
@@ -103,6 +106,7 @@ pub(super) fn lower_expectations(
         })
         .collect();
     let expectations = Expectations {
+        impact: lowering.lower_impact_expectations(document),
         replicas,
         data_loss: super::expected_replicas::lower_data_loss_expectation(document, lowering.reader),
         last,
@@ -333,25 +337,16 @@ impl ExpectationLowering<'_, '_> {
             self.report_missing_keys("client", client.place, "`at`, `client` and `verdict`");
             return None;
         };
-        let index = self.survey.client(name.value);
-        if index.is_none() {
-            report_unknown_name(
-                self.reader,
-                "client",
-                name,
-                self.survey.clients.iter().map(|client| client.name.value.as_str()),
-            );
+        if let Some(place) = document.request.place() {
+            let help = "remove it: the step at that time says what the client asks for";
+            self.reader.report("SYN002", "request", place, "`request` does not go with `at`").help(help);
         }
+        let client = self.resolve_client(name);
         let store = match document.store.located() {
             Some(store) => Some(parse_store_name(self.reader, store)?),
             None => None,
         };
-        let known: Vec<&str> = RequestVerdict::ALL
-            .into_iter()
-            .chain([RequestVerdict::Unknown])
-            .map(RequestVerdict::name)
-            .collect();
-        let verdict = self.parse_keyword(verdict, &known)?;
+        let verdict = self.parse_request_verdict(verdict)?;
         let connect = match document.connect.located() {
             Some(connect) => Some(self.parse_keyword(connect, &SSIS_CONNECT_RESULTS)?),
             None => None,
@@ -367,13 +362,35 @@ impl ExpectationLowering<'_, '_> {
         let kdc_text = kdc.as_ref().map_or(String::new(), |kdc| format!(", KDC {kdc}"));
         Some(ClientExpectation {
             at,
-            client: self.ids.clients[index?],
+            client: client?,
             store,
             verdict: verdict.clone(),
             connect,
             kdc,
             text: format!("client: {} at {at} is {verdict}{connect_text}{kdc_text}", name.value),
         })
+    }
+
+    fn resolve_client(&mut self, name: Located<&String>) -> Option<ClientId> {
+        let index = self.survey.client(name.value);
+        if index.is_none() {
+            report_unknown_name(
+                self.reader,
+                "client",
+                name,
+                self.survey.clients.iter().map(|client| client.name.value.as_str()),
+            );
+        }
+        Some(self.ids.clients[index?])
+    }
+
+    fn parse_request_verdict(&mut self, verdict: Located<&String>) -> Option<String> {
+        let known: Vec<&str> = RequestVerdict::ALL
+            .into_iter()
+            .chain([RequestVerdict::Unknown])
+            .map(RequestVerdict::name)
+            .collect();
+        self.parse_keyword(verdict, &known)
     }
 
     fn parse_keyword(&mut self, written: Located<&String>, known: &[&str]) -> Option<String> {

@@ -24,7 +24,7 @@ use crate::survey::script::{FaultRef, Script, ServiceRef, Step};
 /// The maximum simulated time.
 pub(crate) const MAX_SIMULATED_TIME: Millis = Millis::hours(24 * 365 * 100);
 /// How long a simulation continues by default after the last time that the scenario mentions.
-const DEFAULT_TIME_AFTER_SCRIPT: Millis = Millis::minutes(10);
+pub(crate) const DEFAULT_TIME_AFTER_SCRIPT: Millis = Millis::minutes(10);
 /// The maximum number of steps in a script.
 const MAX_SCRIPT_STEPS: usize = 30_000;
 

@@ -7,7 +7,9 @@ use crate::document::spelling::normalize_table;
 use crate::finding::{Finding, Severity};
 use crate::source::Located;
 use crate::syntax::decode::decode_with_rejected_keys;
+use crate::syntax::nearest::nearest;
 use crate::syntax::tree::{Node, Tree};
+use crate::words::names::folded;
 
 impl Reader<'_> {
     /// Normalizes the spelling of a tree's values, deserializes it, and reports any errors.
@@ -17,9 +19,23 @@ impl Reader<'_> {
         invisible.into_iter().for_each(|character| self.report_invisible_character(character));
         self.prune_unknown_key_lists(&mut tree);
         let (document, mut complaints) = decode_with_rejected_keys(tree);
+        self.misread.extend(std::mem::take(&mut complaints.misread));
         self.keys_with_invalid_values.append(&mut complaints.keys_with_invalid_values);
         self.report_complaints(complaints.into_list());
         document
+    }
+
+    /// Removes a table that is not deserialized with the rest. A misspelled one is reported, and taken too.
+    pub(crate) fn take_table(&mut self, tree: &mut Tree, name: &str) -> Option<Tree> {
+        tree.take(name).or_else(|| {
+            let Node::Table(entries) = &mut tree.node else { return None };
+            let (key, value) =
+                entries.extract_if(.., |(key, _)| nearest(&key.value, [name]).is_some()).next()?;
+            let file = self.sources.get(key.place.source).name.clone();
+            self.report("SYN002", file, key.place, format!("unknown key `{}`", key.value))
+                .help(format!("did you mean `{name}`?"));
+            Some(value)
+        })
     }
 
     /// Removes from each `unknown` list (the keys that an import could not read from the real cluster) the
@@ -71,8 +87,20 @@ impl Reader<'_> {
         self.report("SYN003", file, place, message).severity(Severity::Warning).help(help);
     }
 
+    /// Whether a finding may only follow from an unknown key or a rejected value, which has its own error.
+    pub(crate) fn follows_from_other_error(&self, finding: &Finding) -> bool {
+        match finding.code {
+            "SYN002" | "SYN003" => false,
+            "SYN006" => self.misread.skipped_names.contains(&folded(&finding.object)),
+            _ => {
+                finding.place.is_some_and(|place| self.misread.incomplete_tables.contains(&place))
+                    || self.is_about_invalid_value(finding)
+            }
+        }
+    }
+
     /// Whether a "missing key" finding is about a key that is present but was rejected for its value.
-    pub(crate) fn is_about_invalid_value(&self, finding: &Finding) -> bool {
+    fn is_about_invalid_value(&self, finding: &Finding) -> bool {
         let is_about =
             |key: &&str| finding.object == *key || finding.message.split(['`', '=']).any(|part| part == *key);
         finding.code == "SYN005"

@@ -21,6 +21,7 @@ use crate::source::input::{self, FileFormat, ReadError};
 use crate::source::{Place, SourceId, Sources};
 use crate::syntax::Complaint;
 use crate::syntax::decode::decode;
+use crate::syntax::misspelled::Misread;
 use crate::syntax::tree::{self, Tree};
 
 /// The maximum total input of one validation, in bytes. Formats with a higher size limit count proportionally
@@ -43,6 +44,7 @@ pub struct Reader<'a> {
     registry_cache: BTreeMap<String, Option<RegistryValues>>,
     remaining_input_bytes: usize,
     keys_with_invalid_values: BTreeSet<&'static str>,
+    pub(crate) misread: Misread,
     /// The source locations of the TOML tables that have a `file` or `folder` key. They are recorded because
     /// an empty list looks like a missing one after deserialization.
     pub(crate) tables_with_file_lists: BTreeSet<Place>,
@@ -62,9 +64,15 @@ impl<'a> Reader<'a> {
             registry_cache: BTreeMap::new(),
             remaining_input_bytes: MAX_TOTAL_BYTES,
             keys_with_invalid_values: BTreeSet::new(),
+            misread: Misread::default(),
             tables_with_file_lists: BTreeSet::new(),
             ssis_configuration_cache: BTreeMap::new(),
         }
+    }
+
+    /// Returns a copy for a trial whose findings are not to be kept.
+    pub(crate) fn fork(&self) -> Reader<'a> {
+        self.continue_with(self.files)
     }
 
     /// Returns a copy of this reader that loads any further file from `files`.
@@ -79,6 +87,7 @@ impl<'a> Reader<'a> {
             registry_cache: self.registry_cache.clone(),
             remaining_input_bytes: self.remaining_input_bytes,
             keys_with_invalid_values: self.keys_with_invalid_values.clone(),
+            misread: self.misread.clone(),
             tables_with_file_lists: self.tables_with_file_lists.clone(),
             ssis_configuration_cache: self.ssis_configuration_cache.clone(),
         }

@@ -3,7 +3,7 @@
 use super::Reader;
 use crate::source::Located;
 use crate::syntax::field::Field;
-use crate::syntax::nearest::join_names;
+use crate::syntax::nearest::{join_names, nearest};
 
 /// Parses the keyword in a field with `parse`. An invalid keyword is reported with the list of `known`
 /// values.
@@ -16,6 +16,9 @@ pub(crate) fn parse_keyword_field<T>(
     let written = field.located()?;
     let value = parse(written.value);
     if value.is_none() {
+        if let Some(meant) = nearest(written.value, known.iter().copied()) {
+            reader.misread.add_typo(written.place, written.value, meant);
+        }
         let message = format!("`{}` is not a valid value for this key", written.value);
         let finding = reader.report("SYN003", written.value, written.place, message);
         finding.help(format!("one of: {}", known.join(", ")));
@@ -44,8 +47,16 @@ fn report_unknown_name_dyn(
 ) {
     let message = format!("no {kind} is named `{}`", name.value);
     let help = match near {
-        Some(near) => format!("did you mean `{near}`?"),
-        None => format!("known: {}", join_names(known)),
+        Some(near) => {
+            reader.misread.add_typo(name.place, name.value, near);
+            format!("did you mean `{near}`?")
+        }
+        None => match join_names(known) {
+            names if names.is_empty() => {
+                format!("the estate has no {kind}; add it, or remove this reference")
+            }
+            names => format!("known: {names}"),
+        },
     };
     reader.report("SYN006", name.value, name.place, message).help(help);
 }

@@ -55,6 +55,7 @@ mod local_account;
 mod log_not_backed_up;
 mod long_computer_name;
 mod long_transaction;
+mod misleading_expectation;
 mod missing_key;
 mod misspelt_checkpoint_key;
 mod mixed_releases;
@@ -87,6 +88,7 @@ mod probe_port_not_read;
 pub(crate) mod problem_in_export;
 mod quorum_lost_by_planned_fault;
 mod refused_checkpoint;
+mod refused_step;
 mod registry_copies_disagree;
 mod registry_differs_between_nodes;
 mod registry_entry_misses_file;
@@ -274,6 +276,8 @@ pub static RULES: &[&Rule] = &[
     &later_release::RULE,
     &lapsed_acknowledgement::RULE,
     &failed_expectation::RULE,
+    &misleading_expectation::RULE,
+    &refused_step::RULE,
 ];
 
 /// Finds a rule by its code, such as `CLU001`, ignoring case.

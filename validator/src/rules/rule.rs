@@ -139,6 +139,8 @@ pub struct ScenarioWithRun<'a> {
     pub start: &'a VotesAtStart,
     /// The trace and final state of the simulation.
     pub run: &'a Run,
+    #[doc(hidden)]
+    pub expectation_places: &'a [Place],
 }
 
 /// The quorum votes of a cluster before the first script step.

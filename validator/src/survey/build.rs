@@ -408,6 +408,10 @@ impl Survey {
         if known == ResourceType::Other
             && let Some(near) = nearest(written.value, ResourceType::NAMED.iter().map(|(_, name)| *name))
         {
+            // A name that differs more may be a real type of another product.
+            if strsim::osa_distance(&written.value.to_lowercase(), &near.to_lowercase()) == 1 {
+                reader.misread.add_typo(written.place, written.value, near);
+            }
             let message = format!("`{}` is not a resource type that callboard simulates", written.value);
             let finding = reader.report("SYN006", &resource.value, written.place, message);
             finding.severity(crate::finding::Severity::Warning).help(format!("did you mean `{near}`?"));

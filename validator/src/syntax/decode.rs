@@ -8,8 +8,8 @@ use serde::de::value::{StrDeserializer, StringDeserializer, U32Deserializer};
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 
 use super::field::{FIELD_TYPE_NAME, LOCATED_FIELDS, LOCATED_TYPE_NAME};
-use super::nearest::nearest;
-use super::tree::{Node, Table, Tree};
+use super::misspelled;
+use super::tree::{Node, Tree};
 use super::{Complaint, Complaints};
 use crate::source::{Located, Place};
 use crate::words::keywords;
@@ -109,6 +109,9 @@ impl ErrorContext<'_> {
             ("windows-server" | "sql-server", _) => {
                 Some("write the year of the release in quotes, such as `\"2016\"`".to_owned())
             }
+            ("target", None) if message.contains("sequence") => {
+                Some("a step of a scenario takes several names as `targets`".to_owned())
+            }
             ("failback-window-start" | "failback-window-end", _) => {
                 Some("write a whole hour, 0 to 23".to_owned())
             }
@@ -123,18 +126,6 @@ impl ErrorContext<'_> {
                 ))
             }
             _ => None,
-        }
-    }
-
-    fn report_unknown_keys(self, entries: &Table, known: &'static [&'static str]) {
-        for (key, _) in entries.iter().filter(|(key, _)| !known.contains(&key.value.as_str())) {
-            self.complaints.borrow_mut().push("SYN002", key.place, || {
-                let help = match nearest(&keywords::property_to_key(&key.value), known.iter().copied()) {
-                    Some(near) => format!("did you mean `{near}`?"),
-                    None => format!("allowed here: {}", known.join(", ")),
-                };
-                (format!("unknown key `{}`", key.value), Some(help))
-            });
         }
     }
 }
@@ -183,7 +174,7 @@ impl<'a> TreeDeserializer<'a> {
                 Vec::new()
             }
         };
-        context.report_unknown_keys(&entries, known);
+        misspelled::report_unknown_keys(&entries, context.place, known, &mut context.complaints.borrow_mut());
         TableEntries {
             error_context: context,
             entries: entries.into_iter(),

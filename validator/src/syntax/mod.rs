@@ -4,6 +4,8 @@ pub mod decode;
 mod fast_path;
 pub mod field;
 pub mod json;
+#[doc(hidden)]
+pub mod misspelled;
 mod mistakes;
 pub mod nearest;
 pub mod overlay;
@@ -44,6 +46,7 @@ pub(crate) struct Complaints {
     current_key: &'static str,
     /// The keys that are present, but have a value of the wrong type.
     pub(crate) keys_with_invalid_values: BTreeSet<&'static str>,
+    pub(crate) misread: misspelled::Misread,
     counts_by_rule_and_file: BTreeMap<(&'static str, SourceId), (usize, Option<Complaint>)>,
 }
 
@@ -77,7 +80,8 @@ impl Complaints {
 }
 
 /// Formats a text as a TOML string on one line, with quotes and escapes.
-pub(crate) fn to_toml_string(text: &str) -> String {
+#[doc(hidden)]
+pub fn to_toml_string(text: &str) -> String {
     if text.bytes().all(|byte| !byte.is_ascii_control() && !matches!(byte, b'"' | b'\\')) {
         return ["\"", text, "\""].concat();
     }

@@ -154,6 +154,18 @@ impl Answer {
         self.statements().any(|statement| statement.label == label)
     }
 
+    /// Returns the clauses under a label, for another answer that repeats them.
+    pub(crate) fn clauses(&self, label: LabelV1) -> impl Iterator<Item = &String> {
+        self.statements()
+            .filter(move |one| one.label == label && one.weight != Weight::Count)
+            .map(|one| &one.clause)
+    }
+
+    /// Returns the first missing fact that decides the verdict.
+    pub(crate) fn deciding_fact(&self) -> Option<&Unknown> {
+        self.unknown.iter().find(|fact| fact.influence == SettingInfluence::DecidesVerdict)
+    }
+
     pub(crate) fn headline(&self) -> Option<&Headline> {
         self.headline.as_ref()
     }

@@ -14,7 +14,7 @@ use crate::analysis::recovery::Workaround;
 use crate::answer::phrases::packages;
 use crate::answer::phrases::wording::{self, format_resource, format_resources};
 use crate::answer::phrases::{actions, data_loss, failure_causes};
-use crate::answer::{Answer, Priority, Statement, Subject, broken_chains};
+use crate::answer::{Answer, Headline, Priority, Statement, Subject, broken_chains};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
 
@@ -22,7 +22,7 @@ impl AssessedRun<'_> {
     /// Adds the headline, the effects, and the advice on each.
     pub(super) fn add_effects(&self, answer: &mut Answer) {
         let (estate, effects) = (self.estate(), self.effects());
-        self.add_headline(answer);
+        answer.head(self.first_line());
         answer.state(LabelV1::Problem, self.temporary_stop());
         answer.state(LabelV1::Problem, self.offline_roles());
         self.add_offline_causes(answer);
@@ -59,9 +59,9 @@ impl AssessedRun<'_> {
         }
     }
 
-    /// Sets line 1. It omits the steps that callboard added for an upgrade, and client requests, which change
-    /// nothing.
-    fn add_headline(&self, answer: &mut Answer) {
+    /// Words line 1. It omits the steps that callboard added for an upgrade, and client requests,
+    /// which change nothing.
+    pub(crate) fn first_line(&self) -> Headline {
         let upgrade = self.effects().availability_group_effects.rolling_upgrade.iter();
         let added = upgrade.flat_map(|upgrade| &upgrade.steps_around_patching);
         let is_asked = |step: &(SimTime, &Action)| added.clone().all(|one| (one.at, &one.action) != *step);
@@ -77,7 +77,7 @@ impl AssessedRun<'_> {
             let timing = actions::describe_power_loss_timing(&self.injected_actions);
             Some(format!("{}{timing}", actions::describe_action_sequence(self.estate(), &causes)))
         };
-        answer.head(self.headline(&causes, event.as_deref()));
+        self.headline(&causes, event.as_deref())
     }
 
     /// Returns the lost nodes if the run only powers off several nodes at once, in a cluster with

@@ -20,7 +20,12 @@ pub(crate) const PLAN_WORDING: Wording =
     Wording { objective: wording::describe_promise, harm: describe_harm };
 
 /// Returns clauses for the first harm of a kind, and then for its cause.
-fn describe_harm(estate: &Estate, world: &World, effects: &RunEffects, kind: HarmKind) -> Vec<String> {
+pub(crate) fn describe_harm(
+    estate: &Estate,
+    world: &World,
+    effects: &RunEffects,
+    kind: HarmKind,
+) -> Vec<String> {
     let mut clauses = Vec::new();
     match kind {
         HarmKind::ClusterStops => clauses.push("the whole cluster stops".to_owned()),

@@ -11,9 +11,7 @@ use super::evaluated::{EvaluatedOutcome, with_temporary_script};
 use super::missing_evidence::MissingEvidence;
 use super::trial::{Budget, Coverage, Outcome, Trial, outcomes};
 use super::unread::{self, SettingInfluence, UnknownSetting};
-use crate::chain::{
-    self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
-};
+use crate::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use crate::impact::readiness::MetObjection;
 use crate::impact::{Overload, Risk, RunConsequences};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
@@ -22,12 +20,10 @@ use crate::model::fault_class::FaultClass;
 use crate::model::ids::GroupId;
 use crate::model::network::LinkSelection;
 use crate::model::scenario::Scenario;
-use crate::model::time::SimTime;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
 use crate::run::Run;
 use crate::shortcuts::are_shortcuts_allowed;
-use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
 
 /// The work budget for simulating the other random outcomes of a run, counted in trace records and resources
@@ -140,6 +136,17 @@ impl Assessment {
         choices: &mut impl Choices,
         options: AssessmentOptions<'_>,
     ) -> Assessment {
+        Assessment::with_alternatives(trial, simulated, choices, options, None)
+    }
+
+    /// Computes the verdict, and keeps in `alternatives` what the run was compared with.
+    pub(super) fn with_alternatives(
+        trial: &mut Trial<impl BorrowMut<WhatIfSequence>>,
+        simulated: &WhatIfSequenceOutcome,
+        choices: &mut impl Choices,
+        options: AssessmentOptions<'_>,
+        alternatives: Option<&mut Alternatives>,
+    ) -> Assessment {
         let (initial, what_if) = trial.parts();
         let reported = EvaluatedOutcome::from_run(
             initial,
@@ -150,6 +157,7 @@ impl Assessment {
             true,
         );
         let mut comparison = OutcomeComparison::new(&reported, simulated, options);
+        comparison.alternatives = alternatives;
         if comparison.should_try_further_failures() {
             let search = reported
                 .add_further_failure_risks(&mut comparison.further_failure_risks, &mut what_if.scenario);
@@ -181,16 +189,7 @@ impl Assessment {
         choices: &mut impl Choices,
         suspects: &[GroupId],
     ) -> Assessment {
-        let lines = (0..=u16::MAX).take(scenario.script.len()).collect();
-        let turns = vec![ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines }];
-        let mut what_if =
-            WhatIfSequence { scenario: scenario.clone(), turns, ends: StopCondition::AtHorizon };
-        let simulated = WhatIfSequenceOutcome {
-            before: World::new(scenario),
-            starts: vec![SimTime::START],
-            rest: crate::decisions::quiescence::remaining_activity(&run.last),
-            run: run.clone(),
-        };
+        let (mut what_if, simulated) = WhatIfSequence::of_run(scenario, run);
         Assessment::from_step_chain(
             &mut what_if,
             &simulated,
@@ -287,6 +286,14 @@ impl RunConsequences {
     }
 }
 
+/// The other ways in which a what-if can end.
+#[derive(Default)]
+pub(super) struct Alternatives {
+    pub(super) random_outcomes: Vec<(WhatIfSequenceOutcome, RunEffects)>,
+    /// The objects that are harmed with some value of an unread fact.
+    pub(super) harmed_by_unread_facts: BTreeSet<HarmedObject>,
+}
+
 /// Accumulates how the run shown to the user differs from runs with other random outcomes or other values of
 /// unknown settings.
 struct OutcomeComparison<'a> {
@@ -315,6 +322,7 @@ struct OutcomeComparison<'a> {
     possible_overloads: Vec<Overload>,
     /// The objections that any random outcome meets.
     objections: Vec<MetObjection>,
+    alternatives: Option<&'a mut Alternatives>,
 }
 
 impl<'a> OutcomeComparison<'a> {
@@ -341,6 +349,7 @@ impl<'a> OutcomeComparison<'a> {
             promises_at_risk: BTreeSet::new(),
             possible_overloads: Vec::new(),
             objections: reported.effects.objections.clone(),
+            alternatives: None,
         }
     }
 
@@ -398,6 +407,9 @@ impl<'a> OutcomeComparison<'a> {
             let Some(other) = self.evaluate(&mut outcome) else { return };
             if other.random_decisions != *decisions && (varies_votes || nodes_differ) {
                 self.add_further_failure_risks(&other, &mut outcome.what_if.scenario);
+            }
+            if let Some(alternatives) = &mut self.alternatives {
+                alternatives.random_outcomes.push((outcome.simulated, other.effects.clone()));
             }
             self.compare_outcome(other);
         });
@@ -497,9 +509,18 @@ impl<'a> OutcomeComparison<'a> {
                 let is_better = other.ends_without_harm() && !self.can_end_without_harm;
                 decides |= is_better || !other.harmed_objects.is_subset(&reported.harmed_objects);
                 self.can_end_without_harm |= is_better;
+                self.keep_harms_of_unread_fact(&other);
             });
         }
         self.missing_evidence.extend(decides.then_some(MissingEvidence::UnknownWitnessShareSite));
+    }
+
+    fn keep_harms_of_unread_fact(&mut self, other: &EvaluatedOutcome) {
+        if let Some(alternatives) = &mut self.alternatives {
+            alternatives
+                .harmed_by_unread_facts
+                .extend(&other.harmed_objects - &self.reported_outcome.harmed_objects);
+        }
     }
 
     fn record_setting_influence(

@@ -157,6 +157,7 @@ impl OutcomeComparison<'_> {
     ) {
         let reported = self.reported_outcome;
         for (number, other) in trials.iter().enumerate() {
+            self.keep_harms_of_unread_fact(other);
             let is_possible_anyway = |role: &GroupId| {
                 self.deciding_random_choice.as_ref().is_some_and(|one| one.affected_roles.contains(role))
             };

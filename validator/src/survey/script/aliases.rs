@@ -1,9 +1,9 @@
-//! Expands command-line shorthands such as `patch N2`, `reboot N2` and `failover SQLG` to script verbs.
+//! Expands shorthands such as `patch N2`, `reboot N2` and `failover SQLG` to script verbs.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::world::World;
 
-use super::asked::{RequestedAction, normalize_action_words};
+use super::asked::{RequestedAction, normalize_action_words, split_at_then};
 use super::losses;
 use crate::survey::Survey;
 use crate::syntax::nearest::nearest;
@@ -25,37 +25,29 @@ const VERB_ALIASES: [(&[&str], &[&str], Option<&str>); 7] = [
 /// state.
 pub(crate) type SimulateActions<'a> = &'a dyn Fn(&[RequestedAction]) -> Option<(Estate, World)>;
 
-/// Expands command-line shorthands such as `reboot` and `patch` to script verbs. The word `then` separates
-/// two actions, like `--then`.
+/// Expands command-line shorthands such as `reboot` and `patch` to script verbs.
 pub(crate) fn expand_aliases(
     requested: &[RequestedAction],
     survey: &Survey,
     state_after: SimulateActions<'_>,
 ) -> Vec<RequestedAction> {
-    let is_name = |word: &str| {
-        [Survey::node, Survey::group, Survey::resource].iter().any(|find| find(survey, word).is_some())
-    };
     let mut expanded = Vec::new();
-    for action in requested {
-        let mut at = action.at.clone();
-        for words in action.words.split(|word| word == "then" && !is_name(word)) {
-            let action = RequestedAction { words: words.to_vec(), at: at.take() };
-            let normalized = normalize_action_words(&action, survey);
-            match normalized.words.split_first() {
-                Some((verb, rest)) if same_word(verb, "patch") => {
-                    // The order depends on where the roles and the primaries are by then.
-                    let names_nodes = rest.iter().any(|word| !word.contains('='));
-                    let state =
-                        if names_nodes && survey.replicas.is_empty() { None } else { state_after(&expanded) };
-                    expanded.extend(expand_patch_shorthand(rest, normalized.at.clone(), survey, state));
-                }
-                Some((verb, _)) if same_word(verb, "lose") => {
-                    // Losses of several kinds must stay one action, so that they happen at the same time.
-                    let only = <[_; 1]>::try_from(losses::split(&normalized, survey));
-                    expanded.push(only.map_or(normalized, |[loss]| loss));
-                }
-                _ => expanded.push(expand_verb_alias(&action, normalized, survey)),
+    for action in requested.iter().flat_map(|action| split_at_then(action, survey)) {
+        let normalized = normalize_action_words(&action, survey);
+        match normalized.words.split_first() {
+            Some((verb, rest)) if same_word(verb, "patch") => {
+                // The order depends on where the roles and the primaries are by then.
+                let names_nodes = rest.iter().any(|word| !word.contains('='));
+                let state =
+                    if names_nodes && survey.replicas.is_empty() { None } else { state_after(&expanded) };
+                expanded.extend(expand_patch_shorthand(rest, normalized.at.clone(), survey, state));
             }
+            Some((verb, _)) if same_word(verb, "lose") => {
+                // Losses of several kinds must stay one action, so that they happen at the same time.
+                let only = <[_; 1]>::try_from(losses::split(&normalized, survey));
+                expanded.push(only.map_or(normalized, |[loss]| loss));
+            }
+            _ => expanded.push(expand_verb_alias(&action, normalized, survey)),
         }
     }
     expanded
@@ -67,6 +59,22 @@ fn expand_verb_alias(
     survey: &Survey,
 ) -> RequestedAction {
     let Some((verb, rest)) = normalized.words.split_first() else { return normalized };
+    match resolve_alias(verb, rest, survey).split_first() {
+        Some((expanded, arguments)) if expanded != verb => {
+            let words = [*expanded]
+                .into_iter()
+                .chain(rest.iter().map(String::as_str))
+                .chain(arguments.iter().copied());
+            RequestedAction { words: words.map(str::to_owned).collect(), at: normalized.at.clone() }
+        }
+        _ if same_word(verb, "failover") => normalized,
+        _ => requested.clone(),
+    }
+}
+
+/// Returns the script verb that a word means before these targets and arguments, followed by the arguments that
+/// it implies. Empty if the word is no shorthand.
+pub(super) fn resolve_alias(verb: &str, rest: &[String], survey: &Survey) -> &'static [&'static str] {
     let is_node = rest.first().is_some_and(|name| {
         let nodes = survey.nodes.iter().map(|node| node.name.value.as_str());
         let is_mistyped = || survey.group(name).is_none() && nearest(name, nodes).is_some();
@@ -76,7 +84,7 @@ fn expand_verb_alias(
         word.starts_with("allow-data-loss=") || !is_node && survey.find_availability_group(word).is_some()
     };
     if same_word(verb, "failover") && rest.iter().any(is_for_sql_server) {
-        return normalized;
+        return &[];
     }
     let expanded = VERB_ALIASES
         .iter()
@@ -87,23 +95,13 @@ fn expand_verb_alias(
         survey.is_site_name(name) && others.iter().all(|find| find(survey, name).is_none())
     });
     let is_loss = find_keyword(verb, &["crash", "fail", "node-power-off"]).is_some();
-    let expanded: &[&str] = if is_site && is_loss { &["site-loss"] } else { expanded };
-    match expanded.split_first() {
-        Some((expanded, arguments)) if expanded != verb => {
-            let words = [*expanded]
-                .into_iter()
-                .chain(rest.iter().map(String::as_str))
-                .chain(arguments.iter().copied());
-            RequestedAction { words: words.map(str::to_owned).collect(), at: normalized.at.clone() }
-        }
-        _ => requested.clone(),
-    }
+    if is_site && is_loss { &["site-loss"] } else { expanded }
 }
 
-/// Expands the command-line shorthand `patch`: drains, restarts and resumes each named node in turn, or all
+/// Expands the shorthand `patch`: drains, restarts and resumes each named node in turn, or all
 /// nodes. Before Windows Server 2012 there is no drain, so the shutdown moves the roles. From the cluster's
 /// `state` it takes the order of the nodes, and the steps for replicas, as a patch plan does.
-fn expand_patch_shorthand(
+pub(super) fn expand_patch_shorthand(
     words: &[String],
     mut at: Option<String>,
     survey: &Survey,

@@ -26,7 +26,7 @@ pub struct RequestedAction {
     pub at: Option<String>,
 }
 
-/// The words that only the command line has, in place of a verb.
+/// The shorthands that stand for one or more verbs, depending on their target.
 pub const EVERYDAY_WORDS: &[&str] = &["patch", "lose", "reboot", "shutdown", "crash", "stop", "start"];
 
 /// Reports a first word that is no verb, with what was probably meant.
@@ -35,6 +35,9 @@ pub(super) fn report_unknown_verb(word: Located<&String>, survey: &Survey, reade
     let is_target =
         [Survey::node, Survey::group, Survey::resource].iter().any(|find| find(survey, word.value).is_some());
     let help = match nearest(word.value, verbs) {
+        _ if word.value.trim().contains(' ') => {
+            "write the verb alone, and its `target` separately".to_owned()
+        }
         _ if is_target => format!("the verb comes first, as in `lose {}`", word.value),
         Some(near) => format!("did you mean `{near}`?"),
         None => {
@@ -64,6 +67,39 @@ pub(crate) fn parse_actions(
         CommandLineAction::new(action, spans, source).to_script_steps(reader)
     };
     batches.iter().map(|parts| parts.iter().flat_map(&mut to_steps).collect()).collect()
+}
+
+/// Splits an action at each word `then`, which separates two like `--then`.
+pub(super) fn split_at_then(action: &RequestedAction, survey: &Survey) -> Vec<RequestedAction> {
+    let is_name = |word: &str| {
+        [Survey::node, Survey::group, Survey::resource].iter().any(|find| find(survey, word).is_some())
+    };
+    let mut at = action.at.clone();
+    let parts = action.words.split(|word| word == "then" && !is_name(word));
+    parts.map(|words| RequestedAction { words: words.to_vec(), at: at.take() }).collect()
+}
+
+/// Converts command-line actions to the `[[script]]` tables of a scenario, without expanding their shorthands.
+pub(crate) fn to_script_tables(requested: &[RequestedAction], survey: &Survey) -> Vec<Table> {
+    let to_table = |action: RequestedAction| {
+        let action = normalize_action_words(&action, survey);
+        let spans = WordSpans::append_action(&action, &mut String::new());
+        let line = CommandLineAction::new(&action, &spans, survey.place.source);
+        let place = line.source_location;
+        let target = |name: &Located<&str>| to_table_entry(Located::new("target", place), *name);
+        let mut table: Table =
+            line.key_values.iter().map(|(key, value)| to_table_entry(*key, *value)).collect();
+        match &line.targets[..] {
+            [] => {}
+            [only] => table.insert(1, target(only)),
+            several => {
+                let node = Node::Array(several.iter().map(|name| target(name).1).collect());
+                table.insert(1, (Located::new("targets".to_owned(), place), Tree { place, node }));
+            }
+        }
+        table
+    };
+    requested.iter().flat_map(|action| split_at_then(action, survey)).map(to_table).collect()
 }
 
 /// Normalizes a command-line action to one word per target and argument. Handles `N1,N2`, `To=N2`, `to = N2`,

@@ -1,4 +1,4 @@
-//! Resolves the command-line word `lose` to the fault that lasts for each kind of target.
+//! Resolves the word `lose` to the fault that lasts for each kind of target.
 
 use super::asked::RequestedAction;
 use crate::survey::{ResourceType, Survey, same_name};
@@ -34,11 +34,17 @@ pub(super) fn split(action: &RequestedAction, survey: &Survey) -> Vec<RequestedA
         }
     }
     if losses.is_empty() {
-        losses.push(vec!["fail".to_owned()]);
+        losses.push(vec!["lose".to_owned()]);
     }
     let action =
         |words| RequestedAction { words: [words, arguments.clone()].concat(), at: action.at.clone() };
     losses.into_iter().map(action).collect()
+}
+
+/// Returns the verb for the loss of one target, and whether that verb takes the target.
+pub(super) fn resolve(name: &str, survey: &Survey) -> (&'static str, bool) {
+    let verb = lasting_fault(name, survey).unwrap_or_else(|| guess(name, survey));
+    (verb, verb != WITNESS_LOSS)
 }
 
 /// Returns the verb for the loss of a named object. No fault makes other resources fail for good.

@@ -2,6 +2,7 @@
 
 pub(crate) mod aliases;
 pub mod asked;
+pub(crate) mod batches;
 mod faults;
 mod files;
 mod losses;
@@ -11,6 +12,7 @@ mod nodes;
 mod replicas;
 mod resource_tracker;
 pub mod setting;
+mod shorthands;
 mod upgrade;
 mod words;
 pub mod written;
@@ -33,6 +35,7 @@ use crate::survey::files::{ConfigurationFile, FileLocation};
 use crate::survey::paths::PathKind;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
+use crate::words::keywords::{find_keyword, same_word};
 use network::NetworkCutScope;
 use words::{StepParser, StepSyntax};
 
@@ -127,19 +130,10 @@ pub enum ServiceRef {
     OnNode(usize, usize),
 }
 
-/// Parses all steps of a script. Invalid steps are reported and skipped.
+/// Parses all steps of a script. Invalid steps are reported and skipped. A step without `at` gets the time 0,
+/// because only [`check::scenario`](crate::check::scenario) simulates the steps before it.
 pub fn read(lines: &[Located<ScriptDocument>], survey: &Survey, reader: &mut Reader<'_>) -> Script {
-    let mut read: Vec<TimedScriptStep> = lines
-        .iter()
-        .filter_map(|line| {
-            let mut parser =
-                StepParser { step_document: line, survey, reader, syntax: StepSyntax::ScenarioFile };
-            let (at, step) = (parser.parse_step_time(), parser.parse_step());
-            Some(TimedScriptStep { at: at?, place: line.place, step: step? })
-        })
-        .collect();
-    read.sort_by_key(|line| line.at);
-    Script { lines: read }
+    batches::BatchedScript::from_file(lines, survey, reader, &|_, _| None).script
 }
 
 /// Parses the verb and arguments of one script step, ignoring its time.
@@ -151,33 +145,24 @@ pub(crate) fn parse_step(
     StepParser { step_document: line, survey, reader, syntax: StepSyntax::ScenarioFile }.parse_step()
 }
 
-/// Parses a step from the command line, where the time is optional. Reports an invalid step and returns
-/// `None`.
-pub(crate) fn read_from_command_line(
-    line: &Located<ScriptDocument>,
-    survey: &Survey,
-    reader: &mut Reader<'_>,
-) -> Option<(Option<SimTime>, Step)> {
-    let mut parser = StepParser { step_document: line, survey, reader, syntax: StepSyntax::CommandLine };
-    let at = match line.value.at.0 {
-        Some(_) => Some(parser.parse_step_time()?),
-        None => None,
-    };
-    parser.parse_step().map(|step| (at, step))
-}
-
 impl<'a> StepParser<'a, '_> {
     fn parse_step(&mut self) -> Option<Step> {
         let Some(written) = self.step_document.value.verb.located() else {
-            self.report_missing_key("do", "say what happens, for example `do = \"node-power-off\"`");
+            self.report_missing_key("do", "say what happens, for example `do = \"lose\"`");
             return None;
         };
         let Some(verb) = Verb::named(written.value) else {
-            match self.syntax {
-                StepSyntax::CommandLine => asked::report_unknown_verb(written, self.survey, self.reader),
-                StepSyntax::ScenarioFile => {
-                    report_unknown_name(self.reader, "verb", written, VERBS.iter().map(|info| info.name));
-                }
+            // Only the target says which fault a loss is.
+            if same_word(written.value, "lose") && self.step_document.value.target.0.is_none() {
+                self.report_missing_key(
+                    "target",
+                    "name a node, disk, network, site or database, or `witness`",
+                );
+            } else if find_keyword(written.value, asked::EVERYDAY_WORDS).is_some() {
+                // A failure rate takes no shorthand, so none is suggested.
+                report_unknown_name(self.reader, "verb", written, VERBS.iter().map(|info| info.name));
+            } else {
+                asked::report_unknown_verb(written, self.survey, self.reader);
             }
             return None;
         };

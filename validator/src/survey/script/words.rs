@@ -71,10 +71,7 @@ pub(super) struct StepParser<'a, 'r> {
 
 impl StepParser<'_, '_> {
     pub(super) fn parse_step_time(&mut self) -> Option<SimTime> {
-        let Some(at) = self.step_document.value.at.located() else {
-            self.report_missing_key("at", "say when, for example `at = \"0s\"`");
-            return None;
-        };
+        let at = self.step_document.value.at.located()?;
         let time = at.value.time(Unit::Milliseconds);
         if time.is_none() {
             self.report_invalid_step(at.place, format!("`{}` is not a duration", at.value))
@@ -110,6 +107,7 @@ impl StepParser<'_, '_> {
         let info = verb.info();
         let document = &self.step_document.value;
         let present: Vec<(&'static str, Option<Place>)> = vec![
+            ("targets", document.targets.first().map(|first| first.place)),
             ("to", document.to.place()),
             ("how", document.how.place()),
             ("node", document.node.place()),

@@ -1,0 +1,145 @@
+//! Finds scenario files, and the estates that they run on.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use callboard_validator::check::{self, ScenarioReferences};
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, MemoryFiles, OpenFile};
+
+use crate::cluster_exports;
+use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name, read_to_end, wildcards};
+use crate::error::Error;
+use crate::inputs::{self, FolderScanReader, ResolvedPath};
+use crate::io::Io;
+
+/// Returns the scenario files that the paths stand for. Those in a folder count as [`FileNameOrigin::Named`].
+pub(crate) fn find_scenarios(
+    paths: &[PathBuf],
+    io: &mut Io<'_>,
+) -> Result<Vec<(String, FileNameOrigin)>, Error> {
+    let mut found = Vec::new();
+    for path in &inputs::expand_path_arguments(paths) {
+        let mut files = match ResolvedPath::from_path(path, io)? {
+            ResolvedPath::File(name) => {
+                found.push((name, FileNameOrigin::Typed));
+                continue;
+            }
+            ResolvedPath::Folder(files) => files,
+        };
+        files.retain(|name| inputs::has_extension(name, &["toml"]));
+        let before = found.len();
+        for name in inputs::keep_supported_files(files, io)? {
+            let text = inputs::read_text(&name, FileNameOrigin::Named, io);
+            if text.map_or(true, |text| check::is_scenario_text(&text)) {
+                found.push((name, FileNameOrigin::Named));
+            }
+        }
+        if found.len() == before {
+            return Err(Error::NothingFound { name: portable_file_name(path), what: "scenario" });
+        }
+    }
+    Ok(found)
+}
+
+/// Resolves the `estate` of scenarios as `what-if` resolves its argument. Each export is imported once.
+#[derive(Default)]
+pub(crate) struct EstateResolver(BTreeMap<String, Option<String>>);
+
+impl EstateResolver {
+    /// Returns the estate file for a scenario that names an export or a folder. For any other file, the loader of
+    /// scenarios reads the estate or says why it cannot.
+    pub(crate) fn resolve(&mut self, scenario: &str, io: &mut Io<'_>) -> Result<Option<String>, Error> {
+        // A pipe can be read only once, unless it is the standard input.
+        let regular_files = FolderScanReader(io.files.as_ref());
+        let is_rereadable =
+            scenario == STANDARD_INPUT || io.confined_to.is_none() && Path::new(scenario).is_file();
+        let files: &dyn Files = if is_rereadable { io.files.as_ref() } else { &regular_files };
+        let named = ScenarioReferences::read(files, scenario).estate;
+        let Some(named) = named.filter(|name| !inputs::has_extension(name, &["toml"])) else {
+            return Ok(None);
+        };
+        if !self.0.contains_key(&named) {
+            let estate = match open_export_or_folder(&named, io) {
+                Ok(estate) => estate,
+                // One such scenario must not stop the others of a suite.
+                Err(error) => writeln!(io.err, "error: {error}").map(|()| None)?,
+            };
+            self.0.insert(named.clone(), estate);
+        }
+        Ok(self.0[&named].clone())
+    }
+}
+
+fn open_export_or_folder(name: &str, io: &mut Io<'_>) -> Result<Option<String>, Error> {
+    if name.starts_with(BUILT_IN_FILE_PREFIX) {
+        return cluster_exports::import_as_virtual_estate(Path::new(name), io);
+    }
+    let path = path_from_portable_name(if name.is_empty() { "." } else { name });
+    let [path] = &wildcards::expand_argument(&path)[..] else { return Ok(None) };
+    // The importer trusts a path as if the user had typed it. A cluster within a shared file has no path on disk.
+    let on_disk = path.ancestors().find_map(|part| part.canonicalize().ok());
+    let is_allowed = on_disk.is_some_and(|real| {
+        (real.is_file() || real.is_dir())
+            && io.confined_to.as_ref().is_none_or(|folder| real.starts_with(folder))
+    });
+    if !is_allowed {
+        Ok(None)
+    } else if path.is_dir() {
+        // The folder's estate file may be a link that leads elsewhere.
+        Ok(Some(inputs::resolve_estate(path, io)?)
+            .filter(|file| io.files.open(file, FileNameOrigin::Named).is_ok()))
+    } else {
+        cluster_exports::import_as_virtual_estate(path, io)
+    }
+}
+
+/// A file reader that also serves the files of an estate in memory.
+pub(super) struct WithEstate<'a> {
+    others: &'a dyn Files,
+    own: MemoryFiles,
+    /// The name of the estate file.
+    pub(super) estate: String,
+}
+
+impl<'a> WithEstate<'a> {
+    /// Puts the files into a folder called `label`, which keeps their names apart from those of the user.
+    pub(super) fn new(others: &'a dyn Files, label: &str, estate: &MemoryFiles) -> WithEstate<'a> {
+        let place = |name: &str| format!("({label})/{name}");
+        let own = MemoryFiles(estate.0.iter().map(|(name, bytes)| (place(name), bytes.clone())).collect());
+        WithEstate { others, own, estate: place(callboard_validator::change::ESTATE_FILE) }
+    }
+}
+
+impl Files for WithEstate<'_> {
+    fn read(&self, name: &str) -> Result<Vec<u8>, String> {
+        read_to_end(self, name, FileNameOrigin::Typed)
+    }
+
+    fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
+        read_to_end(self, name, FileNameOrigin::Named)
+    }
+
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
+        self.own.open(name, origin).or_else(|_| self.others.open(name, origin))
+    }
+}
+
+/// A file reader that opens only the `typed` names as such, so that `--confine-to` holds for all others.
+pub(crate) struct TypedOnly<'a> {
+    pub(crate) files: &'a dyn Files,
+    pub(crate) typed: [Option<&'a str>; 2],
+}
+
+impl Files for TypedOnly<'_> {
+    fn read(&self, name: &str) -> Result<Vec<u8>, String> {
+        read_to_end(self, name, FileNameOrigin::Typed)
+    }
+
+    fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
+        read_to_end(self, name, FileNameOrigin::Named)
+    }
+
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
+        self.files.open(name, if self.typed.contains(&Some(name)) { origin } else { FileNameOrigin::Named })
+    }
+}

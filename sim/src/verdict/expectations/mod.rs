@@ -1,0 +1,205 @@
+//! Judges the expectations of a scenario about what users notice, over the outcomes that `what-if` compares.
+
+mod downtime;
+mod misleading;
+
+use std::collections::BTreeSet;
+
+use self::downtime::Ending;
+pub use self::downtime::{Downtime, needed_resources};
+pub use self::misleading::{Blindness, MisleadingExpectation, find_misleading};
+use super::assessment::{Alternatives, Assessment, AssessmentOptions, Verdict};
+use super::effects::{HarmKind, HarmedObject, RunEffects};
+use super::missing_evidence::MissingEvidence;
+use super::trial::Trial;
+use crate::chain::{self, MissedStartError, WhatIfSequence, WhatIfSequenceOutcome};
+use crate::decisions::clients::{Answer, RequestVerdict, evaluate_client_request};
+use crate::judge::Judgement;
+use crate::model::estate::Estate;
+use crate::model::expectation::{AccessExpectation, ImpactCheck, ImpactExpectation, Workload};
+use crate::model::ids::GroupId;
+use crate::model::time::Millis;
+use crate::model::verb::{Request, RequestAction};
+use crate::world::World;
+use crate::world::choices::Choices;
+
+/// A what-if with its verdict and each of its random outcomes.
+#[derive(Debug)]
+pub struct AssessedWhatIf {
+    pub what_if: WhatIfSequence,
+    pub assessment: Assessment,
+    /// The outcome that is shown comes first.
+    endings: Vec<Ending>,
+    harmed_by_unread_facts: BTreeSet<HarmedObject>,
+}
+
+/// The result of an [`ImpactExpectation`].
+pub struct ImpactJudgement<'a> {
+    pub judgement: Judgement,
+    /// `None` if the expectation is met.
+    pub shortfall: Option<Shortfall<'a>>,
+}
+
+/// The reason why an expectation is not met.
+pub enum Shortfall<'a> {
+    /// The simulation cannot tell.
+    Unknown,
+    /// One outcome has this harm.
+    Harm { kind: HarmKind, role: Option<GroupId>, world: &'a World, effects: &'a RunEffects },
+    /// The judgement itself says all that is known.
+    Described,
+}
+
+/// The text of what was found, and why that is not enough.
+type Observation<'a> = (String, Option<Shortfall<'a>>);
+
+fn unknown() -> Observation<'static> {
+    ("the result is unknown".to_owned(), Some(Shortfall::Unknown))
+}
+
+impl AssessedWhatIf {
+    /// Simulates and assesses a what-if. `choices` must give the same random choices each time.
+    pub fn new<C: Choices>(
+        mut what_if: WhatIfSequence,
+        choices: impl Fn() -> C,
+        suspects: &[GroupId],
+    ) -> Result<AssessedWhatIf, MissedStartError> {
+        let shown = chain::simulate(&what_if, &mut choices())?;
+        let mut alternatives = Alternatives::default();
+        let assessment = Assessment::with_alternatives(
+            &mut Trial::of(&mut what_if),
+            &shown,
+            &mut choices(),
+            AssessmentOptions { roles_with_doubtful_failover: suspects, skips_further_failures: true },
+            Some(&mut alternatives),
+        );
+        let Alternatives { random_outcomes, harmed_by_unread_facts } = alternatives;
+        let outcomes = [(shown, assessment.effects.clone())].into_iter().chain(random_outcomes);
+        let endings =
+            outcomes.map(|(simulated, effects)| Ending::new(&what_if.scenario, simulated, effects)).collect();
+        Ok(AssessedWhatIf { what_if, assessment, endings, harmed_by_unread_facts })
+    }
+
+    /// Returns the outcome that `what-if` shows.
+    pub fn shown(&self) -> &WhatIfSequenceOutcome {
+        &self.endings[0].simulated
+    }
+
+    fn estate_of(&self, ending: &Ending) -> &Estate {
+        self.what_if.scenario.estate_version(ending.simulated.run.last.estate)
+    }
+
+    pub fn worst_downtime(&self, of: Workload) -> Downtime {
+        self.worst_ending(of).0
+    }
+
+    /// Of equally bad outcomes it takes the first, which may be the one that is shown.
+    fn worst_ending(&self, of: Workload) -> (Downtime, &Ending) {
+        let all = self.endings.iter().rev().map(|one| (one.downtime(self.estate_of(one), of), one));
+        all.max_by_key(|(downtime, _)| *downtime).expect("one outcome is shown")
+    }
+
+    pub fn judge(&self, expected: &ImpactExpectation) -> ImpactJudgement<'_> {
+        let (detail, shortfall) = match &expected.check {
+            ImpactCheck::Downtime { of, at_most } => self.judge_downtime(*of, *at_most),
+            ImpactCheck::Access(access) => self.judge_access(access),
+            ImpactCheck::Verdict { is_yes } => self.judge_verdict(*is_yes),
+        };
+        let judgement =
+            Judgement { text: expected.text.clone(), held: shortfall.is_none(), at: None, detail };
+        ImpactJudgement { judgement, shortfall }
+    }
+
+    fn judge_downtime(&self, of: Workload, at_most: Option<Millis>) -> Observation<'_> {
+        let (downtime, ending) = self.worst_ending(of);
+        let estate = self.estate_of(ending);
+        let role = of.role(estate);
+        let found = format!("{}{}", downtime.describe(), self.name_outcome(ending));
+        match downtime {
+            Downtime::Lasting(_) if self.assessment.is_harm_uncertain => unknown(),
+            Downtime::Lasting(kind) => (found, Some(ending.shortfall(kind, Some(role)))),
+            Downtime::FromStart => (found, Some(Shortfall::Described)),
+            Downtime::Ends(time) if at_most.is_some_and(|limit| time > limit) => {
+                (found + &ending.describe_longest_parts(estate, of), Some(Shortfall::Described))
+            }
+            Downtime::Ends(_) if self.is_in_doubt(role) => unknown(),
+            Downtime::Ends(_) if at_most.is_some() && ending.upgrades_databases(estate, role) => {
+                (found + ", plus a database upgrade of unknown length", Some(Shortfall::Unknown))
+            }
+            Downtime::Ends(_) => (found, None),
+        }
+    }
+
+    fn name_outcome(&self, ending: &Ending) -> &'static str {
+        if std::ptr::eq(ending, &raw const self.endings[0]) { "" } else { " in the worst random outcome" }
+    }
+
+    fn is_in_doubt(&self, role: GroupId) -> bool {
+        let effects = &self.assessment.effects;
+        let concerns_all = |missing: &MissingEvidence| {
+            use MissingEvidence::{
+                NewValidationError, RunUnfinished, SettingChangeNotSimulated, TooManyRandomOutcomes,
+            };
+            matches!(
+                missing,
+                RunUnfinished | TooManyRandomOutcomes | NewValidationError | SettingChangeNotSimulated(_)
+            )
+        };
+        match self.assessment.verdict {
+            Verdict::Yes | Verdict::YesUnlessAnotherFailure => false,
+            Verdict::Unknown => true,
+            // The certain harm to another role must not hide a doubt about this one.
+            Verdict::No => {
+                self.harmed_by_unread_facts.contains(&HarmedObject::Role(role))
+                    || effects.missing_evidence.iter().any(concerns_all)
+                    || !effects.for_role(&self.what_if.scenario.estate, role).missing_evidence.is_empty()
+            }
+        }
+    }
+
+    fn judge_access(&self, expected: &AccessExpectation) -> Observation<'_> {
+        let mut answers = self.endings.iter().map(|one| (self.answer_in(one, expected), one));
+        let Some((answer, ending)) = answers.find(|(answer, _)| answer.verdict.name() != expected.verdict)
+        else {
+            let is_in_doubt = self.harmed_by_unread_facts.contains(&HarmedObject::Client(expected.client));
+            return if is_in_doubt { unknown() } else { (expected.verdict.clone(), None) };
+        };
+        let is_unknown = answer.verdict == RequestVerdict::Unknown;
+        let found = format!("{}{}", answer.human_readable(), self.name_outcome(ending));
+        (found, Some(if is_unknown { Shortfall::Unknown } else { Shortfall::Described }))
+    }
+
+    fn answer_in(&self, ending: &Ending, expected: &AccessExpectation) -> Answer {
+        let &AccessExpectation { client, store, action, .. } = expected;
+        let scripted = ending.effects.client_request_answers.iter().find(|answer| {
+            answer.client == client
+                && answer.request.store == store
+                && action.is_none_or(|action| action == answer.request.action)
+        });
+        scripted.cloned().unwrap_or_else(|| {
+            let request = Request { action: action.unwrap_or(RequestAction::List), store, package: None };
+            evaluate_client_request(self.estate_of(ending), &ending.simulated.run.last, client, request)
+        })
+    }
+
+    fn judge_verdict(&self, expects_yes: bool) -> Observation<'_> {
+        match self.assessment.verdict {
+            Verdict::Unknown => unknown(),
+            Verdict::Yes | Verdict::YesUnlessAnotherFailure => {
+                ("yes".to_owned(), (!expects_yes).then_some(Shortfall::Described))
+            }
+            Verdict::No => {
+                let shown = &self.endings[0];
+                let first = shown.effects.harms(self.estate_of(shown)).pop_first();
+                let shortfall = first.map_or(Shortfall::Described, |(kind, _)| shown.shortfall(kind, None));
+                ("no".to_owned(), expects_yes.then_some(shortfall))
+            }
+        }
+    }
+}
+
+impl Ending {
+    fn shortfall(&self, kind: HarmKind, role: Option<GroupId>) -> Shortfall<'_> {
+        Shortfall::Harm { kind, role, world: &self.simulated.run.last, effects: &self.effects }
+    }
+}

@@ -1,0 +1,119 @@
+//! Reports an unknown key with the one that was meant, and keeps what is needed to leave out its consequences.
+
+use std::collections::BTreeSet;
+
+use super::Complaints;
+use super::nearest::nearest;
+use super::tree::{Node, Table, Tree};
+use crate::source::Place;
+use crate::words::keywords::property_to_key;
+use crate::words::names::folded;
+
+/// More than the headers of any real list of tables.
+const MAX_TYPOS: usize = 10_000;
+
+/// Keys, with the words that people try first. Where a table has several of these keys, the first counts.
+const SYNONYMS: [(&str, &[&str]); 15] = [
+    ("group", &["role", "roles", "owner-group", "resource-group", "cluster-group"]),
+    ("node", &["server", "servers", "host", "hosts", "cluster-node"]),
+    ("quorum", &["witness"]),
+    ("depends-on", &["dependencies", "dependency", "requires", "needs"]),
+    ("type", &["kind", "resource-type"]),
+    ("owner-node", &["owner", "node"]),
+    ("title", &["name", "description"]),
+    ("estate", &["cluster", "export", "exports"]),
+    ("script", &["step", "steps"]),
+    ("expect", &["expected", "expectation", "expectations", "assert"]),
+    ("do", &["verb", "action"]),
+    ("at", &["time", "when"]),
+    ("object", &["role", "group", "resource", "target", "name"]),
+    ("target", &["role", "group", "resource", "object"]),
+    ("at-most", &["max", "maximum", "limit", "within"]),
+];
+
+/// A misspelled key or value.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Typo {
+    /// A part of the file that contains `written`.
+    pub(crate) place: Place,
+    pub(crate) written: String,
+    pub(crate) meant: String,
+}
+
+/// The parts of a file that were not read as they were meant.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Misread {
+    pub(crate) typos: BTreeSet<Typo>,
+    /// The tables that have a key whose meaning is not known, and their names.
+    pub(crate) incomplete_tables: BTreeSet<Place>,
+    /// The folded names of the entries below such a key.
+    pub(crate) skipped_names: BTreeSet<String>,
+}
+
+impl Misread {
+    pub(crate) fn add_typo(&mut self, place: Place, written: &str, meant: &str) {
+        if self.typos.len() < MAX_TYPOS {
+            self.typos.insert(Typo { place, written: written.to_owned(), meant: meant.to_owned() });
+        }
+    }
+
+    pub(crate) fn extend(&mut self, other: Misread) {
+        self.typos.extend(other.typos);
+        self.incomplete_tables.extend(other.incomplete_tables);
+        self.skipped_names.extend(other.skipped_names);
+    }
+}
+
+/// Reports the keys of the table at `place` that are not `known`.
+pub(super) fn report_unknown_keys(
+    entries: &Table,
+    place: Place,
+    known: &[&'static str],
+    complaints: &mut Complaints,
+) {
+    for (key, value) in entries.iter().filter(|(key, _)| !known.contains(&key.value.as_str())) {
+        let items: &[Tree] = if let Node::Array(items) = &value.node { items } else { &[] };
+        let tables = items.iter().filter(|item| matches!(item.node, Node::Table(_)));
+        // Past the limit of errors nothing is looked for, so that a hostile file stays cheap.
+        let mut misread = Misread::default();
+        complaints.push("SYN002", key.place, || {
+            let help = if let Some(meant) =
+                find_meant_key(&key.value, tables.clone().count() > 0, known, entries)
+            {
+                misread.add_typo(key.place, &key.value, meant);
+                // Each further table of a list repeats the key in its header.
+                tables.skip(1).for_each(|table| {
+                    misread.add_typo(table.place, &format!("{}]]", key.value), &format!("{meant}]]"))
+                });
+                format!("did you mean `{meant}`?")
+            } else {
+                let name = entries.iter().find(|(key, _)| key.value == "name");
+                misread.incomplete_tables.extend(name.map(|(_, name)| name.place).into_iter().chain([place]));
+                misread
+                    .skipped_names
+                    .extend(tables.filter_map(|table| table.get("name")?.text()).map(folded));
+                format!("allowed here: {}", known.join(", "))
+            };
+            (format!("unknown key `{}`", key.value), Some(help))
+        });
+        complaints.misread.extend(misread);
+    }
+}
+
+/// Of two keys that are equally near, a list of tables continues the one that is present. Any other value needs
+/// the one that is absent.
+fn find_meant_key(
+    written: &str,
+    is_list: bool,
+    known: &[&'static str],
+    present: &Table,
+) -> Option<&'static str> {
+    let written = property_to_key(written);
+    let synonym =
+        SYNONYMS.iter().find(|(key, words)| known.contains(key) && words.contains(&written.as_str()));
+    let is_present =
+        |candidate: &str| present.iter().take(known.len()).any(|(key, _)| key.value == candidate);
+    let mut candidates = known.to_vec();
+    candidates.sort_by_cached_key(|candidate| is_present(candidate) != is_list);
+    synonym.map(|(key, _)| *key).or_else(|| nearest(&written, candidates))
+}
