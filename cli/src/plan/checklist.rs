@@ -84,11 +84,13 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
             "Blocked: do not make this change",
             bullet_list("", plan.gate.reason_texts().cloned().collect()),
         );
+        section("Scenarios", bullet_list("", plan.scenario_lines()));
         return blocks.join("\n\n") + "\n";
     }
     section("Outage", bullet_list("", plan.interruption_lines()));
     section("Time", bullet_list("", vec![to_sentence(&plan.describe_total_time())]));
     section("Risks", bullet_list("", plan.fold(risk_lines(plan))));
+    section("Scenarios", bullet_list("", plan.scenario_lines()));
     let way_back = plan
         .way_back_lines()
         .into_iter()

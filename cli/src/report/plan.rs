@@ -58,6 +58,9 @@ pub(crate) struct PlanReportV1 {
     risks: Vec<String>,
     /// Warnings about the cluster after the change, and existing errors that the change does not fix.
     warnings: Vec<String>,
+    /// The result of each scenario of the plan, as a sentence.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    scenarios: Vec<String>,
     way_back: Vec<String>,
     /// Manual work that must be done before the first step of the plan.
     preparations: Vec<String>,
@@ -193,6 +196,7 @@ impl PlanReportV1 {
             warnings: warnings(document, |one| one.lasts && one.weight != WarningWeight::Harm)
                 .chain(older_errors)
                 .collect(),
+            scenarios: document.scenario_lines(),
             way_back: document.way_back_lines(),
             preparations: document.preparations.clone(),
             not_included: document.not_included.clone(),

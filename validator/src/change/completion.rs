@@ -49,6 +49,18 @@ impl ClusterDescription {
         completed
     }
 
+    /// Returns a copy with the changes from `old` to `new` in the keys that are no settings of Windows.
+    #[doc(hidden)]
+    pub fn with_changed_annotations(
+        &self,
+        old: &ClusterDescription,
+        new: &ClusterDescription,
+    ) -> ClusterDescription {
+        self.with_keys_from(new, |name, key| {
+            key.row().changed_by == ChangedBy::Nobody && old.value(name, key) != new.value(name, key)
+        })
+    }
+
     fn with_keys_from(
         &self,
         earlier: &ClusterDescription,

@@ -7,7 +7,7 @@ pub(crate) mod failure_causes;
 pub(crate) mod known_message;
 pub(crate) mod origin;
 pub(crate) mod packages;
-mod plan_reasons;
+pub(crate) mod plan_reasons;
 pub(crate) mod recovery;
 pub(crate) mod replicas;
 pub(crate) mod risks;

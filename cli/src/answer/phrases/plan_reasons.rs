@@ -1,8 +1,12 @@
 //! The reasons in a plan file as statements, for `plan`, `apply` and `what-if patch`.
 
+use std::collections::BTreeSet;
+
 use crate::answer::Statement;
 use crate::json::parts::LabelV1;
-use crate::json::plan::SafetyCheckProblemV1;
+use crate::json::plan::{PlanScenarioV1, SafetyCheckProblemV1, ScenarioResultV1};
+use crate::text::count_with_noun;
+use crate::text::phrases::singular_or_plural;
 
 impl SafetyCheckProblemV1 {
     /// Returns the reason against a plan as a problem, with its cause on a line of its own if it has one.
@@ -21,4 +25,27 @@ impl SafetyCheckProblemV1 {
             None => Statement::verbatim(label, &self.text),
         }
     }
+}
+
+/// Counts the scenarios of a plan that pass, and repeats what they did not check.
+pub(crate) fn summarize_scenarios(all: &[PlanScenarioV1]) -> Vec<Statement> {
+    let Some(first) = all.first() else { return Vec::new() };
+    let passed = Vec::from_iter(all.iter().filter(|one| one.result == ScenarioResultV1::Pass));
+    let total = count_with_noun(all.len(), "scenario");
+    let mut clause = if first.result == ScenarioResultV1::NotRun {
+        format!("{total} not run, because the plan cannot be carried out")
+    } else {
+        format!(
+            "{} of {total} {} after the change",
+            passed.len(),
+            singular_or_plural(passed.len(), "passes", "pass")
+        )
+    };
+    if let cured @ 1.. = passed.iter().filter(|one| one.today != ScenarioResultV1::Pass).count() {
+        clause +=
+            &format!(", including {cured} that {} not pass today", singular_or_plural(cured, "does", "do"));
+    }
+    let not_checked = BTreeSet::from_iter(all.iter().flat_map(|one| &one.not_checked));
+    let not_checked = not_checked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase));
+    [Statement::new(LabelV1::Result, clause)].into_iter().chain(not_checked).collect()
 }

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
+use super::phrases::plan_reasons::summarize_scenarios;
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Statement, Weight, checkup};
@@ -66,6 +67,7 @@ pub(crate) fn plan_answer(
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
     let reasons = document.gate.reasons.iter().map(SafetyCheckProblemV1::to_problem);
     answer.add_first(MAX_LISTED, reasons.collect());
+    answer.add_all(summarize_scenarios(&document.scenarios));
     add_outages(&mut answer, plan, document);
     if let Some(ssis) = document.origin.ssis.as_ref().filter(|_| !document.steps.is_empty()) {
         answer.state(LabelV1::Caution, ssis.describe_double_hop().map(str::to_owned));

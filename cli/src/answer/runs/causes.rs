@@ -3,12 +3,13 @@
 use callboard_sim::judge::Judgement;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::{HarmKind, RunEffects};
 use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Report, Severity};
 
 use super::describe_run;
-use crate::analysis::outcome::{Outcome, Relocation, ScenarioImpact};
+use crate::analysis::outcome::{Outcome, Relocation, ScenarioImpact, SimulationResult};
 use crate::analysis::recovery::WaysOut;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::answer::simulation::harms::describe_harm;
@@ -47,6 +48,21 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
     let mut failures = Vec::from_iter(numbered.into_iter().filter(|(_, one)| !one.held).map(describe));
     failures.sort_by_key(|failure| failure.is_undecided);
     failures
+}
+
+/// Returns the advice for a test that was written before its role moved to the target of its first step.
+pub(crate) fn advise_on_reached_target(outcome: &Outcome) -> Option<&'static str> {
+    let SimulationResult::Played(simulated) = &outcome.course else { return None };
+    let scenario = &simulated.rehearsal.scenario;
+    let (role, to) = match scenario.script.first()?.action {
+        Action::Move { group, to } => (group, to?),
+        Action::Failover { availability_group, to, .. } => {
+            (scenario.estate.resources[availability_group].group, to?)
+        }
+        _ => return None,
+    };
+    (!outcome.passed() && simulated.impact.as_ref()?.outcome.before.groups[role].owner == to)
+        .then_some("remove `to` from the step, so that it tests a failover from any node")
 }
 
 /// Returns the first reason why a scenario does not pass.

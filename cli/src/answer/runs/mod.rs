@@ -78,6 +78,9 @@ fn advise(outcome: &Outcome) -> Option<String> {
     if let Some(Relocation::Impossible { .. }) = outcome.context.relocation {
         return Some("let the role run on that node again, or update the step and `hit-roles`".to_owned());
     }
+    if let Some(advice) = causes::advise_on_reached_target(outcome) {
+        return Some(advice.to_owned());
+    }
     let unmet = Vec::from_iter(outcome.judgements().into_iter().filter(|one| !one.held));
     let finding_of =
         |one: &Judgement| outcome.report.findings.iter().find(|finding| one.detail.starts_with(finding.code));

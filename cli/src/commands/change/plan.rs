@@ -33,6 +33,7 @@ use crate::plan::outcome::split_by_blocking;
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::PlanFileError;
 use crate::progress::ProgressLine;
+use crate::scenarios::guard;
 use crate::text::phrases::quote_argument;
 use crate::text::printable;
 use crate::{answer, inputs, render};
@@ -80,6 +81,10 @@ pub(crate) struct Args {
     /// detected
     #[arg(long = "rename", value_name = "OLD=NEW", value_parser = parse_rename, requires = "desired")]
     renames: Vec<[String; 2]>,
+    /// Run these scenarios, a file or a folder, on the cluster as the plan leaves it. One that fails blocks the
+    /// plan. Repeat it for several
+    #[arg(long, alias = "scenario", value_name = "PATH")]
+    scenarios: Vec<PathBuf>,
     /// Allow the plan to run although the rehearsal found problems. The reason appears in
     /// every output
     #[arg(long = "override", value_name = "REASON", value_parser = parse_override_reason)]
@@ -197,6 +202,7 @@ impl Args {
         options.extend(self.ssis_options.values().map(|(option, value)| (option, value.map(str::to_owned))));
         options.push(("--ssis-group", self.ssis_group.clone()));
         options.extend(self.roles.iter().map(|role| ("--role", Some(role.clone()))));
+        options.extend(self.scenarios.iter().map(|path| ("--scenarios", Some(portable_file_name(path)))));
         options.extend(self.renames.iter().map(|[old, new]| ("--rename", Some(format!("{old}={new}")))));
         for (option, value) in options {
             words.extend(value.into_iter().flat_map(|value| [option.to_owned(), value]));
@@ -227,7 +233,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             why: "it is not a plan, and may be an export: name another file".to_owned(),
         });
     }
-    let origin = if args.desired.is_none() && args.change.is_none() {
+    let mut origin = if args.desired.is_none() && args.change.is_none() {
         read_stored_plan_inputs(args, io)?
     } else if args.change == Some(PredefinedChange::Fix) {
         find_cures(args, io)?
@@ -237,8 +243,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         let Some(origin) = read_plan_inputs(args, io)? else { return Ok(Exit::Stale) };
         origin
     };
+    // A stored plan keeps its own, unless others are given.
+    if !args.scenarios.is_empty() {
+        origin.scenarios = guard::embed(&args.scenarios, io)?;
+    }
     let progress = ProgressLine::start("rehearsing", io);
-    let plan = origin.rebuild_plan()?;
+    let plan = guard::build_guarded_plan(&origin)?;
     let mut document = PlanV1::from_plan(&plan, origin, PLAN_WORDING);
     let estate_name =
         (args.change.is_some() || args.desired.is_some()).then(|| portable_file_name(&args.current));
@@ -352,6 +362,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         has_defaults_of_2022: args.desired.is_some(),
         keeps_unread: args.desired.is_some(),
         ssis: None,
+        scenarios: Vec::new(),
         dr_test: (args.change == Some(PredefinedChange::DrTest))
             .then(|| DrTestV1 { to: args.to.clone(), roles: args.roles.clone() }),
     }))

@@ -7,6 +7,7 @@ use callboard_validator::files::FileNameOrigin;
 
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
 use crate::answer::phrases::origin::new_import_warnings;
+use crate::answer::phrases::plan_reasons::summarize_scenarios;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
 use crate::commands::read_editable_estate;
@@ -15,7 +16,7 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::json::plan::PlanV1;
+use crate::json::plan::{PlanScenarioV1, PlanV1};
 use crate::plan::document::RecheckTexts;
 use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
@@ -23,6 +24,7 @@ use crate::plan::planner::position::{self, SettingMismatch};
 use crate::plan::planner::recheck::Recheck;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
+use crate::scenarios::guard;
 use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::{cluster_exports, inputs};
 
@@ -40,7 +42,6 @@ pub(crate) struct LoadedPlan {
 }
 
 /// How far a plan that may run has come, and what an export adds to it.
-#[derive(Default)]
 pub(super) struct Progress {
     pub(super) done: usize,
     pub(super) remarks: Vec<Statement>,
@@ -94,7 +95,7 @@ impl LoadedPlan {
         io.cache_standard_input();
         let (name, file) = read_plan_file(path, io)?;
         let file = file.map_err(|defect| plan_file_error(&name, defect))?;
-        let plan = file.origin.rebuild_plan()?;
+        let plan = guard::build_guarded_plan(&file.origin)?;
         let mut document =
             PlanV1 { hash: file.hash.clone(), ..PlanV1::from_plan(&plan, file.origin.clone(), PLAN_WORDING) };
         let runs_statements =
@@ -154,7 +155,9 @@ impl LoadedPlan {
             .with([self.replan_advice()]);
             return Ok(Err(Refusal { answer, differences: Vec::new() }));
         }
-        let Some(export) = export else { return Ok(Ok(Progress::default())) };
+        let Some(export) = export else {
+            return Ok(Ok(Progress { done: 0, remarks: state_scenarios(&self.regenerated_json.scenarios) }));
+        };
         let mut pending_restarts = Vec::new();
         for path in inputs::expand_path_arguments(&[export.to_owned()]) {
             let notes = cluster_exports::read_import_notes(&path, io)?;
@@ -220,7 +223,16 @@ impl LoadedPlan {
         let mut remarks = Vec::from_iter(texts.blockers.iter().map(|one| one.to_statement(LabelV1::Problem)));
         remarks.extend(texts.warnings.iter().map(|one| one.to_statement(LabelV1::Warning)));
         remarks.extend(new_import_warnings(export.estate(), self.rehearsed_plan.initial_cluster.estate()));
-        if !recheck.stops_plan() {
+        let PlanV1 { origin, scenarios: approved, .. } = &self.regenerated_json;
+        let results =
+            recheck.ends.as_ref().map(|[start, end]| guard::run_all(&origin.scenarios, start, Some(end)));
+        let results = results.unwrap_or_default();
+        let worse =
+            Vec::from_iter(results.iter().zip(approved).filter(|(now, then)| guard::is_worse(now, then)));
+        remarks.extend(worse.iter().map(|(now, _)| now.to_blocker().to_statement(LabelV1::Problem)));
+        // Without a result for each, the steps were not completed.
+        if !recheck.stops_plan() && worse.is_empty() && results.len() == approved.len() {
+            remarks.extend(state_scenarios(&results));
             remarks.extend(
                 texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),
             );
@@ -346,6 +358,12 @@ impl LoadedPlan {
         let problems = lines.into_iter().map(|line| Statement::verbatim(LabelV1::Problem, line));
         Refusal { answer: answer.with(problems), differences }
     }
+}
+
+fn state_scenarios(results: &[PlanScenarioV1]) -> Vec<Statement> {
+    let warnings = results.iter().flat_map(|one| &one.warnings);
+    let warnings = warnings.map(|text| Statement::verbatim(LabelV1::Warning, text));
+    summarize_scenarios(results).into_iter().chain(warnings).collect()
 }
 
 fn state_command(lead: &str, command: Option<&PlanCommand<'_>>) -> Statement {

@@ -145,7 +145,9 @@ fn check_targets(
         }
         let is_typed = !targets.files_found_in_folders.contains(name);
         let in_folder = FolderScanReader(files);
-        let mut report = check::check_as_of(if is_typed { files } else { &in_folder }, name, today);
+        let estate = targets.estates_of_scenarios.get(name).map(String::as_str);
+        let mut report =
+            check::check_with_estate(if is_typed { files } else { &in_folder }, name, today, estate);
         let foreign = is_typed.then(|| inputs::identify_foreign_file(name, files)).flatten();
         match Error::unreadable(&report, name) {
             Some(error) if is_typed => {

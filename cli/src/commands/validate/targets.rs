@@ -1,6 +1,6 @@
 //! Resolves the paths on the `validate` command line to files and clusters.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use callboard_validator::import::{Imported, Note};
@@ -10,6 +10,7 @@ use crate::disk::{files_below, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::inputs::{self, ResolvedPath};
 use crate::io::Io;
+use crate::scenarios::files::EstateResolver;
 use crate::text::printable;
 use crate::workers;
 
@@ -27,6 +28,8 @@ pub(super) struct ValidationTargets {
     /// The notes from importing exports, keyed by the resulting estate's name, or by the exports' path if the
     /// import failed.
     pub(super) import_notes: Vec<(String, Vec<Note>)>,
+    /// The estate file of each scenario that names an export or a folder.
+    pub(super) estates_of_scenarios: BTreeMap<String, String>,
 }
 
 impl ValidationTargets {
@@ -41,6 +44,13 @@ impl ValidationTargets {
             } else {
                 targets.add_files(path, true, io)?;
             }
+        }
+        let mut resolver = EstateResolver::default();
+        for name in targets.always_checked_files.iter().filter(|name| inputs::has_extension(name, &["toml"]))
+        {
+            targets
+                .estates_of_scenarios
+                .extend(resolver.resolve(name, io)?.map(|estate| (name.clone(), estate)));
         }
         Ok(targets)
     }

@@ -1,6 +1,7 @@
 //! `plan/1`: the stored plan, from which the script and the checklist are generated and which `gate` checks.
 
 mod call;
+mod scenario;
 mod sql;
 mod step;
 
@@ -10,6 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
+pub(crate) use self::scenario::{EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
 pub(crate) use self::step::{
     DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,
@@ -63,6 +65,9 @@ pub(crate) struct PlanV1 {
     /// What the script needs to see SQL Server. Missing if the plan does not concern it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) sql: Option<PlanSqlV1>,
+    /// The results of the scenarios in `origin`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) scenarios: Vec<PlanScenarioV1>,
     pub(crate) origin: PlanInputsV1,
     /// Whether it restarts SSIS outside the cluster, which `interruptions` does not cover.
     #[serde(skip)]
@@ -283,6 +288,9 @@ pub(crate) struct PlanInputsV1 {
     /// The options of `--change dr-test`. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) dr_test: Option<DrTestV1>,
+    /// The scenarios that must pass on the cluster as the plan leaves it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) scenarios: Vec<EmbeddedScenarioV1>,
     /// Whether a change to a desired estate leaves alone what no export has looked for, and copies the packages whenever
     /// their store moves. Plans that were approved without it keep their steps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -324,7 +332,7 @@ pub(crate) struct DrTestV1 {
     pub(crate) roles: Vec<String>,
 }
 
-/// The text of `estate.toml` and of the files that it refers to, by name. The text of a UTF-16 file begins
+/// The text of `estate.toml` or of a scenario, and of the files that it refers to, by name. The text of a UTF-16 file begins
 /// with U+FEFF.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "EstateV1")]

@@ -111,6 +111,7 @@ impl PlanV1 {
             undo_proofs: sql::health_conditions(plan, &plan.initial_cluster),
             steps,
             proofs: facts::postconditions(plan, &origin),
+            scenarios: gate.scenarios.clone(),
             origin,
         }
     }

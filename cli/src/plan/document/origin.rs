@@ -14,9 +14,12 @@ const UTF_16_MARKER: &str = "\u{feff}";
 
 impl EmbeddedEstateV1 {
     pub(crate) fn from_cluster_description(description: &ClusterDescription) -> EmbeddedEstateV1 {
+        EmbeddedEstateV1::from_files(description.files())
+    }
+
+    pub(crate) fn from_files(files: MemoryFiles) -> EmbeddedEstateV1 {
         EmbeddedEstateV1(
-            description
-                .files()
+            files
                 .0
                 .into_iter()
                 .filter_map(|(name, bytes)| {
@@ -34,7 +37,7 @@ impl EmbeddedEstateV1 {
         )
     }
 
-    pub(in crate::plan) fn to_memory_files(&self) -> MemoryFiles {
+    pub(crate) fn to_memory_files(&self) -> MemoryFiles {
         let bytes = |text: &str| {
             text.strip_prefix(UTF_16_MARKER)
                 .map_or_else(|| text.into(), |text| encode(text, Encoding::Utf16Le))
@@ -73,6 +76,7 @@ impl PlanInputsV1 {
             sets_modes_by_node: true,
             has_defaults_of_2022: false,
             dr_test: None,
+            scenarios: Vec::new(),
             keeps_unread: false,
             ssis: None,
         }

@@ -25,7 +25,7 @@ impl Plan {
         let has_conditions = !self.manual_preparations.is_empty()
             || !self.manual_follow_ups.is_empty()
             || self.outages.iter().any(|outage| outage.is_permanent)
-            || !gate.overridable_blockers.is_empty();
+            || !gate.allows_plan_to_run(false);
         // A patch night is a question of `what-if` too, for which a person who installs updates is no condition.
         let has_cautions = if self.is_patch_night() {
             gate.warnings.iter().any(|one| matches!(one, PlanWarning::ReducedRedundancy { .. }))

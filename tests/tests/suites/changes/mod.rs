@@ -16,6 +16,7 @@ mod plan_replicas;
 mod printed_commands;
 mod printed_sql;
 mod round_trips;
+mod scenario_laws;
 pub(crate) mod serve;
 mod serve_sql;
 mod ssis_layouts;

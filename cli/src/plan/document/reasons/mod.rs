@@ -1,6 +1,7 @@
 //! Turns the results of a plan's safety checks (the gate) into sentences.
 
 mod blockers;
+mod scenarios;
 mod uncertainties;
 mod warnings;
 
@@ -13,7 +14,9 @@ use callboard_validator::rule::Implication;
 
 use super::{Objectives, Wording};
 use crate::json::parts::CommandV1;
-use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
+use crate::json::plan::{
+    PlanSafetyGateV1, PlanScenarioV1, PlanWarningV1, SafetyCheckProblemV1, ScenarioResultV1, WarningWeight,
+};
 use crate::plan::planner::cloud::PortUse;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::rehearsal::failures::FailureEvent;
@@ -27,13 +30,21 @@ pub(super) fn safety_gate_to_json(
 ) -> PlanSafetyGateV1 {
     let unread: Vec<SafetyCheckProblemV1> =
         gate.settings_with_unknown_value.iter().map(describe_unread_setting).collect();
-    let obstacles: Vec<SafetyCheckProblemV1> =
+    let mut obstacles: Vec<SafetyCheckProblemV1> =
         gate.hard_blockers.iter().map(|one| describe_hard_blocker(one, wording)).collect();
-    let objections: Vec<SafetyCheckProblemV1> = gate
+    let mut objections: Vec<SafetyCheckProblemV1> = gate
         .overridable_blockers
         .iter()
         .map(|one| describe_overridable_blocker(one, objectives, wording))
         .collect();
+    // The user's own tests come first, because an answer has room for only a few reasons.
+    for scenario in gate.scenarios.iter().rev() {
+        match scenario.result {
+            ScenarioResultV1::Fail | ScenarioResultV1::Unknown => objections.insert(0, scenario.to_blocker()),
+            ScenarioResultV1::Error => obstacles.insert(0, scenario.to_blocker()),
+            ScenarioResultV1::Pass | ScenarioResultV1::NotRun => {}
+        }
+    }
     let texts = |reasons: &[SafetyCheckProblemV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
     PlanSafetyGateV1 {
         open: gate.allows_plan_to_run(overridden.is_some()),
@@ -53,7 +64,12 @@ pub(super) fn warnings_to_json(gate: &SafetyGate, objectives: &Objectives) -> Ve
         .warnings
         .iter()
         .map(|one| warning(warning_weight(one), lasts(one), describe_plan_warning(one, objectives)));
-    doubts.chain(cautions).chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
+    let of_scenarios = gate.scenarios.iter().flat_map(PlanScenarioV1::to_warnings);
+    doubts
+        .chain(of_scenarios)
+        .chain(cautions)
+        .chain(gate.non_blocking_findings.iter().map(finding_to_warning))
+        .collect()
 }
 
 fn describe_port_use(port_use: PortUse) -> &'static str {

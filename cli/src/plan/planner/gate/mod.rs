@@ -32,6 +32,7 @@ use super::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use super::rehearsal::failures::StepFailures;
 use super::step::PlanStep;
 use super::workloads::WorkloadIndex;
+use crate::json::plan::PlanScenarioV1;
 
 /// The results of a change plan's safety checks: reasons to refuse the plan, and warnings about it. The gate
 /// is open if none of them blocks the plan.
@@ -51,6 +52,8 @@ pub(crate) struct SafetyGate {
     pub(crate) preexisting_errors: Vec<Finding>,
     pub(crate) kept_promise_count: usize,
     pub(crate) unproven_promises: BTreeSet<String>,
+    /// The results of `--scenarios`, which `scenarios::guard` adds to the finished plan.
+    pub(crate) scenarios: Vec<PlanScenarioV1>,
 }
 
 fn is_unacknowledged_error(finding: &Finding) -> bool {
@@ -124,6 +127,7 @@ impl SafetyGate {
         self.settings_with_unknown_value.is_empty()
             && self.hard_blockers.is_empty()
             && (self.overridable_blockers.is_empty() || is_overridden)
+            && self.scenarios.iter().all(|one| one.result.allows_plan(is_overridden))
     }
 
     /// Returns whether the plan is blocked for what its steps do to the cluster, rather than for what a script

@@ -5,7 +5,7 @@ mod replay;
 
 use callboard_sim::impact::readiness::{ConditionState, Readiness};
 use callboard_sim::model::flaw::TakeoverCondition;
-use callboard_validator::change::{LiveCluster, Refusal};
+use callboard_validator::change::{ClusterDescription, LiveCluster, Refusal};
 use callboard_validator::words::names::same_name;
 
 use self::replay::Replay;
@@ -22,6 +22,8 @@ pub(crate) struct Recheck {
     /// The blockers, uncertainties and warnings that nobody has approved.
     pub(crate) news: SafetyGate,
     pub(crate) unchecked: Vec<UncheckedTarget>,
+    /// Today's cluster before and after the remaining steps; `None` if one is refused, or the plan has no scenarios.
+    pub(crate) ends: Option<[ClusterDescription; 2]>,
 }
 
 /// A target for which the plan had facts that the export lacks.
@@ -35,7 +37,11 @@ impl Recheck {
     /// Rehearses the steps after the first `done`.
     pub(crate) fn of(plan: &Plan, done: usize, export: &LiveCluster) -> Result<Recheck, Refusal> {
         let remaining = &plan.steps[done..];
-        let Some(first) = remaining.first() else { return Ok(Recheck::default()) };
+        let has_scenarios = !plan.safety_gate.scenarios.is_empty();
+        let Some(first) = remaining.first() else {
+            let end = has_scenarios.then(|| complete(export, &plan.final_cluster).description().clone());
+            return Ok(Recheck { ends: end.map(|end| [end.clone(), end]), ..Recheck::default() });
+        };
         let planned = first.step.cluster_before();
         let today = Replay::of(plan, remaining, complete(export, planned))?;
         let mut news = today.gate;
@@ -44,7 +50,8 @@ impl Recheck {
         if news.hard_blockers.is_empty() {
             news.hard_blockers.extend(find_lost_replicas(remaining, &today.steps));
         }
-        let mut recheck = Recheck { news, unchecked: find_unchecked_targets(remaining, export) };
+        let ends = has_scenarios.then(|| describe_ends(plan, remaining, &today.steps)).flatten();
+        let mut recheck = Recheck { news, ends, unchecked: find_unchecked_targets(remaining, export) };
         // Halfway, the cluster is worse off than at the start in ways that the plan has foreseen.
         if done > 0 && (recheck.stops_plan() || !recheck.news.warnings.is_empty()) {
             novelty::drop_approved(&mut recheck.news, &Replay::of(plan, remaining, planned.clone())?.gate);
@@ -77,6 +84,18 @@ fn complete(export: &LiveCluster, planned: &LiveCluster) -> LiveCluster {
     let mut valid =
         candidates.into_iter().flat_map(|one| LiveCluster::new(one, planned.addable_objects().clone()));
     valid.next().unwrap_or_else(|| export.clone())
+}
+
+/// The end has the times, clients and the like that the desired estate changes, and the export's facts otherwise.
+fn describe_ends(
+    plan: &Plan,
+    approved: &[SimulatedStep],
+    today: &[PlanStep],
+) -> Option<[ClusterDescription; 2]> {
+    let planned = approved.last()?.step.cluster_after().description();
+    let end = today.get(approved.len() - 1)?.cluster_after().snapshot();
+    let start = today.first()?.cluster_before().description().clone();
+    Some([start, end.with_changed_annotations(planned, plan.final_cluster.description())])
 }
 
 /// Finds the steps that would now upgrade databases, which cannot be reversed.

@@ -1,0 +1,61 @@
+//! The scenarios that a plan carries, and their results.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::EmbeddedEstateV1;
+
+/// A scenario from `--scenarios`.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct EmbeddedScenarioV1 {
+    /// The name of the scenario among `files`.
+    pub(crate) path: String,
+    /// The scenario, and the files that it names other than its estate.
+    pub(crate) files: EmbeddedEstateV1,
+}
+
+/// The result of a scenario on the cluster as the plan leaves it.
+#[derive(Clone, Default, Serialize, JsonSchema)]
+pub(crate) struct PlanScenarioV1 {
+    pub(crate) path: String,
+    /// The title of the scenario; its path if it cannot be read.
+    pub(crate) title: String,
+    pub(crate) result: ScenarioResultV1,
+    /// The result on the cluster before the change.
+    pub(crate) today: ScenarioResultV1,
+    /// The first unmet expectation or error, and then its cause.
+    pub(crate) reasons: Vec<String>,
+    /// The warnings about the test itself, such as an expectation that hides an outage.
+    pub(crate) warnings: Vec<String>,
+    /// The facts that were not checked. They fail no scenario.
+    pub(crate) not_checked: Vec<String>,
+    /// The unmet expectations, which are all that an override accepts.
+    #[serde(skip)]
+    pub(crate) unmet: Vec<String>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum ScenarioResultV1 {
+    /// Every expectation is met.
+    Pass,
+    /// An expectation is not met. It blocks the plan, unless `--override` accepts that.
+    Fail,
+    /// The simulation cannot tell. It blocks the plan like a failure.
+    Unknown,
+    /// The scenario cannot run on this cluster. It blocks the plan, even with `--override`.
+    Error,
+    /// The plan cannot be carried out, so there is no cluster to run the scenario on.
+    #[default]
+    NotRun,
+}
+
+impl ScenarioResultV1 {
+    pub(crate) fn allows_plan(self, is_overridden: bool) -> bool {
+        match self {
+            ScenarioResultV1::Pass => true,
+            ScenarioResultV1::Fail | ScenarioResultV1::Unknown => is_overridden,
+            ScenarioResultV1::Error | ScenarioResultV1::NotRun => false,
+        }
+    }
+}

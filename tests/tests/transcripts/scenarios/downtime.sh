@@ -1,0 +1,61 @@
+# `downtime` measures what users notice, and the states that hide an outage get a warning.
+
+## A missed limit says where the time goes, and redo counts
+cat > s.toml <<'END'
+title = 'Back in a minute'
+estate = 'shipped:replica-pair'
+script = [{ do = 'lose', target = 'N1' }]
+expect.downtime = [{ object = 'Sales', at-most = '60s' }]
+END
+callboard run s.toml | head -1
+#>
+take scenarios/estates/replica-pair.toml; echo 'redo-time = "10min"' >> replica-pair.toml
+callboard run s.toml --estate replica-pair.toml | labelled Problem
+#>
+callboard run s.toml --estate replica-pair.toml -o s.html; grep -c 'class="timeline"' s.html
+#>
+
+## A missing login is downtime, and an unread fact is no pass
+callboard what-if shipped:replica-pair lose N1 --save-scenario s.toml > /dev/null
+take scenarios/estates/replica-pair.toml; cp replica-pair.toml unread.toml
+printf "[[server-object]]\nkind = 'login'\nname = 'app'\navailability-group = 'Sales AG'\nneeded = true\nmissing-on = ['N2']\n" >> replica-pair.toml
+callboard run s.toml --estate replica-pair.toml | grep 'at most'
+#>
+echo "unknown = ['synchronization-state']" >> unread.toml
+callboard run s.toml --estate unread.toml | grep -E '^[A-Z]{4}|^Unknown|exit'
+#>
+
+## The worst random outcome counts
+cat > e.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', service = [{ name = 'app' }] }, { name = 'N2', service = [{ name = 'app' }] }, { name = 'N3', service = [{ name = 'other' }] }]
+group = [{ name = 'A', owner-node = 'N1' }]
+resource = [{ name = 'App', type = 'Generic Service', service-name = 'app', group = 'A', restart-action = 1 }]
+END
+printf "title = 'A'\nestate = 'e.toml'\nscript = [{ do = 'lose', target = 'N1' }]\n[expect]\nfinal.A = 'Online'\nworks = ['A']\ntolerate = ['CLU021']\n" > s.toml
+callboard run s.toml | labelled Problem Cause
+#>
+
+## A role that is offline from the start has no outage, and still does not work
+printf "title = 'A'\nestate = 'shipped:m3'\nchange.resource = [{ name = 'App', state = 'Offline' }]\nexpect.downtime = [{ object = 'G', at-most = '1h' }]\n" > s.toml
+callboard run s.toml | labelled Problem
+#>
+
+## A limit needs a unit
+printf "title = 'A'\nestate = 'shipped:m3'\nexpect.downtime = [{ object = 'G', at-most = 60 }]\n" > s.toml
+callboard run s.toml | grep '^error\['
+#>
+
+## States that hide an outage, and a refused step, fail with `--fail-on warning` unless they are deliberate
+write() { printf "title = '$1'\nestate = 'shipped:k2'\nscript = [$2]\n[expect]\n$3\n" > $1.toml; }
+write early "{ at = '1min', do = 'lose', target = 'N1' }" "by = [{ object = 'SQLG', state = 'Online', within = '30s' }]"
+write hung "{ do = 'service-hang', target = 'SSIS' }" "final.SSIS = 'Online'"
+write never "{ do = 'lose', target = 'N1' }" "never = [{ object = 'SQLG', state = 'Offline' }]"
+write refused "{ do = 'stop', target = 'N2' }, { do = 'move', target = 'SQLG', to = 'N2' }" "works = ['SQLG']"
+callboard run . | labelled Warning
+#>
+for file in *.toml; do echo "tolerate = ['SSIS001', 'SSIS027']" >> $file; done
+callboard run . --fail-on warning | head -1
+#>
+sed -i "s/'SSIS001'/'EXP002', 'EXP003', &/" *.toml; callboard run . --fail-on warning | head -1
+#>
