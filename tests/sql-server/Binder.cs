@@ -44,6 +44,8 @@ public class CatalogBinder : MetadataProviderBase
     /// Returns the errors of a batch. The catalog has no procedures.
     public string Check(string text)
     {
+        // The binder does not look into the arguments of these two.
+        text = text.Replace("NULLIF(", "CONCAT(").Replace("COALESCE(", "CONCAT(");
         var parsed = Parser.Parse(text, new ParseOptions("GO", true, DatabaseCompatibilityLevel.Version110, TransactSqlVersion.Version110));
         BinderProvider.CreateBinder(this).Bind(new[] { parsed }, "master", BindMode.Batch);
         return string.Join(" ", parsed.Errors.Select(error => error.Message).Where(message => !message.Contains("'sp_executesql'")).Distinct());

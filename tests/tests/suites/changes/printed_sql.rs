@@ -1,9 +1,10 @@
-//! Microsoft's parser accepts every T-SQL text that callboard prints or runs, also with hostile names. It checks
-//! grammar only. `.ci/tsql-parser` fetches it.
+//! Microsoft's parser accepts every T-SQL text that callboard prints or runs, also with hostile names. Its binder
+//! also knows the views and columns of the query. `.ci/tsql-parser` fetches it.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::path::PathBuf;
 
 use callboard::messages::entries;
 use callboard_tests::changes::Change;
@@ -153,15 +154,94 @@ fn with_dynamic_sql(batch: &str) -> Vec<String> {
     inner.map(|text| text.replace("''", "'")).chain([batch.to_owned()]).collect()
 }
 
+/// Returns the error that a script finds in each text; `None` if it cannot run here.
+fn find_errors(script: PathBuf, texts: &[String]) -> Option<Vec<String>> {
+    let parser = workspace().join("target/tools/Microsoft.SqlServer.SqlParser.dll");
+    let mut shell = powershell::or_skip("printed_sql")?;
+    if !parser.exists() {
+        skip("printed_sql", "run .ci/tsql-parser first");
+        return None;
+    }
+    let folder = tempfile::tempdir().unwrap();
+    let input = folder.path().join("texts.json");
+    fs::write(&input, json!(texts).to_string()).unwrap();
+    let output = shell.arg("-File").args([script, parser, input]).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    Some(serde_json::from_slice(&output.stdout).unwrap())
+}
+
+/// The statements that print for an account with a hostile name.
+fn of_refused_login() -> Vec<String> {
+    let change = Change::between("", "");
+    change.write("N1.txt", r"Sqlcmd: Error: Login failed for user 'CORP\o'x]; --'.");
+    let said = change.run("import @N1.txt -o @prod").err;
+    said.lines().filter_map(|line| line.strip_prefix("    ")).map(str::to_owned).collect()
+}
+
+/// Returns each batch that the server compiles for the query, also the one that it puts together for the users.
+fn compiled_batches(query: &str) -> Vec<String> {
+    let mut batches = with_dynamic_sql(query);
+    let builder = batches.iter().find(|text| text.contains("@all_users")).unwrap();
+    let literal = |start: &str, end: &str| {
+        builder.split_once(start).unwrap().1.split_once(end).unwrap().0.replace("''", "'")
+    };
+    let users = [
+        literal("@all_users nvarchar(max) = N'", "'\n + REPLACE"),
+        literal("(SELECT N'", "' + CONVERT"),
+        literal("r.group_id)\n + N'", "' + QUOTENAME"),
+        "[tempdb]".to_owned(),
+        literal("QUOTENAME(d.name)\n + N'", "'\n FROM"),
+        literal("N'&') + N'", "';"),
+    ];
+    batches.push(users.concat());
+    batches
+}
+
+#[test]
+#[ignore = "slow: starts PowerShell"]
+fn slow_the_binder_of_microsoft_knows_every_column_of_the_query() {
+    let script = callboard(&["import", "--weekly"]).out;
+    let session = script.split_once("$SessionQuery = @'").unwrap().1.split_once("\n'@").unwrap().0;
+    let mut texts = compiled_batches(&callboard(&["import", "--query"]).out);
+    texts.push(session.to_owned());
+    let sound = texts.len();
+    assert!(sound >= 20, "{texts:#?}");
+    let columns = [
+        "is_failover_ready",
+        "quorum_state_desc",
+        "member_state_desc",
+        "is_ipv4",
+        "dns_name",
+        "node_name",
+        "credential_identity",
+        "subsystem",
+        "is_copy_only",
+        "is_cdc_enabled",
+        "major_id",
+        "expiry_date",
+        "suspend_reason_desc",
+        "transaction_begin_time",
+        "authentication_type",
+        "redo_rate",
+    ];
+    for column in columns {
+        let is_inner = |text: &&String| text.contains(column) && !text.contains("sp_executesql");
+        texts.push(texts.iter().find(is_inner).unwrap().replace(column, &format!("{column}s")));
+    }
+    let Some(errors) = find_errors(workspace().join("tests/sql-server/bind.ps1"), &texts) else { return };
+    assert_eq!(errors.len(), texts.len());
+    for (text, error) in texts.iter().zip(&errors).take(sound) {
+        assert!(error.is_empty(), "{error}: {text}");
+    }
+    for (column, error) in columns.iter().zip(&errors[sound..]) {
+        assert!(error.contains(&format!("'{column}s'")), "the wrong column {column}s binds: {error}");
+    }
+}
+
 #[test]
 #[ignore = "slow: starts PowerShell"]
 fn slow_the_parser_of_microsoft_accepts_every_text() {
-    let parser = workspace().join("target/tools/Microsoft.SqlServer.SqlParser.dll");
-    let Some(mut shell) = powershell::or_skip("printed_sql") else { return };
-    if !parser.exists() {
-        return skip("printed_sql", "run .ci/tsql-parser first");
-    }
-    let sources = [(of_plans(), 90), (of_advice(), 7), (fixed_texts(), 25)];
+    let sources = [(of_plans(), 90), (of_advice(), 7), (fixed_texts(), 25), (of_refused_login(), 9)];
     let mut texts = BTreeSet::new();
     for (found, at_least) in sources {
         let found = BTreeSet::from_iter(found);
@@ -175,13 +255,7 @@ fn slow_the_parser_of_microsoft_accepts_every_text() {
     let unquoted = format!("ALTER AVAILABILITY GROUP [{}] FAILOVER", HOSTILE_NAMES[0].1);
     let texts: Vec<String> = texts.into_iter().chain([unquoted.clone()]).collect();
 
-    let folder = tempfile::tempdir().unwrap();
-    let input = folder.path().join("texts.json");
-    fs::write(&input, json!(texts).to_string()).unwrap();
-    let output =
-        shell.arg("-File").arg(powershell::file("check-tsql.ps1")).args([parser, input]).output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let errors: Vec<String> = serde_json::from_slice(&output.stdout).unwrap();
+    let Some(errors) = find_errors(powershell::file("check-tsql.ps1"), &texts) else { return };
     let refused: Vec<_> = texts.iter().zip(&errors).filter(|(_, error)| !error.is_empty()).collect();
     assert!(errors.len() == texts.len() && refused.len() == 1 && *refused[0].0 == unquoted, "{refused:#?}");
     println!("{} texts parse", texts.len() - 1);

@@ -1,4 +1,4 @@
-//! The weekly script, the errors of the scripts, and the values of a real cluster.
+//! The errors of the scripts, and the values of a real cluster.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
@@ -6,17 +6,7 @@ use callboard_tests::changes::Change;
 use serde_json::{Value, json};
 
 use super::fact_laws::cluster;
-use super::measured_faults::{REVOKED, Results, one_line};
-use crate::changes::serve::holds;
-
-#[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_the_weekly_script_fails_for_what_is_new_and_while_a_server_is_missing() {
-    let change = Change::between(&cluster(3, "kind = 'job'", ""), &cluster(3, "kind = 'job'", REVOKED));
-    change.run("import --weekly -o @weekly.ps1");
-    change.run("import --collector -o @collect.ps1");
-    holds(&change, ". $env:TESTS/weekly.ps1");
-}
+use super::measured_faults::{Results, one_line};
 
 #[test]
 fn import_and_explain_agree_on_a_failed_query() {

@@ -16,3 +16,4 @@ mod redact;
 mod redact_laws;
 mod saved_results;
 mod server_objects;
+mod weekly;

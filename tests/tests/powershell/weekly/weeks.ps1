@@ -1,18 +1,13 @@
 # The weekly script against the mock. current.toml is sound, and desired.toml has a fault on N2.
 function Invoke-Week([int] $Week, [string] $Estate, [string] $Faults) {
-    $env:CALLBOARD_CLUSTER = "$Estate.toml"; $env:CALLBOARD_SQL_FAULTS = $Faults
-    Open-Cluster
-    Start-Sleep (7 * 86400 * $Week)
-    $said = ./weekly.ps1 -Program $env:CALLBOARD_PROGRAM @args 6>&1
-    "$LASTEXITCODE $said" -replace '\s+', ' '
+    Open-Week $Week $Estate
+    $env:CALLBOARD_SQL_FAULTS = $Faults
+    Invoke-Job . @args
 }
 
-function Assert-Said([string] $Said, [string] $Pattern) { if ($Said -cnotmatch $Pattern) { throw "expected '$Pattern', found: $Said" } }
-
 function Assert-LikeCollector([string] $Folder) {
-    $weekly = Get-Item 2*.json | Select-Object -Last 1 | Get-Content -Raw | ConvertFrom-Json
-    $null = ./collect.ps1 -All -Folder (New-Item -ItemType Directory $Folder).Name
-    $collected = & $env:CALLBOARD_PROGRAM report $Folder --format json 2>$null | ConvertFrom-Json
+    $weekly = Get-LastReport .
+    $collected = Get-CollectedReport $Folder
     Assert-Same "$($weekly.clusters.word) $($weekly.clusters.causes.key)" "$($collected.clusters.word) $($collected.clusters.causes.key)"
 }
 
@@ -26,6 +21,27 @@ Assert-Said (Invoke-Week 3 current 'N1=unreachable') '^1 Not read: N1.*Read: N2 
 Assert-Said (Invoke-Week 3 current '' -Server N1, N2, 1433) '^0 Read: N1 Read: N2,1433 Read: N3 (?!Read)'
 Assert-Said (Invoke-Week 4 current '' -Server 'N1;Database=x', '$(New-Item made)', '..\up') '^2 Not read: N1;Database=x. That is not the name'
 Assert-Same (Test-Path made, up*) 'False False'
+
+# A listed server that has lost quorum lists only itself.
+Open-Week 4
+$null = Stop-ClusterNode N1; Start-Sleep 60
+Assert-Said (Invoke-Job .) '^1 Read: N1 Read: N2 Read: N3 .*BROKEN NOW'
+
+# A timeout among the logins leaves the states of the replicas.
+Open-Week 4
+& {
+    $real = Get-Command New-Object
+    function New-Object {
+        $made = & $real @args
+        if ($made.SelectCommand.CommandText -match 'HAS_LOGIN' -and $made.SelectCommand.Connection.DataSource -eq 'N1') { throw 'Timeout expired.' }
+        , $made
+    }
+    Assert-Said (Invoke-Job . -Server N1) '^1 Partly read: N1. Timeout expired. Read: N2 .*UNKNOWN' 'NAME,PORT'
+}
+
+$env:CALLBOARD_CLUSTER = 'shipped:k2'
+Open-Cluster
+Assert-Said (Invoke-Job . -Server SQLV1) '^2 .*failover cluster instance.*--collector' 'NAME,PORT'
 Set-Content alone.toml "windows-server = '2022'", "sql-server = '2022'", "node = [{ name = 'N1' }]"
 Assert-Said (Invoke-Week 5 alone '') '^2 .*It answered, but it has no availability group'
 
