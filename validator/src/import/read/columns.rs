@@ -137,7 +137,7 @@ macro_rules! replica_columns {
 /// The columns of the result that has no [`Layout`].
 pub(super) const INSTANCE_COLUMNS: &str = "instance_name possible_node current_node";
 
-/// The results of the query, and of its earlier versions. That of the instances has only names, so nothing
+/// The results of the query, and of its earlier versions. That of the instances has only names, so no mark
 /// tells it from other text.
 pub(super) const LAYOUTS: [Layout; 8] = [
     Layout {

@@ -13,8 +13,10 @@ use super::grid::{self, ScreenLine};
 use super::missing_result;
 use super::prose::is_sentence;
 use super::table::is_underline;
+use crate::import::hosts::host_of_server_name;
 use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue};
 use crate::import::views::View;
+use crate::words::names::same_name;
 
 /// The characters that can separate cells. A blank stands for any number of blanks.
 const SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
@@ -62,11 +64,43 @@ fn read_bare_rows(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Optio
             .find(|other| other.columns.len() == table.columns.len() + 1 && fits(other))
             .unwrap_or(table),
         Some(table) => table,
-        None => merged.find(fits)?,
+        None => merged.find(fits).or_else(|| find_instance_table(lines))?,
     };
     let count = export.records.len();
     export.records.extend(lines.iter().map_while(|line| table.parse_row(line)));
     Some(export.records.len() - count)
+}
+
+/// Recognizes the rows of the instances by their repeated names: a stand-alone one has that of its node three times.
+fn find_instance_table(lines: &[ConsoleLine<'_>]) -> Option<Table> {
+    /// The rows of failover cluster instances can come first.
+    const SEARCHED_ROWS: usize = 64;
+    let words = lines.first()?.text.as_bytes().split(|byte| SEPARATORS.contains(byte));
+    if !matches!(words.filter(|word| !word.is_empty()).take(5).count(), 3 | 4) {
+        return None;
+    }
+    let tables = SEPARATORS.into_iter().filter(|separator| lines[0].text.as_bytes().contains(separator));
+    let tables = tables.map(|separator| Table {
+        columns: INSTANCE_COLUMNS.split(' ').map(Column::named).collect(),
+        required: 3,
+        has_heading: false,
+        separator,
+        borders: Vec::new(),
+    });
+    let runs_there = |row: &ExportRecord| {
+        let nodes = row.sql_value(&["possiblenode"]).zip(row.sql_value(&["currentnode"]));
+        nodes.is_some_and(|(possible, current)| same_name(possible, current))
+    };
+    let is_stand_alone = |row: &ExportRecord| {
+        let names = row.sql_value(&["instancename"]).zip(row.sql_value(&["possiblenode"]));
+        names.is_some_and(|(instance, node)| same_name(host_of_server_name(instance), node))
+    };
+    tables.flat_map(|table| [table.clone(), table.with_registered_server()]).find(|table| {
+        let rows = || lines.iter().take(SEARCHED_ROWS).map_while(|line| table.parse_row(line));
+        let Some(first) = rows().next() else { return false };
+        let mut of_first = rows().take_while(|row| row.get("instancename") == first.get("instancename"));
+        of_first.any(|row| runs_there(&row)) && rows().any(|row| runs_there(&row) && is_stand_alone(&row))
+    })
 }
 
 /// The layout of one result in a file.
