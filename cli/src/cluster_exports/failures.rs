@@ -119,11 +119,11 @@ impl fmt::Display for ConnectionFailure {
             ),
             Self::Anonymous => f.write_str(
                 "the account arrived as ANONYMOUS LOGON, which must get no login; to find the cause, run \
-                 `callboard hop --error \"ANONYMOUS LOGON\"`",
+                 `callboard new chain`, then `callboard hop chain.toml --error \"ANONYMOUS LOGON\"`",
             ),
             Self::UntrustedDomain => f.write_str(
                 "Windows could not verify the account, so a login would not help; to find the cause, run \
-                 `callboard hop --error \"untrusted domain\"`",
+                 `callboard new chain`, then `callboard hop chain.toml --error \"untrusted domain\"`",
             ),
             Self::Handshake => f.write_str(
                 "the TLS handshake failed; if the instance forces strict encryption, run the query of \
