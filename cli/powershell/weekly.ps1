@@ -96,6 +96,8 @@ function Save-KnownReplica($Known, $Visits) {
 #---- Each list of servers has its own history ---------------------------------------------------------------
 function Get-DatedItem { Get-ChildItem | Where-Object { $_.Name -match '^\d{4}-\d\d-\d\d(\.json|\.html)?$' } | Sort-Object -Property Name }
 
+function Get-ListKey([string[]]$Listed) { @($Listed | ForEach-Object { $_.ToUpperInvariant() } | Sort-Object -Unique) -join ', ' }
+
 function Get-CheckFolder([string]$Key) {
     $name = $Key | ConvertTo-FileName
     if ($name -ne $Key -or $name.Length -gt 40) {
@@ -138,16 +140,16 @@ function Move-History([string]$Key, [string[]]$InFile) {
     $folder = (New-Item -ItemType Directory -Path (Get-CheckFolder $Key) -Force).FullName
     $items = @(Get-DatedItem)
     $items + @(Get-ChildItem -Filter replicas.csv) | ForEach-Object { Copy-Item -LiteralPath $_.FullName -Destination $folder -Recurse -Force }
-    if ($Key -split ';' | Where-Object { $InFile -notcontains $_ }) { $items | ForEach-Object { Remove-Item -LiteralPath $_.FullName -Recurse } }
+    if (Split-ServerList $Key | Where-Object { $InFile -notcontains $_ }) { $items | ForEach-Object { Remove-Item -LiteralPath $_.FullName -Recurse } }
     Write-Line "The earlier results of -Server $Key are now in $folder"
 }
 
 # Returns the subfolder for this run, or nothing for the script's own folder. history.txt names the owner of that.
 function Select-HistoryFolder([string[]]$Listed, [string[]]$InFile) {
     $owner = if (Test-Path -LiteralPath history.txt) { Get-Content -LiteralPath history.txt -Encoding UTF8 | Select-Object -First 1 }
-    $ownerKey = if ("$owner" -match '^-Server (.+)') { $Matches[1] }
+    $ownerKey = if ("$owner" -match '^-Server (.+)') { Get-ListKey (Split-ServerList $Matches[1]) }
     if ($Server) {
-        $key = @($Listed | ForEach-Object { $_.ToUpperInvariant() } | Sort-Object -Unique) -join ';'
+        $key = Get-ListKey $Listed
         if ($ownerKey -eq $key) { return }
         $folder = Get-CheckFolder $key
         $isTaken = $ownerKey -or ($owner -and $InFile)
@@ -156,7 +158,7 @@ function Select-HistoryFolder([string[]]$Listed, [string[]]$InFile) {
     elseif ($ownerKey) { Move-History $ownerKey $InFile }
     elseif ($owner) { return }
     $owner = if ($Server) { "-Server $key" } else { 'servers.txt' }
-    Set-Content -LiteralPath history.txt -Value $owner, '# The dated files in this folder are from the runs with these servers.' -Encoding UTF8
+    Set-Content -LiteralPath history.txt -Value $owner, '# The dated files in this folder are from the runs with these servers. If the job changes its list, change it here too.' -Encoding UTF8
 }
 
 #---- Asking the instances -----------------------------------------------------------------------------------

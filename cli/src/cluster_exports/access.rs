@@ -83,7 +83,7 @@ impl Advice {
             ),
             Advice::Connect(failure) => (format!("{servers}: {failure}"), Vec::new()),
             Advice::Grant { account, lacks_login, rights } => {
-                let who = account.as_deref().unwrap_or("the account of the query");
+                let who = format!("the account {}", account.as_deref().unwrap_or("of the query"));
                 let granted = rights.iter().filter(|right| !matches!(grant_of(**right), Grant::Optional(_)));
                 let names = join_list(granted.map(|right| right.name().to_owned()), "and");
                 let lead = if names.is_empty() {

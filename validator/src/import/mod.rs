@@ -62,6 +62,8 @@ pub use read::formats::{
     FileCommand, ForeignFile, describe_binary_file, describe_foreign_file, identify, identify_foreign_file,
     is_log,
 };
+#[doc(hidden)]
+pub use replicas::LISTS_ONLY_ITSELF;
 pub use report::notes_to_report;
 #[doc(hidden)]
 pub use script_errors::{ErrorSource, ScriptError};

@@ -32,6 +32,10 @@ pub(super) const GROUP_ID_PROPERTY: &str = "GroupId";
 /// The name of the imported property that holds the replica on which a script creates an availability group.
 pub(super) const CREATOR_PROPERTY: &str = "Creator";
 
+/// The reason why the result of an instance without quorum is not imported.
+pub const LISTS_ONLY_ITSELF: &str =
+    "the instance lists only itself, as it does without quorum; run the query again on the primary";
+
 /// The largest number of replicas that any release allows in one group (`ag:AG-02`).
 const MAX_REPLICAS: usize = 9;
 
@@ -160,9 +164,7 @@ impl<'a> InstanceQueryResult<'a> {
         } else if self.rows_by_replica.len() > MAX_REPLICAS {
             Some("they are more than SQL Server allows")
         } else if has_roles && self.rows_by_replica.len() == 1 && self.primary_rows().is_none() {
-            Some(
-                "the instance lists only itself, as it does without quorum; run the query again on the primary",
-            )
+            Some(LISTS_ONLY_ITSELF)
         } else if !self.rows().all(has_known_modes) {
             Some("a mode of one of them is missing or not known; run the query of `callboard import --query`")
         } else {
@@ -258,6 +260,7 @@ pub(super) fn add_availability_groups(
         views.retain(|view| {
             view.rejection_reason(&kinds)
                 .inspect(|why| {
+                    notes.instances.has_isolated |= *why == LISTS_ONLY_ITSELF;
                     notes.push_finding(
                         &view.first_row().file_and_line,
                         rejection(view.availability_group, why),

@@ -37,3 +37,5 @@ Remove-Item passed/history.txt
 Open-Week 6 desired
 Assert-Said (Invoke-Job passed -Server T2) '^0 .*checks/T2'
 Assert-Said (Invoke-Job passed -Server T1) '^0 .*SAME' 'checks'
+Set-Content passed/history.txt '-Server t2,T1'
+Assert-Said (Invoke-Job passed -Server 'T1,T2') '^0 .*SAME' 'checks'

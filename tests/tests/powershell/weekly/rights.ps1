@@ -3,7 +3,7 @@ function Test-Right([string] $Fault, [string] $Name, [int] $Exit) {
     New-Job "$Server-$Fault" N1
     $env:CALLBOARD_SQL_FAULTS = "$Server=$Fault"
     $said = Invoke-Job "$Server-$Fault"
-    Assert-Said $said "^$Exit .*help: [^:]*on $Server(, N1\\administrator|;).*$Name" 'NAME,PORT|is a folder|GRANT (ALTER|CONNECT|CONTROL)|help:.*help:'
+    Assert-Said $said "^$Exit .*help: [^:]*on $Server(, the account N1\\administrator|;).*$Name" 'NAME,PORT|is a folder|GRANT (ALTER|CONNECT|CONTROL)|help:.*help:'
 }
 
 Open-Week 0
