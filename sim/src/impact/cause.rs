@@ -68,6 +68,7 @@ cause_kinds! {
     NotSynchronizing "not-synchronizing",
     Lag "lag",
     Redo "redo",
+    BrokenLink "distributed-link",
     // Effects, which stand for their cause where no fact explains them.
     Outage "outage",
     Takeover "takeover",

@@ -47,6 +47,9 @@ pub struct AvailabilityGroup {
     pub direct_clients: Arc<[DirectClient]>,
     /// The databases whose log is read by transactional replication or change data capture.
     pub replicated_databases: Vec<String>,
+    /// Its links to other clusters, by the name of the other side.
+    #[doc(hidden)]
+    pub links: Vec<super::distributed::Link>,
 }
 
 impl AvailabilityGroup {

@@ -9,6 +9,8 @@ pub mod client;
 pub mod cluster;
 pub mod decision;
 pub mod dependency;
+#[doc(hidden)]
+pub mod distributed;
 pub mod domain;
 pub mod effect;
 pub mod estate;

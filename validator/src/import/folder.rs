@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::estate::ESTATE_FILE_NAME;
-use super::instances::{Listing, Roster};
+use super::instances::{Links, Listing, Roster};
 use super::inventory::{COLLECTION_TIME_PROPERTY, Inventory, InventoryObject};
 use super::names::{NameIndexEntry, ObjectNameIndex};
 use super::notes::Notes;
@@ -43,6 +43,8 @@ pub(super) struct LastImport {
     pub(super) warnings: Vec<FileWarning>,
     #[serde(default)]
     pub(super) roster: Roster,
+    #[serde(default)]
+    pub(super) links: Links,
     /// The answers of `callboard new`, if the estate began with them.
     #[serde(default)]
     answers: Option<String>,
@@ -165,6 +167,7 @@ impl LastImport {
             listings: self.listings,
             warnings: self.warnings,
             roster: self.roster,
+            links: self.links,
             answers: self.answers,
             names: names.into_entries_in_inventory(inventory),
             listed: inventory.listed_object_kinds.clone(),

@@ -304,7 +304,9 @@ fn import_cluster(
     health::report_unhealthy_states(&inventory, &mut notes);
     replica_states::complete(&mut inventory, &mut notes);
     last.listings.extend(new_listings);
-    last.listings = instances::add_instances(std::mem::take(&mut last.listings), &mut inventory, &mut notes);
+    last.links.update(&exports);
+    last.listings =
+        instances::add_instances(std::mem::take(&mut last.listings), &last.links, &mut inventory, &mut notes);
     last.roster.update(&exports, &inventory);
     last.roster.report(&inventory, &last.listings, &mut notes);
     let cluster = inventory.cluster_name().map(str::to_owned);

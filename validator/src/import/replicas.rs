@@ -11,6 +11,7 @@ use jiff::civil::DateTime;
 
 use super::databases::{ReplicaHealth, ReplicaRows};
 use super::group_kinds::{GroupKind, ListedKinds, rejection};
+use super::instances::Links;
 use super::inventory::{Fact, FactValue, Inventory};
 use super::keys::parse_number;
 use super::listed_databases::ListedDatabases;
@@ -238,6 +239,7 @@ pub(super) fn add_availability_groups(
 ) {
     let (databases, mut distributed) = (ListedDatabases::new(exports), Vec::new());
     let kinds = ListedKinds::new(exports);
+    let linked = Links::described_in(exports);
     let mut records = exports.iter().flat_map(|export| &export.records);
     let has_cluster = !inventory.objects_of_kind(ObjectKind::Group).is_empty()
         || !inventory.objects_of_kind(ObjectKind::Resource).is_empty()
@@ -257,6 +259,7 @@ pub(super) fn add_availability_groups(
             distributed
                 .extend(members.map(|row| (view.availability_group, row.replica, row.file_and_line.clone())));
         }
+        views.retain(|view| !linked.contains(&folded(view.availability_group)));
         views.retain(|view| {
             view.rejection_reason(&kinds)
                 .inspect(|why| {

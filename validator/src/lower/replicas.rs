@@ -1,6 +1,7 @@
 //! Converts availability groups, with their replicas and listeners, to the simulator's model.
 
 use callboard_sim::model::availability_group::{AvailabilityGroup, Listener, Replica, ReplicaInstance};
+use callboard_sim::model::distributed::{Link, LinkState};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
 use callboard_sim::model::replica_health::{LoginFault, ReplicaCheck, ReplicaHealth};
@@ -141,7 +142,33 @@ impl Lowering<'_, '_> {
             databases,
             initial_possible_owners: None,
             replicated_databases: names(&document.replicated_databases),
+            links: self.lower_links(index),
         }
+    }
+
+    /// A side that is in several lists has the worst of their states.
+    fn lower_links(&self, group: usize) -> Vec<Link> {
+        let document = &self.survey.document.resource[group].value;
+        let mut links = Vec::new();
+        for (state, partners) in [
+            (LinkState::Disconnected, &document.disconnected_links),
+            (LinkState::Unhealthy, &document.unhealthy_links),
+            (LinkState::Unread, &document.unread_links),
+            (LinkState::Healthy, &document.healthy_links),
+        ] {
+            links.extend(partners.iter().map(|name| Link {
+                distributed_group: None,
+                partner: name.value.clone(),
+                state,
+            }));
+        }
+        links.sort_by_cached_key(|link| (link.partner.to_lowercase(), link.state));
+        links.dedup_by_key(|link| link.partner.to_lowercase());
+        // Of several distributed groups, the estate names only one.
+        if let [only] = &mut links[..] {
+            only.distributed_group = document.distributed_group.value().cloned();
+        }
+        links
     }
 
     /// Returns the listeners of an availability group: the network names that it depends on.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::readiness::{Objection, Readiness};
+use callboard_sim::model::distributed::LinkState;
 use callboard_sim::model::ids::{GroupId, ReplicaId};
 use callboard_sim::model::replica_health::{ReplicaCheck, UnusableState};
 use callboard_sim::model::resource::ResourceKind;
@@ -214,6 +215,9 @@ impl<'a> Inquiry<'a> {
                 .contains(&(sign, true))
             }
             Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_) => sign == Sign::Behind,
+            Defect::BrokenLink(_, link) => {
+                sign == Sign::NoData || sign == Sign::Disconnected && link.state == LinkState::Disconnected
+            }
             Defect::LongRedo(_) => sign == Sign::LongRedo,
             Defect::WrongConfiguration(..)
             | Defect::BrokenChains(_)
@@ -237,6 +241,17 @@ impl<'a> Inquiry<'a> {
                 has_states && estate.unknown.iter().all(|fact| fact.key != "state")
             }
             _ if !has_replicas => false,
+            // The replicas on the other side of a distributed group were not read.
+            Sign::ReplicaDown
+            | Sign::NoData
+            | Sign::Suspended
+            | Sign::Disconnected
+            | Sign::NotJoined
+            | Sign::Reverting
+                if estate.links().next().is_some() =>
+            {
+                false
+            }
             Sign::ManualFailover => estate.unknown.iter().all(|fact| !fact.key.ends_with("-mode")),
             Sign::ReplicaDown => has_states,
             // A replica without data can have any of these, whether or not the export says which.

@@ -187,6 +187,7 @@ fn victim_of_defect(estate: &Estate, defect: &Defect) -> Option<HarmedObject> {
         }
         Defect::Offline(role, _) => return Some(HarmedObject::Role(*role)),
         Defect::WrongConfiguration(service, _) => *service,
+        Defect::BrokenLink(group, _) => *group,
         _ => estate.replicas[defect.replica()?].availability_group,
     };
     Some(HarmedObject::Role(estate.resources[resource].group))

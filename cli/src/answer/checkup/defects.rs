@@ -11,6 +11,7 @@ use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::words::names::same_name;
 
 use crate::analysis::checkup::causes::failed_beside;
+use crate::answer::phrases::links;
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
@@ -83,6 +84,7 @@ fn summarize(estate: &Estate, defect: &Defect) -> String {
                 singular_or_plural(*count, "authentication path fails", "authentication paths fail")
             )
         }
+        Defect::BrokenLink(group, link) => links::describe_state(estate, *group, link),
         Defect::NodeDown(node) => format!("server {} is down", format_node(estate, *node)),
         Defect::NodePaused(node) => {
             format!("server {} is paused, so no role can fail over to it", format_node(estate, *node))
@@ -142,6 +144,7 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         Defect::WrongConfiguration(service, _) => {
             format!("correct the configuration of {}, and restart it", format_resource(estate, *service))
         }
+        Defect::BrokenLink(_, link) => links::advise(link),
         Defect::BrokenChains(_) => "choose one of the fixes that `callboard hop` simulates".to_owned(),
         Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
         Defect::NodePaused(node) => format!("resume {} when its maintenance is done", format_node(estate, *node)),

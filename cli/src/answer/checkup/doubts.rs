@@ -10,6 +10,7 @@ use callboard_sim::verdict::{MissingEvidence, SettingInfluence, UnknownSetting};
 use super::name_loss;
 use crate::analysis::checkup::Exam;
 use crate::answer::Statement;
+use crate::answer::phrases::links;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::unknown::summarize_missing_facts;
 use crate::answer::phrases::wording::{describe_promise, format_resource, format_role};
@@ -26,6 +27,7 @@ pub(super) fn describe(exam: &Exam) -> Vec<Statement> {
         summarize_missing_facts(estate, facts.iter().copied()).map(|facts| format!("that depends on {facts}"))
     };
     let mut statements: Vec<Statement> = origin::import_warnings(estate).collect();
+    statements.extend(links::describe_unread(estate).map(unknown));
     let mut by_reason: BTreeMap<Option<String>, Vec<String>> = BTreeMap::new();
     for loss in &diagnosis.losses {
         if let Some(doubt) = &loss.doubt {

@@ -4,6 +4,7 @@ use super::defects::name_replica;
 use super::{MAX_LISTED, describe_problem, statements};
 use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
 use crate::analysis::checkup::{Exam, Problem, Remedy};
+use crate::answer::phrases::links;
 use crate::answer::phrases::validation::{finding_clause, help_clause};
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::LabelV1;
@@ -43,6 +44,7 @@ impl Facts<'_> {
                 }
             }
         }
+        answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(&exam.estate));
         let mut groups = Vec::new();
         for proof in &proofs {
             let mut group = vec![Statement::new(LabelV1::Cause, describe_fact(exam, &proof.fact))];

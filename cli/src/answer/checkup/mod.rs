@@ -29,6 +29,7 @@ use super::phrases::validation::finding_clause;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Headline, Priority, Statement};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
+use crate::answer::phrases::links;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::takeover;
 use crate::json::checkup::{ProblemV1, ProblemsV1, StatusV1};
@@ -68,6 +69,7 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
     let estate = &checkup.exam.estate;
     answer.state(LabelV1::NotChecked, origin::describe_unchecked(estate));
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, origin::harmless_gaps(estate));
+    answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(estate));
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, origin::describe_uncollectable(estate));
     answer.state(LabelV1::Assumed, super::phrases::packages::describe_assumed_workstation(estate));
     let passive =

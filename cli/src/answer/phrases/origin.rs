@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::distributed::LinkState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::unknown::ImportWarning;
 use callboard_validator::words::resource_types::ResourceType;
 
+use super::links;
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_host, join_list};
@@ -86,6 +88,13 @@ pub(crate) fn describe_answers(estate: &Estate) -> Option<String> {
 /// Adds the doubts about its facts to an answer that is not a report.
 pub(crate) fn add_cautions(answer: &mut Answer, estate: &Estate) {
     answer.state(LabelV1::Caution, describe_answers(estate));
+    let unsound = estate.links().filter(|(_, link)| link.state != LinkState::Healthy);
+    answer.state_first(
+        1,
+        LabelV1::Caution,
+        unsound.map(|(group, link)| links::describe_state(estate, group, link)),
+    );
+    answer.state_first(1, LabelV1::NotChecked, links::describe_other_sides(estate));
     answer.add_first(1, import_warnings(estate).map(|warning| vec![warning]).collect());
 }
 

@@ -171,8 +171,8 @@ fn patterns(estate: &Estate, cause: &Cause<'_>, role: &str) -> Vec<String> {
             vec![format!("replica {server} of {role} has not joined{ANY}{item}")]
         }
         Flaw(_) | Rule(_) | WitnessOnNode | Unsupported | NodeDown | NodePaused | WitnessOffline
-        | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | Outage | Takeover | Configuration
-        | Authentication | Refusal | DataLoss | Quorum | Promise => Vec::new(),
+        | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | BrokenLink | Outage | Takeover
+        | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => Vec::new(),
     }
 }
 

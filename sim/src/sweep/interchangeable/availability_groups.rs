@@ -64,6 +64,7 @@ fn describe(estate: &Estate, world: &World, role: GroupId) -> Option<impl Partia
         databases: group.databases.as_ref().filter(|names| names.is_empty()).cloned(),
         server_objects: Default::default(),
         direct_clients: Default::default(),
+        links: Vec::new(),
         ..group.clone()
     };
     let state = AvailabilityGroupWorld { primary: Id::from_index(0), ..state };

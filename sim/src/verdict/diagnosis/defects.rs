@@ -6,6 +6,7 @@ use crate::decisions::ssis::EffectiveConfig;
 use crate::impact;
 use crate::model::assumptions::Assumption;
 use crate::model::availability_group::SynchronizationState;
+use crate::model::distributed::Link;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use crate::model::object::Object;
@@ -43,6 +44,8 @@ pub enum Defect {
     ReplicaFarBehind(ReplicaId),
     /// A synchronous replica needed longer for its redo queue than the assumption `tolerable-redo`.
     LongRedo(ReplicaId),
+    /// A link of this availability group to another cluster is disconnected or unhealthy.
+    BrokenLink(ResourceId, Link),
 }
 
 impl Defect {
@@ -79,6 +82,8 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     for view in AvailabilityGroupView::all(estate, &world) {
         all.extend(view.secondaries().filter_map(|replica| replica_defect(view, replica)));
     }
+    let broken = estate.links().filter(|(_, link)| link.state.is_broken());
+    all.extend(broken.map(|(group, link)| Defect::BrokenLink(group, link.clone())));
     all.extend(
         nodes.ids().filter(|id| nodes[*id].starts_up && nodes[*id].starts_paused).map(Defect::NodePaused),
     );
@@ -149,6 +154,7 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             Defect::NoQuorum
             | Defect::ReplicaFarBehind(_)
             | Defect::LongRedo(_)
+            | Defect::BrokenLink(..)
             | Defect::Offline(..)
             | Defect::WrongConfiguration(..)
             | Defect::BrokenChains(_) => {}

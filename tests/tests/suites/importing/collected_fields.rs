@@ -74,7 +74,8 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 
 #[test]
 fn each_column_and_each_kind_of_row_of_the_query_is_used() {
-    let change = Change::between(&cluster(3, "kind = 'job', missing-on = ['N2']", ""), "");
+    let estate = cluster(3, "kind = 'job', missing-on = ['N2']", "");
+    let change = Change::between(&estate.replace("databases =", "healthy-links = ['Far'], databases ="), "");
     let grids = ["N1", "N2", "N3"].map(|server| run_query(&change, server, "", 20_000)).concat();
     let rows = json_rows(&grids);
     // The rows of the fixture can't know the id of the group.

@@ -4,6 +4,7 @@ mod change_laws;
 mod collect_all;
 mod collect_flaws;
 mod collected_fields;
+mod distributed;
 mod fact_laws;
 mod fact_sources;
 mod first_run;

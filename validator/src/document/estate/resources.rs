@@ -233,6 +233,14 @@ pub struct ResourceDocument {
     pub status_dns: Field<u32>,
     /// StatusKerberos of a network name: the error of the last update of its computer object. Default 0.
     pub status_kerberos: Field<u32>,
+    /// SQL Server Availability Group: the other sides of its distributed groups whose link is healthy. Default: none.
+    pub healthy_links: Vec<Located<String>>,
+    /// SQL Server Availability Group: the other sides that are disconnected. Default: none.
+    pub disconnected_links: Vec<Located<String>>,
+    /// SQL Server Availability Group: the other sides that are not synchronizing. Default: none.
+    pub unhealthy_links: Vec<Located<String>>,
+    /// SQL Server Availability Group: the other sides whose state is unknown. Default: none.
+    pub unread_links: Vec<Located<String>>,
     /// The files and folders that the collector looked for on a disk. Those that are not listed do not exist, and all
     /// other paths are unknown. `import` writes it, and `diff` ignores it. Default: not stated.
     pub looked_for: Field<Vec<Located<String>>>,

@@ -83,6 +83,8 @@ impl Key {
                     | Key::LongTransactions
                     | Key::OtherDatabases
                     | Key::ConnectError
+                    | Key::HealthyLinks
+                    | Key::UnreadLinks
             )
     }
 

@@ -692,4 +692,12 @@ keys! {
     + Node: LookedForValues "looked-for-values" => non_windows_key(UnorderedList(M::Other)),
     + Resource: DiskLookedFor "looked-for" => non_windows_key(UnorderedList(Path)).for_resource_types(DISK_TYPES),
     + Folder: PackageCount "package-count" => non_windows_key(Number(0, u32::MAX)),
+    + Resource: HealthyLinks "healthy-links" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).with_default(Empty)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Resource: DisconnectedLinks "disconnected-links" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).with_default(Empty)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Resource: UnhealthyLinks "unhealthy-links" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).with_default(Empty)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Resource: UnreadLinks "unread-links" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).with_default(Empty)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
 }

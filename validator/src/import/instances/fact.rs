@@ -81,6 +81,8 @@ pub(in crate::import) enum Subject {
     ConnectError,
     /// Nothing; minutes since the oldest open one began; the database.
     Transaction,
+    /// Its synchronization health; the id of a distributed group; the side that receives.
+    LinkHealth,
 }
 
 const KEYWORDS: &[(&str, Subject)] = &[
@@ -117,6 +119,7 @@ const KEYWORDS: &[(&str, Subject)] = &[
     ("HAS_SUSPEND_REASON", Subject::SuspendReason),
     ("HAS_SEND_QUEUE", Subject::SendQueue),
     ("HAS_CONNECT_ERROR", Subject::ConnectError),
+    ("HAS_LINK_HEALTH", Subject::LinkHealth),
     ("HAS_TRANSACTION", Subject::Transaction),
     ("WAS_READ", Subject::WasRead),
     ("NOT_READ", Subject::NotRead),
@@ -153,6 +156,7 @@ impl Subject {
             | Subject::LogWait
             | Subject::SuspendReason
             | Subject::SendQueue
+            | Subject::LinkHealth
             | Subject::ConnectError => Part::Health,
             Subject::Transaction => Part::Transactions,
             Subject::WasRead | Subject::NotRead => return None,

@@ -13,6 +13,7 @@ pub(super) mod fact;
 mod failure;
 mod gaps;
 mod health;
+mod links;
 mod listing;
 mod merge;
 mod needs;
@@ -38,6 +39,7 @@ use crate::words::names::{folded, same_name};
 
 pub(super) use self::access::find_denials;
 pub use self::access::{Denial, Right};
+pub(super) use self::links::Links;
 pub(super) use self::listing::{Listing, read_listings};
 pub use self::roster::ClusterInstances;
 pub(super) use self::roster::Roster;
@@ -72,6 +74,14 @@ pub(super) fn take_facts(export: &mut ParsedExport) {
     }
     // In files that were joined, a visit is not about all rows.
     export.visit = visits.pop().filter(|_| visits.is_empty());
+}
+
+/// Returns whether a cell holds the id of a group. A narrow column has only its beginning.
+fn is_same_id(id: &str, cell: &str) -> bool {
+    const MIN_LENGTH: usize = 16;
+    let [id, cell] = [id, cell].map(|id| id.trim_matches(['{', '}']).as_bytes());
+    let length = id.len().min(cell.len());
+    (length >= MIN_LENGTH || id.len() == cell.len()) && id[..length].eq_ignore_ascii_case(&cell[..length])
 }
 
 /// An availability group, with what was read on its replicas.
@@ -117,13 +127,8 @@ impl<'a> Group<'a> {
         }
     }
 
-    /// Returns whether a cell holds the id of this group. A narrow column has only its beginning.
     fn has_id(&self, cell: &str) -> bool {
-        const MIN_LENGTH: usize = 16;
-        let Some(id) = &self.id else { return false };
-        let [id, cell] = [id.as_str(), cell].map(|id| id.trim_matches(['{', '}']).as_bytes());
-        let length = id.len().min(cell.len());
-        (length >= MIN_LENGTH || id.len() == cell.len()) && id[..length].eq_ignore_ascii_case(&cell[..length])
+        self.id.as_ref().is_some_and(|id| is_same_id(id, cell))
     }
 
     fn instances(&self) -> impl Iterator<Item = &'a Instance> {
@@ -138,6 +143,7 @@ impl<'a> Group<'a> {
 /// Adds what the instances say to their groups, and returns the listings that the next import needs.
 pub(super) fn add_instances(
     listings: Vec<Listing>,
+    links: &Links,
     inventory: &mut Inventory,
     notes: &mut Notes,
 ) -> Vec<Listing> {
@@ -163,6 +169,7 @@ pub(super) fn add_instances(
         settings::add_accounts_and_times(group, inventory, notes);
         settings::add_log_backups(group, inventory, notes);
     }
+    groups.iter().for_each(|group| links.add(group, inventory, notes));
     // Without any group, a later import may still name these servers as replicas.
     if !groups.is_empty() {
         for name in strangers {

@@ -69,7 +69,7 @@ pub(super) fn replica_name(row: &ExportRecord) -> Option<&str> {
     row.sql_value(&["replicaservername"])
 }
 
-fn is_primary(row: &ExportRecord) -> bool {
+pub(super) fn is_primary(row: &ExportRecord) -> bool {
     row.sql_value(&["roledesc"]) == Some("PRIMARY")
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::{FlawCheck, meaning_of_flaw};
+use callboard_sim::model::distributed::LinkState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{CheckedNodes, FlawKind};
 use callboard_sim::model::ids::NodeSet;
@@ -15,6 +16,7 @@ use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::Severity;
 
+use super::states::of_link;
 use crate::analysis::checkup::effects::{RuleEffect, effect_of};
 use crate::analysis::checkup::settings::of_replica;
 use crate::analysis::checkup::{Exam, is_primary};
@@ -64,6 +66,8 @@ impl Evidence {
         };
         evidence.add_unread_of_replicas(estate);
         evidence.add_unread_of_nodes(estate);
+        let unread = estate.links().filter(|(_, link)| link.state == LinkState::Unread);
+        evidence.unmeasured.extend(unread.map(|(group, link)| of_link(estate, group, link)));
         evidence
     }
 
@@ -81,6 +85,7 @@ impl Evidence {
             Flaw(kind) => self.has_checked(meaning_of_flaw(kind).check, id),
             NoPermissions => self.has_checked(FlawCheck::Replica(ReplicaCheck::Permissions), id),
             NoService => self.has_checked(FlawCheck::Services, id),
+            BrokenLink => self.has_states && self.has_settings && !self.unmeasured.contains(id),
             Gap(_) => self.has_objects,
             NodeDown | NodePaused | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag
             | Redo => self.has_states && !self.unmeasured.contains(id),

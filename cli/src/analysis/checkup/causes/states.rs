@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::model::distributed::Link;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
@@ -43,9 +44,14 @@ pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &D
         Defect::ReplicaBehind(replica) | Defect::ReplicaFarBehind(replica) => {
             (of_replica(estate, CauseKind::Lag, replica), Vec::new())
         }
+        Defect::BrokenLink(group, ref link) => (of_link(estate, group, link), Vec::new()),
         Defect::LongRedo(replica) => (of_replica(estate, CauseKind::Redo, replica), Vec::new()),
     };
     vec![Trace { id, part: Part::Whole, origins }]
+}
+
+pub(super) fn of_link(estate: &Estate, group: ResourceId, link: &Link) -> CauseId {
+    CauseId::new(CauseKind::BrokenLink).of(&estate.resources[group].name).on(&link.partner)
 }
 
 pub(super) fn of_node(estate: &Estate, kind: CauseKind, node: NodeId) -> CauseId {

@@ -41,6 +41,11 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
                  member needs this listener, these databases, and the same or a later version."
             ),
         ),
+        PlanUncertainty::BrokenLink { group, partner } => plan_wide_safety_problem(
+            "distributed-link",
+            &[group, partner],
+            format!("The link between {group} and {partner} in their distributed AG is disconnected or not healthy. Repair it first."),
+        ),
         PlanUncertainty::AddressNotInDns(name) => plan_wide_safety_problem(
             "dns-registration",
             &[name],

@@ -400,6 +400,11 @@ pub(crate) enum PlanUncertainty {
     UnknownResources(String),
     /// This availability group moves to another node, and its replicas are missing from the estate.
     UnknownReplicas(String),
+    /// The link of a distributed group is disconnected or unhealthy.
+    BrokenLink {
+        group: String,
+        partner: String,
+    },
     /// The group is a member of a distributed group, whose other member is in another cluster.
     DistributedGroup {
         group: String,

@@ -105,6 +105,12 @@ impl SafetyGate {
         if let Some(distributed) = start.description().text_value(name, Key::DistributedGroup)
             && changes.any(|one| matches!(one.setting, Setting::Node(_)) || one.role() == Some(role))
         {
+            for link in group.group.links.iter().filter(|link| link.state.is_broken()) {
+                self.uncertainties.push(PlanUncertainty::BrokenLink {
+                    group: name.to_owned(),
+                    partner: link.partner.clone(),
+                });
+            }
             let (group, distributed) = (name.to_owned(), distributed.to_owned());
             self.uncertainties.push(PlanUncertainty::DistributedGroup { group, distributed });
         }

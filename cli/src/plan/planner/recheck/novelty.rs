@@ -76,6 +76,7 @@ fn of_doubt(doubt: &mut PlanUncertainty) -> Novelty<'_> {
         Unready(target) => Novelty::News(vec![&mut target.step]),
         UnknownSsisConfiguration(_)
         | DistributedGroup { .. }
+        | BrokenLink { .. }
         | AddressNotInDns(_)
         | RoleMayFailOnNode { .. }
         | ListenerAccountChanges { .. } => Novelty::News(Vec::new()),

@@ -14,6 +14,7 @@ macro_rules! table {
 
 mod cluster;
 mod databases;
+mod distributed;
 mod groups;
 mod needs;
 pub(super) mod objects;
@@ -177,6 +178,7 @@ impl Catalog for Viewer<'_> {
             );
         }
         let mut table = view(*self);
+        distributed::add_rows(*self, name, &mut table);
         for (_, columns) in EMPTY_COLUMNS.iter().filter(|(of, _)| *of == name) {
             table.columns.extend(columns.split(' ').map(str::to_owned));
             table.rows.iter_mut().for_each(|row| row.resize(table.columns.len(), Value::Null));
