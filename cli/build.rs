@@ -19,7 +19,7 @@ const SECTIONS: [(&str, &[&str]); 11] = [
     ("advice", &["advice", "checks"]),
 ];
 
-const KEYS: [&str; 25] = [
+const KEYS: [&str; 26] = [
     "like",
     "title",
     "cause",
@@ -43,6 +43,7 @@ const KEYS: [&str; 25] = [
     "phrase",
     "hint",
     "symptom",
+    "reason",
     "destructive",
     "loss",
 ];
@@ -152,9 +153,20 @@ fn traits(record: &Record, advice: &Record) -> String {
     format!(
         "Traits {{ kind: MessageKind::{kind}, carries: &[{carries}], covers: &{covers:?}, covers_any: {covers_any}, \
          outer: &{outer:?}, inner: &{inner:?}, yields_to: &{yields_to:?}, phrases: &{phrases:?}, hints: &{hints:?}, \
-         symptoms: &[{symptoms}], destructive: {} }}",
+         symptoms: &[{symptoms}], reason: {}, destructive: {} }}",
+        reason(advice.one("reason")),
         destructive(advice),
     )
+}
+
+/// Writes `account-blocked is locked-out` as an optional `StatedReason` expression.
+fn reason(text: &str) -> String {
+    if text.is_empty() {
+        return "None".to_owned();
+    }
+    let (family, causes) = text.split_once(" is ").unwrap_or((text, ""));
+    let causes = Vec::from_iter(causes.split_terminator(" | "));
+    format!("Some(StatedReason {{ family: {} causes: &{causes:?} }})", symptom(family))
 }
 
 fn destructive(record: &Record) -> String {

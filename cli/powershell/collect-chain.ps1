@@ -12,9 +12,11 @@ If Windows blocks the script, run Unblock-File on it first.
 
 WHAT IT COPIES    Only settings whose names stand in this script:
   directory       the accounts below, and each account that has an SPN of the hosts below: SPNs, delegation,
-                  flags, encryption types and groups; domains and trusts. For this it asks domain controllers.
+                  flags, lockout, expiry, encryption types and groups; domains and trusts.
+                  For this it asks domain controllers.
   a server        accounts and ports of SQL Server; accounts and Windows authentication of IIS and report servers
   a caller        DNS and SQL aliases, the zone of each host, browser policies, Credential Guard, the list of klist
+  each computer   its clock and secure channel, whether a domain controller answers on ports 88 and 389, CrashOnAuditFail
 WHAT IT NEVER COPIES
   Passwords, keys, tickets, connection strings, whole files. It does not connect to the services.
 WHAT IT WRITES
@@ -133,6 +135,23 @@ if ($env:OS -and $Only -ne 'Directory') {
             [ordered]@{ Name = "$($service.Name)"; Account = "$($service.StartName)" }
         }
     }
+    $system = Get-CimInstance -ClassName Win32_ComputerSystem -ErrorAction SilentlyContinue
+    if ($system.PartOfDomain) {
+        Read-Part health 'secure channel' {
+            # This query shows the state of the channel, and does not rebuild it.
+            $lines = @(nltest "/sc_query:$($system.Domain)")
+            $status = $lines -match '^(?!I_Net).*Status = ' -replace '.*= ', 'channel: '
+            if ($status) { $status } elseif (-not $isClient) { throw "nltest shows no status: $lines" }
+        }
+        Read-Part health clock {
+            $offset = @(w32tm /stripchart "/computer:$($system.Domain)" /samples:1 /dataonly) -match '\ds$' -replace '.* ', 'clock: '
+            if ($offset) { $offset } else { throw 'no domain controller tells its time' }
+        }
+        foreach ($port in 88, 389) {
+            Read-Part health "port $port" { "port-${port}: $((Test-NetConnection -ComputerName $system.Domain -Port $port).TcpTestSucceeded)" }
+        }
+        Read-Part health CrashOnAuditFail { "crash-on-audit-fail: $([int](Get-Key 'HKLM:\SYSTEM\CurrentControlSet\Control\Lsa').CrashOnAuditFail)" }
+    }
     Read-Part sql_ports '' {
         $root = 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server'
         $instances = Get-Key "$root\Instance Names\SQL"
@@ -172,7 +191,10 @@ if ($env:OS -and $Only -ne 'Directory') {
     }
     foreach ($target in @($Targets)) {
         Read-Part dns $target.Host {
-            $records = Resolve-DnsName -Name $target.Host -Type A -ErrorAction Stop
+            try { $records = Resolve-DnsName -Name $target.Host -Type A -ErrorAction Stop } catch {
+                if ($_.FullyQualifiedErrorId -notlike 'DNS_ERROR_RCODE_NAME_ERROR*') { throw }
+                return [ordered]@{ Name = $target.Host; CnameOf = ''; IsMissing = $true }
+            }
             $cname = Select-Last @($records | Where-Object { "$($_.Type)" -eq 'CNAME' } | ForEach-Object { $_.NameHost })
             [ordered]@{ Name = $target.Host; CnameOf = $cname }
         }
@@ -344,7 +366,8 @@ function Get-Account($Path) {
     $owner = Format-DnsName $Path
     Open-Domain $owner
     $names = 'sAMAccountName', 'objectClass', 'objectSid', 'primaryGroupID', 'userAccountControl', 'servicePrincipalName', 'pwdLastSet',
-        'msDS-AllowedToDelegateTo', 'msDS-AllowedToActOnBehalfOfOtherIdentity', 'msDS-SupportedEncryptionTypes'
+        'msDS-AllowedToDelegateTo', 'msDS-AllowedToActOnBehalfOfOtherIdentity', 'msDS-SupportedEncryptionTypes',
+        'msDS-User-Account-Control-Computed', 'accountExpires'
     $entry = Search-Directory $owner $Path '(objectClass=*)' $names Base
     if (-not (Get-Text $entry userAccountControl)) { throw 'you may not read its attributes' }
     $base, $domainSid = (Format-Base $owner), ((Format-Sid (Get-Binary $entry objectSid)) -replace '-\d+$')
@@ -364,6 +387,9 @@ function Get-Account($Path) {
         EncryptionTypes        = [int](Get-Text $entry msDS-SupportedEncryptionTypes)
         PasswordIsOlderThanAes = $passwordSet -gt 0 -and [DateTime]::FromFileTimeUtc($passwordSet).ToString('yyyyMMdd', [cultureinfo]::InvariantCulture) -lt "$aesSince".PadRight(8).Substring(0, 8).Trim()
     }
+    $computed, $expires = (Get-Text $entry msDS-User-Account-Control-Computed), (Get-Text $entry accountExpires)
+    if ($computed) { $account.ComputedControl = [int]$computed }
+    if ($expires) { $account.IsExpired = [long]$expires -gt 0 -and [long]$expires -lt [DateTime]::UtcNow.ToFileTimeUtc() }
     $sids = @(@($groups) + $entry | ForEach-Object { Format-Sid (Get-Binary $_ objectSid) }) + $primary
     $ReadAccounts[$Path] = @{ Account = $account; Domain = $owner; Sids = $sids; Paths = @($groups | ForEach-Object { $_.DistinguishedName }) + $Path }
     # The account is kept even if its groups, or one of the two lists below, cannot be read.

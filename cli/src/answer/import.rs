@@ -107,6 +107,8 @@ fn describe_chain_facts(imported: &Imported) -> String {
 }
 
 fn add_chain_steps(answer: &mut Answer, chain: &ChainSummary, estate: &str) {
+    const MAX_FAILED_CHECKS: usize = 3;
+    answer.state_first(MAX_FAILED_CHECKS, LabelV1::Warning, chain.failed_checks.clone());
     let hop = command("hop", estate);
     if !chain.has_calls {
         let text = "add a [[client]] and its [[call]], or import your chain file with these files; then run";

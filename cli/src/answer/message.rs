@@ -201,11 +201,16 @@ fn add_logon_causes(answer: &mut Answer, query: &str, found: &MessageSearchResul
             | Symptom::Certificate
             | Symptom::ShareNotFound
     );
-    if is_settled || error.targets == [ServiceType::AnalysisServices] {
+    // A message with only a `reason` can be about a cluster too.
+    let has_symptom = found.matches.first().is_some_and(|best| !best.traits.symptoms.is_empty());
+    if is_settled
+        || error.reason.is_some() && !has_symptom
+        || error.targets == [ServiceType::AnalysisServices]
+    {
         return;
     }
     let causes = common_causes(&error);
-    if causes.len() > 1 {
+    if causes.len() > 1 && error.reason.is_none() {
         let steps = causes.into_iter().take(MAX_LOGON_CAUSES).map(|cause| StepV1::new(cause, []));
         answer.add(Statement::new(LabelV1::Cause, "other common causes").with_steps(steps));
     }

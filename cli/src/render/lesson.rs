@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use callboard_validator::finding::Grade;
 use callboard_validator::lesson::{Lesson, LessonStep, Question};
 
 use crate::analysis::lessons::{Answer, QuestionSetup, TimelineEntry, find_citation, letter};
@@ -127,7 +128,6 @@ impl<'a> LessonWriter<'a> {
             "file    ",
             &printable(&format!("{} ({})", shortest_built_in_name(&answer.played), answer.title)),
         )?;
-        self.write_labeled_paragraph("result  ", &printable(&answer.result))?;
         writeln!(self.out)?;
         self.write_timeline(&answer.timeline)?;
         writeln!(self.out)?;
@@ -135,8 +135,10 @@ impl<'a> LessonWriter<'a> {
         writeln!(self.out)?;
         for id in &question.rules {
             let statement = find_citation(id).map_or(String::new(), |cited| match cited.grade {
-                Some(grade) => format!("{} ({})", cited.says, grade.name()),
-                None => cited.says.to_owned(),
+                Some(grade) if grade != Grade::Documented => {
+                    format!("{} ({})", cited.says, citations::describe_evidence_grade(grade))
+                }
+                Some(_) | None => cited.says.to_owned(),
             });
             // Readers can look up the code of a rule. The id of a source is only in JSON.
             let code = if id.contains(':') { String::new() } else { format!("{id}: ") };

@@ -46,6 +46,8 @@ impl ServiceCallsReportV1 {
         };
         let mut answer = Answer::new(hop::statements::verdict(worst).saying(chains::describe_result(worst)));
         answer.add_all(chains::cause_statements(worst));
+        hop::statements::add_warnings(&mut answer, &[worst]);
+        answer.add_all(hop::statements::repairs(worst));
         if let Some(fix) = worst.clauses.fixes.first() {
             answer.add(Statement::new(LabelV1::Fix, &fix.change).simulated());
             let arguments = format!("hop {}", quote_argument(&self.path));

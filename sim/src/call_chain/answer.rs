@@ -2,7 +2,8 @@
 //! fixes for the chains that fail.
 
 use super::defaults::{DecidingDefault, find_deciding_defaults};
-use super::follow::{follow_calls, simulate_chain};
+use super::fault::ChainFault;
+use super::follow::{follow_calls, simulate_chain, simulate_settings};
 use super::hazards::FixHazard;
 use super::observed;
 use super::outcome::CallChainOutcome;
@@ -148,6 +149,9 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
                 if uses_ntlm && kerberos_searches.next().is_some() {
                     answer.add_kerberos_fix(&search);
                 }
+            } else if matches!(answer.outcome.failure_causes[0].fault, ChainFault::CheckFailed { .. }) {
+                // No change of a setting makes the chain work before that is repaired.
+                answer.fixes = Some(Vec::new());
             } else if fix_searches.next().is_some() {
                 answer.fixes = Some(answer.withhold_guesses(search(&answer.route)));
             }
@@ -223,9 +227,11 @@ fn distinct_chain_outcomes(
 ) -> Vec<ChainAnswer> {
     let earlier = query.baseline_policy.map(|policy| CallRoute { domain_policy: policy, ..route.clone() });
     let mut results: Vec<ChainAnswer> = Vec::new();
+    // A message shows how far the chain got. Failed checks are then ranked among its causes.
+    let simulate = if query.error.is_some() { simulate_settings } else { simulate_chain };
     for placement in placements {
-        let outcome = simulate_chain(route, placement, query.kdc_mode);
-        let before = earlier.as_ref().map(|earlier| simulate_chain(earlier, placement, query.kdc_mode));
+        let outcome = simulate(route, placement, query.kdc_mode);
+        let before = earlier.as_ref().map(|earlier| simulate(earlier, placement, query.kdc_mode));
         let is_same = |known: &ChainAnswer| {
             known.outcome.equals_ignoring_nodes(&outcome)
                 && known

@@ -10,6 +10,7 @@ use super::logon::{Logon, Principal, PrincipalAccount, SessionCredential};
 use super::outcome::{ChainVerdict, HopOutcome, HopProtocol};
 use super::route::CallRoute;
 use crate::delegation::account::Account;
+use crate::delegation::account_state::AccountState;
 use crate::delegation::exchanges::ExchangeRecorder;
 use crate::delegation::hop::FirstHop;
 use crate::delegation::kdc::Kdc;
@@ -215,8 +216,10 @@ impl<'a> Connection<'a> {
             }
         };
         self.outcome.protocol = HopProtocol::Kerberos;
-        if self.find_account(account).is_some_and(Account::is_disabled) {
-            return Err(self.refused(ChainFault::AccountDisabled { account: account.clone() }));
+        let causes =
+            self.blocking_causes(account, matches!(logon.credential, SessionCredential::Password(_)));
+        if !causes.is_empty() {
+            return Err(CallFailure { verdict: ChainVerdict::Refused, causes });
         }
         for named in [account.clone()].into_iter().chain(self.target.network_account()) {
             self.require_existing_account(named)?;
@@ -247,6 +250,15 @@ impl<'a> Connection<'a> {
             Authentication::Negotiate if !self.call.driver.falls_back_to_ntlm() => Authentication::Kerberos,
             offered => offered,
         }
+    }
+
+    /// Lists the states that keep an account from logging on.
+    pub(super) fn blocking_causes(&self, account: &str, uses_password: bool) -> Vec<FailureCause> {
+        let states = self.find_account(account).into_iter().flat_map(Account::blocking_states);
+        states
+            .filter(|state| uses_password || *state != AccountState::PasswordExpired)
+            .map(|state| self.cause(ChainFault::of_state(account, state)))
+            .collect()
     }
 
     fn require_existing_account(&self, account: String) -> Result<(), CallFailure> {

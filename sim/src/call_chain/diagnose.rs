@@ -35,6 +35,7 @@ impl Connection<'_> {
         } else {
             causes.extend(no_kerberos);
         }
+        causes.splice(..0, self.blocking_causes(&attempt.requester, true));
         if causes.is_empty() {
             causes.extend(refusal.map(|refusal| self.cause(ChainFault::OtherKdcRefusal(refusal))));
         }

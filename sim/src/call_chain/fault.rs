@@ -1,11 +1,13 @@
 //! The reasons why a user's identity does not reach the last service of a call chain.
 
+use crate::delegation::account_state::AccountState;
 use crate::delegation::encryption::CipherMismatch;
 use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::referral::TrustDoubt;
 use crate::delegation::refusal::Refusal;
 use crate::model::call::Authentication;
 use crate::model::fact::ChainFact;
+use crate::model::logon_check::{CallEnd, CheckKind};
 
 /// A fault in a call chain, with the hop at which it must be repaired.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -86,6 +88,12 @@ pub enum ChainFault {
     PackageNeedsWindowsLogin,
     /// The browser does not log on to the site by itself.
     NoAutomaticLogon,
+    /// `account` is locked out, or it or its password has expired.
+    #[doc(hidden)]
+    AccountBlocked { account: String, state: AccountState },
+    /// A check of this `kind` has failed at one `end` of the call.
+    #[doc(hidden)]
+    CheckFailed { kind: CheckKind, end: CallEnd },
 }
 
 /// The reason why a call cannot use Kerberos.
@@ -181,6 +189,25 @@ pub enum UnknownOutcomeReason {
 }
 
 impl ChainFault {
+    pub(super) fn of_state(account: &str, state: AccountState) -> ChainFault {
+        let account = account.to_owned();
+        if state == AccountState::Disabled {
+            ChainFault::AccountDisabled { account }
+        } else {
+            ChainFault::AccountBlocked { account, state }
+        }
+    }
+
+    /// Returns the account and its state, if the fault is that it cannot log on.
+    #[doc(hidden)]
+    pub fn blocked_account(&self) -> Option<(&str, AccountState)> {
+        match self {
+            ChainFault::AccountDisabled { account } => Some((account, AccountState::Disabled)),
+            ChainFault::AccountBlocked { account, state } => Some((account, *state)),
+            _ => None,
+        }
+    }
+
     /// Returns the ids of the documented Windows behaviors behind the fault, such as `chains:C-04`.
     pub fn rules(&self) -> &'static [&'static str] {
         match self {
@@ -212,6 +239,8 @@ impl ChainFault {
             ChainFault::ClientForbidsImpersonation => &["delegation:D-52"],
             ChainFault::SensitiveAccount { .. } | ChainFault::InProtectedUsers { .. } => &["chains:C-05"],
             ChainFault::AccountDisabled { .. } => &["delegation:D-60"],
+            ChainFault::AccountBlocked { state, .. } => state.rules(),
+            ChainFault::CheckFailed { .. } => &["chains:Y-40"],
             ChainFault::UserGroupsUnreadable { .. } => &["chains:C-72"],
             ChainFault::AccountWithoutSpn { .. } => &["chains:C-07", "delegation:D-13"],
             ChainFault::DelegationUnsupported => &["chains:C-43"],

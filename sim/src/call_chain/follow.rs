@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::across::SessionDoubts;
 use super::assumption::ChainAssumption;
 use super::change::account_mut;
+use super::checks;
 use super::connect::{CallFailure, Connection};
 use super::defaults;
 use super::fault::{ChainFault, FailureCause};
@@ -18,6 +19,15 @@ use crate::second_hop::placement::RolePlacement;
 
 /// Simulates a call chain, with each of its roles on the owner node that `placement` gives.
 pub fn simulate_chain(route: &CallRoute, placement: &RolePlacement, mode: KdcMode) -> CallChainOutcome {
+    checks::stop_at_failed_check(route, placement, simulate_settings(route, placement, mode))
+}
+
+/// Simulates a call chain as if every check on its computers had passed.
+pub(super) fn simulate_settings(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    mode: KdcMode,
+) -> CallChainOutcome {
     defaults::doubt_unread_lists(route, placement, mode, follow_calls(route, placement, mode))
 }
 

@@ -10,6 +10,7 @@ mod across;
 mod answer;
 mod assumption;
 mod change;
+mod checks;
 mod connect;
 mod defaults;
 mod delegate;
@@ -37,6 +38,8 @@ pub use accounts::directory_with_defaults;
 pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS_PER_QUERY, evaluate_chains};
 pub use assumption::ChainAssumption;
 pub use change::{CallChange, ClientChange, RouteChange, ServiceChange, TrustChange};
+#[doc(hidden)]
+pub use checks::CheckedCall;
 pub use defaults::{DecidingDefault, OTHER_ACCOUNT, Odds, Variant};
 pub use endpoint::ServiceEndpoint;
 pub(crate) use failover::count_broken_chains;

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::accounts::AccountIndex;
+use super::checks::CheckIndex;
 use super::endpoint::ServiceEndpoint;
 use super::farms::Farms;
 use crate::delegation::account::{Account, AccountKind};
@@ -70,6 +71,7 @@ pub(super) struct RouteContext {
     /// The accounts from which some account accepts resource-based delegation, in lowercase.
     pub(super) accepted_fronts: BTreeSet<String>,
     pub(super) farms: Farms,
+    pub(super) checks: CheckIndex,
 }
 
 impl RouteContext {
@@ -101,6 +103,7 @@ impl RouteContext {
                 .map(|name| name.to_lowercase())
                 .collect(),
             farms: Farms::of(estate),
+            checks: CheckIndex::new(&estate.call_graph.checks),
         }
     }
 

@@ -56,6 +56,10 @@ pub enum Symptom {
     Unknown,
     /// A linked server has no mapping for the login.
     NoLoginMapping,
+    /// An account is disabled, locked out or expired, or its password has expired.
+    AccountBlocked,
+    /// The message states a reason that no other family has.
+    Stated,
 }
 
 /// The content of a message that somebody got.
@@ -69,6 +73,9 @@ pub struct ReportedError {
     pub account: Option<String>,
     /// Whether the message says that the connection uses TCP.
     pub is_over_tcp: bool,
+    /// The id of the known message, if it states its reason.
+    #[doc(hidden)]
+    pub reason: Option<&'static str>,
 }
 
 impl ReportedError {
@@ -97,7 +104,7 @@ impl ReportedError {
         match self.symptom {
             Symptom::ProxyWithoutTicket => caller == Some(ServiceType::ReverseProxy),
             Symptom::NoLoginMapping => caller == Some(ServiceType::SqlServer),
-            Symptom::Certificate | Symptom::Forbidden | Symptom::Unknown => true,
+            Symptom::Certificate | Symptom::Forbidden | Symptom::Stated | Symptom::Unknown => true,
             _ => leg.service.accepted_protocols != Some(AcceptedProtocols::None),
         }
     }
@@ -116,13 +123,16 @@ impl ReportedError {
             rejection(route, outcome).filter(|(at, _)| *at == hop).map(|(_, rejection)| rejection);
         let is = |wanted: &[Rejection]| rejection.is_some_and(|one| wanted.contains(&one));
         let last_fault = outcome.failure_causes.last().map(|cause| &cause.fault);
+        let is_blocked = outcome.failure_causes.iter().any(|cause| cause.fault.blocked_account().is_some());
         match self.symptom {
+            Symptom::AccountBlocked => is_blocked && rejection.is_some(),
+            Symptom::NoTgt => is_blocked && is(&[Other]),
             Symptom::Anonymous => is(&[Anonymous]),
             Symptom::SspiContext => {
                 let is_ntlm_blocked = last_fault == Some(&ChainFault::NtlmBarred(NtlmBlocker::DomainPolicy));
                 is(&[WrongKey, UnknownSpn, Other]) || is(&[NtlmRefused]) && is_ntlm_blocked
             }
-            Symptom::UntrustedDomain => is(&[NtlmRefused]),
+            Symptom::UntrustedDomain => is(&[NtlmRefused]) || is_blocked && is(&[Other]),
             Symptom::WrongKey => is(&[WrongKey]),
             Symptom::AccessDenied if route.legs[hop].service.service_type == ServiceType::WinRm => {
                 is(&[NoPermission, NtlmRefused, Other])
@@ -148,7 +158,7 @@ impl ReportedError {
             | Symptom::NoController
             | Symptom::Forbidden
             | Symptom::ClockSkew
-            | Symptom::NoTgt
+            | Symptom::Stated
             | Symptom::NoLoginMapping
             | Symptom::Unknown => false,
         }

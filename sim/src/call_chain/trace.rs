@@ -276,6 +276,16 @@ impl Search<'_> {
             ChainFact::AccountControl | ChainFact::MemberOf if variant.odds == Odds::Occasional => {
                 Odds::Common
             }
+            ChainFact::LockedOut | ChainFact::PasswordExpired if hop == 0 => match self.error.symptom {
+                Symptom::UntrustedDomain | Symptom::AccountBlocked => Odds::Usual,
+                Symptom::Unauthorized => Odds::Occasional,
+                _ => Odds::Rare,
+            },
+            ChainFact::AccountExpired | ChainFact::AccountControl
+                if self.error.symptom == Symptom::AccountBlocked =>
+            {
+                Odds::Common
+            }
             ChainFact::CnameOf => variant.odds.min(Odds::Common),
             _ => variant.odds,
         }

@@ -1,5 +1,6 @@
 //! The attributes of a directory account that affect delegation.
 
+use super::account_state::AccountState;
 use super::encryption::{Cipher, EncTypes};
 use super::mode::KdcMode;
 use super::spn;
@@ -127,6 +128,9 @@ pub struct Account {
     /// The accounts and groups with the right "Allowed to authenticate" on this account, if they are known
     /// (`chains:T-17`).
     pub allowed_to_authenticate: Option<Vec<String>>,
+    /// The states that stop a logon, other than the flag ACCOUNTDISABLE.
+    #[doc(hidden)]
+    pub states: Vec<AccountState>,
 }
 
 impl Account {
@@ -150,6 +154,7 @@ impl Account {
             has_aes_keys: true,
             token_groups_readable: true,
             allowed_to_authenticate: None,
+            states: Vec::new(),
         }
     }
 
@@ -182,6 +187,12 @@ impl Account {
     /// Whether the account is disabled.
     pub fn is_disabled(&self) -> bool {
         self.flags.has(UserAccountControl::ACCOUNTDISABLE)
+    }
+
+    /// Iterates over the states that keep the account from logging on.
+    #[doc(hidden)]
+    pub fn blocking_states(&self) -> impl Iterator<Item = AccountState> {
+        self.is_disabled().then_some(AccountState::Disabled).into_iter().chain(self.states.iter().copied())
     }
 
     /// Whether the account is marked "sensitive and cannot be delegated".

@@ -3,8 +3,7 @@
 
 use super::account::Account;
 use super::kdc::{Kdc, Reply};
-use super::mode::KdcMode;
-use super::refusal::{KrbError, NtStatus, Refusal};
+use super::refusal::{KrbError, Refusal};
 use super::ticket::{Ticket, TicketFlags, TicketTarget};
 
 /// Whether a ticket-granting ticket (TGT) is forwardable and, if not, why.
@@ -50,17 +49,8 @@ impl Kdc<'_> {
             return Refusal::kerberos(KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN, why, &["delegation:D-14"])
                 .into();
         };
-        if account.is_disabled() {
-            let refusal = Refusal::kerberos(
-                KrbError::KDC_ERR_CLIENT_REVOKED,
-                "the account is disabled",
-                &["delegation:D-60"],
-            );
-            return match self.mode {
-                KdcMode::Samba417 => refusal,
-                KdcMode::Samba422 | KdcMode::Windows => refusal.with(NtStatus::STATUS_ACCOUNT_DISABLED),
-            }
-            .into();
+        if let Some(state) = account.blocking_states().next() {
+            return state.logon_refusal(self.mode).into();
         }
         if let Err(refusal) = self.check_client_has_allowed_key(account) {
             return refusal.into();

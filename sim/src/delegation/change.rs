@@ -1,6 +1,7 @@
 //! The changes to an account of which the fixes for double hops and for chains of calls are made.
 
 use super::account::{Account, UserAccountControl};
+use super::account_state::AccountState;
 use super::encryption::EncTypes;
 use super::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use super::spn;
@@ -41,6 +42,12 @@ pub enum AccountChange {
     AllowToAuthenticate(String),
     /// Adds the account to Windows Authorization Access Group in the domain of this user, which is not its own.
     JoinAuthorizationAccessGroupOf(String),
+    /// Unlocks the account.
+    Unlock,
+    /// Moves the account's expiration date into the future.
+    Extend,
+    /// Replaces a password that has expired.
+    RenewPassword,
 }
 
 impl AccountChange {
@@ -88,6 +95,11 @@ impl AccountChange {
             }
             AccountChange::LeaveProtectedUsers => account.protected = false,
             AccountChange::Enable => account.flags = flags.without(UserAccountControl::ACCOUNTDISABLE),
+            AccountChange::Unlock => account.states.retain(|state| *state != AccountState::LockedOut),
+            AccountChange::Extend => account.states.retain(|state| *state != AccountState::Expired),
+            AccountChange::RenewPassword => {
+                account.states.retain(|state| *state != AccountState::PasswordExpired)
+            }
             AccountChange::ResetPassword => account.has_aes_keys = true,
             AccountChange::SetEncryptionTypes(types) => account.enc_types = Some(*types),
         }

@@ -1,6 +1,7 @@
 //! A simulated Kerberos key distribution center (KDC). Each of its exchanges has its own module.
 
 use super::account::Account;
+use super::account_state::AccountState;
 use super::directory::{Directory, SpnOwner};
 use super::mode::KdcMode;
 use super::policy::DomainPolicy;
@@ -60,7 +61,13 @@ impl<'a> Kdc<'a> {
 
     /// Looks up the account to which a request of `requester` for an SPN is referred.
     pub(crate) fn service_for(self, requester: &str, spn: &str) -> Result<&'a Account, Refusal> {
-        Self::require_one_owner(self.owner_for(requester, spn))
+        let owner = Self::require_one_owner(self.owner_for(requester, spn))?;
+        // No source says whether Windows does this too.
+        if self.mode.is_samba() && owner.states.contains(&AccountState::LockedOut) {
+            let why = "the account that has the SPN is locked out";
+            return Err(Refusal::kerberos(KrbError::KDC_ERR_SERVICE_REVOKED, why, &["chains:Y-13"]));
+        }
+        Ok(owner)
     }
 
     fn require_one_owner(owner: SpnOwner<'a>) -> Result<&'a Account, Refusal> {

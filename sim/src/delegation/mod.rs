@@ -9,6 +9,8 @@
 //! SSIS service (`delegation:D-71`, `D-77`).
 
 pub mod account;
+#[doc(hidden)]
+pub mod account_state;
 pub mod ap_exchange;
 pub mod as_exchange;
 pub(crate) mod change;

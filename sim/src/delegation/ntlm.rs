@@ -19,13 +19,14 @@ pub enum NtlmReply {
     Refused(Refusal),
 }
 
-/// Decides a user's NTLM logon. Disabled accounts and members of Protected Users are refused
+/// Decides a user's NTLM logon. Accounts that cannot log on and members of Protected Users are refused
 /// (`delegation:D-60`, `D-64`).
 pub fn authenticate(directory: &Directory, user: &str) -> NtlmReply {
-    match directory.account(user) {
-        Some(account) if account.is_disabled() => {
-            NtlmReply::Refused(Refusal::of_unknown_code("the account is disabled", &["delegation:D-60"]))
-        }
+    let account = directory.account(user);
+    if let Some(state) = account.and_then(|account| account.blocking_states().next()) {
+        return NtlmReply::Refused(Refusal::of_unknown_code(state.reason(), state.rules()));
+    }
+    match account {
         Some(account) if account.protected => NtlmReply::Refused(Refusal {
             error: ErrorCode::NotEstablished,
             ntstatus: None,

@@ -15,10 +15,14 @@ pub enum KrbError {
     KRB_AP_ERR_BADMATCH = 36,
     KRB_AP_ERR_MODIFIED = 41,
     KDC_ERR_ETYPE_NOSUPP = 14,
+    KDC_ERR_NAME_EXP = 1,
+    KDC_ERR_SERVICE_REVOKED = 19,
+    KDC_ERR_KEY_EXPIRED = 23,
 }
 
 impl KrbError {
-    /// The Kerberos errors that concern delegation. [`KrbError::all`] adds the error about encryption types.
+    /// The Kerberos errors that concern delegation. [`KrbError::all`] adds those about encryption types and
+    /// the states of accounts.
     pub const ALL: [KrbError; 8] = [
         KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN,
         KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN,
@@ -32,7 +36,12 @@ impl KrbError {
 
     /// Iterates over every Kerberos error code that the simulation can produce.
     pub fn all() -> impl Iterator<Item = KrbError> {
-        Self::ALL.into_iter().chain([KrbError::KDC_ERR_ETYPE_NOSUPP])
+        Self::ALL.into_iter().chain([
+            KrbError::KDC_ERR_ETYPE_NOSUPP,
+            KrbError::KDC_ERR_NAME_EXP,
+            KrbError::KDC_ERR_SERVICE_REVOKED,
+            KrbError::KDC_ERR_KEY_EXPIRED,
+        ])
     }
 
     /// Returns the numeric Kerberos error code.
@@ -52,6 +61,9 @@ impl KrbError {
             KrbError::KRB_AP_ERR_BADMATCH => "KRB_AP_ERR_BADMATCH",
             KrbError::KRB_AP_ERR_MODIFIED => "KRB_AP_ERR_MODIFIED",
             KrbError::KDC_ERR_ETYPE_NOSUPP => "KDC_ERR_ETYPE_NOSUPP",
+            KrbError::KDC_ERR_NAME_EXP => "KDC_ERR_NAME_EXP",
+            KrbError::KDC_ERR_SERVICE_REVOKED => "KDC_ERR_SERVICE_REVOKED",
+            KrbError::KDC_ERR_KEY_EXPIRED => "KDC_ERR_KEY_EXPIRED",
         }
     }
 }

@@ -1,6 +1,7 @@
 //! S4U2Proxy: a service turns a user's ticket to itself into a ticket to another service ([MS-SFU] 3.2.5.2).
 
 use super::account::Account;
+use super::account_state::AccountState;
 use super::kdc::{Kdc, Reply};
 use super::mode::KdcMode;
 use super::refusal::{KrbError, NtStatus, Refusal};
@@ -83,19 +84,19 @@ impl<'a> Kdc<'a> {
         if self.mode.is_samba() {
             cipher?;
         }
-        if !request.evidence.is_issued_for(&request.own.client) {
-            return Err(self.foreign_ticket_refusal());
-        }
         let Some(front) = self.directory.account(&request.own.client) else {
             unreachable!("the holder of a TGT has an account");
         };
+        let policy = self.permission(front, target, request.spn, request.resource_based);
+        if !request.evidence.is_issued_for(&request.own.client) {
+            return Err(self.foreign_ticket_refusal(policy));
+        }
         let user = &request.evidence.client;
         self.check_trusted(user, &target.name)?;
         if self.returns_to_users_forest(user, &front.name, &target.name) {
             let why = "constrained delegation does not lead back into the user's forest";
             return Err(Refusal::kerberos(KrbError::KDC_ERR_POLICY, why, &["chains:T-15"]));
         }
-        let policy = self.permission(front, target, request.spn, request.resource_based);
         if let Some(refusal) = self.permission_refusal(policy) {
             return Err(refusal);
         }
@@ -103,6 +104,12 @@ impl<'a> Kdc<'a> {
             return Err(self.not_forwardable_refusal(request.resource_based));
         }
         cipher?;
+        let expired = AccountState::PasswordExpired;
+        if self.mode.is_samba()
+            && self.directory.account(user).is_some_and(|user| user.states.contains(&expired))
+        {
+            return Err(expired.logon_refusal(self.mode));
+        }
         Ok((target, policy))
     }
 
@@ -147,9 +154,14 @@ impl<'a> Kdc<'a> {
         Reply::from_ticket(ticket, rules)
     }
 
-    /// The refusal of a user's ticket that was issued for another service (`delegation:D-26`).
-    fn foreign_ticket_refusal(self) -> Refusal {
-        let why = "the user's ticket was issued for a different service account";
+    /// The refusal of a user's ticket that was issued for another service (`delegation:D-26`). Without a right to
+    /// delegate, no ticket would do, so that is given as the reason.
+    fn foreign_ticket_refusal(self, policy: DelegationPermission) -> Refusal {
+        let why = if self.permission_refusal(policy).is_some() {
+            "the service's account is not allowed to delegate to this SPN"
+        } else {
+            "the user's ticket was issued for another account than the one that asks to delegate"
+        };
         let rules = &["delegation:D-26"];
         match self.mode {
             KdcMode::Windows => Refusal::of_unknown_code(why, rules),

@@ -117,12 +117,8 @@ impl<'a> Kdc<'a> {
             let why = "the request starts in the user's domain, so both domains must trust each other";
             return Err(Refusal::of_unknown_code(why, &["chains:T-14"]));
         }
-        if user.is_disabled() {
-            let (why, rules) = ("the user's account is disabled", &["delegation:D-14"]);
-            return Err(match self.mode {
-                KdcMode::Windows => Refusal::of_unknown_code(why, rules),
-                _ => Refusal::kerberos(KrbError::KDC_ERR_POLICY, why, rules),
-            });
+        if let Some(refusal) = user.blocking_states().find_map(|state| state.transition_refusal(self.mode)) {
+            return Err(refusal);
         }
         if !service.name.eq_ignore_ascii_case(&own.client) {
             let why = "a service can request an S4U2Self ticket only for itself";

@@ -31,6 +31,9 @@ pub struct CallGraph {
     pub stated_facts: FactSet,
     /// The lists of accounts that were read only in part, or not at all.
     pub unread_facts: FactSet,
+    /// The results of checks on the computers of the calls.
+    #[doc(hidden)]
+    pub checks: Vec<super::logon_check::LogonCheck>,
 }
 
 /// A user who starts a chain of calls.

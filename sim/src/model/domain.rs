@@ -4,6 +4,7 @@
 use std::sync::{Arc, OnceLock};
 
 use crate::delegation::account::{AccountKind, UserAccountControl};
+use crate::delegation::account_state::AccountState;
 use crate::delegation::directory::Directory;
 use crate::delegation::encryption::EncTypes;
 use crate::delegation::policy::DomainPolicy;
@@ -55,6 +56,9 @@ pub struct StatedAccount {
     pub allowed_to_authenticate: Option<Vec<String>>,
     /// Whether a search of the directory did not find the account.
     pub is_missing: bool,
+    /// The states that stop a logon, other than the flag ACCOUNTDISABLE.
+    #[doc(hidden)]
+    pub states: Vec<AccountState>,
 }
 
 /// All accounts of a domain: those that the estate lists, and those that it implies.

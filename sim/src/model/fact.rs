@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::delegation::account_state::AccountState;
 use crate::delegation::trust::TrustDirection;
 
 /// The object that a fact is about.
@@ -66,6 +67,22 @@ pub enum ChainFact {
     AutomaticLogon,
     ExecuteAs,
     Driver,
+    LockedOut,
+    AccountExpired,
+    PasswordExpired,
+}
+
+impl ChainFact {
+    /// Returns the fact that says whether an account is in a state.
+    #[doc(hidden)]
+    pub fn of_state(state: AccountState) -> ChainFact {
+        match state {
+            AccountState::Disabled => ChainFact::AccountControl,
+            AccountState::LockedOut => ChainFact::LockedOut,
+            AccountState::Expired => ChainFact::AccountExpired,
+            AccountState::PasswordExpired => ChainFact::PasswordExpired,
+        }
+    }
 }
 
 /// A set of facts, in which accounts and SPNs are compared without regard to case.

@@ -23,6 +23,8 @@ pub mod group;
 pub mod group_set;
 pub mod ids;
 mod interruption;
+#[doc(hidden)]
+pub mod logon_check;
 pub mod network;
 pub mod object;
 pub mod platform;

@@ -67,6 +67,7 @@ fn merge_with_defaults(stated: &StatedAccount, default: Option<&DefaultAccount>)
     account.allowed_to_delegate_to.clone_from(&stated.allowed_to_delegate_to);
     account.allowed_to_act.clone_from(&stated.allowed_to_act);
     account.protected = stated.protected;
+    account.states.clone_from(&stated.states);
     account.groups.extend_from_slice(&stated.groups);
     account.enc_types = stated.encryption_types.or(account.enc_types);
     account.has_aes_keys = stated.has_aes_keys.unwrap_or(true);

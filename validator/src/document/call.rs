@@ -84,3 +84,22 @@ pub struct CallDocument {
     /// Only the first falls back to NTLM. Default "windows"; "odbc-linux" from a client whose `system` is "linux".
     pub driver: Field<String>,
 }
+
+/// The result of a check that `callboard hop` prints. `import` writes it, and replaces it with a newer result.
+#[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+#[doc(hidden)]
+pub struct LogonCheckDocument {
+    /// What was checked, such as "clock" or "secure-channel". Required.
+    pub kind: Field<String>,
+    /// The computer that was checked. Default: the result holds for all.
+    pub computer: Field<String>,
+    /// The host name or SPN that is called. Default: the result holds for all.
+    pub target: Field<String>,
+    /// The account that was checked. Default: the result holds for all.
+    pub account: Field<String>,
+    /// Whether the result was good. Required.
+    pub passed: Field<Flag>,
+    /// What was measured, which answers quote.
+    pub detail: Field<String>,
+}

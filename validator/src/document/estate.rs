@@ -22,7 +22,7 @@ pub use self::ssis::{
     FileDocument, FolderDocument, GrantDocument, IntendedSsisConfigDocument, ShareDocument, SsisDocument,
     TransferDocument,
 };
-use super::call::{CallDocument, CalledServiceDocument};
+use super::call::{CallDocument, CalledServiceDocument, LogonCheckDocument};
 use super::replica::{DirectClientDocument, ReplicaDocument, ServerObjectDocument};
 use super::values::Quantity;
 use crate::source::Located;
@@ -115,6 +115,8 @@ pub struct EstateDocument {
     pub from_answers: Field<super::values::Flag>,
     /// The warnings of `callboard import`. While one could decide, `report` does not say that nothing needs fixing.
     pub import_warning: Vec<Located<ImportWarningDocument>>,
+    /// The results of checks on the computers of the calls, such as their clocks.
+    pub logon_check: Vec<Located<LogonCheckDocument>>,
 }
 
 /// A warning of `callboard import`. Delete it to accept it: the next import does not bring it back.

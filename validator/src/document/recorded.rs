@@ -74,6 +74,8 @@ pub struct AccountDocument {
     pub enctypes: Field<u32>,
     /// Whether the account has AES keys.
     pub aes_keys: Field<bool>,
+    /// A state that stops a logon: "locked-out", "expired" or "password-expired".
+    pub state: Field<String>,
 }
 
 /// An attempted double hop: a user connects to a front service, which connects to a back service.

@@ -47,7 +47,7 @@ use callboard_sim::model::version::WindowsVersion;
 #[doc(hidden)]
 pub use archive::{has_zip_signature, visit_archived_files};
 #[doc(hidden)]
-pub use chain::{ChainQuestion, shows_missing_login_mapping};
+pub use chain::{ChainQuestion, CheckSite, shows_missing_login_mapping, site_of_check};
 pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 #[doc(hidden)]
 pub use collector_parts::{COLLECTOR_PARTS, CollectorPart, Relevance};

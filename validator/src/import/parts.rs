@@ -253,6 +253,7 @@ fn without_rows(export: &ParsedExport) -> ParsedExport {
         instance_facts: Vec::new(),
         visit: None,
         chain: None,
+        checks: None,
         fully_listed_kinds: export.fully_listed_kinds.clone(),
         omits_default_values: export.omits_default_values,
         export_time: export.export_time,

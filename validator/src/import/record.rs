@@ -349,6 +349,7 @@ pub(super) struct ParsedExport {
     pub(super) visit: Option<super::instances::Visit>,
     /// The content of a file about a chain of calls, which has no records.
     pub(super) chain: Option<super::chain::ChainPart>,
+    pub(super) checks: Option<Box<super::chain::read::printed::PrintedChecks>>,
     /// The kinds of object for which the file lists every one in the cluster.
     pub(super) fully_listed_kinds: BTreeSet<ObjectKind>,
     /// Whether a property that is missing from the file has its default value.

@@ -186,6 +186,7 @@ fn merge_table_arrays(
             SERVER_OBJECT => format!("{} {name}", text("kind")),
             IMPORT_WARNING => text("text").to_owned(),
             "direct-client" => format!("{} {name}", text("host")),
+            "logon-check" => ["kind", "computer", "target", "account"].map(text).join(" "),
             "trust" => format!("{} {}", text("trusted"), text("trusting")),
             _ => name,
         }

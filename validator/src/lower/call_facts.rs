@@ -3,12 +3,14 @@
 use callboard_sim::delegation::trust::Trust;
 use callboard_sim::model::call::CallGraph;
 use callboard_sim::model::fact::{ChainFact as Fact, FactOwner, FactSet};
+use callboard_sim::model::logon_check::{CheckKind, LogonCheck};
 
 use super::Lowering;
-use crate::document::call::{CallDocument, CalledServiceDocument};
+use crate::document::call::{CallDocument, CalledServiceDocument, LogonCheckDocument};
 use crate::document::estate::{AccountDocument, ClientDocument, DirectoryDocument, TrustDocument};
 use crate::document::keys::Key;
 use crate::reader::names::report_unknown_name;
+use crate::source::Located;
 use crate::survey::directory::account_name;
 use crate::survey::same_name;
 
@@ -66,6 +68,9 @@ facts! {
         EncTypes, EncryptionTypes, [ms_ds_supported_encryption_types];
         HasAesKeys, HasAesKeys, [has_aes_keys];
         TokenGroupsReadable, TokenGroupsReadable, [token_groups_readable];
+        LockedOut, LockedOut, [locked_out];
+        AccountExpired, AccountExpired, [expired];
+        PasswordExpired, PasswordExpired, [password_expired];
     }
     of_client(ClientDocument) {
         User, User, [user];
@@ -102,6 +107,8 @@ fn add(set: &mut FactSet, owner: &FactOwner, facts: impl IntoIterator<Item = Fac
 impl Lowering<'_, '_> {
     pub(super) fn lower_call_facts(&mut self, graph: &mut CallGraph) {
         self.lower_account_facts(graph);
+        let checks = &self.survey.document.logon_check;
+        graph.checks = checks.iter().filter_map(|check| self.lower_check(check)).collect();
         let (survey, stated) = (self.survey, &mut graph.stated_facts);
         let directory = &survey.document.directory;
         add(stated, &FactOwner::Directory, of_directory(directory));
@@ -141,6 +148,23 @@ impl Lowering<'_, '_> {
                 of_call(&survey.document.call[call.index_in_file].value),
             );
         }
+    }
+
+    fn lower_check(&mut self, table: &Located<LogonCheckDocument>) -> Option<LogonCheck> {
+        let document = &table.value;
+        if document.kind.0.is_none() || document.passed.0.is_none() {
+            self.reader
+                .report("SYN005", "logon-check", table.place, "a logon check needs `kind` and `passed`")
+                .help("write, for example, `kind = \"clock\"` and `passed = true`");
+        }
+        Some(LogonCheck {
+            kind: self.parse_optional_keyword(&document.kind, CheckKind::NAMED)?,
+            computer: self.parse_host_name(&document.computer),
+            target: document.target.text().map(|target| target.trim().to_owned()),
+            account: document.account.text().map(|account| account_name(&self.survey.trusts, account)),
+            passed: document.passed.value()?.0,
+            detail: document.detail.text().map(str::to_owned),
+        })
     }
 
     fn lower_account_facts(&mut self, graph: &mut CallGraph) {

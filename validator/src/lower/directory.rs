@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use callboard_sim::delegation::account::{AccountKind, UserAccountControl};
+use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
 use callboard_sim::delegation::hop::{self, FirstHop, ImpersonationLevel};
@@ -167,6 +168,16 @@ impl Lowering<'_, '_> {
             .iter()
             .map(|group| account_name(&self.survey.trusts, group))
             .partition(is_protected);
+        let states = [
+            (AccountState::LockedOut, &document.locked_out),
+            (AccountState::Expired, &document.expired),
+            (AccountState::PasswordExpired, &document.password_expired),
+        ];
+        let states = states
+            .into_iter()
+            .filter(|(_, field)| self.flag_or_default(field, false))
+            .map(|(state, _)| state)
+            .collect();
         Some(StatedAccount {
             name: wanted,
             kind,
@@ -177,6 +188,7 @@ impl Lowering<'_, '_> {
             protected: !protected.is_empty(),
             is_missing: document.exists.value().is_some_and(|flag| !flag.0),
             groups,
+            states,
             encryption_types: encryption_types(&document.ms_ds_supported_encryption_types),
             has_aes_keys: document.has_aes_keys.value().map(|flag| flag.0),
             token_groups_readable: document.token_groups_readable.value().map(|flag| flag.0),

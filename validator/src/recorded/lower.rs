@@ -1,6 +1,7 @@
 //! Converts a parsed Kerberos test case to the simulator's types.
 
 use callboard_sim::delegation::account::{Account, UserAccountControl};
+use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::delegation::directory::Directory;
 use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::hop::{
@@ -129,6 +130,11 @@ impl CaseReader<'_> {
                     account.flags = account.flags.with(bit);
                 }
             }
+        }
+        if let Some(word) = state.state.located() {
+            account.states.extend(
+                self.parse_keyword(Located::new(word.value.as_str(), word.place), &AccountState::NAMED),
+            );
         }
         account.protected = state.protected.value().copied().unwrap_or(account.protected);
         account.enc_types = state.enctypes.value().copied().map(EncTypes::from_bits).or(account.enc_types);

@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::delegation::policy::KdcUpdate;
 use callboard_sim::model::assumptions::{ASSUMPTIONS, AllowedValues};
+use callboard_sim::model::logon_check::CheckKind;
 use callboard_sim::model::verb::VERBS;
 use jiff::civil::Date;
 use serde_json::Value;
@@ -48,6 +49,7 @@ static ALLOWLIST: LazyLock<Allowlist> = LazyLock::new(|| {
     // A number is kept only under a key that takes one.
     words.retain(|word| word.contains(char::is_alphabetic));
     words.extend(KEYWORDS_NOT_IN_SCHEMA);
+    words.extend(CheckKind::NAMED.iter().map(|(name, _)| *name));
     words.extend(VERBS.iter().map(|verb| verb.name));
     words.extend(UserAccountControl::NAMED.map(|(name, _)| name));
     for assumption in ASSUMPTIONS {

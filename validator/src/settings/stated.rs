@@ -115,6 +115,7 @@ impl SettingsReader<'_> {
             let keys: &[&str] = match TableKind::from_header(header) {
                 Some(TableKind::ServerObject) => &["kind", "name", "availability-group"],
                 Some(TableKind::DirectClient) => &["host", "availability-group", "connects-to"],
+                Some(TableKind::LogonCheck) => &["kind", "computer", "target", "account"],
                 _ if table.get("name").is_some() => &["name"],
                 _ => &ENTRY_IDENTIFYING_KEYS,
             };

@@ -4,6 +4,7 @@ use callboard_sim::call_chain::{ChainFault, FailureCause, NoKerberosReason, Ntlm
 use callboard_sim::delegation::encryption::CipherMismatch;
 use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::model::logon_check::{CallEnd, CheckKind};
 
 use super::SimulatedChain;
 
@@ -25,7 +26,9 @@ impl SimulatedChain<'_> {
         };
         self.basis_of_cause(cause).or_else(|| {
             Some(match &cause.fault {
-                NtlmBarred(NtlmBlocker::KerberosOnlyCaller) | OutcomeUnknown(_) => return None,
+                NtlmBarred(NtlmBlocker::KerberosOnlyCaller) | OutcomeUnknown(_) | CheckFailed { .. } => {
+                    return None;
+                }
                 NtlmBarred(NtlmBlocker::DomainPolicy) => (FactOwner::Directory, ChainFact::Ntlm),
                 NoKerberos(NoKerberosReason::SpnDuplicate(_)) | WrongDecryptionKey { .. } => {
                     (FactOwner::Spn(self.outcome.hops[cause.hop_index].spn.clone()?), ChainFact::SpnHolders)
@@ -50,6 +53,7 @@ impl SimulatedChain<'_> {
                 | AccountDisabled { account }
                 | PackageNeedsTgt { account }
                 | SmbUsesComputerAccount { computer: account, .. } => of(account, ChainFact::AccountControl),
+                AccountBlocked { account, state } => of(account, ChainFact::of_state(*state)),
                 InProtectedUsers { account } | UserGroupsUnreadable { account, .. } => {
                     of(account, ChainFact::MemberOf)
                 }
@@ -78,7 +82,11 @@ impl SimulatedChain<'_> {
             ChainFault::AccountWithoutSpn { account } => of(account, ChainFact::Spns),
             ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered) => Some((spn, ChainFact::SpnHolders)),
             ChainFault::NoKerberos(NoKerberosReason::CalledByIpAddress) if to.type_info().has_sql_logins => {
-                Some((FactOwner::Call(route.legs[*hop].call.index_in_file), ChainFact::CnameOf))
+                let looked_up =
+                    self.situation(*hop).checked().check(CheckKind::NameResolution, CallEnd::Caller, "");
+                looked_up
+                    .is_none()
+                    .then(|| (FactOwner::Call(route.legs[*hop].call.index_in_file), ChainFact::CnameOf))
             }
             ChainFault::WrongDecryptionKey { owner, .. }
                 if to.decrypts_in_kernel() && to.network_account().as_ref() == Some(owner) =>

@@ -7,12 +7,16 @@ use callboard_sim::call_chain::{
     Symptom, TracedCause, Variant,
 };
 use callboard_sim::delegation::spn::SpnParts;
-use callboard_sim::model::call::CalledService;
+use callboard_sim::model::call::{Authentication, CalledService};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::model::logon_check::CheckKind;
 use callboard_sim::model::service_type::TicketDecryptionAccount;
+use callboard_validator::document::keys::Key;
 
 use super::SimulatedChain;
-use crate::reference::symptoms::{CAUSES, Cause, MISSING_SPN, Situation};
+use super::reason;
+use crate::reference::messages::Entry;
+use crate::reference::symptoms::{CAUSES, Cause, Finding, MISSING_SPN, Situation, all_causes};
 
 pub(crate) struct RankedCause<'a> {
     /// The call that would give the message.
@@ -36,10 +40,55 @@ pub(crate) enum Evidence<'a> {
     /// The directory has SPNs for another port or name than the assumed one, so the assumption may be what is wrong.
     OtherAddress { owner: FactOwner, fact: ChainFact },
     /// The call fits a known cause that cannot be simulated.
-    Row { row: &'static Cause, call: Situation<'a> },
+    Row { row: &'static Cause, call: Situation<'a>, finding: Finding },
+    /// The message states the reason. It takes the id of the general cause that it narrows down, if there is one.
+    Message { entry: &'static Entry, id: &'static str },
 }
 
-impl RankedCause<'_> {
+impl<'a> RankedCause<'a> {
+    pub(super) fn of_row(row: &'static Cause, call: Situation<'a>, odds: Odds) -> Option<Self> {
+        let finding = row.finding(&call);
+        let odds = if finding.is_proved() { Odds::Expected } else { odds };
+        (finding != Finding::RuledOut).then_some(RankedCause {
+            hop: call.hop,
+            odds,
+            evidence: Evidence::Row { row, call, finding },
+        })
+    }
+
+    pub(crate) fn id(&self) -> &'static str {
+        match &self.evidence {
+            Evidence::Simulated { fact, .. } | Evidence::OtherAddress { fact, .. } => {
+                Key::of_fact(*fact).name()
+            }
+            Evidence::OtherValue { variant, .. } => Key::of_fact(variant.fact).name(),
+            Evidence::Row { row, .. } => row.id,
+            Evidence::Message { id, .. } => id,
+        }
+    }
+
+    /// Whether the estate shows the cause.
+    pub(crate) fn is_proved(&self) -> bool {
+        match &self.evidence {
+            Evidence::Simulated { is_stated, .. } => *is_stated,
+            // The missing SPN gives the message only with a second fault.
+            Evidence::Row { row, finding, .. } => finding.is_proved() && row.id != MISSING_SPN.id,
+            Evidence::OtherValue { .. } | Evidence::OtherAddress { .. } | Evidence::Message { .. } => false,
+        }
+    }
+
+    /// Returns the fact that the cause is about, if it is about one.
+    pub(super) fn fact(&self) -> Option<(FactOwner, ChainFact)> {
+        match &self.evidence {
+            Evidence::Simulated { owner, fact, .. } | Evidence::OtherAddress { owner, fact } => {
+                Some((owner.clone(), *fact))
+            }
+            Evidence::OtherValue { variant, .. } => Some((variant.owner.clone(), variant.fact)),
+            Evidence::Row { row, call, .. } => row.fact(call),
+            Evidence::Message { .. } => None,
+        }
+    }
+
     fn repeats(&self, other: &Self) -> bool {
         use Evidence::*;
         match (&self.evidence, &other.evidence) {
@@ -50,10 +99,14 @@ impl RankedCause<'_> {
                 variant.owner == known.owner
                     && (variant.fact == known.fact || is_address(variant.fact) && is_address(known.fact))
             }
-            (Row { row, .. }, Row { row: known, .. }) => {
-                row.id == known.id && (self.hop == other.hop || !differs_by_call(row))
+            (Row { row, call, .. }, Row { row: known, call: earlier, .. }) => {
+                // A server in the middle is at the end of one call, and at the start of the next.
+                let is_of_same_computer = row.kind() == known.kind()
+                    && row.is_about_computer()
+                    && call.checked().computer(row.end()) == earlier.checked().computer(known.end());
+                is_of_same_computer || row.id == known.id && (self.hop == other.hop || !differs_by_call(row))
             }
-            _ => false,
+            _ => self.fact().is_some_and(|fact| other.fact() == Some(fact)),
         }
     }
 }
@@ -76,8 +129,15 @@ pub(crate) fn rank_causes<'a>(
         && trace.best_outcome == answer.outcome
         && trace.causes.is_empty()
         && found.iter().all(|cause| matches!(cause.evidence, Evidence::Simulated { is_stated: true, .. }));
+    let calls = reached_calls(error, answer, trace);
+    found.extend(proved_rows(&calls, trace));
     if !is_certain {
-        found.extend(fitting_rows(error, answer, trace));
+        found.extend(
+            calls
+                .iter()
+                .filter(|call| trace.hops.contains(&call.hop))
+                .flat_map(|call| fitting_rows(*call, trace)),
+        );
         found.extend(trace.causes.iter().map(from_other_value));
     }
     if let Some(hop) = answer.outcome.unexplained_ntlm_hop() {
@@ -109,7 +169,8 @@ pub(crate) fn rank_causes<'a>(
             }
         }
     }
-    found.sort_by_key(|cause| Reverse(cause.odds));
+    found.sort_by_key(|cause| Reverse((cause.is_proved(), cause.odds)));
+    reason::put_first(&mut found, &calls, trace);
     let mut causes = Vec::new();
     for cause in found {
         if !causes.iter().any(|known| cause.repeats(known)) {
@@ -128,15 +189,14 @@ fn add_reasons_for_ntlm<'a>(found: &mut Vec<RankedCause<'a>>, call: Situation<'a
     if !matches!(call.error.symptom, Symptom::Anonymous | Symptom::AccessDenied) {
         return;
     }
-    for cause in found
-        .iter_mut()
-        .filter(|cause| cause.hop > call.hop && matches!(cause.evidence, Evidence::Row { .. }))
-    {
+    for cause in found.iter_mut().filter(|cause| {
+        cause.hop > call.hop && matches!(cause.evidence, Evidence::Row { finding: Finding::Open, .. })
+    }) {
         cause.odds = cause.odds.min(Odds::Rare);
     }
-    for row in CAUSES.iter().filter(|row| row.id != "query-on-server" && (row.applies)(&call)) {
-        let evidence = Evidence::Row { row, call };
-        found.extend(row.odds(Symptom::UsesNtlm).map(|odds| RankedCause { hop: call.hop, odds, evidence }));
+    for row in CAUSES.iter().filter(|row| row.kind() != Some(CheckKind::RemoteQuery) && (row.applies)(&call))
+    {
+        found.extend(row.odds(Symptom::UsesNtlm).and_then(|odds| RankedCause::of_row(row, call, odds)));
     }
 }
 
@@ -157,30 +217,44 @@ pub(crate) fn common_rows(symptom: Symptom) -> Vec<&'static Cause> {
     rows
 }
 
-fn fitting_rows<'a>(
+/// Lists the calls up to the last one that the message can be about, and that the user gets to.
+fn reached_calls<'a>(
     error: &'a ReportedError,
     answer: &'a ChainAnswer,
     trace: &'a ErrorTrace,
-) -> Vec<RankedCause<'a>> {
-    let route = &answer.route;
-    let is_reached = |hop: &usize| {
-        *hop == trace.hops[0] || trace.best_outcome.stopped_at_hop.is_none_or(|stop| *hop <= stop)
-    };
-    let mut causes = Vec::new();
-    for hop in trace.hops.iter().copied().filter(is_reached) {
-        let to = route.endpoint(hop, &answer.role_placement);
-        // A chain that gives the message as it is names its own faults.
-        let proved = trace.simulated_at.is_none().then_some(&MISSING_SPN);
-        for row in proved.into_iter().chain(CAUSES) {
-            let call = Situation { error, route, hop, outcome: &trace.best_outcome.hops[hop], to };
-            if let Some(odds) = row.odds(error.symptom)
-                && (row.applies)(&call)
-            {
-                causes.push(RankedCause { hop, odds, evidence: Evidence::Row { row, call } });
-            }
-        }
+) -> Vec<Situation<'a>> {
+    let is_reached = |hop: &usize| trace.best_outcome.stopped_at_hop.is_none_or(|stop| *hop <= stop);
+    let last = trace.hops.iter().copied().rfind(is_reached).unwrap_or(trace.hops[0]);
+    let chain = SimulatedChain { outcome: &trace.best_outcome, ..SimulatedChain::of(answer) };
+    (0..=last).map(|hop| Situation { error, ..chain.situation(hop) }).collect()
+}
+
+/// Lists the causes that a check has shown, and that explain the message: first those that are known for it.
+fn proved_rows<'a>(calls: &[Situation<'a>], trace: &ErrorTrace) -> Vec<RankedCause<'a>> {
+    let mut rows = Vec::new();
+    for call in calls {
+        let symptom = call.error.symptom;
+        // An earlier call has let the user in, but with NTLM it leaves nothing to pass on.
+        let may_use_ntlm = symptom == Symptom::Anonymous
+            && call.call().observed_authentication != Some(Authentication::Kerberos);
+        let explains = |row: &&Cause| {
+            (trace.hops.contains(&call.hop) || may_use_ntlm && row.is_about_computer())
+                && row.explains(symptom)
+        };
+        rows.extend(all_causes().filter(explains).filter(|row| (row.applies)(call)).map(|row| (row, *call)));
     }
-    causes
+    rows.sort_by_key(|(row, call)| Reverse(row.odds(call.error.symptom)));
+    rows.into_iter()
+        .filter_map(|(row, call)| RankedCause::of_row(row, call, Odds::Expected))
+        .filter(RankedCause::is_proved)
+        .collect()
+}
+
+fn fitting_rows<'a>(call: Situation<'a>, trace: &ErrorTrace) -> Vec<RankedCause<'a>> {
+    // A chain that gives the message as it is names its own faults.
+    let lacks_spn = trace.simulated_at.is_none() && MISSING_SPN.finding(&call).is_proved();
+    let rows = lacks_spn.then_some(&MISSING_SPN).into_iter().chain(CAUSES).filter(|row| (row.applies)(&call));
+    rows.filter_map(|row| RankedCause::of_row(row, call, row.odds(call.error.symptom)?)).collect()
 }
 
 fn from_other_value(TracedCause { variant, hop, fix }: &TracedCause) -> RankedCause<'_> {

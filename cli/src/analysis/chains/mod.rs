@@ -5,15 +5,19 @@ mod basis;
 pub(crate) mod causes;
 pub(crate) mod questions;
 pub(crate) mod readings;
+mod reason;
 pub(crate) mod refresh;
 pub(crate) mod suspects;
 #[cfg(test)]
 mod tests;
+pub(crate) mod warnings;
 
-use callboard_sim::call_chain::{CallChainOutcome, CallRoute, ChainAnswer};
+use callboard_sim::call_chain::{CallChainOutcome, CallRoute, ChainAnswer, CheckedCall};
 use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::second_hop::placement::RolePlacement;
+
+use crate::reference::symptoms::Situation;
 
 /// A chain of calls with one of its outcomes.
 #[derive(Clone, Copy)]
@@ -26,6 +30,10 @@ pub(crate) struct SimulatedChain<'a> {
 }
 
 impl<'a> SimulatedChain<'a> {
+    pub(crate) fn situation(self, hop: usize) -> Situation<'a> {
+        Situation::without_message(CheckedCall::new(self.call_route, self.role_placement, self.outcome, hop))
+    }
+
     fn of(answer: &'a ChainAnswer) -> Self {
         SimulatedChain {
             call_route: &answer.route,

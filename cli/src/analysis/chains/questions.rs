@@ -1,11 +1,14 @@
 //! Chooses the next question about a logon error: the first one that can tell its remaining causes apart.
 
-use callboard_sim::call_chain::{CallRoute, Odds};
+use callboard_sim::call_chain::{CallRoute, Odds, ReportedError};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::model::logon_check::{CallEnd, CheckKind};
 use callboard_sim::model::service_type::ServiceType;
 use callboard_validator::import::ChainQuestion;
 
 use super::causes::{Evidence, RankedCause};
+use super::reason::named_causes;
+use crate::reference::symptoms::{Cause, Situation};
 
 /// What the user has handed back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -17,10 +20,24 @@ pub(crate) enum Reply {
 
 pub(crate) fn next_question(
     route: &CallRoute,
+    error: &ReportedError,
     causes: &[RankedCause<'_>],
     replies: &[Reply],
 ) -> Option<ChainQuestion> {
-    if matches!(causes.first()?.evidence, Evidence::Simulated { is_stated: true, .. })
+    let first = causes.first()?;
+    let is_settled = match &first.evidence {
+        Evidence::Message { .. } => true,
+        Evidence::Row { call, .. } => first.is_proved() || call.is_sql_login_overridden(),
+        Evidence::Simulated { .. } | Evidence::OtherValue { .. } | Evidence::OtherAddress { .. } => false,
+    };
+    if is_settled {
+        return None;
+    }
+    // While the reason in the message stands, no other cause is worth a question.
+    let named = named_causes(error);
+    let count = causes.iter().take_while(|cause| named.contains(&cause.id())).count();
+    let causes = if count == 0 { causes } else { &causes[..count] };
+    if matches!(first.evidence, Evidence::Simulated { is_stated: true, .. })
         && !causes.iter().any(casts_doubt)
         && !may_have_protocol_transition(route, causes)
     {
@@ -47,7 +64,7 @@ fn casts_doubt(cause: &RankedCause<'_>) -> bool {
     match &cause.evidence {
         Evidence::OtherAddress { .. } => true,
         Evidence::OtherValue { variant, .. } => variant.fact == ChainFact::CredentialGuard,
-        Evidence::Simulated { .. } | Evidence::Row { .. } => false,
+        Evidence::Simulated { .. } | Evidence::Row { .. } | Evidence::Message { .. } => false,
     }
 }
 
@@ -77,12 +94,24 @@ fn bears_on(question: ChainQuestion, route: &CallRoute, cause: &RankedCause<'_>)
                 || shows_in_protocol && question == ChainQuestion::Protocol
         }
         Evidence::OtherAddress { owner, fact } => source_of(route, owner, *fact) == Some(question),
-        Evidence::Row { row, .. } => {
-            row.id == "login-mapping"
-                && cause.hop == 1
-                && cause.odds < Odds::Expected
-                && question == ChainQuestion::Names
+        Evidence::Row { row, call, .. } => {
+            !cause.is_proved() && question_for_row(row, call, cause.odds) == Some(question)
         }
+        Evidence::Message { .. } => false,
+    }
+}
+
+fn question_for_row(row: &Cause, call: &Situation<'_>, odds: Odds) -> Option<ChainQuestion> {
+    if let Some((owner, fact)) = row.fact(call) {
+        return source_of(call.route, &owner, fact);
+    }
+    let is_measured =
+        row.is_about_computer() || row.kind() == Some(CheckKind::LoginMapping) && odds < Odds::Expected;
+    match (row.end(), call.hop) {
+        _ if !is_measured => None,
+        (CallEnd::Caller, 0) => (!call.route.is_called_from_linux(0)).then_some(ChainQuestion::Protocol),
+        (CallEnd::Server, 0) | (CallEnd::Caller, 1) => Some(ChainQuestion::Names),
+        _ => None,
     }
 }
 
@@ -103,6 +132,9 @@ fn source_of(route: &CallRoute, owner: &FactOwner, fact: ChainFact) -> Option<Ch
             | AllowedToAct
             | MemberOf
             | EncTypes
+            | LockedOut
+            | AccountExpired
+            | PasswordExpired
             | OneWay
             | TgtDelegation
             | SelectiveAuthentication

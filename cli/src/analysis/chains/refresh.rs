@@ -98,7 +98,7 @@ pub(super) fn along_route(
         }
         let is_reconfigured = changes.iter().any(|change| match change {
             RouteChange::Service(name, _) => *name == leg.service.name,
-            RouteChange::Account(name, AccountChange::ResetPassword) => {
+            RouteChange::Account(name, AccountChange::ResetPassword | AccountChange::RenewPassword) => {
                 endpoint.decrypting_account().as_ref() == Some(name)
             }
             _ => false,

@@ -1,11 +1,10 @@
 //! Lists what can break a chain that works as stated, and that no key of the estate says.
 
-use callboard_sim::call_chain::{HopProtocol, ReportedError, Symptom};
+use callboard_sim::call_chain::HopProtocol;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 
 use super::SimulatedChain;
 use super::refresh::{Refresh, purge_on_client};
-use crate::reference::symptoms::Situation;
 
 #[derive(Debug, PartialEq)]
 pub(crate) enum Suspect {
@@ -28,10 +27,8 @@ impl SimulatedChain<'_> {
     /// Doubts a call from Linux to a SQL Server whose account is known to have only the SPN with the port.
     pub(crate) fn missing_spn_without_port(self, hop: usize) -> Option<MissingSpn> {
         let route = self.call_route;
-        let error =
-            &ReportedError { symptom: Symptom::UnknownSpn, targets: &[], account: None, is_over_tcp: true };
-        let to = route.endpoint(hop, self.role_placement);
-        let call = Situation { error, route, hop, outcome: &self.outcome.hops[hop], to };
+        let call = self.situation(hop);
+        let to = call.to;
         let key = to.decrypting_account()?;
         if !call.may_lack_spn_without_port()
             || !route.states(&FactOwner::Account(key.clone()), ChainFact::Spns)

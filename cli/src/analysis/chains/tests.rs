@@ -65,7 +65,7 @@ fn the_likeliest_cause_comes_first_and_a_stated_one_stands_alone() {
         (ONE_HOP, Symptom::SspiContext, ("other value", "searched-spns")),
     ];
     for (calls, symptom, expected) in cases {
-        let error = ReportedError { symptom, targets: &[], account: None, is_over_tcp: false };
+        let error = ReportedError { symptom, targets: &[], account: None, is_over_tcp: false, reason: None };
         let chain = simulate(calls, Some(&error));
         let causes = rank_causes(&error, &chain, chain.error_trace.as_ref().expect("the message fits"));
         let first = match &causes[0].evidence {
@@ -74,6 +74,7 @@ fn the_likeliest_cause_comes_first_and_a_stated_one_stands_alone() {
             Evidence::OtherValue { variant, .. } => ("other value", Key::of_fact(variant.fact).name()),
             Evidence::OtherAddress { fact, .. } => ("other address", Key::of_fact(*fact).name()),
             Evidence::Row { row, .. } => ("row", row.id),
+            Evidence::Message { entry, .. } => ("message", entry.id),
         };
         assert_eq!(first, expected);
         assert_eq!(causes.len() == 1, first.0 == "stated", "{calls}");

@@ -5,11 +5,17 @@ use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::delegation::hop::ClientSettings;
 use callboard_sim::delegation::step::{HopStep, StepKind};
 use callboard_sim::delegation::ticket::TicketTarget;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::second_hop::follow::CredentialPath;
+use callboard_sim::second_hop::table::Row;
+use callboard_sim::second_hop::target::StoreTarget;
 use serde::Serialize;
 
 /// The index of the domain controller among the participants of a chain. The client is 1, and the services
 /// follow.
 const DOMAIN_CONTROLLER_INDEX: usize = 0;
+pub(crate) const SSIS_SERVICE_LABEL: &str = "SSIS";
+pub(crate) const SQL_SERVER_NAME: &str = "SQL Server";
 
 /// One Kerberos request or logon in a chain of service calls, described for readers.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -24,7 +30,7 @@ pub(crate) struct AuthExchange {
     credential: Credential,
     /// A short label that says whose credential is used and for which service.
     label: String,
-    is_refused: bool,
+    pub(crate) is_refused: bool,
     pub(crate) text: String,
 }
 
@@ -44,13 +50,19 @@ enum Credential {
 impl AuthExchange {
     /// Creates the exchange of a logon of which only the error is known.
     pub(crate) fn reported_refusal(hop: usize) -> AuthExchange {
+        let text = "This logon gives your message. The steps above are what the file expects; the cause can break one of them.";
+        AuthExchange::refusal(hop, "your message", text.to_owned())
+    }
+
+    /// Creates the exchange of a call that fails for another reason than its tickets.
+    pub(crate) fn refusal(hop: usize, label: &str, text: String) -> AuthExchange {
         AuthExchange {
             hop,
             to: hop + 1,
             credential: Credential::Logon,
-            label: "your message".to_owned(),
+            label: label.to_owned(),
             is_refused: true,
-            text: "This logon gives your message. The steps above are what the file expects; the cause can break one of them.".to_owned(),
+            text,
         }
     }
 }
@@ -95,6 +107,34 @@ pub(crate) fn narrate_chain(route: &CallRoute, outcome: &CallChainOutcome) -> Ve
             exchanges.extend(narrator.describe_withheld_tgt(&hop.auth_steps, &route.client.credentials));
         }
     }
+    exchanges
+}
+
+/// Describes the authentication exchanges from a client through SSIS to a store. The simulation returns
+/// the exchanges of both hops in one list, and none for the first hop if that stays within one computer.
+pub(crate) fn narrate_ssis(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<AuthExchange> {
+    let client = &estate.clients[row.client];
+    // An assumed client is named after its computer.
+    let name = if client.is_assumed { "User" } else { client.name.as_str() };
+    let first = AuthHopDescriber {
+        hop_number: 1,
+        caller: name,
+        callee: SSIS_SERVICE_LABEL,
+        client_name: name,
+        user_account: &path.hop.client.user,
+    };
+    let callee = if matches!(row.target, StoreTarget::Msdb(_)) { SQL_SERVER_NAME } else { "File System" };
+    let second = AuthHopDescriber { hop_number: 2, caller: SSIS_SERVICE_LABEL, callee, ..first };
+    let is_local = client.node == row.followed.answer.node;
+    let is_first = |step: &HopStep| {
+        !is_local && (step.kind <= StepKind::ClientNtlm || step.kind == StepKind::ClientForward)
+    };
+    let (to_ssis, onward): (Vec<HopStep>, Vec<HopStep>) =
+        path.played.steps.iter().cloned().partition(is_first);
+    let mut exchanges = Vec::from_iter(is_local.then(|| first.describe_local_logon()));
+    exchanges.extend(to_ssis.iter().filter_map(|step| first.describe_step(step)));
+    exchanges.extend(first.describe_withheld_tgt(&to_ssis, &path.hop.client));
+    exchanges.extend(onward.iter().filter_map(|step| second.describe_step(step)));
     exchanges
 }
 
@@ -206,6 +246,11 @@ impl AuthHopDescriber<'_> {
         let AuthHopDescriber { caller, callee, client_name: user, .. } = self;
         let (spn, for_callee) = (&step.to, format!("{user} for {callee}"));
         let (credential, label, request) = match step.kind {
+            StepKind::ClientAs | StepKind::FrontAs if !step.is_allowed() => (
+                Credential::Tgt,
+                (*caller).to_owned(),
+                format!("{caller} tries to log on as `{}`.", step.acting_as),
+            ),
             StepKind::ClientAs if self.hop_number == 1 => (
                 Credential::Tgt,
                 (*user).to_owned(),
@@ -230,7 +275,10 @@ impl AuthHopDescriber<'_> {
             StepKind::S4u2Proxy => (
                 Credential::Ticket,
                 for_callee,
-                format!("{caller} asks to exchange {user}'s ticket for one to `{spn}` (S4U2Proxy)."),
+                format!(
+                    "{caller}, as `{}`, asks to exchange {user}'s ticket for one to `{spn}` (S4U2Proxy).",
+                    step.from
+                ),
             ),
             StepKind::ForwardedTgs => (
                 Credential::Ticket,

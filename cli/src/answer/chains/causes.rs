@@ -12,9 +12,11 @@ use callboard_sim::model::call::Authentication;
 use callboard_sim::model::fact::FactOwner;
 use callboard_validator::document::keys::Key;
 
+use super::error::describe_row;
 use super::wording::{CallChainDescriber, display_caller, domain_of, truncate_identifier};
 use crate::analysis::chains::is_computer_account;
 use crate::json::parts::{CommandV1, StepV1};
+use crate::reference::symptoms::describe_state;
 use crate::text::phrases::{join_list, quoted_name};
 use crate::text::powershell::string_literal_for_console as literal;
 
@@ -60,7 +62,8 @@ impl CallChainDescriber<'_> {
     }
 
     /// Describes a cause. `hedge` follows the statement that may rest on a default.
-    fn describe_fault(self, FailureCause { hop_index: hop, fault }: &FailureCause, hedge: &str) -> String {
+    fn describe_fault(self, cause: &FailureCause, hedge: &str) -> String {
+        let FailureCause { hop_index: hop, fault } = cause;
         let (from, to) = (self.caller_as_subject(*hop), self.display_callee(*hop));
         let about = |account: &str, predicate: &str| {
             format!("{} {predicate}", self.account_as_sentence_subject(account))
@@ -120,6 +123,11 @@ impl CallChainDescriber<'_> {
                 about(account, "is in Protected Users and cannot be delegated")
             }
             ChainFault::AccountDisabled { account } => about(account, "is disabled"),
+            ChainFault::AccountBlocked { account, state } => about(account, describe_state(*state)),
+            ChainFault::CheckFailed { kind, .. } => self.simulated().row_of(cause).map_or_else(
+                || format!("the check `{}` has failed", kind.name()),
+                |(row, call)| describe_row(row, &call).text,
+            ),
             ChainFault::UserGroupsUnreadable { account, user } => {
                 let user = self.display_account(user);
                 about(

@@ -6,10 +6,11 @@ use callboard_sim::call_chain::{CallRoute, ServiceEndpoint};
 use callboard_sim::model::call::{Call, short_host_name};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::ServiceType;
+use callboard_validator::import::{CheckSite, site_of_check};
 
-use super::cmdlets::{account_argument, account_cmdlet, dsacls, sqlcmd};
+use super::cmdlets::{account_argument, account_cmdlet, dsacls, server_option, sqlcmd};
 use super::wording::CallChainDescriber;
-use crate::reference::symptoms::{READ_IIS_AUTHENTICATION, TRACE_KERBEROS};
+use crate::reference::symptoms::commands::{READ_IIS_AUTHENTICATION, READ_IMPERSONATION, TRACE_KERBEROS};
 use crate::text::phrases::display_host;
 use crate::text::powershell::string_literal_for_console as literal;
 
@@ -35,14 +36,15 @@ pub(super) fn confirming_output(fact: ChainFact) -> &'static str {
         Ntlm => "a value above 0",
         SpnHolders => "no account, the wrong one, or two",
         OneWay => "Inbound or Outbound",
-        TgtDelegation | SelectiveAuthentication | CredentialGuard => "True",
+        TgtDelegation | SelectiveAuthentication | CredentialGuard | HasAesKeys | AccountExpired => "True",
+        LockedOut => "LockedOut : True",
+        PasswordExpired => "PasswordExpired : True",
         NameSuffixes => "an entry for the server's DNS suffix",
         AccountControl => "that setting",
         Spns => "a missing or misplaced SPN",
         AllowedToDelegateTo => "a list without the target's SPN",
         AllowedToAct | AllowedToAuthenticate | TokenGroupsReadable => "no entry for the caller or its groups",
         MemberOf => "that group membership",
-        HasAesKeys => "a date before the domain had Windows Server 2008",
         User | ServiceAccount => "another account",
         Computer => "the server's name",
         Forwardable => "a krbtgt ticket without the forwardable flag",
@@ -75,6 +77,23 @@ impl Check {
 
     fn on(computer: &str, command: &str) -> Check {
         Check { command: command.to_owned(), run_on: Some(computer.to_owned()) }
+    }
+
+    /// Names the computer in a comment, unless `--answer` can tell without it where the output is from.
+    pub(super) fn traceable(mut self, route: &CallRoute) -> Check {
+        let (Some(computer), Some(site)) = (&self.run_on, site_of_check(&self.command)) else { return self };
+        let computer = short_host_name(computer);
+        let is = |name: &str| short_host_name(name).eq_ignore_ascii_case(computer);
+        let is_clear = match site {
+            CheckSite::Anywhere => true,
+            CheckSite::Caller => is(&route.client.computer),
+            CheckSite::Middle => route.legs.len() == 2,
+            CheckSite::Server => route.legs.iter().all(|leg| is(&leg.service.host)),
+        };
+        if !is_clear && computer.chars().all(|c| c.is_ascii_alphanumeric() || "-_".contains(c)) {
+            self.command += &format!(" # on {computer}");
+        }
+        self
     }
 
     fn on_controller(command: &str) -> Check {
@@ -198,6 +217,27 @@ impl<'a> Subject<'a> {
         ))
     }
 
+    pub(super) fn read_states(&self) -> Check {
+        Check::anywhere(format!(
+            "{} -Properties LockedOut, PasswordExpired",
+            account_cmdlet(self.route, "Get", self.name)
+        ))
+    }
+
+    pub(super) fn read_expiry(&self) -> Check {
+        let date = self.read_attribute("AccountExpirationDate").command;
+        Check::anywhere(format!("{date} | ForEach-Object {{ $_ -and $_ -lt (Get-Date) }}"))
+    }
+
+    /// The group of read-only domain controllers came with Windows Server 2008, as AES did.
+    pub(super) fn read_password_age(&self) -> Check {
+        let date = self.read_attribute("PasswordLastSet").command;
+        let server = server_option(self.route, self.name);
+        Check::anywhere(format!(
+            "{date} -lt (Get-ADGroup ((Get-ADDomain{server}).DomainSID.Value + '-521'){server} -Properties whenCreated).whenCreated"
+        ))
+    }
+
     pub(super) fn read_spns(&self) -> Check {
         Check::anywhere(format!("setspn -L {}", literal(&account_argument(self.route, self.name))))
     }
@@ -219,7 +259,7 @@ impl<'a> Subject<'a> {
     }
 
     pub(super) fn read_browser_policy(&self) -> Check {
-        self.on_caller(r"Get-ItemProperty HKLM:\SOFTWARE\Policies\Microsoft\Edge, HKLM:\SOFTWARE\Policies\Google\Chrome -Name AuthNegotiateDelegateAllowlist")
+        self.on_caller(r"Get-ItemProperty HKLM:\SOFTWARE\Policies\Microsoft\Edge, HKLM:\SOFTWARE\Policies\Google\Chrome -Name AuthNegotiateDelegateAllowlist -ErrorAction Ignore")
     }
 
     pub(super) fn read_zone(&self) -> Check {
@@ -276,9 +316,7 @@ impl<'a> Subject<'a> {
 
     pub(super) fn read_impersonation(&self) -> Check {
         if self.from.is_some_and(|caller| caller.service.service_type == ServiceType::Iis) {
-            self.on_caller(
-                r"Get-ChildItem C:\inetpub -Recurse -Filter web.config | Select-String impersonate",
-            )
+            self.on_caller(READ_IMPERSONATION)
         } else if let Some(caller) = self.linking_server() {
             self.on_caller(&sqlcmd(
                 caller,

@@ -1,19 +1,22 @@
 //! Words the causes of a message on one chain: those that the simulation gives, and the rows of the table.
 
 use callboard_sim::call_chain::{ChainAnswer, Odds, ReportedError};
+use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_validator::document::keys::Key;
 
-use super::checks::confirming_output;
+use super::checks::{Check, confirming_output};
 use super::cmdlets::{account_cmdlet, sql_address};
 use super::facts::describe_assumed_account;
 use super::fixes::describe_fix;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
 use crate::analysis::chains::causes::{Evidence, RankedCause, common_rows};
-use crate::json::chains::ErrorCauseV1;
-use crate::reference::symptoms::{Cause, Place, Situation};
+use crate::json::chains::{CauseKind, ErrorCauseV1};
+use crate::reference::messages::Entry;
+use crate::reference::symptoms::commands::READ_CLOCK;
+use crate::reference::symptoms::{Cause, Finding, Place, Situation};
 use crate::text::phrases::to_sentence;
 use crate::text::powershell::string_literal_for_console as literal;
 
@@ -28,7 +31,11 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
                     describe_assumed_account(service)
                 );
             }
-            ErrorCauseV1 { is_stated: *is_stated, ..chain.cause_from_fact(owner, *fact, ranked, text) }
+            ErrorCauseV1 {
+                is_stated: *is_stated,
+                kind: CauseKind::Simulated,
+                ..chain.cause_from_fact(owner, *fact, ranked, text)
+            }
         }
         Evidence::OtherValue { variant, earlier_ntlm_hop, fix } => {
             let tried = CallChainDescriber { call_route: &variant.route, outcome: &variant.outcome, ..chain };
@@ -52,7 +59,10 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
             );
             chain.cause_from_fact(owner, *fact, ranked, text)
         }
-        Evidence::Row { row, call } => describe_row(row, ranked.odds, call),
+        Evidence::Row { row, call, .. } => {
+            ErrorCauseV1 { odds: ranked.odds, is_stated: ranked.is_proved(), ..describe_row(row, call) }
+        }
+        Evidence::Message { entry, .. } => describe_reason(entry, ranked),
     }
 }
 
@@ -78,16 +88,7 @@ impl CallChainDescriber<'_> {
             message: self.outcome.error_message.clone(),
             cure: None,
             confirmed_by: confirming_output(fact),
-            is_settled_by_answer: matches!(
-                fact,
-                ChainFact::Spns
-                    | ChainFact::SpnHolders
-                    | ChainFact::AllowedToDelegateTo
-                    | ChainFact::AllowedToAct
-                    | ChainFact::AccountControl
-                    | ChainFact::MemberOf
-                    | ChainFact::EncTypes
-            ),
+            kind: CauseKind::Key,
             cautions: Vec::new(),
             caution_clauses: Vec::new(),
             is_stated: false,
@@ -96,33 +97,61 @@ impl CallChainDescriber<'_> {
     }
 }
 
-fn describe_row(row: &Cause, odds: Odds, call: &Situation<'_>) -> ErrorCauseV1 {
+/// The message is its own proof, so this cause has no check.
+fn describe_reason(entry: &Entry, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
+    ErrorCauseV1 {
+        id: ranked.id(),
+        table: None,
+        name: None,
+        number: None,
+        hop: ranked.hop + 1,
+        text: format!("{}. {}", entry.title, entry.cause.trim_end_matches('.')),
+        command: String::new(),
+        run_on: None,
+        message: None,
+        cure: Some(entry.fix.trim_end_matches('.').to_owned()),
+        confirmed_by: "",
+        kind: CauseKind::Message,
+        cautions: Vec::new(),
+        caution_clauses: Vec::new(),
+        is_stated: false,
+        odds: ranked.odds,
+    }
+}
+
+pub(super) fn describe_row(row: &Cause, call: &Situation<'_>) -> ErrorCauseV1 {
     let in_text = |placeholder: &str| truncate_identifier(&name_of(placeholder, call));
     let in_command = |placeholder: &str| {
         command_of(placeholder, call).unwrap_or_else(|| literal(&name_of(placeholder, call)))
     };
     let (place, command) = row.check;
+    let run_on = match place {
+        Place::Caller => Some(name_of("caller", call)),
+        Place::Server => Some(name_of("server", call)),
+        Place::Anywhere => None,
+    };
+    let check = Check { command: fill(command, &in_command), run_on }.traceable(call.route);
+    let mut text = fill(row.text, &in_text);
+    if let Finding::Proved(Some(detail)) = row.finding(call) {
+        text += &format!(" ({})", truncate_identifier(&detail));
+    }
     ErrorCauseV1 {
         id: row.id,
         table: None,
         name: None,
         number: None,
         hop: call.hop + 1,
-        text: fill(row.text, &in_text),
-        command: fill(command, &in_command),
-        run_on: match place {
-            Place::Caller => Some(name_of("caller", call)),
-            Place::Server => Some(name_of("server", call)),
-            Place::Anywhere => None,
-        },
+        text,
+        command: check.command,
+        run_on: check.run_on,
         message: None,
         cure: Some(fill(row.cure, &in_text)),
         confirmed_by: row.sign,
-        is_settled_by_answer: false,
+        kind: CauseKind::Check(row.kind()),
         cautions: Vec::new(),
         caution_clauses: Vec::new(),
         is_stated: false,
-        odds,
+        odds: Odds::Expected,
     }
 }
 
@@ -173,8 +202,9 @@ fn name_of(placeholder: &str, call: &Situation<'_>) -> String {
         "host-spn" => format!("HOST/{}", call.to.full_name()),
         "spn" => call.outcome.spn.clone().unwrap_or_else(|| call.to.canonical_spn()),
         "spn-without-port" => call.to.spn_without_port(call.call()).unwrap_or_default(),
-        "key" => format_account(call.route, &key_account(call)),
-        "user" => format_account(call.route, &calling_account(call)),
+        "key" => format_account(call.route, &call.checked().key_account()),
+        "key-pattern" => format!(r"*\{}", logon_name(&call.checked().key_account())),
+        "user" => format_account(call.route, &call.checked().calling_account()),
         "arrived" => call.error.account.clone().unwrap_or_else(|| name_of("user", call)),
         _ => unreachable!("the table of causes has no placeholder `{placeholder}`"),
     }
@@ -186,26 +216,14 @@ fn command_of(placeholder: &str, call: &Situation<'_>) -> Option<String> {
         if call.route.is_called_from_linux(call.hop) { linux } else { windows }.to_owned()
     };
     match placeholder {
-        "get-user" => Some(account_cmdlet(call.route, "Get", &calling_account(call))),
-        "get-key" => Some(account_cmdlet(call.route, "Get", &key_account(call))),
+        "get-user" => Some(account_cmdlet(call.route, "Get", &call.checked().calling_account())),
+        "get-key" => Some(account_cmdlet(call.route, "Get", &call.checked().key_account())),
         "get-ticket" => Some(by_system("klist get", "kvno")),
+        "read-clock" => Some(by_system(READ_CLOCK, "date -u")),
+        "read-hosts" => {
+            Some(by_system(r"Get-Content $env:windir\System32\drivers\etc\hosts", "cat /etc/hosts"))
+        }
         "resolve" => Some(by_system("Resolve-DnsName", "getent hosts")),
         _ => None,
     }
-}
-
-fn key_account(call: &Situation<'_>) -> String {
-    call.to.decrypting_account().unwrap_or_else(|| call.to.computer_account())
-}
-
-/// Returns the account that logs on, by its name in the directory.
-fn calling_account(call: &Situation<'_>) -> String {
-    let route = call.route;
-    let arrived = call.outcome.authenticated_account.as_deref().and_then(|name| name.split_once('\\'));
-    let arrived = arrived.map(|(domain, name)| route.trusts.account_in(domain, name));
-    let user = || route.trusts.account_of(&route.client.user, &route.client.computer);
-    arrived
-        .filter(|name| route.directory.account(name).is_some())
-        .or_else(user)
-        .unwrap_or_else(|| route.client.name.clone())
 }

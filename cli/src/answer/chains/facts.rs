@@ -3,6 +3,7 @@
 
 use callboard_sim::call_chain::{DecidingDefault, OTHER_ACCOUNT, ServiceEndpoint};
 use callboard_sim::delegation::account::Account;
+use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::delegation::policy::KdcUpdate;
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::{Authentication, CallAccount, CalledService, ProcessIdentity, SqlDriver};
@@ -13,6 +14,7 @@ use callboard_validator::document::keys::Key;
 use super::checks::{Check, Subject};
 use super::wording::{CallChainDescriber, display_caller, truncate_identifier};
 use crate::json::chains::ChainDefaultV1;
+use crate::reference::symptoms::describe_state;
 use crate::text::phrases::{display_host, quoted_name};
 
 /// One fact of one chain in words.
@@ -30,7 +32,8 @@ fn row(assumed: impl Into<String>, otherwise: impl Into<String>, check: Check) -
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_fact(self, owner: &FactOwner, fact: Fact) -> Row {
-        Subject::new(self, owner).row(fact)
+        let row = Subject::new(self, owner).row(fact);
+        Row { check: row.check.traceable(self.call_route), ..row }
     }
 
     pub(super) fn describe_default(self, default: &DecidingDefault) -> ChainDefaultV1 {
@@ -87,6 +90,7 @@ impl Subject<'_> {
         let service = self.chain.display_callee(self.hop);
         let host = truncate_identifier(&self.host());
         let [users, servers] = self.trust.map(truncate_identifier);
+        let in_state = |state| format!("{who} {}", describe_state(state));
         match fact {
             Fact::KdcUpdate => row(
                 format!("the domain controllers have the update of {}", KdcUpdate::NEWEST),
@@ -168,7 +172,7 @@ impl Subject<'_> {
             Fact::HasAesKeys => row(
                 format!("{who} has AES keys, which a very old password lacks"),
                 format!("{who} has no AES keys, because its password is very old, and RC4 is no longer used"),
-                self.read_attribute("PasswordLastSet"),
+                self.read_password_age(),
             ),
             Fact::TokenGroupsReadable => row(
                 format!("every service may read the groups of {who}"),
@@ -310,6 +314,17 @@ impl Subject<'_> {
                 format!("no T-SQL job step and no EXECUTE AS starts the package of {service}"),
                 format!("a T-SQL job step or EXECUTE AS starts the package of {service}"),
                 self.read_job_steps(),
+            ),
+            Fact::LockedOut => {
+                row(format!("{who} is not locked out"), in_state(AccountState::LockedOut), self.read_states())
+            }
+            Fact::AccountExpired => {
+                row(format!("{who} has not expired"), in_state(AccountState::Expired), self.read_expiry())
+            }
+            Fact::PasswordExpired => row(
+                format!("the password of {who} has not expired"),
+                in_state(AccountState::PasswordExpired),
+                self.read_states(),
             ),
             Fact::Driver => self.driver(&from),
         }

@@ -12,6 +12,7 @@ mod refresh;
 pub(crate) mod result;
 mod steps;
 mod suspects;
+mod warnings;
 pub(crate) mod wording;
 
 use super::Statement;
@@ -31,6 +32,7 @@ pub(crate) fn rank_worst_first(chains: &[ChainV1]) -> Vec<&ChainV1> {
             !chain.arrival.is_broken(),
             chain.arrival.is_success(),
             chain.causes.is_empty(),
+            !chain.is_at_risk,
             chain.after_failover,
         )
     });

@@ -17,13 +17,14 @@ use crate::json::chains::NextQuestionV1;
 use crate::text::powershell::string_literal_for_console as literal;
 
 /// Needs `$domain`, `$names` and `$spns`. The second search follows nested groups.
-const READ_DIRECTORY: &str = r#"$ErrorActionPreference = 'Stop'; Add-Type -AssemblyName System.DirectoryServices.Protocols
+const READ_DIRECTORY: &str = r#"[string[]]$all = '*', 'msDS-User-Account-Control-Computed'; "now: $((Get-Date).ToFileTime())"
+$ErrorActionPreference = 'Stop'; Add-Type -AssemblyName System.DirectoryServices.Protocols
 $ad = [DirectoryServices.Protocols.LdapConnection]$domain; $dn = "DC=$($domain -replace '\.', ',DC=')"
 $ad.SessionOptions.ProtocolVersion = 3; $ad.SessionOptions.ReferralChasing = 'None'; $ad.Bind()
-function Find($f) { $ad.SendRequest([DirectoryServices.Protocols.SearchRequest]::new($dn, $f, 2, '*')) }
+function Find($f) { $ad.SendRequest([DirectoryServices.Protocols.SearchRequest]::new($dn, $f, 2, $all)) }
 $any = -join ($names -replace '.+', '(sAMAccountName=$0)'); "domain: $domain"; $names -replace '^', 'asked: '
 $any += -join ($spns -replace '.+', '(servicePrincipalName=$0*)'); $spns -replace '^', 'searched: '
-$read = '^(objectClass|userAccountControl|servicePrincipalName|memberOf|msDS-AllowedTo|msDS-SupportedEnc)'
+$read = '^(objectClass|userAccountC|accountExp|servicePrinc|memberOf|msDS-(AllowedTo|SupportedEnc|User-Acc))'
 foreach ($e in (Find "(|$any)").Entries) { $a = $e.Attributes; "account: $($a.samaccountname[0])"
   foreach ($n in @($a.Keys) -match $read) { $a[$n].GetValues([string]) -replace '^|\p{C}.*', "${n}: " } }
 $protected = Find "(&(|$any)(memberOf:1.2.840.113556.1.4.1941:=CN=Protected Users,CN=Users,$dn))"
@@ -33,9 +34,8 @@ foreach ($e in $protected.Entries) { "protected: $($e.Attributes.samaccountname[
 const READ_NAME: &str = r#""typed: $typed"; $name = $typed -replace '^(\w+://|tcp:|\\\\)' -replace '[\\/,:].*'
 try { if ($name) { 'dns: ' + [Net.Dns]::GetHostEntry($name).HostName } } catch { "error: $_" }"#;
 
-const DEFINE_QUERY: &str = r#"function Query($server, $sql) { $rows = [Data.DataTable]::new(); $as = 'Integrated Security=true'
-  try { $null = [Data.SqlClient.SqlDataAdapter]::new($sql, "Server=$server;$as").Fill($rows); $rows }
-  catch { Write-Warning "$_" } }"#;
+const DEFINE_QUERY: &str = r#"function Query($server, $sql) { $t = [Data.DataTable]::new(); $to = "Server=$server;Integrated Security=true"
+  try { $null = [Data.SqlClient.SqlDataAdapter]::new($sql, $to).Fill($t); $t } catch { Write-Warning "$_" } }"#;
 
 const READ_CONNECTION: &str = r#"$sql = "SELECT CONNECTIONPROPERTY('local_tcp_port') port, CONNECTIONPROPERTY('auth_scheme') scheme"
 if ($typed) { $row = Query $typed $sql; "port: $($row.port)"; "auth-scheme: $($row.scheme)" }"#;
@@ -46,7 +46,13 @@ const READ_PORT: &str =
 
 const READ_CLIENT: &str = r#"$guard = Get-CimInstance Win32_DeviceGuard -Namespace root\Microsoft\Windows\DeviceGuard
 if ($guard) { "credential-guard: $(1 -in $guard.SecurityServicesRunning)" }
-"computer: $env:COMPUTERNAME"; "user: $env:USERDOMAIN\$env:USERNAME"; & "$env:windir\System32\klist.exe""#;
+"user: $env:USERDOMAIN\$env:USERNAME"; & "$env:windir\System32\klist.exe""#;
+
+/// Measures the computer against its own domain. `I_NetLogonControl` is a failure of the query, not of the channel.
+const READ_HEALTH: &str = r#""computer: $env:COMPUTERNAME"; $pc = Get-CimInstance Win32_ComputerSystem; if ($pc.PartOfDomain) {
+  $d = $pc.Domain; @(nltest "/sc_query:$d") -match '^(?!I_Net).*Status = ' -replace '.*= ', 'channel: '
+  88, 389 | ForEach-Object { "port-${_}: $((Test-NetConnection $d -Port $_).TcpTestSucceeded)" }
+  @(w32tm /stripchart "/computer:$d" /samples:1 /dataonly) -match '\ds$' -replace '.* ', 'clock: ' }"#;
 
 const READ_BROWSER: &str = r#"if ($name) { "zone: $name " + [Security.Policy.Zone]::CreateFromUrl("http://$name/").SecurityZone }
 foreach ($b in 'Microsoft\Edge', 'Google\Chrome') {
@@ -61,10 +67,9 @@ if ($iis.enabled) { $iis.providers.Collection.value -replace '^', 'provider: ' }
 
 /// Needs `$instance` and `$user`. The user's own mapping comes before the one for all logins. Everybody sees the
 /// server, but mappings can be hidden, so only a sysadmin can tell that there is none.
-const READ_LINKED_SERVER: &str = r#"$wanted = Read-Host 'Name of the linked server in the failing query'
-$all = Query $instance 'SELECT *, SUSER_NAME(NULLIF(local_principal_id, 0)) who, IS_SRVROLEMEMBER(''sysadmin'')
-  sa FROM sys.servers s LEFT JOIN sys.linked_logins l ON l.server_id = s.server_id ORDER BY who DESC' |
-  Where-Object name -eq $wanted
+const READ_LINKED_SERVER: &str = r#"$all = Query $instance 'SELECT *, SUSER_NAME(NULLIF(local_principal_id, 0)) who,
+  IS_SRVROLEMEMBER(''sysadmin'') sa FROM sys.servers s LEFT JOIN sys.linked_logins l ON l.server_id =
+  s.server_id ORDER BY who DESC' | Where-Object name -eq (Read-Host 'Name of the linked server that fails')
 $typed = @($all)[0].data_source; $map = @($all | Where-Object { "$($_.who)" -replace '.*\\' -in $user, '' })
 if ($map -and "$($map[0].uses_self_credential)" -or @($all)[0].sa -eq 1) {
   "uses-self: $($map[0].uses_self_credential -eq $true)"; "remote-login: $($map[0].remote_name)" }"#;
@@ -111,10 +116,10 @@ impl CallChainDescriber<'_> {
             ),
             ChainQuestion::Names => (
                 format!(
-                    "read the connection settings: paste this into PowerShell on {} as administrator",
+                    "check the server: paste this into PowerShell on {} as administrator",
                     display_server(server)
                 ),
-                block(self.read_first_server()),
+                block([self.read_first_server(), vec![READ_HEALTH.to_owned()]].concat()),
                 Some(server.clone()),
             ),
         };
@@ -185,7 +190,7 @@ impl CallChainDescriber<'_> {
         } else if to.service.service_type.is_web_site() {
             lines.push(READ_BROWSER.to_owned());
         }
-        lines.push(READ_CLIENT.to_owned());
+        lines.extend([READ_HEALTH, READ_CLIENT].map(str::to_owned));
         lines
     }
 

@@ -11,7 +11,7 @@ use callboard_sim::verdict::CallChainBreak;
 use callboard_validator::document::keys::Key;
 use callboard_validator::written;
 
-use super::error::describe_ranked_cause;
+use super::error::{describe_ranked_cause, describe_row};
 use super::fixes::describe_fix;
 use super::wording::CallChainDescriber;
 use crate::analysis::chains::causes::{other_faults, rank_causes};
@@ -54,9 +54,7 @@ pub(crate) fn with_error(
     let others: Vec<StepV1> =
         other_faults(answer, trace).iter().map(|cause| wording.describe_cause(cause)).collect();
     let ranked = rank_causes(reported, answer, trace);
-    let mut causes = Vec::from_iter(ranked.iter().map(|cause| describe_ranked_cause(answer, cause)));
-    // What is proved comes before any guess.
-    causes.sort_by_key(|cause| !cause.is_stated);
+    let causes = Vec::from_iter(ranked.iter().map(|cause| describe_ranked_cause(answer, cause)));
     let error = ChainErrorV1 {
         hops: trace.hops.iter().map(|hop| hop + 1).collect(),
         simulated: trace.simulated_at.is_some(),
@@ -75,9 +73,9 @@ pub(crate) fn with_error(
     }
     chain.clauses.other_faults = others;
     chain.error = Some(error);
-    chain.next_question =
-        next_question(&answer.route, &ranked, replies).map(|question| wording.describe_question(question));
-    chain
+    chain.next_question = next_question(&answer.route, reported, &ranked, replies)
+        .map(|question| wording.describe_question(question));
+    wording.with_warnings(chain, &ranked)
 }
 
 fn cause_to_sentence(cause: &StepV1) -> String {
@@ -230,9 +228,15 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
     let clauses = ChainClauses {
         summary: wording.summarize_outcome(),
         causes: outcome.failure_causes.iter().map(|cause| wording.describe_cause(cause)).collect(),
+        failed_checks: outcome
+            .failure_causes
+            .iter()
+            .filter_map(|cause| wording.simulated().row_of(cause))
+            .map(|(row, call)| describe_row(row, &call))
+            .collect(),
         ..ChainClauses::default()
     };
-    ChainV1 {
+    let chain = ChainV1 {
         path: route.client_and_service_names().map(str::to_owned).collect(),
         placement: (!placement.0.is_empty()).then(|| owners.collect()),
         after_failover: false,
@@ -254,10 +258,13 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
         question: None,
         error: None,
         next_question: None,
+        warnings: Vec::new(),
+        is_at_risk: false,
         doubts,
         doubtful_defaults: Vec::new(),
         before: None,
         arrival: outcome.verdict,
         opens_no_session: wording.rejects_anonymous_session(),
-    }
+    };
+    wording.with_warnings(chain, &[])
 }

@@ -129,6 +129,18 @@ impl CallChainWithFix<'_> {
                 [format!("Remove-ADGroupMember -Identity 'Protected Users' -Members {identity} -Confirm:$false")],
             ),
             AccountChange::Enable => step(format!("enable {who}"), [format!("Enable-ADAccount -Identity {identity}")]),
+            AccountChange::Unlock => step(
+                format!("unlock {who} (event 4740 names the computer that sends an old password)"),
+                [format!("Unlock-ADAccount -Identity {identity}")],
+            ),
+            AccountChange::Extend => step(
+                format!("give {who} a later expiration date"),
+                [format!("Set-ADAccountExpiration -Identity {identity} -DateTime (Read-Host -Prompt 'Date')")],
+            ),
+            AccountChange::RenewPassword => step(
+                format!("set a new password for {who}, and use it wherever the account signs in"),
+                [format!("Set-ADAccountPassword -Identity {identity} -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')")],
+            ),
             AccountChange::ResetPassword => step(
                 format!("reset the password of {who} to create its AES keys, and update it in its services"),
                 // A computer must change its password itself, or it loses its trust relationship.
@@ -166,8 +178,13 @@ impl CallChainWithFix<'_> {
             _ if self.call_route.directory.account(name).is_some_and(Account::is_domain_controller) => admin,
             AddSpn(_) | RemoveSpn(_) => format!("{admin}, or anyone who can write the account's SPNs"),
             AllowToAuthenticate(_) => format!("anyone who can change the permissions of {account}"),
-            ResetPassword => format!("anyone who can reset the password of {account}"),
-            AcceptDelegationFrom(_) | ClearSensitiveFlag | Enable | SetEncryptionTypes(_) => {
+            ResetPassword | RenewPassword => format!("anyone who can reset the password of {account}"),
+            AcceptDelegationFrom(_)
+            | ClearSensitiveFlag
+            | Enable
+            | Unlock
+            | Extend
+            | SetEncryptionTypes(_) => {
                 format!("anyone with write access to {account}")
             }
         }

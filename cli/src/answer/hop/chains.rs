@@ -27,9 +27,11 @@ pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>
         answer.add_first(MAX_LISTED_CAUSES, cause_statements(worst).map(|cause| vec![cause]).collect());
         statements::add_path(&mut answer, worst);
     }
+    statements::add_warnings(&mut answer, &ranked);
     statements::add_question(&mut answer, worst);
     match worst.clauses.fixes.first() {
         Some(best) => statements::add_fix(&mut answer, worst, best, ""),
+        None if !worst.clauses.failed_checks.is_empty() => answer.add_all(statements::repairs(worst)),
         None if worst.question.is_some() => {}
         None => answer.add_all(advice_without_fix(worst)),
     }

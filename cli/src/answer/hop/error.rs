@@ -1,6 +1,7 @@
 //! The answer of `hop --error`: the causes of a message on the chain that it fits best.
 
 use callboard_sim::call_chain::{Odds, ReportedError, Symptom};
+use callboard_validator::import::site_of_check;
 
 use super::statements;
 use crate::answer::chains::checks::place;
@@ -8,9 +9,10 @@ use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::wording::{display_server, service_on_server};
 use crate::answer::{Answer, Headline, Priority, Statement, Weight};
 use crate::json::advice::AdviceV1;
-use crate::json::chains::{ChainErrorV1, ChainV1, ErrorCauseV1, NextQuestionV1};
+use crate::json::chains::{CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1, NextQuestionV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
-use crate::reference::messages::logon::is_known;
+use crate::reference::messages::Entry;
+use crate::reference::messages::logon::explanation;
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument};
 
@@ -40,9 +42,9 @@ pub(crate) fn error_answer(
 ) -> Answer {
     let meant = rank_by_error(chains);
     let mut answer = match meant.first() {
-        _ if reported.symptom == Symptom::Unknown && is_known(message) => unexplained_message(chains),
-        _ if reported.symptom == Symptom::Unknown => unknown_message(),
-        None => unexplained_message(chains),
+        _ if reported.symptom == Symptom::Unknown => explanation(message)
+            .map_or_else(unknown_message, |entry| unexplained_message(chains, Some(&entry))),
+        None => unexplained_message(chains, explanation(message).as_ref()),
         Some((chain, error)) => {
             let mut answer = causes_answer(file, chain, error, reported.symptom, follow_up);
             let others =
@@ -72,16 +74,18 @@ pub(super) fn unknown_message() -> Answer {
 }
 
 /// Lists what the file shows, for a known message that fits none of its calls.
-fn unexplained_message(chains: &[ChainV1]) -> Answer {
+fn unexplained_message(chains: &[ChainV1], entry: Option<&Entry>) -> Answer {
     let headline = Headline::new(ToneV1::Unknown, "UNKNOWN");
     let mut answer =
         Answer::new(headline.saying("the message is unexplained: no call in the file is known to give it"));
+    answer.state(LabelV1::Note, entry.map(|entry| format!("in general, it means that {}", entry.title)));
     if let Some(chain) = chains.iter().min_by_key(|chain| chain.causes.is_empty()) {
         statements::add_path(&mut answer, chain);
         let faults = chain.causes.iter().map(|cause| {
             vec![Statement::verbatim(LabelV1::Warning, format!("The file shows another problem. {cause}"))]
         });
         answer.add_first(MAX_CAUSES, faults.collect());
+        statements::add_warnings(&mut answer, &[chain]);
     }
     answer.suggest(Priority::Fetch, "see the usual causes of the message", "explain \"MESSAGE\"");
     answer
@@ -108,6 +112,7 @@ fn causes_answer(
         vec![Statement::new(LabelV1::Warning, clause).with_commands(commands)]
     };
     answer.add_first(1, chain.clauses.other_faults.iter().map(warn).collect());
+    statements::add_warnings(&mut answer, &[chain]);
     let Some(first) = error.causes.first() else {
         answer.add(Statement::new(
             LabelV1::Cause,
@@ -116,7 +121,12 @@ fn causes_answer(
         statements::suggest_collector(&mut answer, file, "update the file");
         return answer;
     };
-    let fix = chain.clauses.fixes.first().or(chain.clauses.kerberos_fix.as_ref());
+    let fix = chain
+        .clauses
+        .fixes
+        .first()
+        .or(chain.clauses.kerberos_fix.as_ref())
+        .filter(|_| first.kind == CauseKind::Simulated);
     let question = chain.next_question.as_ref();
     add_causes(&mut answer, &error.causes, question.is_none());
     let condition = if first.is_stated { "" } else { "for cause 1: " };
@@ -144,13 +154,37 @@ fn causes_answer(
         return answer;
     }
     statements::add_question(&mut answer, chain);
-    if !first.is_stated && first.is_settled_by_answer {
-        let clause = format!("run check 1, save its command line and output as {}, then run", follow_up.file);
-        answer.suggest(Priority::Fetch, &clause, &follow_up.arguments);
-    } else if !first.is_stated || fix.is_none() {
-        answer.add(Statement::next(Priority::Fetch, "confirm the cause first, with its command above"));
+    if !first.is_stated || fix.is_none() {
+        add_next_step(&mut answer, first, follow_up);
     }
     answer
+}
+
+fn add_next_step(answer: &mut Answer, first: &ErrorCauseV1, follow_up: &FollowUp) {
+    let clause = match first.kind {
+        CauseKind::Message => {
+            return answer.suggest(
+                Priority::Proceed,
+                "see the commands and the sources",
+                "explain \"MESSAGE\"",
+            );
+        }
+        CauseKind::Check(_) if first.is_stated => "apply the fix, and try the logon again".to_owned(),
+        _ if first.is_stated => "confirm the cause first, with its command above".to_owned(),
+        _ if site_of_check(&first.command).is_some() => {
+            let clause =
+                format!("run check 1, save its command line and output as {}, then run", follow_up.file);
+            return answer.suggest(Priority::Fetch, &clause, &follow_up.arguments);
+        }
+        CauseKind::Check(Some(kind)) => format!(
+            "run check 1 and judge it yourself; if it is good, add a [[logon-check]] with `kind = \"{}\"` and `passed = true` to the file",
+            kind.name()
+        ),
+        CauseKind::Check(None) | CauseKind::Simulated | CauseKind::Key => {
+            format!("run check 1, and add what it shows to the file as `{}`", first.id)
+        }
+    };
+    answer.add(Statement::next(Priority::Fetch, clause));
 }
 
 fn ask(answer: &mut Answer, file: &str, question: &NextQuestionV1, follow_up: &FollowUp) {
@@ -186,7 +220,9 @@ fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String 
             format!("{from} cannot pass the user's credentials to {}", display_server(&hop.to_computer))
         }
         Symptom::NoLoginMapping => format!("{from} has no credentials to use for {to}"),
-        Symptom::LoginFailed | Symptom::Forbidden => {
+        Symptom::LoginFailed | Symptom::Forbidden
+            if error.causes.first().is_none_or(|first| first.kind != CauseKind::Message) =>
+        {
             format!("{to} authenticates the caller from {from}, but denies that account access")
         }
         _ => format!("the logon from {from} to {to} fails"),
@@ -198,6 +234,10 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool) 
     let instruction =
         |cause: &ErrorCauseV1| format!("check{} for {}", place(cause.run_on.as_deref()), cause.confirmed_by);
     let check = |cause: &ErrorCauseV1| {
+        // What a check or the message has shown is not asked for again.
+        if cause.kind == CauseKind::Message || cause.is_stated && cause.kind != CauseKind::Simulated {
+            return StepV1::new(&cause.text, []);
+        }
         let clause = if cause.is_stated {
             format!("{}; to confirm{}", cause.text, place(cause.run_on.as_deref()))
         } else {
@@ -205,12 +245,15 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool) 
         };
         StepV1::new(clause, [CommandV1::on_server(&cause.command)])
     };
-    let is_settled = shows_checks && causes[0].is_stated;
-    let is_shown = |cause: &&ErrorCauseV1| cause.odds > Odds::Remote && (cause.is_stated || !is_settled);
+    let is_settled = shows_checks && (causes[0].is_stated || causes[0].kind == CauseKind::Message);
+    let is_shown = |cause: &&ErrorCauseV1| {
+        cause.odds > Odds::Remote && (cause.is_stated || cause.kind == CauseKind::Message || !is_settled)
+    };
     let shown = causes.iter().take(MAX_CAUSES).take_while(is_shown).count().max(1);
     // A count would take as much room as the one line that it hides.
     let shown = if !shows_checks && causes.len() == shown + 1 { causes.len() } else { shown };
     let lead = match causes {
+        [first, ..] if first.kind == CauseKind::Message => "according to the message",
         _ if is_settled => "according to the facts that you gave",
         [_] => "the only one that fits",
         _ => "most likely first",
@@ -221,7 +264,9 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool) 
         .iter()
         .map(|cause| if shows_checks { check(cause) } else { StepV1::new(&cause.text, []) });
     let mut group = vec![Statement::new(LabelV1::Cause, format!("{lead}{rest}")).with_steps(steps)];
-    for (number, cause) in (1..).zip(&causes[..shown]).filter(|_| !shows_checks) {
+    for (number, cause) in
+        (1..).zip(&causes[..shown]).filter(|(_, cause)| !shows_checks && !cause.command.is_empty())
+    {
         let statement = Statement::new(LabelV1::Cause, format!("for cause {number}, {}", instruction(cause)));
         group.push(statement.with_commands([CommandV1::on_server(&cause.command)]).weighing(Weight::Verbose));
     }

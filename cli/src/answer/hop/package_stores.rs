@@ -77,7 +77,10 @@ pub(crate) fn package_store_access_answer(
     answer.state_first(MAX_LISTED_ITEMS - 1, label, clauses);
     if let Some((_, first)) = blocked.first() {
         let row = rows.iter().zip(&result.hops).find(|(_, hop)| std::ptr::eq(*hop, *first));
-        row.into_iter().for_each(|(row, _)| add_cause(&mut answer, path, estate, row));
+        if let Some((row, _)) = row {
+            add_cause(&mut answer, path, estate, row);
+            super::store_path::add_path(&mut answer, estate, row, first);
+        }
         add_fixes(&mut answer, first);
     }
     answer.table = access_table(&pairs, is_node);

@@ -1,5 +1,7 @@
 //! Line 1, the path, the fix and the assumptions of the worst chain of calls.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
@@ -14,6 +16,7 @@ use crate::text::phrases::{display_host, quote_argument};
 const LIKELIEST_DEFAULTS: usize = 3;
 const STEPS_THAT_FILL_A_SCREEN: usize = 5;
 const MAX_NAMED_ADMINISTRATORS: usize = 2;
+const MAX_WARNINGS: usize = 3;
 const MAX_ALTERNATIVE_FIXES: usize = 2;
 
 /// Returns the verdict word and its tone, to which the caller adds the clause.
@@ -21,7 +24,12 @@ pub(crate) fn verdict(worst: &ChainV1) -> Headline {
     match (worst.arrival, worst.failing_hop) {
         (ChainVerdict::Refused, _) if worst.question.is_some() => Headline::new(ToneV1::Unknown, "MAY FAIL"),
         (ChainVerdict::Unknown, _) => Headline::new(ToneV1::Unknown, "UNKNOWN"),
-        (arrival, _) if arrival.is_success() && worst.causes.is_empty() && worst.doubts.is_empty() => {
+        (arrival, _)
+            if arrival.is_success()
+                && worst.causes.is_empty()
+                && worst.doubts.is_empty()
+                && !worst.is_at_risk =>
+        {
             Headline::new(ToneV1::Good, "WORKS")
         }
         (arrival, _) if arrival.is_success() => Headline::new(ToneV1::Caution, "WORKS, BUT"),
@@ -61,6 +69,32 @@ pub(super) fn add_path(answer: &mut Answer, chain: &ChainV1) {
     if chain.error.is_none() {
         answer.add_all(message(chain));
     }
+}
+
+/// Adds the faults that were read, and that are no causes.
+pub(crate) fn add_warnings(answer: &mut Answer, chains: &[&ChainV1]) {
+    let mut seen = BTreeSet::new();
+    let warnings = chains.iter().flat_map(|chain| &chain.warnings).filter(|warning| seen.insert(*warning));
+    answer.state_first(MAX_WARNINGS, LabelV1::Warning, warnings.cloned());
+}
+
+/// Says how to repair what a check has shown, and how to get rid of its old result.
+pub(crate) fn repairs(chain: &ChainV1) -> Vec<Statement> {
+    let checks = &chain.clauses.failed_checks;
+    let cures = checks
+        .iter()
+        .filter_map(|check| check.cure.as_ref())
+        .map(|cure| Statement::new(LabelV1::Fix, cure).not_simulated());
+    let repeat = checks.first().map(|check| {
+        let clause = format!(
+            "after the repair, repeat the check{}, and import its command line and output",
+            place(check.run_on.as_deref())
+        );
+        Statement::to_do(clause)
+            .with_commands([CommandV1::on_server(&check.command)])
+            .claiming_next(Priority::Objection)
+    });
+    cures.chain(repeat).collect()
 }
 
 fn message(chain: &ChainV1) -> Option<Statement> {

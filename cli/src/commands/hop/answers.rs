@@ -20,7 +20,6 @@ pub(super) struct Answers {
     pub(super) replies: Vec<Reply>,
     /// What the import has to say about the newest answer. The user has seen the remarks on the others.
     pub(super) remarks: Vec<String>,
-    pub(super) lacks_login_mapping: bool,
     /// The hosts that the answers about the directory have searched for.
     searched_hosts: Vec<String>,
 }
@@ -59,16 +58,11 @@ pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<
         if text.trim().is_empty() {
             answers.replies.push(Reply::Empty);
             answers.remarks.clear();
-        } else if text.contains("klist: No credentials cache found") {
-            answers.replies.push(Reply::To(ChainQuestion::Protocol));
-            answers.remarks =
-                vec![format!("{name}: the user has no ticket; run kinit, and try the logon again")];
         } else {
             answers.remarks = merge(&name, estate, &mut folder, io.files.as_ref())?;
             answers.replies.extend(ChainQuestion::all_answered_by(&text).into_iter().map(Reply::To));
             answers.searched_hosts.extend(ChainQuestion::searched_hosts(&text));
             merged.push(name.clone());
-            answers.lacks_login_mapping |= import::shows_missing_login_mapping(&text);
         }
         answers.files.push(name);
     }
@@ -99,7 +93,7 @@ fn merge(
         import::import(files, &[(name.to_owned(), FileNameOrigin::Typed)], &Options::default(), &read)
             .map_err(|(ImportError::Unreadable(_, why) | ImportError::Refused(why))| refused(why))?;
     if imported.chain.is_none() && !imported.has_only_accounts {
-        return Err(refused("it is not the output of a question or a check; copy all of it, for a Get-AD or setspn check with its command line".to_owned()));
+        return Err(refused("it is not the output of a question or a check; copy all of it, for a check with its command line".to_owned()));
     }
     folder.extend(imported.files.0);
     Ok(imported.notes.findings.into_iter().map(|note| format!("{}: {}", note.place, note.text)).collect())

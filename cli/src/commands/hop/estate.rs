@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 
 use callboard_sim::call_chain::{
-    self, CallRoute, ChainAnswer, ChainQuery, MAX_SIMULATIONS_PER_QUERY, ReportedError, Symptom,
+    self, CallRoute, ChainAnswer, ChainQuery, MAX_SIMULATIONS_PER_QUERY, ReportedError,
 };
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
@@ -39,6 +39,7 @@ use crate::reference::messages::logon::recognize_for_ssis;
 use crate::render;
 use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
 use crate::render::layout::LayoutWriter;
+use crate::report::hop::{Simulated, render_page};
 use crate::text::phrases::quote_argument;
 
 const MAX_REMARKS: usize = 2;
@@ -122,7 +123,7 @@ enum HopsFormat {
     Brief,
     /// A Mermaid sequence diagram for one chain of calls, or for one client and one SSIS package store.
     Mermaid,
-    /// An HTML page that draws each chain and its tickets.
+    /// An HTML page that draws each chain or SSIS request and its tickets.
     Html,
 }
 
@@ -134,12 +135,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let message =
         args.error.as_ref().map(|argument| super::message::read(argument, &name, io)).transpose()?;
     let mut answers = super::answers::apply(&args.answers, &name, io)?;
-    let mut errors = message.as_deref().map(logon_errors_in).unwrap_or_default();
-    for error in
-        errors.iter_mut().filter(|error| error.symptom == Symptom::Anonymous && answers.lacks_login_mapping)
-    {
-        error.symptom = Symptom::NoLoginMapping;
-    }
+    let errors = message.as_deref().map(logon_errors_in).unwrap_or_default();
     let (mut estate, report) = read_estate_cluster_optional(&name, io)?;
     if args.collector {
         return super::collector::print_script(&name, &estate, &report, io);
@@ -222,7 +218,14 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let (Some(answer), None) = (&chains_answer, &stores_answer) {
         hops.assumed.clone_from(&answer.assumed);
     }
-    write_hop_results(args, &name, &hops, &chains, (chains_answer, stores_answer), io)?;
+    write_hop_results(
+        args,
+        &name,
+        &hops,
+        Simulated { estate: &estate, chains: &chains, requests: &rows },
+        (chains_answer, stores_answer),
+        io,
+    )?;
     let is_checked = |row: &Row| {
         let client = &estate.clients[row.client];
         let is_asked_for = !client.is_assumed || !args.clients.is_empty();
@@ -362,7 +365,7 @@ fn write_hop_results(
     args: &Args,
     name: &str,
     hops: &HopsV1,
-    simulated: &[ChainAnswer],
+    simulated: Simulated<'_>,
     answers: (Option<Answer>, Option<Answer>),
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
@@ -375,9 +378,7 @@ fn write_hop_results(
         HopsFormat::Html => {
             let parts = join_answers(answers).finish().parts;
             render::parts::announce_verdict(&parts, io)?;
-            return Ok(io
-                .out
-                .write_all(crate::report::hop::render_page(&parts, hops, simulated).as_bytes())?);
+            return Ok(io.out.write_all(render_page(&parts, hops, simulated).as_bytes())?);
         }
     };
     match answers {

@@ -121,7 +121,7 @@ impl<'a> Sorted<'a> {
         !self.describes(name)
             && !self.is_log(name)
             && read_text(name, FileNameOrigin::Typed, io)
-                .is_ok_and(|text| recognize(&text).symptom != Symptom::Unknown)
+                .is_ok_and(|text| !matches!(recognize(&text).symptom, Symptom::Unknown | Symptom::Stated))
     }
 
     pub(super) fn is_log(&self, name: &str) -> bool {

@@ -144,6 +144,9 @@ fn account_change_to_edit(account: &Account, change: &AccountChange) -> (Key, Va
                 account.groups.iter().filter(|group| !default.groups.contains(group)).map(String::as_str);
             (Key::MemberOf, groups.chain(account.protected.then_some("Protected Users")).collect())
         }
+        AccountChange::Unlock => (Key::LockedOut, json!(false)),
+        AccountChange::Extend => (Key::AccountExpired, json!(false)),
+        AccountChange::RenewPassword => (Key::PasswordExpired, json!(false)),
         AccountChange::ResetPassword => (Key::HasAesKeys, json!(true)),
         AccountChange::SetEncryptionTypes(types) => (Key::EncryptionTypes, json!(types.bits())),
     }

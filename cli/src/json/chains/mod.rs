@@ -6,6 +6,7 @@ pub(crate) mod edits;
 use std::collections::BTreeMap;
 
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol, Odds};
+use callboard_sim::model::logon_check::CheckKind;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -67,6 +68,12 @@ pub struct ChainV1 {
     /// With `--error`, the question that narrows down the causes. `--answer` takes its output.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next_question: Option<NextQuestionV1>,
+    /// The faults that were read and are not among the causes, such as the findings of SQLCHECK.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
+    /// Whether one of the warnings may stop the logon.
+    #[serde(skip)]
+    pub(crate) is_at_risk: bool,
     /// The assumptions against which the estate or a source speaks.
     #[serde(skip)]
     pub(crate) doubts: Vec<String>,
@@ -97,6 +104,8 @@ pub(crate) struct ChainClauses {
     pub(crate) kerberos_fix: Option<FixClauses>,
     /// The faults that would give another message than that of `--error`.
     pub(crate) other_faults: Vec<StepV1>,
+    /// The failed checks that stop the chain.
+    pub(crate) failed_checks: Vec<ErrorCauseV1>,
 }
 
 /// The clauses behind a [`ChainFixV1`].
@@ -168,7 +177,7 @@ pub struct ErrorCauseV1 {
     pub hop: usize,
     /// The cause in words.
     pub text: String,
-    /// The command that confirms it, and changes nothing.
+    /// The command that confirms it, and changes nothing; empty if the message itself states the cause.
     pub command: String,
     /// The computer on which to run it; null for any that has the Active Directory module.
     pub run_on: Option<String>,
@@ -185,12 +194,23 @@ pub struct ErrorCauseV1 {
     pub is_stated: bool,
     #[serde(skip)]
     pub(crate) odds: Odds,
-    /// Whether `--answer` confirms it or rules it out, given the output of `command`.
     #[serde(skip)]
-    pub(crate) is_settled_by_answer: bool,
+    pub(crate) kind: CauseKind,
     /// The clauses behind `cautions`.
     #[serde(skip)]
     pub(crate) caution_clauses: Vec<String>,
+}
+
+/// What settles a cause of an error message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CauseKind {
+    /// A key with which the chain gives the message as it is, so that the chain's fixes are for this cause.
+    Simulated,
+    /// A key that would have to differ from its default.
+    Key,
+    Check(Option<CheckKind>),
+    /// The message itself.
+    Message,
 }
 
 /// A key that the estate leaves out, and whose default decides the result of a chain of calls.

@@ -65,77 +65,77 @@ pub(super) const SSIS_PAGE_STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:014",
         kinds: &[StatementKind::Sim],
-        says: "row 1, same group: Clients can manage msdb packages through Management Studio, because engine and SSIS run on the same virtual server",
+        says: "With SSIS in the role of SQL Server, clients can manage msdb packages through Management Studio, because engine and SSIS run on the same virtual server",
     },
     Statement {
         id: "seed:015",
         kinds: &[StatementKind::Demo],
-        says: "row 1, same group: This avoids the delegation trouble of the double hop",
+        says: "One role for SSIS and SQL Server avoids the delegation trouble of the double hop",
     },
     Statement {
         id: "seed:016",
         kinds: &[StatementKind::Sim],
-        says: "row 1, different group: Clients cannot manage msdb packages through Management Studio",
+        says: "With SSIS in its own role, clients cannot manage msdb packages through Management Studio",
     },
     Statement {
         id: "seed:017",
         kinds: &[StatementKind::Sim],
-        says: "row 1, different group: The client can connect to the virtual server that runs SSIS",
+        says: "With SSIS in its own role, the client can connect to the virtual server that runs SSIS",
     },
     Statement {
         id: "seed:018",
         kinds: &[StatementKind::Sim],
-        says: "row 1, different group: That computer cannot pass the user's credentials on to the virtual server that runs SQL Server",
+        says: "In its own role, SSIS cannot pass the user's credentials on to the virtual server that runs SQL Server",
     },
     Statement {
         id: "seed:019",
         kinds: &[StatementKind::Demo],
-        says: "row 1, different group: The name for this is the double-hop scenario",
+        says: "A server that cannot pass the user's credentials on is called the double-hop scenario",
     },
     Statement {
         id: "seed:020",
         kinds: &[StatementKind::Sim],
-        says: "row 2, same group: SSIS competes with the other SQL Server services for CPU and other resources",
+        says: "In the role of SQL Server, SSIS competes with the other SQL Server services for CPU and other resources",
     },
     Statement {
         id: "seed:021",
         kinds: &[StatementKind::Sim],
-        says: "row 2, different group: SSIS does not compete, because the groups are configured on different nodes",
+        says: "In its own role, SSIS does not compete, because the groups are configured on different nodes",
     },
     Statement {
         id: "seed:022",
         kinds: &[StatementKind::Sim],
-        says: "row 3, same group: Loading and saving msdb packages is faster and makes less network traffic",
+        says: "With SSIS in the role of SQL Server, loading and saving msdb packages is faster and makes less network traffic",
     },
     Statement {
         id: "seed:023",
         kinds: &[StatementKind::Sim],
-        says: "row 3, different group: Loading and saving may be slower and make more traffic",
+        says: "With SSIS in its own role, loading and saving may be slower and make more traffic",
     },
     Statement {
         id: "seed:024",
         kinds: &[StatementKind::Sim],
-        says: "row 4, same group: Both services are online or offline at the same time",
+        says: "With SSIS in the role of SQL Server, both services are online or offline at the same time",
     },
     Statement {
         id: "seed:025",
         kinds: &[StatementKind::Sim],
-        says: "row 4, different group: SSIS may be online while the engine is offline",
+        says: "In its own role, SSIS may be online while the engine is offline",
     },
     Statement {
         id: "seed:026",
         kinds: &[StatementKind::Sim],
-        says: "row 4, different group: In that case the packages stored in msdb are unavailable",
+        says: "While SSIS is online and the engine is not, the packages stored in msdb are unavailable",
     },
     Statement {
         id: "seed:027",
         kinds: &[StatementKind::Sim],
-        says: "row 5, same group: SSIS cannot be moved quickly to another node when needed",
+        says: "In the role of SQL Server, SSIS cannot be moved quickly to another node when needed",
     },
     Statement {
         id: "seed:028",
         kinds: &[StatementKind::Sim],
-        says: "row 5, different group: SSIS can be moved more quickly",
+        says: "In its own role, SSIS can be moved more quickly",
     },
     Statement {
         id: "seed:029",
@@ -190,7 +190,7 @@ pub(super) const SSIS_PAGE_STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:039",
         kinds: &[StatementKind::Sim],
-        says: "Therefore Management Studio cannot manage msdb packages when both conditions hold",
+        says: "Management Studio cannot manage msdb packages when both conditions hold",
     },
     Statement {
         id: "seed:040",
@@ -205,17 +205,17 @@ pub(super) const SSIS_PAGE_STATEMENTS: &[Statement] = &[
     Statement {
         id: "seed:042",
         kinds: &[StatementKind::Sim],
-        says: "The client can connect to the SSIS virtual server (stated again)",
+        says: "When both conditions hold, the client can still connect to the SSIS virtual server",
     },
     Statement {
         id: "seed:043",
         kinds: &[StatementKind::Sim],
-        says: "That computer cannot delegate to the SQL virtual server (stated again)",
+        says: "When both conditions hold, SSIS cannot delegate to the SQL virtual server",
     },
     Statement {
         id: "seed:044",
         kinds: &[StatementKind::Demo],
-        says: "This is the double-hop scenario (stated again)",
+        says: "Both conditions together are the double-hop scenario",
     },
     Statement {
         id: "seed:045",

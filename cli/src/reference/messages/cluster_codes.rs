@@ -34,6 +34,7 @@ fn to_entry(line: &'static str) -> Option<Entry> {
         refines: &[],
         context: &[],
         traits: Traits {
+            reason: None,
             kind: MessageKind::Cause,
             carries: &[],
             covers: &[],

@@ -15,9 +15,10 @@ pub fn recognize(message: &str) -> ReportedError {
     report(message, matches.iter().copied().filter(|entry| found.advice_applies(entry)).chain(hinted))
 }
 
-/// Whether a text has a known message, about a logon or not.
-pub(crate) fn is_known(message: &str) -> bool {
-    !matches!(search_messages(message).quality, MatchQuality::Topic | MatchQuality::None)
+/// Returns what `explain` says about a text with a known message, about a logon or not.
+pub(crate) fn explanation(message: &str) -> Option<Entry> {
+    let found = search_messages(message);
+    found.explanations().first().filter(|_| found.quality != MatchQuality::Topic).map(|best| best.entry)
 }
 
 /// A message that somebody got from the SSIS service.
@@ -43,18 +44,34 @@ impl MessageSearchResult {
     }
 }
 
+/// Returns the entry that has the reason which a message states.
+pub(crate) fn entry_of_reason(error: &ReportedError) -> Option<&'static Entry> {
+    let id = error.reason?;
+    super::entries().find(|entry| entry.id == id)
+}
+
 fn report(message: &str, entries: impl Iterator<Item = &'static Entry>) -> ReportedError {
     let words = split_words(message);
     let words = WordSet::new(&words);
     let fits = |one: &&LogonSymptom| one.conditions.is_empty() || words.has_any(one.conditions);
+    let mut entries = entries.peekable();
+    let with_reason = entries.peek().copied().filter(|entry| entry.traits.reason.is_some());
     let with_general = entries.flat_map(|entry| [entry].into_iter().chain(entry.more_general_messages()));
-    let stated = with_general.flat_map(|entry| entry.traits.symptoms).find(fits);
+    let of_text = with_general.flat_map(|entry| entry.traits.symptoms).find(fits).copied();
+    let stated = match (with_reason.and_then(|entry| entry.traits.reason), of_text) {
+        (Some(reason), None) => Some(reason.family),
+        (Some(reason), Some(outer)) if reason.family.symptom != Symptom::Stated => {
+            Some(LogonSymptom { symptom: reason.family.symptom, ..outer })
+        }
+        _ => of_text,
+    };
     let symptom = stated.map_or(Symptom::Unknown, |one| one.symptom);
     ReportedError {
         symptom,
         targets: stated.map_or(&[], |one| one.targets),
         account: read_account(message, symptom),
         is_over_tcp: words.has_any(&["tcp"]),
+        reason: with_reason.map(|entry| entry.id),
     }
 }
 

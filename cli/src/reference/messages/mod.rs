@@ -27,7 +27,7 @@ use callboard_sim::call_chain::Symptom;
 use callboard_sim::model::service_type::ServiceType;
 use callboard_validator::finding::Grade;
 
-use traits::{DestructiveAdvice, InnerPlace, LogonSymptom, MessageKind, Numbering, Traits};
+use traits::{DestructiveAdvice, InnerPlace, LogonSymptom, MessageKind, Numbering, StatedReason, Traits};
 
 /// A known message or error code of Windows or SQL Server, with its cause and its fix.
 #[derive(Debug, Clone, Copy)]

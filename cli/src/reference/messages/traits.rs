@@ -25,6 +25,7 @@ pub struct Traits {
     pub hints: &'static [&'static str],
     /// The meanings for `hop --error`. The first that fits counts.
     pub symptoms: &'static [LogonSymptom],
+    pub reason: Option<StatedReason>,
     pub destructive: Option<DestructiveAdvice>,
 }
 
@@ -67,6 +68,15 @@ pub struct LogonSymptom {
     pub targets: &'static [ServiceType],
     /// The phrases of which the text must have one; empty if there is no condition.
     pub conditions: &'static [&'static str],
+}
+
+/// Marks a logon message that says why the logon failed. `hop --error` puts that first.
+#[derive(Debug, Clone, Copy)]
+pub struct StatedReason {
+    /// The meaning for `hop --error`, unless a `symptom` of the text says more.
+    pub family: LogonSymptom,
+    /// The ids under which `hop` lists the same cause, with the names of a chain and a check.
+    pub causes: &'static [&'static str],
 }
 
 /// Advice that forces, drops, deletes or evicts something. The entry's `check` confirms that it is needed.

@@ -1,77 +1,20 @@
-//! The causes of logon errors that the simulation cannot try, because no key of an estate states them, or because
+//! The causes of logon errors that the simulation cannot try, because no setting of an estate states them, or because
 //! they need two faults. `docs/double-hop.md` has the sources. No source counts causes, so the odds are estimates.
 
-use callboard_sim::call_chain::Odds::{self, *};
-use callboard_sim::call_chain::Symptom::{self, *};
+use callboard_sim::call_chain::Odds::*;
+use callboard_sim::call_chain::Symptom::*;
+use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::model::logon_check::CheckKind as Kind;
 use callboard_sim::model::service_type::ServiceType;
 
-use super::Situation;
-
-/// Reads the state of a computer's secure channel. `/sc_verify` would rebuild a broken one, and the user may be
-/// in another domain than the computer.
-const READ_SECURE_CHANNEL: &str = r#"nltest "/sc_query:$((Get-CimInstance Win32_ComputerSystem).Domain)""#;
-
-pub(crate) const READ_IIS_AUTHENTICATION: &str = r"Select-String -Path $env:windir\system32\inetsrv\config\applicationHost.config -Pattern '<windowsAuthentication' -Context 0, 4";
-/// Shows each SPN that a program on Linux asks for.
-pub(crate) const TRACE_KERBEROS: &str = "env KRB5_TRACE=/dev/stderr PROGRAM";
-const READ_REFUSED_LOGONS: &str =
-    "Get-WinEvent -FilterHashtable @{ LogName = 'Security'; Id = 4625 } -MaxEvents 5 | Format-List Message";
-const READ_ALLOWED_CIPHERS: &str =
-    r"Get-ItemProperty HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System\Kerberos\Parameters";
-const READ_LOGINS: &str =
-    "sqlcmd -S {instance} -E -C -Q 'SELECT name, is_disabled FROM sys.server_principals'";
-const READ_CONNECTIONS: &str = "sqlcmd -S {instance} -E -C -Q 'SELECT client_net_address, net_transport, auth_scheme FROM sys.dm_exec_connections'";
-
-/// The computer on which a command runs.
-#[derive(Clone, Copy)]
-pub(crate) enum Place {
-    Caller,
-    Server,
-    Anywhere,
-}
-
-/// One cause. `answer::chains::error` fills in the `{placeholders}`.
-pub(crate) struct Cause {
-    pub(crate) id: &'static str,
-    /// The messages that it can give, each with the odds that it is behind that one.
-    gives: &'static [(Symptom, Odds)],
-    pub(crate) applies: fn(&Situation<'_>) -> bool,
-    /// The circumstance that it needs, for a reader without a chain; empty if it is the usual one.
-    pub(crate) only: &'static str,
-    pub(crate) text: &'static str,
-    /// The one command that confirms it.
-    pub(crate) check: (Place, &'static str),
-    /// The output of that command which confirms it.
-    pub(crate) sign: &'static str,
-    pub(crate) cure: &'static str,
-}
-
-impl Cause {
-    pub(crate) fn odds(&self, symptom: Symptom) -> Option<Odds> {
-        self.gives.iter().find(|(one, _)| *one == symptom).map(|(_, odds)| *odds)
-    }
-}
-
-/// A fault that the directory has proved, and that gives a message only together with a fact that was not read.
-pub(crate) static MISSING_SPN: Cause = Cause {
-    id: "missing-spn",
-    gives: &[
-        (UntrustedDomain, Expected),
-        (Unauthorized, Expected),
-        (SspiContext, Expected),
-        (WrongKey, Expected),
-    ],
-    applies: |call| call.is_remote() && call.is_spn_proved_missing(),
-    only: "",
-    text: "the directory shows that {key} lacks the SPN {spn}, so Kerberos cannot work",
-    check: (Place::Anywhere, "setspn -F -Q {spn}"),
-    sign: "No such SPN found",
-    cure: "register the SPN; `callboard hop` without --error gives the steps and their risks",
-};
+use super::cause::Proof::*;
+use super::cause::{Cause, Place};
+use super::commands::*;
+use super::findings;
 
 /// Of two causes with the same odds, the earlier is listed first.
-pub(crate) const CAUSES: &[Cause] = &[
+pub(crate) static CAUSES: &[Cause] = &[
     Cause {
         id: "integrated-security",
         gives: &[
@@ -79,8 +22,11 @@ pub(crate) const CAUSES: &[Cause] = &[
             (UntrustedDomain, Expected),
             (Anonymous, Expected),
             (UnknownSpn, Expected),
+            (LoginFailed, Expected),
         ],
-        applies: |call| call.has_sql_login(),
+        applies: |call| {
+            call.has_sql_login() && (call.error.symptom != LoginFailed || call.is_sql_login_overridden())
+        },
         only: "with a SQL login",
         text: "the connection string also has Integrated Security or Trusted_Connection, which overrides the SQL login",
         check: (
@@ -88,6 +34,7 @@ pub(crate) const CAUSES: &[Cause] = &[
             "Get-ChildItem -Recurse -Include *.config, *.json | Select-String 'Integrated Security|Trusted_Connection'",
         ),
         sign: "True, Yes or SSPI",
+        proof: Check(Kind::ConnectionString),
         cure: "remove that keyword from the connection string",
     },
     Cause {
@@ -98,6 +45,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "{host} is outside the domain, so it cannot check a Windows account",
         check: (Place::Anywhere, "setspn -F -Q {host-spn}"),
         sign: "No such SPN found",
+        proof: Derived(findings::outside_domain),
         cure: "use a SQL login, and remove Integrated Security from the connection string, because it overrides the login",
     },
     Cause {
@@ -108,6 +56,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the driver asks for {spn-without-port}, without the port, and no account has that",
         check: (Place::Caller, TRACE_KERBEROS),
         sign: "an SPN without a port",
+        proof: Check(Kind::SpnForm),
         cure: "write the server as HOST,PORT in the connection string",
     },
     Cause {
@@ -126,6 +75,7 @@ pub(crate) const CAUSES: &[Cause] = &[
             r"(Get-ItemProperty HKLM:\SYSTEM\CurrentControlSet\Control\Lsa\MSV1_0).BackConnectionHostNames",
         ),
         sign: "a list without that name",
+        proof: Check(Kind::Loopback),
         cure: "add the name to the registry value BackConnectionHostNames",
     },
     Cause {
@@ -133,53 +83,96 @@ pub(crate) const CAUSES: &[Cause] = &[
         gives: &[(WrongKey, Expected)],
         applies: |call| call.was_answered_by_stranger(),
         only: "if event 4 names another computer",
-        text: "DNS or a hosts file leads {host} to another computer",
-        check: (Place::Caller, "{resolve} {host}"),
-        sign: "another computer's address",
-        cure: "correct the record in DNS, or the line in the hosts file",
+        text: "DNS leads {host} to another computer",
+        check: (Place::Server, IS_OWN_ADDRESS),
+        sign: "False",
+        proof: Check(Kind::Address),
+        cure: "correct the record in DNS",
     },
     Cause {
         id: "certificate",
         gives: &[(Certificate, Expected)],
         applies: |_| true,
         only: "",
-        text: "the certificate of {server} lacks the name that is called, or {caller} does not trust its issuer",
+        text: "the certificate of {server} lacks the name {host}",
         check: (
             Place::Server,
             r"Get-ChildItem Cert:\LocalMachine\My | Format-List Subject, DnsNameList, Issuer",
         ),
-        sign: "a missing name or an unknown issuer",
+        sign: "no certificate with that name",
+        proof: Check(Kind::CertificateName),
         cure: "connect with a name that the certificate has, or install a trusted one for {host}",
+    },
+    Cause {
+        id: "certificate-issuer",
+        gives: &[(Certificate, Expected)],
+        applies: |_| true,
+        only: "",
+        text: "{caller} does not trust the issuer of the certificate of {server}",
+        check: (Place::Caller, r"Get-ChildItem Cert:\LocalMachine\Root | Format-List Subject"),
+        sign: "a list without that issuer",
+        proof: Check(Kind::CertificateIssuer),
+        cure: "install a certificate from a trusted authority on {server}, or trust its issuer on {caller}",
     },
     Cause {
         id: "no-tgt",
         gives: &[(NoTgt, Expected), (SspiContext, Usual), (Unauthorized, Common)],
         applies: |call| call.has_password() && (call.is_on_linux() || call.error.symptom == NoTgt),
         only: "on Linux",
-        text: "{user} has no ticket on {caller}, or it has expired (kinit)",
+        text: "{user} has no ticket on {caller} (kinit)",
         check: (Place::Caller, "klist"),
-        sign: "no valid krbtgt ticket",
-        cure: "run kinit as the account of the program, and renew the ticket before it expires",
+        sign: "no krbtgt ticket",
+        proof: Check(Kind::Tgt),
+        cure: "run kinit as the account of the program",
+    },
+    Cause {
+        id: "expired-tgt",
+        gives: &[(NoTgt, Usual), (SspiContext, Occasional), (Unauthorized, Occasional)],
+        applies: |call| call.has_password() && (call.is_on_linux() || call.error.symptom == NoTgt),
+        only: "on Linux",
+        text: "the ticket of {user} on {caller} has expired",
+        check: (Place::Caller, "klist; date"),
+        sign: "a krbtgt ticket that ended before now",
+        proof: Check(Kind::TgtLifetime),
+        cure: "run kinit or sign in again, and renew the ticket before it expires",
     },
     Cause {
         id: "caller-password",
         gives: &[(UntrustedDomain, Usual), (Unauthorized, Common), (AccessDenied, Occasional)],
-        applies: |call| call.has_password() && !call.is_on_linux(),
+        applies: |call| call.has_password(),
         only: "",
-        text: "the password of {user} has changed or expired while a session stayed open, or the account is locked",
-        check: (Place::Anywhere, "{get-user} -Properties PasswordLastSet, PasswordExpired, LockedOut"),
-        sign: "True, or a date after the sign-in",
-        cure: "unlock the account, and sign out of {caller} and in again; a service needs the new password",
+        text: "the password of {user} is wrong, or has changed while a session stayed open",
+        check: (Place::Server, READ_REFUSED_LOGONS),
+        sign: "status 0xC000006A",
+        proof: Check(Kind::Password),
+        cure: "sign out of {caller} and in again; a service or a stored credential needs the new password",
     },
     Cause {
         id: "service-password",
         gives: &[(SspiContext, Common), (WrongKey, Common), (Unauthorized, Rare)],
         applies: |call| call.is_windows_logon() && call.has_service_password(),
         only: "",
-        text: "the password of {key} was changed without a restart of the service, or the account is locked",
-        check: (Place::Anywhere, "{get-key} -Properties PasswordLastSet, LockedOut"),
-        sign: "a lockout, or a date after the service started",
-        cure: "unlock the account, give the service its new password, and restart it",
+        text: "the password of {key} was changed without a restart of the service",
+        check: (Place::Anywhere, IS_PASSWORD_NEWER),
+        sign: "True",
+        proof: OfService(Kind::ServicePassword),
+        cure: "give the service its new password, and restart it",
+    },
+    Cause {
+        id: "service-locked-out",
+        gives: &[
+            (SspiContext, Common),
+            (WrongKey, Occasional),
+            (AccountBlocked, Occasional),
+            (Unauthorized, Rare),
+        ],
+        applies: |call| call.is_windows_logon() && call.has_service_password(),
+        only: "",
+        text: "{key} is locked out",
+        check: (Place::Anywhere, "{get-key} -Properties LockedOut, PasswordExpired"),
+        sign: "LockedOut : True",
+        proof: ServiceState(AccountState::LockedOut),
+        cure: "unlock it, and find what uses its old password (event 4740)",
     },
     Cause {
         id: "name-leads-elsewhere",
@@ -192,10 +185,11 @@ pub(crate) const CAUSES: &[Cause] = &[
         ],
         applies: |call| call.is_windows_logon() && !call.was_answered_by_stranger(),
         only: "",
-        text: "DNS, reverse DNS or a hosts file leads {host} to another name or server",
+        text: "DNS leads {host} to another name",
         check: (Place::Caller, "{resolve} {host}"),
-        sign: "another name or address",
-        cure: "correct the record in DNS, or the line in the hosts file",
+        sign: "a second name",
+        proof: Derived(findings::other_name),
+        cure: "correct the record in DNS",
     },
     Cause {
         id: "sql-alias",
@@ -203,9 +197,37 @@ pub(crate) const CAUSES: &[Cause] = &[
         applies: |call| call.goes_to_sql() && call.is_remote_from_windows(),
         only: "",
         text: "a SQL alias on {caller} leads to another server or port",
-        check: (Place::Caller, r"Get-ItemProperty HKLM:\SOFTWARE\Microsoft\MSSQLServer\Client\ConnectTo"),
+        check: (Place::Caller, READ_SQL_ALIASES),
         sign: "an entry with the server's name",
+        proof: Check(Kind::SqlAlias),
         cure: "remove or correct the alias, also the one for 32-bit programs",
+    },
+    Cause {
+        id: "hosts-file",
+        gives: &[
+            (SspiContext, Occasional),
+            (WrongKey, Occasional),
+            (UsesNtlm, Occasional),
+            (UnknownSpn, Occasional),
+        ],
+        applies: |call| call.is_windows_logon(),
+        only: "",
+        text: "the hosts file of {caller} overrides DNS for {host}",
+        check: (Place::Caller, "{read-hosts}"),
+        sign: "a line with that name",
+        proof: Check(Kind::HostsFile),
+        cure: "correct or remove that line",
+    },
+    Cause {
+        id: "wrong-address",
+        gives: &[(SspiContext, Occasional), (WrongKey, Occasional)],
+        applies: |call| call.is_windows_logon() && !call.was_answered_by_stranger(),
+        only: "",
+        text: "DNS leads {host} to an address that {server} does not have",
+        check: (Place::Server, IS_OWN_ADDRESS),
+        sign: "False",
+        proof: Check(Kind::Address),
+        cure: "correct the record in DNS; behind a load balancer, all servers need one account",
     },
     Cause {
         id: "computer-password",
@@ -214,7 +236,8 @@ pub(crate) const CAUSES: &[Cause] = &[
         only: "",
         text: "the password of {key} differs between {server} and a domain controller, as after a restore",
         check: (Place::Server, READ_SECURE_CHANNEL),
-        sign: "a status other than 0",
+        sign: "status 5, 1786 or 1787",
+        proof: Check(Kind::SecureChannel),
         cure: "repair the replication of the domain, or the computer's secure channel",
     },
     Cause {
@@ -227,6 +250,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the program runs as a local user, or as one of a domain that {server} does not trust",
         check: (Place::Caller, "whoami"),
         sign: "a local or untrusted account",
+        proof: Check(Kind::DomainUser),
         cure: "run it under an account of a trusted domain, or use a SQL login",
     },
     Cause {
@@ -234,9 +258,10 @@ pub(crate) const CAUSES: &[Cause] = &[
         gives: &[(NoController, Expected), (UntrustedDomain, Common)],
         applies: |call| !call.has_sql_login(),
         only: "",
-        text: "{server} reaches no domain controller, or its LSASS hangs",
+        text: "{server} reaches no domain controller",
         check: (Place::Server, READ_SECURE_CHANNEL),
-        sign: "a status other than 0",
+        sign: "status 1311",
+        proof: Check(Kind::DomainController),
         cure: "repair DNS or the network between {server} and the domain controllers",
     },
     Cause {
@@ -244,20 +269,66 @@ pub(crate) const CAUSES: &[Cause] = &[
         gives: &[(NoController, Usual), (SspiContext, Occasional), (UntrustedDomain, Rare), (UsesNtlm, Rare)],
         applies: |call| call.is_windows_logon(),
         only: "",
-        text: "{caller} reaches no domain controller of the server's domain, or a trust is broken",
+        text: "{caller} reaches no domain controller",
         check: (Place::Caller, "{get-ticket} {spn}"),
         sign: "error 0xc000005e or an unreachable KDC",
+        proof: Check(Kind::DomainController),
         cure: "repair DNS or the network between {caller} and the domain controllers",
+    },
+    Cause {
+        id: "lsass-hangs",
+        gives: &[(NoController, Occasional)],
+        applies: |call| call.is_windows_logon(),
+        only: "",
+        text: "LSASS on {server} hangs or is overloaded",
+        check: (Place::Server, r"Get-Counter '\Netlogon(_Total)\Semaphore Timeouts'"),
+        sign: "a count that grows with each failure",
+        proof: Check(Kind::Lsass),
+        cure: "restart {server}; if it recurs, look for a slow domain controller",
+    },
+    Cause {
+        id: "broken-trust",
+        gives: &[(NoController, Common), (SspiContext, Occasional)],
+        applies: |call| call.is_remote() && !call.route.trusts.is_one_domain(),
+        only: "across domains",
+        text: "{caller} gets no ticket for {spn}, as with a broken trust",
+        check: (Place::Caller, "{get-ticket} {spn}"),
+        sign: "an error instead of a ticket",
+        proof: Check(Kind::Ticket),
+        cure: "repair the trust, and the network between {caller} and the domain controllers of both domains",
     },
     Cause {
         id: "clock",
         gives: &[(ClockSkew, Expected), (SspiContext, Rare)],
         applies: |call| call.is_windows_logon(),
         only: "",
-        text: "the clocks of {caller}, {server} and the domain controllers differ by more than 5 minutes",
-        check: (Place::Server, "w32tm /monitor"),
+        text: "the clock of {server} differs from that of the domain controllers by more than 5 minutes",
+        check: (Place::Server, READ_CLOCK),
         sign: "an offset above 300 s",
-        cure: "let all of them take their time from the domain",
+        proof: Check(Kind::Clock),
+        cure: "let {server} take its time from the domain",
+    },
+    Cause {
+        id: "caller-clock",
+        gives: &[(ClockSkew, Expected), (SspiContext, Rare)],
+        applies: |call| call.is_remote(),
+        only: "",
+        text: "the clock of {caller} differs from that of the domain controllers by more than 5 minutes",
+        check: (Place::Caller, "{read-clock}"),
+        sign: "an offset above 300 s",
+        proof: Check(Kind::Clock),
+        cure: "let {caller} take its time from the domain",
+    },
+    Cause {
+        id: "controller-clocks",
+        gives: &[(ClockSkew, Occasional)],
+        applies: |call| call.is_windows_logon(),
+        only: "",
+        text: "the clocks of the domain controllers differ by more than 5 minutes",
+        check: (Place::Anywhere, "w32tm /monitor"),
+        sign: "an offset above 300 s",
+        proof: Check(Kind::ControllerClocks),
+        cure: "let them take their time from the PDC emulator",
     },
     Cause {
         id: "ntlm-refused",
@@ -267,9 +338,10 @@ pub(crate) const CAUSES: &[Cause] = &[
             call.has_ticket() && (may_be_blocked || call.lacks_fact_of_user(ChainFact::MemberOf))
         },
         only: "",
-        text: "the call falls back to NTLM, which is blocked or which {user} may not use (Protected Users)",
+        text: "{caller} gets no ticket for {spn}, so the call needs NTLM, which a policy or Protected Users can forbid",
         check: (Place::Caller, "{get-ticket} {spn}"),
         sign: "an error instead of a ticket",
+        proof: Check(Kind::Ticket),
         cure: "make Kerberos work for {spn}",
     },
     Cause {
@@ -277,43 +349,83 @@ pub(crate) const CAUSES: &[Cause] = &[
         gives: &[(UntrustedDomain, Rare), (Unauthorized, Rare)],
         applies: |call| call.is_remote(),
         only: "",
-        text: "a policy of {server} denies the logon from the network, or its Security log is full",
+        text: "a policy of {server} denies {user} the logon from the network",
         check: (Place::Server, READ_REFUSED_LOGONS),
         sign: "status 0xC000015B",
-        cure: "correct the right \"Access this computer from the network\", or archive the log",
+        proof: Check(Kind::NetworkLogon),
+        cure: "correct the right \"Access this computer from the network\"",
+    },
+    Cause {
+        id: "security-log-full",
+        gives: &[(UntrustedDomain, Rare), (Unauthorized, Rare)],
+        applies: |call| call.is_remote(),
+        only: "",
+        text: "the Security log of {server} was full, so only administrators can log on",
+        check: (
+            Place::Server,
+            r"(Get-ItemProperty HKLM:\SYSTEM\CurrentControlSet\Control\Lsa).CrashOnAuditFail",
+        ),
+        sign: "2",
+        proof: Check(Kind::SecurityLog),
+        cure: "archive and clear the Security log, set CrashOnAuditFail back to 1, and restart {server}",
+    },
+    Cause {
+        id: "extended-protection",
+        gives: &[(UntrustedDomain, Rare)],
+        applies: |call| call.is_windows_logon() && call.goes_to_sql(),
+        only: "",
+        text: "Extended Protection on {server} refuses a driver without channel binding, and a proxy that ends TLS",
+        check: (Place::Server, READ_EXTENDED_PROTECTION),
+        sign: "1 or 2",
+        proof: Check(Kind::ExtendedProtection),
+        cure: "update the driver on {caller}, and let TLS pass through to the server",
     },
     Cause {
         id: "no-login",
         gives: &[(LoginFailed, Common)],
         applies: |call| !call.names_sql_login(),
         only: "",
-        text: "{arrived} has no login on {server}, or no permission in the database",
+        text: "{arrived} has no enabled login of its own on {server}",
         check: (Place::Server, READ_LOGINS),
-        sign: "no enabled login for the account or its groups",
-        cure: "if this account is meant to connect, create its login, and its user in the database",
+        sign: "no enabled login for the account",
+        proof: Check(Kind::Login),
+        cure: "if this account is meant to connect and no group admits it, create its login, and its user in the database",
     },
     Cause {
         id: "sql-login",
         gives: &[(LoginFailed, Expected)],
         applies: |call| call.names_sql_login(),
         only: "with a SQL login",
-        text: "the login is missing or disabled on {server}, its password is wrong, or only Windows logins are allowed",
+        text: "{server} refuses the SQL login, and its error log has the reason, such as a wrong password",
         check: (
             Place::Server,
             "sqlcmd -S {instance} -E -C -Q 'EXEC xp_readerrorlog 0, 1, N''Login failed'''",
         ),
         sign: "an entry for this login",
+        proof: Check(Kind::SqlLogin),
         cure: "correct what the error log gives as the reason",
     },
     Cause {
         id: "no-database-access",
-        gives: &[(Forbidden, Expected)],
+        gives: &[(Forbidden, Expected), (LoginFailed, Occasional)],
         applies: |call| call.goes_to_sql(),
         only: "in SQL Server",
-        text: "{arrived} has no permission in the database, or that is missing or offline on {server}",
+        text: "{arrived} has no permission in the database",
+        check: (Place::Server, "sqlcmd -S {instance} -E -C -Q 'EXEC sp_helplogins'"),
+        sign: "no user for the login or its groups in that database",
+        proof: Check(Kind::Permission),
+        cure: "create a user for the login in the database",
+    },
+    Cause {
+        id: "database-offline",
+        gives: &[(Forbidden, Usual)],
+        applies: |call| call.goes_to_sql(),
+        only: "in SQL Server",
+        text: "a database is not online on {server}",
         check: (Place::Server, "sqlcmd -S {instance} -E -C -Q 'SELECT name, state_desc FROM sys.databases'"),
-        sign: "a database that is missing or not ONLINE",
-        cure: "if the database is online, create a user for the login in it",
+        sign: "a database that is not ONLINE",
+        proof: Check(Kind::DatabaseState),
+        cure: "if the connection asks for that database, bring it online",
     },
     Cause {
         id: "no-file-permission",
@@ -323,6 +435,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "{arrived} has no permission on the folder or its share",
         check: (Place::Server, "Get-Acl 'FOLDER' | Format-List"),
         sign: "no entry for the account or its groups",
+        proof: Check(Kind::Permission),
         cure: "grant it access to the folder, and to the share if there is one",
     },
     Cause {
@@ -333,6 +446,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "{arrived} has no permission for remoting on {server}",
         check: (Place::Server, "Get-PSSessionConfiguration"),
         sign: "no entry for the account or its groups",
+        proof: Check(Kind::Permission),
         cure: "add it to the local group Remote Management Users",
     },
     Cause {
@@ -347,6 +461,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "Windows authentication is off for the site",
         check: (Place::Server, READ_IIS_AUTHENTICATION),
         sign: "enabled=false",
+        proof: Check(Kind::WindowsAuthentication),
         cure: "install and enable Windows Authentication in IIS",
     },
     Cause {
@@ -360,6 +475,7 @@ pub(crate) const CAUSES: &[Cause] = &[
             "Get-ChildItem -Recurse -Include *.config, *.json, *.js, *.properties | Select-String 'ntlm|domain'",
         ),
         sign: "a connection with a domain, a user and a password",
+        proof: Check(Kind::Driver),
         cure: "use a driver with integrated security, and run the program as that user",
     },
     Cause {
@@ -370,6 +486,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the linked server on {caller} has no login mapping for this login, so it connects without a security context",
         check: (Place::Caller, "sqlcmd -S {calling-instance} -E -C -Q 'EXEC sp_helplinkedsrvlogin'"),
         sign: "neither a self mapping nor a remote login",
+        proof: Check(Kind::LoginMapping),
         cure: "map the login with sp_addlinkedsrvlogin; a job whose owner is not a sysadmin needs a remote login",
     },
     Cause {
@@ -385,6 +502,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "a ticket is older than the last change, or has expired in a session of more than 10 hours",
         check: (Place::Caller, "klist sessions"),
         sign: "a session of the user that predates the change",
+        proof: Check(Kind::TicketAge),
         cure: "run klist purge on the client, and connect again",
     },
     Cause {
@@ -395,6 +513,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the program runs as LocalService, as the computer over NTLM, or inside a remote session",
         check: (Place::Caller, "whoami /all"),
         sign: "LOCAL SERVICE, SYSTEM or the group NETWORK",
+        proof: Check(Kind::OwnCredentials),
         cure: "run it under a domain account; if it acts for a remote user, add that first call to the file",
     },
     Cause {
@@ -405,6 +524,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the query ran on {server} itself, where NTLM is normal",
         check: (Place::Server, READ_CONNECTIONS),
         sign: "Shared memory or the server's own address",
+        proof: Check(Kind::RemoteQuery),
         cure: "run the query from another computer",
     },
     Cause {
@@ -415,6 +535,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "an old driver on {caller} connects over named pipes, and then never uses Kerberos",
         check: (Place::Server, READ_CONNECTIONS),
         sign: "Named pipe",
+        proof: Check(Kind::Transport),
         cure: "write tcp: before the server's name, or use a current driver",
     },
     Cause {
@@ -425,6 +546,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "krb5.conf puts {host} into the wrong realm",
         check: (Place::Caller, "{get-ticket} {spn}"),
         sign: "another realm after the @",
+        proof: Check(Kind::Realm),
         cure: "correct default_realm or [domain_realm] in krb5.conf",
     },
     Cause {
@@ -435,6 +557,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the library asks for an SPN of the class WSMAN, which {server} has not registered",
         check: (Place::Caller, TRACE_KERBEROS),
         sign: "an SPN that starts with WSMAN/",
+        proof: Check(Kind::SpnForm),
         cure: "let the library ask for the class HTTP or HOST",
     },
     Cause {
@@ -442,9 +565,10 @@ pub(crate) const CAUSES: &[Cause] = &[
         gives: &[(EncryptionType, Rare)],
         applies: |call| call.is_remote(),
         only: "",
-        text: "{key} allows only RC4, and the policy of {caller} only AES, or the other way round",
-        check: (Place::Anywhere, "{get-key} -Properties KerberosEncryptionType"),
-        sign: "only RC4, or only AES",
+        text: "the policy of {caller} forbids the encryption type of {key}",
+        check: (Place::Caller, READ_ALLOWED_CIPHERS),
+        sign: "SupportedEncryptionTypes without RC4 (4) or AES (24)",
+        proof: Check(Kind::EncryptionTypes),
         cure: "allow AES for the account and in the policy",
     },
     Cause {
@@ -455,6 +579,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the policy of {server} forbids the encryption type of the ticket",
         check: (Place::Server, READ_ALLOWED_CIPHERS),
         sign: "SupportedEncryptionTypes without RC4 (4) or AES (24)",
+        proof: Check(Kind::EncryptionTypes),
         cure: "allow AES for {key}",
     },
     Cause {
@@ -465,6 +590,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "a trust does not allow AES",
         check: (Place::Anywhere, "Get-ADTrust -Filter * -Properties msDS-SupportedEncryptionTypes"),
         sign: "no value, or 4",
+        proof: Check(Kind::TrustEncryption),
         cure: "allow AES on both sides of the trust",
     },
     Cause {
@@ -475,6 +601,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "another domain has a computer with the name of {server}",
         check: (Place::Caller, "{get-ticket} {spn}"),
         sign: "a ticket from another domain",
+        proof: Check(Kind::Realm),
         cure: "call the server by its full name",
     },
     Cause {
@@ -485,6 +612,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "a trust has selective authentication, and {user} is not \"Allowed to authenticate\" on {server}",
         check: (Place::Anywhere, "Get-ADTrust -Filter * | Format-Table Name, SelectiveAuthentication"),
         sign: "True",
+        proof: Check(Kind::TrustAuthentication),
         cure: "grant that right on {key}",
     },
     Cause {
@@ -495,6 +623,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the policy of {caller} does not list {host} for CredSSP",
         check: (Place::Caller, "Get-WSManCredSSP"),
         sign: "a list without the server",
+        proof: Check(Kind::Credssp),
         cure: "add the server with Enable-WSManCredSSP; it then gets the user's password",
     },
     Cause {
@@ -505,6 +634,7 @@ pub(crate) const CAUSES: &[Cause] = &[
         text: "the share is misspelled, or exists only under another name of {server}",
         check: (Place::Server, "Get-SmbShare"),
         sign: "no such share, or another ScopeName",
+        proof: Check(Kind::Share),
         cure: "correct the path; a clustered share needs the network name of its role",
     },
 ];

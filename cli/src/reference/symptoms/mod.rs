@@ -1,8 +1,30 @@
 //! The causes of logon errors that no key of an estate states. `hop --error`
 //! lists the causes that fit a chain, and `explain` all that are common.
 
+mod cause;
 mod causes;
+pub(crate) mod commands;
+mod findings;
+mod proved;
 mod situation;
 
-pub(crate) use causes::{CAUSES, Cause, MISSING_SPN, Place, READ_IIS_AUTHENTICATION, TRACE_KERBEROS};
+use callboard_sim::delegation::account_state::AccountState;
+
+pub(crate) use cause::{Cause, Finding, Place, Proof};
+pub(crate) use causes::CAUSES;
+pub(crate) use proved::{MISSING_SPN, PROVED_CAUSES};
 pub(crate) use situation::Situation;
+
+pub(crate) fn all_causes() -> impl Iterator<Item = &'static Cause> + Clone {
+    CAUSES.iter().chain(PROVED_CAUSES)
+}
+
+/// Returns what is said of an account in a state.
+pub(crate) fn describe_state(state: AccountState) -> &'static str {
+    match state {
+        AccountState::Disabled => "is disabled",
+        AccountState::LockedOut => "is locked out",
+        AccountState::Expired => "has expired",
+        AccountState::PasswordExpired => "has a password that has expired or must be changed",
+    }
+}

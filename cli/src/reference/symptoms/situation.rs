@@ -1,7 +1,7 @@
 //! The circumstances of a call that decide whether a cause can apply to it.
 
 use callboard_sim::call_chain::{
-    CallRoute, HopOutcome, HopProtocol, ReportedError, ServiceEndpoint, Symptom,
+    CallRoute, CheckedCall, HopOutcome, HopProtocol, ReportedError, ServiceEndpoint, Symptom,
 };
 use callboard_sim::model::call::{Call, CallAccount, SqlDriver, short_host_name};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
@@ -17,7 +17,35 @@ pub(crate) struct Situation<'a> {
     pub(crate) to: ServiceEndpoint<'a>,
 }
 
-impl Situation<'_> {
+static NO_MESSAGE: ReportedError = ReportedError {
+    symptom: Symptom::Unknown,
+    targets: &[],
+    account: None,
+    is_over_tcp: false,
+    reason: None,
+};
+
+impl<'a> Situation<'a> {
+    pub(crate) fn without_message(CheckedCall { route, hop, outcome, to }: CheckedCall<'a>) -> Self {
+        Situation { error: &NO_MESSAGE, route, hop, outcome, to }
+    }
+
+    pub(crate) fn checked(&self) -> CheckedCall<'a> {
+        CheckedCall { route: self.route, hop: self.hop, outcome: self.outcome, to: self.to }
+    }
+
+    /// Returns the account that the message names as having arrived, or else the one that logs on.
+    pub(super) fn refused_account(&self) -> String {
+        let has_arrived = matches!(self.error.symptom, Symptom::LoginFailed | Symptom::Forbidden);
+        self.error.account.clone().filter(|_| has_arrived).unwrap_or_else(|| self.checked().calling_account())
+    }
+
+    /// Whether a Windows account has arrived, although the call has a SQL login.
+    pub(crate) fn is_sql_login_overridden(&self) -> bool {
+        let is_other = matches!(&self.call().calling_account, Some(CallAccount::SqlLogin(login)) if self.error.account.as_ref() != Some(login));
+        self.error.symptom == Symptom::LoginFailed && is_other && !self.names_sql_login()
+    }
+
     pub(crate) fn call(&self) -> &Call {
         &self.route.legs[self.hop].call
     }

@@ -4,24 +4,22 @@
 use callboard_sim::call_chain::{self, CallChainFix, CallRoute, ChainAssumption, ChainQuery};
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
-use callboard_sim::delegation::step::{HopStep, StepKind};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::follow::CredentialPath;
-use callboard_sim::second_hop::table::{Row, Selection, table};
+use callboard_sim::second_hop::table::{Selection, table};
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_validator::check;
 use callboard_validator::files::Files;
 use serde::Serialize;
 
 use super::guide::Check;
-use crate::analysis::lessons::narration::{AuthExchange, AuthHopDescriber, narrate_chain};
+use crate::analysis::lessons::narration::{
+    AuthExchange, SQL_SERVER_NAME, SSIS_SERVICE_LABEL, narrate_chain, narrate_ssis,
+};
 use crate::json::hops::HopsV1;
 use crate::library::BuiltInFileReader;
 use crate::text::phrases::to_sentence;
 
 const LAB_ESTATE_FILE_NAME: &str = "lab.toml";
-const SSIS_SERVICE_LABEL: &str = "SSIS";
-const SQL_SERVER_NAME: &str = "SQL Server";
 
 /// The simulation of one configuration in the double-hop lab (an interactive HTML lesson): its outcome and
 /// its authentication exchanges.
@@ -195,7 +193,7 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
     };
     Some(LabSimulation {
         outcome,
-        auth_exchanges: describe_ssis_authentication(estate, row, path),
+        auth_exchanges: narrate_ssis(estate, row, path),
         client_and_service_names: vec![
             user.clone(),
             SSIS_SERVICE_LABEL.to_owned(),
@@ -203,30 +201,4 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
         ],
         equivalent_command: "callboard hop lab.toml --as-stated --client Anna --target msdb",
     })
-}
-
-/// Describes the authentication exchanges from a client through SSIS to SQL Server. The simulation returns
-/// the exchanges of both hops in one list, and none for the first hop if that stays within one computer.
-fn describe_ssis_authentication(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<AuthExchange> {
-    let client = &estate.clients[row.client];
-    let first = AuthHopDescriber {
-        hop_number: 1,
-        caller: &client.name,
-        callee: SSIS_SERVICE_LABEL,
-        client_name: &client.name,
-        user_account: &path.hop.client.user,
-    };
-    let second =
-        AuthHopDescriber { hop_number: 2, caller: SSIS_SERVICE_LABEL, callee: SQL_SERVER_NAME, ..first };
-    let is_local = client.node == row.followed.answer.node;
-    let is_first = |step: &HopStep| {
-        !is_local && (step.kind <= StepKind::ClientNtlm || step.kind == StepKind::ClientForward)
-    };
-    let (to_ssis, onward): (Vec<HopStep>, Vec<HopStep>) =
-        path.played.steps.iter().cloned().partition(is_first);
-    let mut exchanges = Vec::from_iter(is_local.then(|| first.describe_local_logon()));
-    exchanges.extend(to_ssis.iter().filter_map(|step| first.describe_step(step)));
-    exchanges.extend(first.describe_withheld_tgt(&to_ssis, &path.hop.client));
-    exchanges.extend(onward.iter().filter_map(|step| second.describe_step(step)));
-    exchanges
 }

@@ -6,8 +6,10 @@ use std::sync::Arc;
 use super::Odds::{self, Common, Occasional, Rare, Remote, Usual};
 use super::Trials;
 use crate::call_chain::change::account_mut;
+use crate::call_chain::checks::CheckedCall;
 use crate::call_chain::route::CallRoute;
 use crate::delegation::account::{Account, UserAccountControl as Flag};
+use crate::delegation::account_state::AccountState;
 use crate::delegation::encryption::EncTypes;
 use crate::delegation::policy::{KdcUpdate, NtlmPolicy};
 use crate::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
@@ -15,6 +17,7 @@ use crate::delegation::spn::{self, SpnParts};
 use crate::delegation::trust::{Trust, TrustDirection, TrustKind, in_domain_of};
 use crate::model::call::CallAccount;
 use crate::model::fact::{ChainFact as Fact, FactOwner};
+use crate::model::logon_check::{CallEnd, CheckKind};
 use crate::second_hop::placement::RolePlacement;
 
 /// The name that stands for any account which the estate does not have.
@@ -137,7 +140,7 @@ impl Trials<'_> {
     /// Tries what matters for an account that logs on. `odds` are those of its being protected.
     fn try_logon(&mut self, name: &str, odds: Odds) {
         self.try_flag(name, odds, Flag::NOT_DELEGATED);
-        self.try_flag(name, Remote, Flag::ACCOUNTDISABLE);
+        self.try_states(name);
         self.try_account(name, Fact::MemberOf, odds, |one| one.protected = true);
         self.try_account(name, Fact::HasAesKeys, Rare, |one| one.has_aes_keys = false);
         self.try_account(name, Fact::TokenGroupsReadable, Rare, |one| one.token_groups_readable = false);
@@ -150,6 +153,22 @@ impl Trials<'_> {
         let groups: Vec<String> = trustees.filter(is_group).take(MAX_GROUPS).cloned().collect();
         if !groups.is_empty() {
             self.try_account(name, Fact::MemberOf, Usual, |one| one.groups.extend(groups));
+        }
+    }
+
+    fn try_states(&mut self, name: &str) {
+        let first_call = CheckedCall::new(self.route, self.placement, self.outcome, 0);
+        if !first_call
+            .check(CheckKind::AccountEnabled, CallEnd::Caller, name)
+            .is_some_and(|check| check.passed)
+        {
+            self.try_flag(name, Remote, Flag::ACCOUNTDISABLE);
+        }
+        // Windows manages the passwords of computers and of managed service accounts.
+        if !name.ends_with('$') {
+            for (_, state) in AccountState::NAMED {
+                self.try_account(name, Fact::of_state(state), Remote, |one| one.states.push(state));
+            }
         }
     }
 

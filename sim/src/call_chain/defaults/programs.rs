@@ -7,6 +7,7 @@ use super::Trials;
 use super::accounts::{OTHER_ACCOUNT, delegating_accounts, serving_accounts};
 use crate::call_chain::accounts::default_account;
 use crate::call_chain::change::account_mut;
+use crate::call_chain::checks::CheckedCall;
 use crate::call_chain::route::CallRoute;
 use crate::delegation::account::Account;
 use crate::delegation::forwarded_tgt::TgtForwarding;
@@ -17,6 +18,7 @@ use crate::model::call::{
     Authentication, Call, CallAccount, CalledService, ProcessIdentity, SqlDriver, short_host_name,
 };
 use crate::model::fact::{ChainFact as Fact, FactOwner};
+use crate::model::logon_check::{CallEnd, CheckKind};
 use crate::model::service_type::{AcceptedProtocols, ServiceType, SpnSuffix, TicketDecryptionAccount};
 use crate::second_hop::names::full_name;
 
@@ -98,11 +100,15 @@ impl Trials<'_> {
         let is_alias = call.target_host.as_ref().is_some_and(|host| {
             !short_host_name(host).eq_ignore_ascii_case(short_host_name(&to.service.host))
         });
+        // A look-up that finds a CNAME states it.
+        let is_resolved = CheckedCall::new(self.route, self.placement, self.outcome, hop)
+            .check(CheckKind::NameResolution, CallEnd::Caller, "")
+            .is_some();
         for host in hosts {
             self.try_value(&owner, Fact::Host, Common, |route| {
                 route.legs[hop].call.target_host = Some(host.clone());
             });
-            if is_alias {
+            if is_alias && !is_resolved {
                 self.try_value(&owner, Fact::CnameOf, Usual, |route| {
                     route.legs[hop].call.cname_target = Some(host);
                 });

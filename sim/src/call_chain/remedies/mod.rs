@@ -12,6 +12,7 @@ use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use super::outcome::CallChainOutcome;
 use super::route::CallRoute;
+use crate::delegation::account_state::AccountState;
 use crate::delegation::change::AccountChange;
 use crate::delegation::encryption::{CipherMismatch, EncTypes};
 use crate::delegation::hop::ImpersonationLevel;
@@ -121,6 +122,7 @@ pub(super) fn propose_remedies(
         matches!(fault, ChainFault::OutcomeUnknown(UnknownOutcomeReason::AccountNotFound(_)));
     if let Some(end) = outcome.stopped_at_hop.filter(|end| *end > 0)
         && !is_account_missing
+        && fault.blocked_account().is_none()
     {
         all.extend(at(end).workarounds(*hop < end && matches!(fault, ChainFault::NoKerberos(_))));
     }
@@ -152,7 +154,7 @@ struct FailingHop<'a> {
 
 impl<'a> FailingHop<'a> {
     fn remedies_for_fault(self, fault: &ChainFault) -> Vec<CandidateRemedy> {
-        use AccountChange::{ClearSensitiveFlag, Enable, JoinAuthorizationAccessGroup, LeaveProtectedUsers};
+        use AccountChange::{ClearSensitiveFlag, JoinAuthorizationAccessGroup, LeaveProtectedUsers};
         let one = |approach, change| vec![candidate_remedy(approach, [change])];
         match fault {
             ChainFault::NoKerberos(reason) => self.remedies_for_no_kerberos(reason),
@@ -179,8 +181,9 @@ impl<'a> FailingHop<'a> {
                 one(FixApproach::RemoveAccountProtection, account_change(account, LeaveProtectedUsers))
             }
             ChainFault::AccountDisabled { account } => {
-                one(FixApproach::RemoveAccountProtection, account_change(account, Enable))
+                vec![remedy_for_state(account, AccountState::Disabled)]
             }
+            ChainFault::AccountBlocked { account, state } => vec![remedy_for_state(account, *state)],
             ChainFault::UserGroupsUnreadable { account, user } => {
                 let join = match self.route.trusts.share_domain(account, user) {
                     true => JoinAuthorizationAccessGroup,
@@ -255,6 +258,7 @@ impl<'a> FailingHop<'a> {
                 one(FixApproach::CorrectSettings, self.call_change(CallChange::AllowAutomaticLogon))
             }
             ChainFault::NtlmBarred(_)
+            | ChainFault::CheckFailed { .. }
             | ChainFault::DelegationUnsupported
             | ChainFault::ReturnsToUsersForest { .. }
             | ChainFault::PackageNeedsTgt { .. }
@@ -304,6 +308,17 @@ fn service_change(endpoint: ServiceEndpoint<'_>, change: ServiceChange) -> Route
 
 fn run_as_computer(endpoint: ServiceEndpoint<'_>) -> RouteChange {
     service_change(endpoint, ServiceChange::RunAs(ProcessIdentity::COMPUTER_ACCOUNT))
+}
+
+/// Somebody has disabled an account, or let it expire, on purpose. The other states arise by themselves.
+fn remedy_for_state(account: &str, state: AccountState) -> CandidateRemedy {
+    let (approach, change) = match state {
+        AccountState::Disabled => (FixApproach::RemoveAccountProtection, AccountChange::Enable),
+        AccountState::Expired => (FixApproach::RemoveAccountProtection, AccountChange::Extend),
+        AccountState::LockedOut => (FixApproach::CorrectSettings, AccountChange::Unlock),
+        AccountState::PasswordExpired => (FixApproach::CorrectSettings, AccountChange::RenewPassword),
+    };
+    candidate_remedy(approach, [account_change(account, change)])
 }
 
 fn remedies_for_encryption(account: &str, mismatch: CipherMismatch) -> Vec<CandidateRemedy> {

@@ -9,14 +9,15 @@ $text = Get-Content -LiteralPath $Script -Raw
 . "$PSScriptRoot/../checker/compat.ps1"
 $tree = [Parser]::ParseInput($text, [ref]$null, [ref]$null)
 $own = $tree.FindAll({ $args[0] -is [FunctionDefinitionAst] }, $true).Name
-$allowed = $own + 'Get-CimInstance', 'Get-Content', 'Get-ItemProperty', 'Test-Path', 'Resolve-DnsName', 'Add-Type', 'ConvertTo-Json',
+$allowed = $own + 'Get-CimInstance', 'Get-Content', 'Get-ItemProperty', 'Test-Path', 'Resolve-DnsName', 'Test-NetConnection', 'Add-Type', 'ConvertTo-Json',
     'ForEach-Object', 'Join-Path', 'Select-Object', 'Sort-Object', 'Where-Object', 'Set-StrictMode', 'Write-Progress'
 $methods = 'Add', 'Bind', 'Contains', 'CreateFromUrl', 'ExpandEnvironmentVariables', 'FromFileTimeUtc', 'GetAttribute', 'GetBaseException',
-    'GetValues', 'PadRight', 'SendRequest', 'StartsWith', 'Substring', 'ToInt32', 'ToString', 'ToUInt16', 'ToUInt32', 'Trim'
+    'GetValues', 'PadRight', 'SendRequest', 'StartsWith', 'Substring', 'ToFileTimeUtc', 'ToInt32', 'ToString', 'ToUInt16', 'ToUInt32', 'Trim'
 $others = '^(& \$Command 2>&1|& "\$env:windir/System32/klist.exe"|New-Item -ItemType File -Path \(.*\) -Value \$text -ErrorAction Stop|' +
+    'nltest "/sc_query:[^" ]*"|w32tm /stripchart "/computer:[^" ]*" /samples:1 /dataonly|' +
     'New-Object -TypeName System.DirectoryServices.Protocols.(LdapConnection|SearchRequest|SecurityDescriptorFlagControl) .*)$'
-# Resolve-DnsName is in a module of Windows that the checker's lists lack.
-$findings = @(Find-Incompatible $text @('5.1') @('2016') | Where-Object Text -notlike 'Resolve-DnsName *') + @($tree.FindAll({
+# The checker's lists lack these parts of Windows.
+$findings = @(Find-Incompatible $text @('5.1') @('2016') | Where-Object Text -notmatch '^(Resolve-DnsName|Test-NetConnection|nltest|w32tm) ') + @($tree.FindAll({
             $node = $args[0]
             $node -is [FileRedirectionAst] -or
             ($node -is [CommandAst] -and $node.GetCommandName() -notin $allowed -and $node.Extent.Text -notmatch $others) -or
@@ -33,6 +34,9 @@ function Resolve-DnsName($Name, $Type) {
     if ($Name -like 'shop.*') { [pscustomobject]@{ Type = 'CNAME'; NameHost = 'farm.contoso.example' } }
     [pscustomobject]@{ Type = 'A'; IPAddress = '192.0.2.1' }
 }
+function Test-NetConnection($ComputerName, $Port) { @{ TcpTestSucceeded = $Port -eq 88 } }
+function nltest { 'Flags: 0', 'Trusted DC Connection Status Status = 0 0x0 NERR_Success' }
+function w32tm { 'Tracking contoso.example [192.0.2.1:123].', 'Collecting 1 samples.', '09:00:00, -412.0312000s' }
 function Invoke-On($Name, $Machine, $Files) {
     $global:Machine = $Machine
     $env:OS = 'Windows_NT'; $env:COMPUTERNAME = $Name; $env:USERDOMAIN = 'CONTOSO'; $env:USERNAME = 'anna'
@@ -92,6 +96,7 @@ Invoke-On WEB1 @{
 }
 $sql = 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server'
 Invoke-On DB1 @{
+    Win32_ComputerSystem = @{ PartOfDomain = $true; Domain = 'contoso.example' }
     Win32_Service = @(
         @{ Name = 'MSSQL$SALES'; StartName = 'CONTOSO\svc-sales'; PathName = '"C:\SQL\sqlservr.exe" -sSALES' }
         @{ Name = 'SQLServerReportingServices'; StartName = 'NT SERVICE\SQLServerReportingServices'; PathName = "`"$Folder/DB1/SSRS/RSHostingService/RSHostingService.exe`"" }

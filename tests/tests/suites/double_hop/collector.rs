@@ -45,7 +45,26 @@ fn slow_the_script_reads_a_client_and_two_servers_and_no_secret() {
 
     let said = callboard(&["import", &path("my.toml"), &path("files"), "-o", &path("out")]);
     assert_eq!(said.code, 0, "{said:?}");
-    let estate: Value = toml::from_str(&fs::read_to_string(path("out/estate.toml")).unwrap()).unwrap();
+    let mut estate: Value = toml::from_str(&fs::read_to_string(path("out/estate.toml")).unwrap()).unwrap();
+    let checks = estate.as_object_mut().unwrap().remove("logon-check").unwrap();
+    let describe = |check: &Value| {
+        format!("{} {} {}", check["computer"], check["kind"], check["passed"]).replace('"', "")
+    };
+    let mut checks = Vec::from_iter(checks.as_array().unwrap().iter().map(describe));
+    checks.sort();
+    assert_eq!(
+        checks,
+        [
+            "DB1 clock false",
+            "DB1 domain-controller true",
+            "DB1 kerberos-port true",
+            "DB1 ldap-port false",
+            "DB1 secure-channel true",
+            "DB1 security-log true",
+            "WEB1 name-resolution true",
+            "WS1 name-resolution true"
+        ]
+    );
     let expected = json!({
         "directory": { "domain": "contoso.example" },
         "client": [{ "name": "Anna", "user": r"CONTOSO\anna", "computer": "WS1", "credential-guard": true,

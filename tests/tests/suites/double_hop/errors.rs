@@ -119,10 +119,7 @@ fn an_unknown_message_is_said_to_be_unknown() {
     let estate = estate(&json!({ "chain": [sql()] }));
     for (message, start) in [
         ("The disk of SQL401 is full", "UNKNOWN MESSAGE"),
-        (
-            "Login failed for user 'a'. Reason: Server is in script upgrade mode.",
-            "UNKNOWN  the message is unexplained",
-        ),
+        ("HTTP Error 401.2", "UNKNOWN  the message is unexplained"),
     ] {
         let chain = with_error(&estate, message).remove(0);
         assert_eq!((&chain["verdict"], &chain["error"]["causes"]), (&json!("unknown"), &json!([])));

@@ -190,3 +190,9 @@ fn an_unknown_key_is_named_and_does_no_harm() {
     assert_eq!(said.code, 0);
     assert!(said.err.starts_with("note: t.json:1:"), "{}", said.err);
 }
+
+#[test]
+fn accounts_that_cannot_log_on_are_refused_as_recorded() {
+    let said = callboard(&["hop", "verify", "tests/kdc-lab/states.json"]);
+    assert!(said.out.ends_with("\n16 passed, 0 failed\n"), "{}", said.out);
+}

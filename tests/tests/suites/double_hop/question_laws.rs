@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::call_chain::{CallRoute, HopProtocol, all_routes};
 use callboard_sim::delegation::account::UserAccountControl;
+use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
 use callboard_sim::model::service_type::AcceptedProtocols;
@@ -30,7 +31,7 @@ fn list_in<'a>(block: &'a str, variable: &str) -> Vec<&'a str> {
 
 fn print_directory(truth: &CallRoute, block: &str) -> Vec<String> {
     let (names, searched) = (list_in(block, "names"), list_in(block, "spns"));
-    let mut lines = vec!["domain: contoso.example".to_owned()];
+    let mut lines = vec!["domain: contoso.example\nnow: 1".to_owned()];
     lines.extend(searched.iter().map(|start| format!("searched: {start}")));
     let is_searched =
         |spn: &String| searched.iter().any(|start| spn.to_lowercase().starts_with(&start.to_lowercase()));
@@ -41,6 +42,8 @@ fn print_directory(truth: &CallRoute, block: &str) -> Vec<String> {
         let bits =
             (0..32).map(|bit| 1 << bit).filter(|bit| account.flags.has(UserAccountControl::from_bits(*bit)));
         lines.push(format!("account: {}\nuseraccountcontrol:{}", account.name, bits.sum::<u32>()));
+        let computed = if account.states.contains(&AccountState::LockedOut) { 16 } else { 0 };
+        lines.push(format!("msds-user-account-control-computed: {computed}\naccountexpires: 0"));
         lines.extend(account.spns.iter().map(|spn| format!("serviceprincipalname:{spn}")));
         lines.extend(
             account.allowed_to_delegate_to.iter().map(|spn| format!("msds-allowedtodelegateto:{spn}")),
@@ -120,8 +123,22 @@ fn print_server(truth: &CallRoute, block: &str) -> Vec<String> {
     lines
 }
 
+/// Prints what the questions measure on a computer, of which the check of the hidden cause may fail.
+fn print_health(computer: &Value, hidden: &Value) -> String {
+    let id = hidden["id"].as_str().filter(|_| hidden["run_on"] == *computer).unwrap_or_default();
+    let status = if id.ends_with("without-controller") {
+        1311
+    } else if id == "computer-password" {
+        5
+    } else {
+        0
+    };
+    let offset = if id.ends_with("clock") { 400 } else { 0 };
+    format!("\ncomputer: {}\nchannel: {status}\nclock: +{offset}.0s", computer.as_str().unwrap())
+}
+
 /// Returns the causes before the first answer, and after each.
-fn converse(file: &Value, truth: &CallRoute, message: &str) -> Vec<Vec<Value>> {
+fn converse(file: &Value, truth: &CallRoute, message: &str, hidden: &Value) -> Vec<Vec<Value>> {
     let message = &format!("{OUTER_MESSAGE}\n{message}");
     let mut file = file.clone();
     file["directory"]["account"] = json!([]);
@@ -132,14 +149,15 @@ fn converse(file: &Value, truth: &CallRoute, message: &str) -> Vec<Vec<Value>> {
         let Some(block) = chain["next_question"]["command"].as_str() else { return lists };
         assert!(answers.len() < 3, "a fourth question: {file}");
         let id = chain["next_question"]["id"].as_str().unwrap();
+        let health = || print_health(&chain["next_question"]["run_on"], hidden);
         answers.push(match id {
 _ if block == "klist -f" => {
 let flags = if truth.client.credentials.asks_forwardable { "FIA" } else { "IA" };
 format!("Default principal: anna@CONTOSO.EXAMPLE\n01/01/26 krbtgt/CONTOSO.EXAMPLE@CONTOSO.EXAMPLE\n Flags: {flags}\n")
 }
 "directory" => output(id, &print_directory(truth, block).join("\n")),
-"protocol" => output(id, &print_client(truth, block).join("\n")),
-_ => output(id, &print_server(truth, block).join("\n")),
+"protocol" => output(id, &(print_client(truth, block).join("\n") + &health())),
+_ => output(id, &(print_server(truth, block).join("\n") + &health())),
 });
     }
 }
@@ -253,13 +271,13 @@ fn hide_faults(sound: &Value, per_kind: usize, tally: &mut Tally) -> BTreeSet<St
         };
         let diagnosis = words(&with_error(&truth, &message)[0]["error"]["causes"][0]);
         let is_true = |cause: &Value| cause["id"] == id && cause["name"] == name || words(cause) == diagnosis;
-        tally.add(kind, &converse(&sound, &route, &message), is_true, &truth);
+        tally.add(kind, &converse(&sound, &route, &message, &Value::Null), is_true, &truth);
         messages.insert(message);
     }
     messages
 }
 
-/// Hides each cause that no key states. All answers are then those of the sound chain.
+/// Hides each cause that no key states. The answers are those of the sound chain, except where they measure it.
 fn hide_other_causes(sound: &Value, message: &str, per_kind: usize, tally: &mut Tally) {
     let mut causes = with_error(sound, message)[0]["error"]["causes"].as_array().cloned().unwrap_or_default();
     let kind = |cause: &Value| (false, cause["id"].as_str().unwrap().to_owned());
@@ -279,12 +297,21 @@ fn hide_other_causes(sound: &Value, message: &str, per_kind: usize, tally: &mut 
     causes.retain(|cause| {
         cause["table"].is_null() && !changes_answer(cause) && tally.count(&kind(cause)) < per_kind
     });
-    if causes.is_empty() {
-        return;
-    }
-    let lists = converse(sound, &all_routes(&model(sound))[0], message);
     for cause in causes {
-        tally.add(kind(&cause), &lists, |listed| listed["id"] == cause["id"], sound);
+        let mut route = all_routes(&model(sound)).remove(0);
+        let is_locked = cause["id"] == "service-locked-out";
+        let command = cause["command"].as_str().unwrap();
+        for account in
+            route.directory.accounts.iter_mut().filter(|one| is_locked && command.contains(&one.name))
+        {
+            account.states.push(AccountState::LockedOut);
+        }
+        // A fault of the middle server has one name for the call to it, and another for the call from it.
+        let is_true = |listed: &Value| {
+            listed["id"] == cause["id"]
+                || listed["text"].as_str().unwrap().contains(cause["text"].as_str().unwrap())
+        };
+        tally.add(kind(&cause), &converse(sound, &route, message, &cause), is_true, sound);
     }
 }
 

@@ -149,6 +149,7 @@ fn slow_the_block_for_iis_finds_a_site_without_kerberos() {
     const MOCKS: &str = r"
         function Read-Host { 'localhost' }
         function Import-Module {}
+        function Get-CimInstance {}
         function Get-WebConfiguration { @{ enabled = $true; useKernelMode = $true; useAppPoolCredentials = $false
             providers = @{ Collection = @(@{ value = 'NTLM' }) } } }
         function Get-Row { @{ port = 1433 } }
@@ -160,4 +161,30 @@ fn slow_the_block_for_iis_finds_a_site_without_kerberos() {
     let chain =
         after_answers(&through("iis"), ANONYMOUS, &[String::from_utf8_lossy(&printed.stdout).into_owned()]);
     assert!(chain["hops"][0]["ntlm_reason"].as_str().unwrap().contains("accepts only NTLM"), "{printed:?}");
+}
+
+#[test]
+#[ignore = "it starts PowerShell; .ci/run runs it"]
+fn slow_the_block_for_a_server_measures_its_connection_to_the_domain() {
+    const MOCKS: &str = r"
+        $env:COMPUTERNAME = 'C1'
+        function Get-CimInstance { @{ PartOfDomain = $true; Domain = 'contoso.example' } }
+        function Test-NetConnection($Name, $Port) { @{ TcpTestSucceeded = $Port -ne 88 } }
+        function nltest { 'Flags: 0', 'Trusted DC Connection Status Status = 1311 0x51f ERROR_NO_LOGON_SERVERS' }
+        function w32tm { 'Collecting 1 samples.', '09:00:00, -412.0312000s' }";
+    let Some(mut shell) = powershell::or_skip("the questions of hop") else { return };
+    let file = estate(&json!({ "chain": [{ "kind": "sql-server" }] }));
+    let asked = after_answers(&file, "18452", &[String::new(), String::new()]);
+    let block = asked["next_question"]["command"].as_str().unwrap();
+    let printed = shell.args(["-Command", &format!("{MOCKS}\n{block}")]).output().unwrap();
+    let chain = after_answers(
+        &file,
+        "18452",
+        &[format!("PS C:\\> {block}\n{}", String::from_utf8_lossy(&printed.stdout))],
+    );
+    assert_eq!(
+        ids(&chain)[..3],
+        ["server-without-controller", "clock", "server-kerberos-port"],
+        "{printed:?}"
+    );
 }

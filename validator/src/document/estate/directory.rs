@@ -130,11 +130,11 @@ pub struct AccountDocument {
     pub exists: Field<Flag>,
     /// The lists of this account that were not read, or only in part.
     pub unknown: Vec<Located<String>>,
-    /// Whether the account is locked out, so that no service starts under it. Default 0.
+    /// Whether the account is locked out, so that it cannot log on or start a service. Default 0.
     pub locked_out: Field<Flag>,
-    /// Whether the account has expired, so that no service starts under it. Default 0.
+    /// Whether the account has expired, so that it cannot log on or start a service. Default 0.
     pub expired: Field<Flag>,
-    /// Whether the password has expired or must be changed, so that no service starts under the account.
+    /// Whether the password has expired or must be changed, so that the account cannot log on or start a service.
     /// Default 0.
     pub password_expired: Field<Flag>,
 }

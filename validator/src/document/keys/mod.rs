@@ -78,6 +78,7 @@ impl Key {
                     | Key::Readers
                     | Key::ImportWarnings
                     | Key::Checked
+                    | Key::CheckDetail
                     | Key::SendQueue
                     | Key::LogReuseWaits
                     | Key::LongTransactions

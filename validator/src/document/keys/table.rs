@@ -576,6 +576,7 @@ keys! {
     @ ServerObject ["server-object"],
     @ DirectClient ["direct-client"],
     @ ImportWarning ["import-warning"],
+    @ LogonCheck ["logon-check"],
 
     + Node: ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
     + Node: NodeWindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_from_export(L::Nodes)
@@ -700,4 +701,11 @@ keys! {
         .not_settable("it is a state that SQL Server reports; state it in the estate"),
     + Resource: UnreadLinks "unread-links" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).with_default(Empty)
         .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Estate: LogonChecks "logon-check" => non_windows_key(Table(T::LogonCheck)),
+    + LogonCheck: CheckKind "kind" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
+    + LogonCheck: CheckComputer "computer" => changed_with_table(Text(M::Host)),
+    + LogonCheck: CheckTarget "target" => changed_with_table(Text(M::HostEndpoint)),
+    + LogonCheck: CheckAccount "account" => changed_with_table(Text(Account)),
+    + LogonCheck: CheckPassed "passed" => changed_with_table(Flag),
+    + LogonCheck: CheckDetail "detail" => changed_with_table(Text(M::FreeText)),
 }

@@ -3,6 +3,8 @@
 
 use serde::Deserialize;
 
+use super::measurement::Measurement;
+
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub(in crate::import) struct Facts {
@@ -35,6 +37,13 @@ pub(in crate::import) struct Facts {
     /// The results of commands that read one thing.
     #[serde(skip)]
     pub(super) lookups: Vec<Lookup>,
+    /// The clock and the connection to the domain, in the lines that the questions print too.
+    pub(super) health: Vec<String>,
+    #[serde(skip)]
+    pub(super) measurements: Vec<Measurement>,
+    /// Whether the file has all findings of SQLCHECK about its computer.
+    #[serde(skip)]
+    pub(super) is_whole_sqlcheck: bool,
 }
 
 impl Facts {
@@ -112,6 +121,9 @@ pub(super) struct Account {
     pub(super) groups: Option<Vec<String>>,
     pub(super) encryption_types: Option<u32>,
     pub(super) password_is_older_than_aes: bool,
+    /// `msDS-User-Account-Control-Computed`, which has the lockout and the expiry of the password.
+    pub(super) computed_control: Option<u32>,
+    pub(super) is_expired: Option<bool>,
 }
 
 /// A search of a forest that found every account with an SPN that begins with a class and a short host name.
@@ -175,6 +187,8 @@ pub(super) struct DnsName {
     pub(super) name: String,
     /// Empty for an A record.
     pub(super) cname_of: String,
+    #[serde(default)]
+    pub(super) is_missing: bool,
 }
 
 #[derive(Debug, Clone, Deserialize)]
@@ -205,6 +219,8 @@ pub(super) struct Connection {
     pub(super) scheme: String,
     /// Whether the row shows that the client is on the server itself, where NTLM is normal.
     pub(super) is_local: bool,
+    /// Whether it uses named pipes, if the query selected `net_transport`.
+    pub(super) is_over_pipe: Option<bool>,
     /// The instance, if the query selected `@@SERVERNAME AS server_name`.
     pub(super) server: Option<String>,
 }
@@ -236,9 +252,44 @@ pub(super) enum LoginMapping {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Lookup {
-    List { account: String, key: &'static str, items: Vec<String> },
-    EncryptionTypes { account: String, bits: u32 },
-    PasswordDate { account: String },
-    Trust { trusted: String, trusting: String, key: &'static str, value: bool },
-    UnregisteredSpn(String),
+    List {
+        account: String,
+        key: &'static str,
+        items: Vec<String>,
+    },
+    EncryptionTypes {
+        account: String,
+        bits: u32,
+    },
+    PasswordDate {
+        account: String,
+    },
+    Trust {
+        trusted: String,
+        trusting: String,
+        key: &'static str,
+        value: bool,
+    },
+    /// All accounts that have an SPN.
+    Holders {
+        spn: String,
+        accounts: Vec<String>,
+    },
+    /// An SPN whose holders are among the accounts of the same file.
+    SearchedSpn(String),
+    NameSuffixes {
+        trusted: String,
+        trusting: String,
+        suffixes: Vec<String>,
+    },
+}
+
+/// Returns the value of `authentication` for the providers of a web server.
+pub(super) fn protocols(negotiate: bool, kerberos: bool, ntlm: bool) -> &'static str {
+    match (negotiate, kerberos, ntlm) {
+        (true, ..) | (_, true, true) => "negotiate",
+        (_, true, _) => "kerberos",
+        (_, _, true) => "ntlm",
+        _ => "none",
+    }
 }

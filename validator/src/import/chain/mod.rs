@@ -4,6 +4,7 @@
 //! the import of a cluster, a fact replaces what the user wrote: that was a belief about the same thing.
 
 mod facts;
+mod measurement;
 pub(super) mod read;
 mod write;
 
@@ -11,8 +12,10 @@ use std::collections::BTreeSet;
 
 use toml_edit::DocumentMut;
 
+pub use measurement::CheckSite;
 pub use read::answer::{ChainQuestion, shows_missing_login_mapping};
 pub use read::checks::{CheckOutput, CheckResult, describe_check};
+pub use read::printed::site_of_check;
 
 use super::folder::OutputFolderReader;
 use super::notes::Notes;
@@ -36,13 +39,14 @@ pub(super) enum ChainPart {
 
 /// Imports the files about a chain, and has `import_others` import all other files before them.
 pub(super) fn import(
-    exports: Vec<ParsedExport>,
+    mut exports: Vec<ParsedExport>,
     mut notes: Notes,
     read_output_file: OutputFolderReader<'_>,
     import_others: impl FnOnce(Vec<ParsedExport>, Notes, OutputFolderReader<'_>) -> Result<Imported, ImportError>,
 ) -> Result<Imported, ImportError> {
+    let beside_accounts = adopt_checks(&mut exports, read_output_file)?;
     let (own, others): (Vec<_>, Vec<_>) = exports.into_iter().partition(|export| export.chain.is_some());
-    if own.is_empty() {
+    if own.is_empty() && beside_accounts.is_empty() {
         return import_others(others, notes, read_output_file);
     }
     let formats: Vec<_> = own.iter().map(|export| (export.name.clone(), export.format)).collect();
@@ -73,7 +77,7 @@ pub(super) fn import(
     let mut imported = if others.iter().any(|export| export.has_known_format) {
         import_others(others, notes, &read)?
     } else if facts.is_empty() {
-        let name = &formats[0].0;
+        let name = formats.first().map_or(ESTATE_FILE_NAME, |(name, _)| name);
         let lack = others.first().map_or_else(
             || "no file has facts about it".to_owned(),
             |other| format!("`{}` is {}", other.name, other.format),
@@ -88,11 +92,58 @@ pub(super) fn import(
     for (name, bytes) in &described.0 {
         imported.files.0.entry(name.clone()).or_insert_with(|| bytes.clone());
     }
+    let is_about_chain = !facts.is_empty();
+    facts.extend(beside_accounts);
     if !facts.is_empty() {
         facts.sort_by(|(_, one), (_, other)| one.computer.time.cmp(&other.computer.time));
         add_facts(&mut imported, &facts, &read).map_err(ImportError::Refused)?;
     }
+    imported.chain.take_if(|summary| !is_about_chain && summary.failed_checks.is_empty());
     Ok(imported)
+}
+
+/// Makes the outputs of checks count, if there is a chain. Returns those that share their file with accounts.
+fn adopt_checks(
+    exports: &mut [ParsedExport],
+    read_output_file: OutputFolderReader<'_>,
+) -> Result<Vec<(String, Facts)>, ImportError> {
+    let mut beside_accounts = Vec::new();
+    let describes_calls = |export: &ParsedExport| matches!(&export.chain, Some(ChainPart::Description(text)) if read::has_calls(text));
+    let folder_has_calls = || {
+        let estate = read_output_file(ESTATE_FILE_NAME).ok().flatten().and_then(|bytes| decode(bytes).ok());
+        estate.is_some_and(|file| read::has_calls(&file.text))
+    };
+    if exports.iter().all(|export| export.checks.is_none())
+        || !exports.iter().any(describes_calls) && !folder_has_calls()
+    {
+        return Ok(beside_accounts);
+    }
+    let is_only_file = exports.iter().filter(|export| !describes_calls(export)).count() == 1;
+    for export in exports {
+        let Some(checks) = export.checks.take() else { continue };
+        if checks.are_all {
+            let name = export.name.clone();
+            if !checks.has_facts() && is_only_file {
+                return Err(ImportError::Unreadable(name, checks.failures[0].clone()));
+            }
+            let format =
+                if checks.facts.measurements.is_empty() { "directory check" } else { "check of hop" };
+            *export = ParsedExport {
+                name,
+                format,
+                has_known_format: true,
+                chain: Some(ChainPart::Facts(Vec::new())),
+                ..ParsedExport::default()
+            };
+        }
+        export.findings.extend(checks.failures.into_iter().map(|failure| (1, failure)));
+        match &mut export.chain {
+            Some(ChainPart::Facts(others)) => others.push(checks.facts),
+            Some(ChainPart::Description(_)) => {}
+            None => beside_accounts.push((export.name.clone(), checks.facts)),
+        }
+    }
+    Ok(beside_accounts)
 }
 
 /// The result of an import whose other files, if any, are of no known format.
@@ -187,6 +238,9 @@ pub struct ChainSummary {
     pub has_calls: bool,
     /// The computers of the chain on which the collector would read what the estate still leaves out.
     pub unread_computers: Vec<String>,
+    /// The checks that have failed, each as a clause.
+    #[doc(hidden)]
+    pub failed_checks: Vec<String>,
 }
 
 fn parse(name: &str, text: &str) -> Result<DocumentMut, String> {

@@ -24,6 +24,10 @@ const MAX_ACCOUNTS_IMPORTED_IN_FULL: usize = 500;
 const SPNS_KEY: &str = "service-principal-name";
 const DELEGATION_KEYS: [&str; 2] =
     ["ms-ds-allowed-to-delegate-to", "ms-ds-allowed-to-act-on-behalf-of-other-identity"];
+const LISTS_AND_FLAGS: [&str; 5] = {
+    let [spns, delegates_to, accepts_from, groups] = DECIDING_LISTS;
+    [spns, delegates_to, accepts_from, groups, "user-account-control"]
+};
 /// The boolean account properties that each map to one `userAccountControl` flag, with the value that sets
 /// the flag.
 const ACCOUNT_FLAG_PROPERTIES: [(&str, i64, UserAccountControl); 4] = [
@@ -55,7 +59,7 @@ impl EstateBuilder<'_> {
         if accounts.is_empty() || self.lacks_a_service_account() || !accounts.iter().all(is_complete) {
             self.toml_sections[0].mark_unknown_if_missing(&["directory"]);
         }
-        self.add_directory_table(&self.cluster_account_names(), None);
+        self.add_directory_table(&self.cluster_account_names(), None, false);
     }
 
     /// Adds only the `[directory]` table, for the text of an estate whose other tables were written by hand.
@@ -65,9 +69,8 @@ impl EstateBuilder<'_> {
         self.add_directory_table(
             &names.flat_map(|name| [folded(name), folded(name) + "$"]).collect(),
             own_domain,
+            true,
         );
-        // For a chain of calls, a list that was read and is empty is a fact, and a missing one a default.
-        self.toml_sections.iter_mut().for_each(|section| section.stated_if_empty = &DECIDING_LISTS);
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         if !accounts.iter().any(|account| {
             account.has_fact("UserAccountControl") || DELEGATION_KEYS.iter().any(|key| account.has_fact(key))
@@ -79,8 +82,9 @@ impl EstateBuilder<'_> {
     }
 
     /// Adds the `[directory]` table and its accounts. `used` has the lowercase names of the accounts that the
-    /// estate refers to.
-    fn add_directory_table(&mut self, used: &BTreeSet<String>, own_domain: Option<&str>) {
+    /// estate refers to. For a chain of calls, what was read and is empty or false is a fact, and only what is missing a
+    /// default.
+    fn add_directory_table(&mut self, used: &BTreeSet<String>, own_domain: Option<&str>, is_for_chain: bool) {
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         let mut directory = EstateSection::new("[directory]", "");
         let cluster_domain = self.inventory.cluster().and_then(|cluster| cluster.text_fact("Domain"));
@@ -97,9 +101,16 @@ impl EstateBuilder<'_> {
             }
             let mut section = EstateSection::from_object("[[directory.account]]", account);
             section.set_value("user-account-control", FactValue::List(account_control_flags(account)));
+            if is_for_chain {
+                let has_all_flags =
+                    ACCOUNT_FLAG_PROPERTIES.iter().all(|(property, ..)| account.has_fact(property));
+                section.stated_if_empty = if has_all_flags { &LISTS_AND_FLAGS } else { &DECIDING_LISTS };
+            }
             for (property, key, value) in LOGON_FAILURES {
                 if account.number_fact(property) == Some(value.into()) {
                     section.set_value(key, FactValue::Flag(value));
+                } else if is_for_chain && value && account.has_fact(property) {
+                    section.set_value(key, FactValue::Flag(false));
                 }
             }
             self.mark_cut_lists(&mut section, account);

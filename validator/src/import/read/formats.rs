@@ -238,7 +238,7 @@ impl FileStart<'_> {
         self.syntax == PlainText
             && !is_estate(self)
             && !chain::has_calls(self.text)
-            && !self.has_cluster_listing()
+            && !FileStart::new(&chain::without_connections(self.text)).has_cluster_listing()
     }
 
     /// Whether the first line that is no comment begins in one of these ways, in any letter case.

@@ -35,6 +35,7 @@ mod wrap;
 
 use std::io::Read;
 
+use super::chain::read::printed::PrintedChecks;
 use super::record::ParsedExport;
 use crate::source::files::{FileNameOrigin, Files};
 use crate::source::input::{self, FileFormat, ReadError};
@@ -134,11 +135,12 @@ pub(super) fn read_export(
     {
         read(Sources::default().add("", ""), &text, &mut export)?;
     }
+    directory::normalize_accounts(&mut export);
+    super::instances::take_facts(&mut export);
+    export.checks = PrintedChecks::read(&text, &export);
     if export.chain.is_some() {
         return Ok(export);
     }
-    directory::normalize_accounts(&mut export);
-    super::instances::take_facts(&mut export);
     if export.records.is_empty() && !export.instance_facts.is_empty() {
         export.format = "listings of logins and jobs";
     }

@@ -50,7 +50,12 @@ impl ChainQuestion {
         } else if is_collected(text) {
             vec![Self::Directory]
         } else {
-            Vec::from_iter((is_klist(text) || is_auth_scheme(text)).then_some(Self::Protocol))
+            Vec::from_iter(
+                (is_klist(text)
+                    || text.contains("klist: No credentials cache found")
+                    || is_auth_scheme(text))
+                .then_some(Self::Protocol),
+            )
         }
     }
 
@@ -122,8 +127,10 @@ fn parse_output(question: ChainQuestion, lines: &[&str]) -> Result<Facts, String
     let fields = &Vec::from_iter(restored.iter().filter_map(|line| split_field(line)));
     let mut facts = Facts {
         calls: sections(fields, "call").into_iter().filter_map(read_call).collect(),
+        health: restored.clone(),
         ..Facts::default()
     };
+    facts.computer.name = value(fields, "computer").unwrap_or_default();
     match question {
         ChainQuestion::Directory => read_directory(fields, &mut facts),
         ChainQuestion::Protocol => {
@@ -140,6 +147,7 @@ fn parse_output(question: ChainQuestion, lines: &[&str]) -> Result<Facts, String
 fn read_directory(fields: &[Field<'_>], facts: &mut Facts) {
     let domain: String = value(fields, "domain").unwrap_or_default();
     let protected = values(fields, "protected");
+    let now: Option<u64> = value(fields, "now");
     let gap = |subject: &str, reason: String| Gap {
         part: "accounts".to_owned(),
         subject: subject.to_owned(),
@@ -174,6 +182,10 @@ fn read_directory(fields: &[Field<'_>], facts: &mut Facts) {
             accepts_delegation_from: (!accepts_delegation).then(Vec::new),
             groups: Some(groups),
             encryption_types: Some(value(entry, "msDS-SupportedEncryptionTypes").unwrap_or(0)),
+            computed_control: value(entry, "msDS-User-Account-Control-Computed"),
+            is_expired: value::<u64>(entry, "accountExpires")
+                .zip(now)
+                .map(|(end, now)| end != 0 && end < now),
             ..Account::default()
         });
     }
@@ -186,7 +198,6 @@ fn read_directory(fields: &[Field<'_>], facts: &mut Facts) {
 }
 
 fn read_client(fields: &[Field<'_>], facts: &mut Facts) {
-    facts.computer.name = value(fields, "computer").unwrap_or_default();
     facts.computer.user = value(fields, "user").unwrap_or_default();
     facts
         .credential_guard

@@ -1,11 +1,10 @@
 //! Reads the result of a query of `sys.dm_exec_connections` that has the column `auth_scheme`.
 
-use super::table::{MAX_COLUMNS, Table, is_dashes};
+use super::table::{MAX_COLUMNS, SEPARATORS, Table, is_dashes};
 use crate::import::chain::facts::Connection;
 
 const COLUMN: &str = "auth_scheme";
 const SCHEMES: [&str; 3] = ["KERBEROS", "NTLM", "SQL"];
-const SEPARATORS: [char; 4] = ['\t', ',', ';', '|'];
 
 /// Reads a grid of Management Studio or a CSV file, the text of `sqlcmd`, or a table or list of PowerShell.
 pub(super) fn parse(text: &str) -> Vec<Connection> {
@@ -20,6 +19,21 @@ pub(super) fn parse(text: &str) -> Vec<Connection> {
     tables.find_map(|table| Some(connections(&table?)).filter(|rows| !rows.is_empty())).unwrap_or_default()
 }
 
+/// Removes the result from a grid or CSV file. With its column `server_name`, it looks like one about replicas.
+pub(in crate::import) fn without_connections(text: &str) -> String {
+    let has_cell = |line: &str, values: &[&str]| {
+        let mut cells = line.split(SEPARATORS).map(|cell| cell.trim().trim_matches('"'));
+        cells.any(|cell| values.iter().any(|value| cell.eq_ignore_ascii_case(value)))
+    };
+    let mut is_in_result = false;
+    let others = text.split_inclusive(['\r', '\n']).filter(|line| {
+        is_in_result =
+            has_cell(line, &[COLUMN]) || is_in_result && (line.trim().is_empty() || has_cell(line, &SCHEMES));
+        !is_in_result
+    });
+    others.collect()
+}
+
 fn connections(table: &Table) -> Vec<Connection> {
     let connection = |row: &Vec<String>| {
         let cell = |heading| table.cell(row, heading).to_uppercase();
@@ -28,7 +42,9 @@ fn connections(table: &Table) -> Vec<Connection> {
             || ["<LOCAL MACHINE>", "127.0.0.1", "::1"].contains(&address.as_str())
             || !["", "NULL"].contains(&address.as_str()) && address == cell("local_net_address");
         let server = Some(cell("server_name")).filter(|name| !name.is_empty());
-        SCHEMES.contains(&scheme.as_str()).then_some(Connection { scheme, is_local, server })
+        let is_over_pipe =
+            Some(cell("net_transport")).filter(|name| !name.is_empty()).map(|name| name.contains("PIPE"));
+        SCHEMES.contains(&scheme.as_str()).then_some(Connection { scheme, is_local, is_over_pipe, server })
     };
     table.rows.iter().filter_map(connection).collect()
 }

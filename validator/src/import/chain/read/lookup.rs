@@ -1,64 +1,66 @@
 //! Reads checks whose output means something only below their command line, such as `(Get-ADUser ...).memberOf`.
 
+use super::console::{Run, program_of, split_runs};
 use crate::import::chain::facts::Lookup;
 use crate::import::read::directory::{common_name, dns_domain};
-use crate::words::names::same_name;
+use crate::words::names::{same_name, strip_prefix_ignore_case};
 
 /// Returns the results of all commands in a text; `None` if one is another command, or has failed.
 pub(super) fn parse(text: &str) -> Option<Vec<Lookup>> {
-    let mut lines = text.split(['\r', '\n']).map(without_prompt).filter(|line| !line.is_empty()).peekable();
-    lines.peek().filter(|line| is_command(line))?;
-    let lines: Vec<&str> = lines.collect();
-    lines.chunk_by(|_, next| !is_command(next)).map(|run| read_command(run[0], &run[1..])).collect()
+    let first = text.split(['\r', '\n']).find_map(|line| split_runs(line, is_command).pop())?;
+    is_command(first.command).then(|| split_runs(text, is_command).iter().map(read_command).collect())?
 }
 
-fn without_prompt(line: &str) -> &str {
-    let line = line.trim();
-    match line.split_once('>') {
-        Some((prompt, rest)) if prompt.starts_with("PS") || prompt.get(1..3) == Some(r":\") => rest.trim(),
-        _ => line,
+pub(super) fn is_command(line: &str) -> bool {
+    let program = program_of(line);
+    ["get-aduser", "get-adcomputer", "get-adserviceaccount", "get-adtrust", "setspn", "netdom"]
+        .contains(&&*program)
+}
+
+fn queried_spn(run: &Run<'_>) -> Option<String> {
+    run.word_after("-Q").filter(|spn| !spn.contains('*')).map(str::to_owned)
+}
+
+/// Reads that `setspn -Q` has listed every holder. The accounts themselves are read like any others.
+pub(super) fn read_search(run: &Run<'_>) -> Option<Lookup> {
+    queried_spn(run).filter(|_| run.mentions(&["existing spn found"])).map(Lookup::SearchedSpn)
+}
+
+pub(super) fn read_command(run: &Run<'_>) -> Option<Lookup> {
+    if program_of(run.command) == "netdom" {
+        return read_name_suffixes(run);
     }
-}
-
-fn is_command(line: &str) -> bool {
-    let start = line.trim_start_matches("[bool]").trim_start_matches('(').get(..6).unwrap_or_default();
-    same_name(start, "get-ad") || same_name(start, "setspn")
-}
-
-/// Splits a command at blanks and parentheses outside quotes.
-fn split_words(command: &str) -> Vec<&str> {
-    let mut words = Vec::new();
-    for (at, part) in command.split(['\'', '"']).enumerate() {
-        if at % 2 == 1 {
-            words.push(part);
-        } else {
-            words.extend(part.split([' ', '(', ')']).filter(|word| !word.is_empty()));
-        }
+    if let Some(spn) = queried_spn(run) {
+        let is_missing = run.output.last()?.starts_with("No such SPN found");
+        return is_missing.then_some(Lookup::Holders { spn, accounts: Vec::new() });
     }
-    words
-}
-
-fn read_command(command: &str, output: &[&str]) -> Option<Lookup> {
-    // A name with an apostrophe would be cut in two.
-    let words = Some(split_words(command)).filter(|_| !command.contains("''"))?;
-    let after = |option: &str| words.iter().skip_while(|word| !same_name(word, option)).nth(1).copied();
-    if let Some(spn) = after("-Q") {
-        let is_missing = output.last()?.starts_with("No such SPN found") && !spn.contains('*');
-        return is_missing.then(|| Lookup::UnregisteredSpn(spn.to_owned()));
-    }
-    let property = command.rsplit_once(").")?.1.trim_matches(['\'', '"']).to_lowercase();
-    let identity = after("-Identity")
-        .or(words.get(1).copied())
-        .filter(|name| name.starts_with(char::is_alphanumeric) && !name.contains('='))?;
-    let name = match words[0].to_lowercase().as_str() {
-        "get-aduser" => identity.to_owned(),
-        "get-adcomputer" | "get-adserviceaccount" => format!("{}$", identity.trim_end_matches('$')),
-        _ => return read_trust(identity, after("-Server")?, &property, output),
+    let property = run.command.rsplit_once(").")?.1.trim_matches(['\'', '"']).to_lowercase();
+    let Some(account) = run.account() else {
+        let partner = run
+            .word_after("-Identity")
+            .or(run.word_after("Get-ADTrust"))
+            .filter(|name| name.starts_with(char::is_alphanumeric))?;
+        return read_trust(partner, run.word_after("-Server")?, &property, &run.output);
     };
     // A property that was not requested is empty, whatever the directory has.
-    after("-Properties").filter(|requested| *requested == "*" || same_name(requested, &property))?;
-    let account = after("-Server").map_or_else(|| name.clone(), |domain| format!(r"{domain}\{name}"));
-    read_attribute(account, &property, output)
+    run.word_after("-Properties").filter(|requested| *requested == "*" || same_name(requested, &property))?;
+    read_attribute(account, &property, &run.output)
+}
+
+/// Reads lines such as `1. *.west.example, Name Suffix, Enabled`.
+fn read_name_suffixes(run: &Run<'_>) -> Option<Lookup> {
+    run.line_with(&["completed successfully"])?;
+    let trusting =
+        run.words().into_iter().find_map(|word| strip_prefix_ignore_case(word, "/namesuffixes:"))?;
+    let enabled = run.output.iter().filter(|line| line.contains("Name Suffix, Enabled"));
+    let suffixes = enabled
+        .filter_map(|line| line.split_once("*.")?.1.split(',').next())
+        .filter(|suffix| !same_name(suffix, trusting));
+    Some(Lookup::NameSuffixes {
+        trusted: run.word_after("trust")?.to_owned(),
+        trusting: trusting.to_owned(),
+        suffixes: suffixes.map(str::to_owned).collect(),
+    })
 }
 
 fn read_attribute(account: String, property: &str, output: &[&str]) -> Option<Lookup> {

@@ -3,14 +3,20 @@
 pub(super) mod answer;
 mod auth_scheme;
 pub(super) mod checks;
+mod console;
 pub(super) mod klist;
 mod lookup;
 mod pasted;
+pub(in crate::import) mod printed;
 mod sqlcheck;
+mod sqlcheck_findings;
 mod table;
+
+pub(in crate::import) use auth_scheme::without_connections;
 
 use super::ChainPart;
 use super::facts::Facts;
+use super::measurement::CheckSite;
 use crate::import::record::ParsedExport;
 use crate::source::SourceId;
 
@@ -124,7 +130,10 @@ pub(in crate::import) fn read_lookups(
     keep(Facts { lookups, ..Facts::default() }, "directory check", export)
 }
 
-fn keep(facts: Facts, format: &'static str, export: &mut ParsedExport) -> Result<(), String> {
+fn keep(mut facts: Facts, format: &'static str, export: &mut ParsedExport) -> Result<(), String> {
+    let health =
+        facts.health.iter().filter_map(|line| printed::domain::health(pasted::split_field(line)?)).flatten();
+    facts.measurements.extend(health.map(|reading| reading.at(CheckSite::Server, &facts.computer.name)));
     let counts = [
         facts.accounts.len(),
         facts.domains.len(),
@@ -133,6 +142,7 @@ fn keep(facts: Facts, format: &'static str, export: &mut ParsedExport) -> Result
         facts.sql_ports.len(),
         facts.calls.len(),
         facts.lookups.len(),
+        facts.measurements.len(),
     ];
     if counts.iter().any(|count| *count > MAX_OBJECTS) {
         return Err(format!("it has more than {MAX_OBJECTS} accounts, domains, trusts or services"));

@@ -27,13 +27,19 @@ fn shape_of(name: &str) -> Option<Shape> {
         "typed" | "dns" | "auth-scheme" | "computer" | "user" | "provider" | "remote-login" => {
             Shape::Words(1)
         }
+        "accountexpires" | "now" | "clock" => Shape::Words(1),
         "zone" => Shape::Words(2),
-        "policy" => Shape::Words(3),
+        "policy" | "channel" => Shape::Words(3),
         "memberof" => Shape::DistinguishedName,
         "msds-allowedtoactonbehalfofotheridentity" => Shape::Binary,
-        "call" | "useraccountcontrol" | "msds-supportedencryptiontypes" => Shape::Number,
+        "call"
+        | "msds-user-account-control-computed"
+        | "useraccountcontrol"
+        | "msds-supportedencryptiontypes" => Shape::Number,
         "port" => Shape::Port,
-        "credential-guard" | "uses-self" | "kernel-mode" | "pool-credentials" => Shape::Switch,
+        "port-88" | "port-389" | "credential-guard" | "uses-self" | "kernel-mode" | "pool-credentials" => {
+            Shape::Switch
+        }
         _ => return None,
     })
 }

@@ -1,10 +1,11 @@
 //! Reads the report of SQLCHECK, from Microsoft's SQL Server networking tools.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use super::sqlcheck_findings::read_findings;
 use super::table::Table;
 use crate::import::chain::facts::{
-    Account, Computer, CredentialGuard, Domain, Facts, SqlAlias, SqlPorts, WindowsService,
+    Account, Computer, CredentialGuard, Domain, Facts, Lookup, SqlAlias, SqlPorts, WindowsService,
 };
 use crate::import::read::directory::dns_domain;
 use crate::words::names::{folded, same_name};
@@ -41,6 +42,8 @@ pub(super) fn parse(text: &str) -> Result<Facts, String> {
         .extend(lines.iter().any(is_guarded).then_some(CredentialGuard { is_running: true }));
     read_accounts(&lines, &mut facts);
     read_instances(&lines, &mut facts);
+    facts.measurements = read_findings(&lines, name);
+    facts.is_whole_sqlcheck = text.contains("End of Report");
     if facts.services.is_none()
         && lines.iter().any(|line| line.trim() == "Services of Interest:")
         && text.contains("End of Report")
@@ -53,7 +56,7 @@ pub(super) fn parse(text: &str) -> Result<Facts, String> {
     Ok(facts)
 }
 
-fn value<'a>(lines: &[&'a str], label: &str) -> Option<&'a str> {
+pub(super) fn value<'a>(lines: &[&'a str], label: &str) -> Option<&'a str> {
     lines
         .iter()
         .find_map(|line| line.trim_start().strip_prefix(label))
@@ -142,8 +145,6 @@ fn read_accounts(lines: Lines<'_>, facts: &mut Facts) {
 }
 
 fn read_instances(lines: Lines<'_>, facts: &mut Facts) {
-    let spns = facts.accounts.iter().flat_map(|account| account.spns.iter().flatten());
-    let listed: BTreeSet<String> = spns.map(|spn| folded(spn)).collect();
     for part in lines.chunk_by(|_, next| !next.trim_start().starts_with(INSTANCE_HEADING)).skip(1) {
         let Some(instance) = value(part, INSTANCE_HEADING).and_then(|rest| rest.split(' ').next()) else {
             continue;
@@ -157,8 +158,47 @@ fn read_instances(lines: Lines<'_>, facts: &mut Facts) {
         });
         let start = part.iter().position(|line| line.trim_start().starts_with("Suggested SPN"));
         let Some(table) = start.and_then(|start| Table::parse(&part[start..])) else { continue };
-        let existing = table.rows.iter().filter(|row| same_name(table.cell(row, "exists"), "True"));
-        let existing = existing.map(|row| table.cell(row, "suggested spn"));
-        facts.spns_of_others.extend(existing.filter(|spn| !listed.contains(&folded(spn))).map(str::to_owned));
+        read_suggested_spns(&table, facts);
     }
+}
+
+/// Reads who has the SPNs that an instance needs. `Exists` is about its own account, and `Status` names any other.
+fn read_suggested_spns(table: &Table, facts: &mut Facts) {
+    let spn_of = |row: &Vec<String>| table.cell(row, "suggested spn").to_owned();
+    for rows in table
+        .rows
+        .chunk_by(|one, next| spn_of(next).is_empty() || spn_of(next) == spn_of(one))
+        .take(super::MAX_OBJECTS)
+    {
+        let spn = spn_of(&rows[0]);
+        let status = folded(table.cell(&rows[0], "status"));
+        let has_it = |account: &&Account| account.spns.iter().flatten().any(|own| same_name(own, &spn));
+        let mut accounts: Vec<String> =
+            facts.accounts.iter().filter(has_it).map(|account| account.name.clone()).collect();
+        let named: Vec<String> = rows.iter().filter_map(|row| holder_in(table.cell(row, "status"))).collect();
+        if !named.is_empty() {
+            facts.spns_of_others.retain(|other| !same_name(other, &spn));
+        }
+        accounts.extend(named);
+        let is_held = same_name(table.cell(&rows[0], "exists"), "True") || status.contains("wrong account");
+        let has_stranger = facts.spns_of_others.iter().any(|other| same_name(other, &spn));
+        if has_stranger {
+            continue;
+        }
+        if is_held && accounts.is_empty() || status.contains("duplicate") && accounts.len() < 2 {
+            facts.spns_of_others.push(spn);
+        } else if !accounts.is_empty() || status.contains("does not exist") {
+            facts.lookups.push(Lookup::Holders { spn, accounts });
+        }
+    }
+}
+
+/// Reads the account in a status such as `SPN is on the wrong account: svc-old, CN=Old,DC=corp,DC=example`.
+fn holder_in(status: &str) -> Option<String> {
+    let (_, holder) = status
+        .split_once(": ")
+        .filter(|(what, _)| ["account", "duplicate"].iter().any(|word| folded(what).contains(word)))?;
+    let (name, path) = holder.split_once(", ").unwrap_or((holder, ""));
+    let name = Some(name.trim()).filter(|name| !name.is_empty() && !name.contains('='))?;
+    Some(dns_domain(path).map_or_else(|| name.to_owned(), |domain| format!(r"{domain}\{name}")))
 }

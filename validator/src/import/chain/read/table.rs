@@ -3,6 +3,8 @@
 /// The most columns of a table. `sys.dm_exec_connections` has about 20.
 pub(super) const MAX_COLUMNS: usize = 200;
 
+pub(super) const SEPARATORS: [char; 4] = ['\t', ',', ';', '|'];
+
 /// A table whose headings are in lower case.
 pub(super) struct Table {
     pub(super) headings: Vec<String>,
@@ -30,6 +32,31 @@ impl Table {
         };
         let rows = body.iter().take_while(|line| !line.trim().is_empty()).map(|line| cut(line)).collect();
         Some(Table { headings: cut(&heading.to_lowercase()), rows })
+    }
+
+    /// Finds the result of a query that has a column, as text, as a grid or as CSV.
+    pub(super) fn with_column(lines: &[&str], column: &str) -> Option<Table> {
+        let lines = &lines[lines.iter().position(|line| line.to_lowercase().contains(column))?..];
+        let end = lines.iter().position(|line| line.starts_with('(')).unwrap_or(lines.len());
+        let lines = &lines[..end];
+        let table =
+            match SEPARATORS.into_iter().find(|one| lines.first().is_some_and(|line| line.contains(*one))) {
+                Some(separator) => Table::parse_separated(lines, separator)?,
+                None => Table::parse(lines)?,
+            };
+        table.headings.iter().any(|heading| heading == column).then_some(table)
+    }
+
+    fn parse_separated(lines: &[&str], separator: char) -> Option<Table> {
+        let text = lines.join("\n");
+        let mut reader = csv::ReaderBuilder::new()
+            .delimiter(separator.try_into().ok()?)
+            .trim(csv::Trim::All)
+            .flexible(true)
+            .from_reader(text.as_bytes());
+        let headings = reader.headers().ok()?.iter().map(str::to_lowercase).collect();
+        let rows = reader.records().flatten().filter(|row| !row.iter().all(is_dashes));
+        Some(Table { headings, rows: rows.map(|row| row.iter().map(str::to_owned).collect()).collect() })
     }
 
     /// Returns the cell of a row below a heading; empty if there is no such column.

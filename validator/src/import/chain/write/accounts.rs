@@ -5,14 +5,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::call_chain::CallRoute;
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::delegation::spn::{self, SpnParts};
+use callboard_sim::model::logon_check::{CheckKind, LogonCheck};
 use callboard_sim::second_hop::placement::RolePlacement;
 
+use super::checks::record_if_notable;
 use super::domains::Domains;
 use super::editor::{DIRECTORY, Editor, Entry, Kind};
+use crate::document::keys::Key;
 use crate::import::chain::facts::{Account, Facts};
 use crate::words::names::{folded, same_name};
 
 pub(super) const FLAGS: &str = "user-account-control";
+const LOCKOUT: u32 = 0x10;
+const USE_DES_KEY_ONLY: u32 = 0x20_0000;
+const PASSWORD_EXPIRED: u32 = 0x80_0000;
 const EXISTS: &str = "exists";
 pub(super) const SPNS: &str = "service-principal-name";
 const DELEGATES_TO: &str = "ms-ds-allowed-to-delegate-to";
@@ -105,6 +111,7 @@ fn write_account(
         let flags = UserAccountControl::NAMED.iter().filter(|(_, flag)| control.has(*flag));
         editor.set_list(entry, FLAGS, &flags.map(|(name, _)| (*name).to_owned()).collect::<Vec<_>>());
     }
+    write_states(editor, entry, account);
     let keys = |names: &Option<Vec<String>>| {
         names.as_ref().map(|names| names.iter().map(|name| domains.key(name)).collect())
     };
@@ -144,6 +151,27 @@ fn write_account(
             "the password of {} is newer than the domain's support for AES; remove `has-aes-keys = false` unless you know better",
             editor.label(entry)
         ));
+    }
+}
+
+/// Active Directory sets two of these bits only in the computed attribute, so their absence elsewhere says nothing.
+fn write_states(editor: &mut Editor<'_>, entry: Entry, account: &Account) {
+    let has = |bit: u32| {
+        let computed = account.computed_control.map(|bits| bits & bit != 0);
+        computed.or(account.control.filter(|bits| bits & bit != 0).map(|_| true))
+    };
+    let states = [
+        (Key::LockedOut, has(LOCKOUT)),
+        (Key::AccountExpired, account.is_expired),
+        (Key::PasswordExpired, has(PASSWORD_EXPIRED)),
+    ];
+    for (key, is_set) in states {
+        is_set.into_iter().for_each(|is_set| editor.set(entry, key.name(), is_set));
+    }
+    if let Some(bits) = account.control {
+        let check = LogonCheck::new(CheckKind::DesOnly, bits & USE_DES_KEY_ONLY == 0)
+            .for_account(editor.text(entry, "name"));
+        record_if_notable(editor, &check);
     }
 }
 

@@ -41,7 +41,9 @@ pub(super) fn write_aliases(editor: &mut Editor<'_>, domains: &Domains, facts: &
         }
         let full = |host: &str| full_name(host, Some(&domains.own));
         let host = full(&called_host(editor, call));
-        let Some(record) = facts.dns.iter().find(|record| same_name(&full(&record.name), &host)) else {
+        let Some(record) =
+            facts.dns.iter().find(|record| !record.is_missing && same_name(&full(&record.name), &host))
+        else {
             continue;
         };
         if !record.cname_of.is_empty() {

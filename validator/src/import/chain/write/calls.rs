@@ -4,9 +4,8 @@ use std::net::IpAddr;
 
 use super::editor::{Editor, Entry, Kind};
 use super::observations::OBSERVED;
-use super::services::protocols;
 use super::{called_service, is_on, is_sql_server, service_type};
-use crate::import::chain::facts::{CallFacts, Facts, LoginMapping};
+use crate::import::chain::facts::{CallFacts, Facts, LoginMapping, protocols};
 use crate::words::names::{same_name, short_computer_name, strip_prefix_ignore_case};
 
 pub(super) fn write_calls(editor: &mut Editor<'_>, facts: &Facts) {
@@ -27,10 +26,7 @@ pub(super) fn write_calls(editor: &mut Editor<'_>, facts: &Facts) {
                 editor.set(call, "as", "stored-login");
                 editor.set(call, "login", login.as_str());
             }
-            Some(LoginMapping::Missing) => {
-                editor.report("the linked server has no login mapping for the user".to_owned());
-            }
-            None => {}
+            Some(LoginMapping::Missing) | None => {}
         }
     }
 }
@@ -49,10 +45,8 @@ pub(super) fn write_schemes(editor: &mut Editor<'_>, facts: &Facts) {
     }
 }
 
-fn write_address(editor: &mut Editor<'_>, call: Entry, service: Entry, read: &CallFacts) {
-    let typed = read.typed.split_once("://").map_or(read.typed.as_str(), |(_, rest)| rest);
-    let typed = strip_prefix_ignore_case(typed, "tcp:").unwrap_or(typed).trim_start_matches('\\');
-    let host = typed.split(['\\', '/', ',', ':']).next().unwrap_or_default().trim();
+pub(super) fn write_address(editor: &mut Editor<'_>, call: Entry, service: Entry, read: &CallFacts) {
+    let (typed, host) = (without_protocol(&read.typed), host_of(&read.typed));
     if host.is_empty() {
         return;
     }
@@ -87,7 +81,7 @@ fn write_web_settings(editor: &mut Editor<'_>, service: Entry, read: &CallFacts)
         return;
     };
     if read.providers.is_empty() {
-        return editor.report(format!("Windows authentication is off for {}", editor.label(service)));
+        return;
     }
     let has = |name: &str| read.providers.iter().any(|known| same_name(known, name));
     editor.set(
@@ -97,4 +91,14 @@ fn write_web_settings(editor: &mut Editor<'_>, service: Entry, read: &CallFacts)
     );
     editor.set(service, "use-kernel-mode", kernel_mode);
     editor.set(service, "use-app-pool-credentials", pool_credentials);
+}
+
+fn without_protocol(typed: &str) -> &str {
+    let typed = typed.split_once("://").map_or(typed, |(_, rest)| rest);
+    strip_prefix_ignore_case(typed, "tcp:").unwrap_or(typed).trim_start_matches('\\')
+}
+
+/// Returns the host in a server name, a URL or a path.
+pub(super) fn host_of(typed: &str) -> &str {
+    without_protocol(typed).split(['\\', '/', ',', ':']).next().unwrap_or_default().trim()
 }

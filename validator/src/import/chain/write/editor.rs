@@ -22,6 +22,7 @@ pub(super) enum Kind {
     Client,
     Service,
     Call,
+    Check,
 }
 
 impl Kind {
@@ -33,6 +34,7 @@ impl Kind {
             Kind::Client => &["client"],
             Kind::Service => &["service"],
             Kind::Call => &["call"],
+            Kind::Check => &["logon-check"],
         }
     }
 }
@@ -191,6 +193,7 @@ impl Editor<'_> {
             Kind::Trust => format!("the trust of {} in {}", text("trusting"), text("trusted")),
             Kind::Client => format!("client {}", text("name")),
             Kind::Service => format!("service \"{}\"", text("name")),
+            Kind::Check => format!("the check `{}`", text("kind")),
             Kind::Call => format!("the call from \"{}\" to \"{}\"", text("from"), text("to")),
         }
     }

@@ -2,7 +2,7 @@
 
 use super::accounts::{AccountTables, SPNS};
 use super::domains::{Domains, find_or_add};
-use super::editor::{DIRECTORY, Editor, Kind};
+use super::editor::{DIRECTORY, Editor, Entry, Kind};
 use crate::import::chain::facts::{Facts, Lookup};
 use crate::words::names::{folded, same_name};
 
@@ -35,20 +35,40 @@ pub(super) fn write_lookups(editor: &mut Editor<'_>, domains: &Domains, facts: &
                 let entry = find_or_add(editor, trusted, trusting);
                 editor.set(entry, key, *value);
             }
-            Lookup::UnregisteredSpn(spn) => unregister(editor, spn),
+            Lookup::NameSuffixes { trusted, trusting, suffixes } => {
+                let entry = find_or_add(editor, trusted, trusting);
+                editor.set_list(entry, "name-suffixes", suffixes);
+            }
+            Lookup::Holders { spn, accounts } => {
+                let is_known = |account: &String| domains.is_in_estate(editor, domains.of(account));
+                if domains.is_in_estate(editor, domains.of(&format!(r"{}\", facts.computer.domain)))
+                    && accounts.iter().all(is_known)
+                {
+                    let holders: Vec<Entry> =
+                        accounts.iter().map(|account| table_of(editor, account)).collect();
+                    set_holders(editor, spn, &holders);
+                }
+            }
+            Lookup::SearchedSpn(spn) => mark_as_searched(editor, spn),
         }
     }
     written
 }
 
-fn unregister(editor: &mut Editor<'_>, spn: &str) {
+fn set_holders(editor: &mut Editor<'_>, spn: &str, holders: &[Entry]) {
     for account in editor.all(Kind::Account) {
         let (gone, kept): (Vec<_>, Vec<_>) =
             editor.list(account, SPNS).into_iter().partition(|one| same_name(one, spn));
-        if !gone.is_empty() {
-            editor.set_list(account, SPNS, &kept);
+        match (holders.contains(&account), gone.is_empty()) {
+            (true, true) => editor.update_list(account, SPNS, &[spn.to_owned()], &[]),
+            (false, false) => editor.set_list(account, SPNS, &kept),
+            (true, false) | (false, true) => {}
         }
     }
+    mark_as_searched(editor, spn);
+}
+
+fn mark_as_searched(editor: &mut Editor<'_>, spn: &str) {
     editor.update_list(DIRECTORY, "searched-spns", &[spn.to_owned()], &[]);
     editor.decided.insert((DIRECTORY, "searched-spns"));
 }

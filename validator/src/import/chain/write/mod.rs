@@ -4,17 +4,22 @@
 mod accounts;
 mod callers;
 mod calls;
+mod checks;
 mod domains;
 mod editor;
 mod lookups;
+mod measurements;
 mod observations;
+mod readings;
 mod services;
 
 use std::collections::BTreeSet;
 
-use callboard_sim::call_chain::{CallRoute, all_routes};
+use callboard_sim::call_chain::{CallRoute, CheckedCall, all_routes, simulate_chain};
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::service_type::{SERVICE_TYPES, ServiceType};
 use callboard_sim::second_hop::names::full_name;
+use callboard_sim::second_hop::placement::RolePlacement;
 use toml_edit::DocumentMut;
 
 use super::ChainSummary;
@@ -23,7 +28,7 @@ use crate::check;
 use crate::import::ESTATE_FILE_NAME;
 use crate::import::folder::OutputFolderReader;
 use crate::import::notes::Notes;
-use crate::words::names::{same_name, short_computer_name};
+use crate::words::names::{same_computer, same_name, short_computer_name};
 use domains::Domains;
 use editor::{DIRECTORY, Editor, Entry, Kind};
 
@@ -48,13 +53,25 @@ pub(super) fn write_facts<'a>(
         }
         write_computer(editor, &domains, facts);
     }
-    let routes = routes(editor, read_output_file);
+    let (routes, placements): (Vec<_>, Vec<_>) = routes(editor, read_output_file).into_iter().unzip();
+    let chains = || routes.iter().zip(&placements);
+    let outcomes =
+        Vec::from_iter(chains().map(|(route, placement)| simulate_chain(route, placement, KdcMode::Windows)));
+    let mut seen = BTreeSet::new();
+    let checked: Vec<CheckedCall<'_>> = chains()
+        .zip(&outcomes)
+        .flat_map(|((route, placement), outcome)| {
+            (0..route.legs.len()).map(move |hop| CheckedCall::new(route, placement, outcome, hop))
+        })
+        .filter(|call| seen.insert((call.route.legs[call.hop].call.index_in_file, call.calling_account())))
+        .collect();
     for (name, facts) in files {
         editor.source = name;
         accounts::write_searched_spns(editor, &routes, facts);
         observations::write_tickets(editor, &domains, &routes, facts);
-        observations::write_connections(editor, facts);
+        observations::write_connections(editor, &checked, facts);
         calls::write_schemes(editor, facts);
+        measurements::write_measurements(editor, &domains, &checked, facts);
     }
     let is_setting = |(entry, _): &&(Entry, &str)| entry.0 != Kind::Account;
     let settings = editor.decided.iter().filter(is_setting).count();
@@ -62,6 +79,7 @@ pub(super) fn write_facts<'a>(
         accounts: accounts.len(),
         settings,
         has_calls,
+        failed_checks: checks::list_failed(editor),
         unread_computers: unread_computers(editor, files),
     }
 }
@@ -83,13 +101,19 @@ fn write_computer(editor: &mut Editor<'_>, domains: &Domains, facts: &Facts) {
     }
 }
 
-/// Lists the chains of the estate as it is now; none if it has errors.
-fn routes(editor: &Editor<'_>, read_output_file: OutputFolderReader<'_>) -> Vec<CallRoute> {
+/// Lists the chains of the estate as it is now, with the owners of their roles; none if it has errors.
+fn routes(editor: &Editor<'_>, read_output_file: OutputFolderReader<'_>) -> Vec<(CallRoute, RolePlacement)> {
     let files = |name: &str| match name {
         ESTATE_FILE_NAME => Ok(editor.document.to_string().into_bytes()),
         _ => read_output_file(name)?.ok_or_else(|| "there is no such file".to_owned()),
     };
-    check::estate(&files, ESTATE_FILE_NAME).model_for_call_analysis().map(all_routes).unwrap_or_default()
+    let report = check::estate(&files, ESTATE_FILE_NAME);
+    let Some(estate) = report.model_for_call_analysis() else { return Vec::new() };
+    let with_owners = |route: CallRoute| {
+        let placement = RolePlacement::from_stated_owners(estate, &route.roles());
+        (route, placement)
+    };
+    all_routes(estate).into_iter().map(with_owners).collect()
 }
 
 /// Lists the computers on which the collector has not run, as the keys that it always sets there show.
@@ -118,6 +142,10 @@ fn is_on(editor: &Editor<'_>, party: Entry, facts: &Facts) -> bool {
         if party.0 == Kind::Client && editor.get(party, "computer").is_none() { "name" } else { "computer" };
     let computer = short_computer_name(editor.text(party, key));
     !computer.is_empty() && same_name(computer, &facts.computer.name)
+}
+
+fn same_host(one: &str, other: &str) -> bool {
+    same_computer(short_computer_name(one), short_computer_name(other))
 }
 
 fn service_type(editor: &Editor<'_>, service: Entry) -> Option<ServiceType> {

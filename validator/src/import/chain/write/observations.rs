@@ -1,11 +1,13 @@
 //! Writes what tickets and connections show. They are results, so `hop` compares them with its simulation.
 
-use callboard_sim::call_chain::CallRoute;
+use callboard_sim::call_chain::{CallRoute, CheckedCall};
 use callboard_sim::delegation::spn::{self, SpnParts};
+use callboard_sim::model::logon_check::{CheckKind, LogonCheck};
 use callboard_sim::second_hop::placement::RolePlacement;
 
 use super::accounts::{AccountTables, FLAGS};
 use super::callers::is_user_of;
+use super::checks::record;
 use super::domains::Domains;
 use super::editor::{Editor, Entry, Kind};
 use super::{is_on, is_sql_server, service_type};
@@ -188,27 +190,30 @@ fn write_unconstrained(
     }
 }
 
-pub(super) fn write_connections(editor: &mut Editor<'_>, facts: &Facts) {
+pub(super) fn write_connections(editor: &mut Editor<'_>, checked: &[CheckedCall<'_>], facts: &Facts) {
     let Some(first) = facts.connections.first() else { return };
     let remote: Vec<_> =
         facts.connections.iter().filter(|row| !row.is_local && row.scheme != "SQL").collect();
+    let calls = calls_to_instance(editor, first.server.as_deref());
+    let is_only =
+        |call: &&CheckedCall<'_>| calls == [Entry(Kind::Call, call.route.legs[call.hop].call.index_in_file)];
+    if let Some(call) = checked.iter().find(is_only).filter(|_| first.is_over_pipe.is_some()) {
+        let mut note = |kind, passed| record(editor, &LogonCheck::new(kind, passed).for_target(&call.host()));
+        let has_ntlm =
+            |is_local| facts.connections.iter().any(|row| row.scheme == "NTLM" && row.is_local == is_local);
+        note(CheckKind::RemoteQuery, has_ntlm(false) || !has_ntlm(true));
+        if !remote.is_empty() {
+            note(
+                CheckKind::Transport,
+                !remote.iter().any(|row| row.is_over_pipe == Some(true) && row.scheme == "NTLM"),
+            );
+        }
+    }
     let scheme = match remote[..] {
         [row, ..] if remote.iter().all(|other| other.scheme == row.scheme) => row.scheme.to_lowercase(),
-        [] => return editor.report("nothing was taken from it: a local connection or a SQL login says nothing about Kerberos. Connect from another computer with Windows authentication".to_owned()),
-        _ => return editor.report("nothing was taken from it: some connections use Kerberos and others NTLM. Select the one row of the caller".to_owned()),
+        [] => return editor.report("a local connection or a SQL login says nothing about Kerberos. Connect from another computer with Windows authentication".to_owned()),
+        _ => return editor.report("some connections use Kerberos and others NTLM. Select the one row of the caller".to_owned()),
     };
-    let is_sql = |service: &Entry| service_type(editor, *service).is_some_and(is_sql_server);
-    let mut servers: Vec<Entry> = editor.all(Kind::Service).into_iter().filter(is_sql).collect();
-    if let Some((host, instance)) =
-        first.server.as_deref().map(|name| name.split_once('\\').unwrap_or((name, "")))
-    {
-        servers.retain(|service| {
-            let computer = short_computer_name(editor.text(*service, "computer"));
-            computer.is_empty()
-                || same_name(computer, host) && same_name(editor.text(*service, "instance"), instance)
-        });
-    }
-    let calls: Vec<Entry> = servers.iter().flat_map(|service| editor.calls("to", *service)).collect();
     match calls[..] {
         [call] => editor.set(call, OBSERVED, scheme),
         [] => editor.report("nothing was taken from it: the estate has no call to this SQL Server".to_owned()),
@@ -216,4 +221,18 @@ pub(super) fn write_connections(editor: &mut Editor<'_>, facts: &Facts) {
             "it is not clear which call this is. Add `@@SERVERNAME AS server_name` to the query, or write `{OBSERVED} = \"{scheme}\"` in the call"
         )),
     }
+}
+
+/// Lists the calls to the SQL Server with a name, or to any.
+fn calls_to_instance(editor: &Editor<'_>, name: Option<&str>) -> Vec<Entry> {
+    let is_sql = |service: &Entry| service_type(editor, *service).is_some_and(is_sql_server);
+    let mut servers: Vec<Entry> = editor.all(Kind::Service).into_iter().filter(is_sql).collect();
+    if let Some((host, instance)) = name.map(|name| name.split_once('\\').unwrap_or((name, ""))) {
+        servers.retain(|service| {
+            let computer = short_computer_name(editor.text(*service, "computer"));
+            computer.is_empty()
+                || same_name(computer, host) && same_name(editor.text(*service, "instance"), instance)
+        });
+    }
+    servers.iter().flat_map(|service| editor.calls("to", *service)).collect()
 }

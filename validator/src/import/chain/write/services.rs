@@ -6,7 +6,7 @@ use toml_edit::Value;
 use super::domains::Domains;
 use super::editor::{Editor, Entry, Kind};
 use super::{called_host, is_on, is_sql_server, service_type};
-use crate::import::chain::facts::{Facts, WebApplication, WindowsService};
+use crate::import::chain::facts::{Facts, WebApplication, WindowsService, protocols};
 use crate::words::names::{folded, same_name, short_computer_name, strip_prefix_ignore_case};
 
 const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
@@ -109,7 +109,7 @@ fn write_instance(
     if kind != ServiceType::ReportServer && !same_name(instance, DEFAULT_INSTANCE) {
         editor.set(service, "instance", instance);
     }
-    if is_sql {
+    if is_sql && (!facts.sql_ports.is_empty() || !facts.computer.domain.is_empty()) {
         write_port(editor, service, facts, instance, port);
     }
     if let Some(server) = facts.report_servers.iter().find(|server| same_name(&server.service, &found.name)) {
@@ -130,15 +130,6 @@ fn write_port(editor: &mut Editor<'_>, service: Entry, facts: &Facts, instance: 
         ([], _) => editor.report(format!("the port of {label} was not read; its error log has it")),
         _ => editor
             .report(format!("{label} listens on the ports {ports:?}; say with `port` which its callers use")),
-    }
-}
-
-pub(super) fn protocols(negotiate: bool, kerberos: bool, ntlm: bool) -> &'static str {
-    match (negotiate, kerberos, ntlm) {
-        (true, ..) | (_, true, true) => "negotiate",
-        (_, true, _) => "kerberos",
-        (_, _, true) => "ntlm",
-        _ => "none",
     }
 }
 

@@ -1,0 +1,61 @@
+//! Words the faults that were read, and that are not among the causes of a chain's result.
+
+use callboard_sim::model::logon_check::{CheckKind, Concern, LogonCheck};
+
+use super::error::describe_row;
+use super::wording::{CallChainDescriber, display_server};
+use crate::analysis::chains::causes::RankedCause;
+use crate::analysis::chains::warnings::Warning;
+use crate::analysis::chains::without_repeats;
+use crate::json::chains::ChainV1;
+use crate::reference::symptoms::describe_state;
+
+impl<'a> CallChainDescriber<'a> {
+    pub(super) fn with_warnings(self, chain: ChainV1, listed: &[RankedCause<'a>]) -> ChainV1 {
+        let warnings = self.simulated().warnings(listed);
+        ChainV1 {
+            is_at_risk: warnings.iter().any(|warning| warning.concern() == Concern::MayStop),
+            warnings: without_repeats(warnings.iter().map(|warning| self.describe_warning(warning))),
+            ..chain
+        }
+    }
+
+    fn describe_warning(self, warning: &Warning<'_>) -> String {
+        match warning {
+            Warning::Row { row, call } => {
+                let cause = describe_row(row, call);
+                let cure = cause.cure.filter(|_| warning.concern() == Concern::MayStop);
+                cure.map_or_else(|| cause.text.clone(), |cure| format!("{}; {cure}", cause.text))
+            }
+            Warning::Check(check) => self.describe_check(check),
+            Warning::State { account, state } => format!(
+                "the account {} {}, so it cannot log on again; what already runs under it may go on working",
+                self.display_account(account),
+                describe_state(*state)
+            ),
+            Warning::SensitiveService(account) => format!(
+                "the service account {} is marked as sensitive; Samba then refuses its constrained delegation, and no source says whether Windows does",
+                self.display_account(account)
+            ),
+        }
+    }
+
+    fn describe_check(self, check: &LogonCheck) -> String {
+        let on =
+            check.computer.as_ref().map(|name| format!(" on {}", display_server(name))).unwrap_or_default();
+        let of = check
+            .account
+            .as_ref()
+            .map(|name| format!(" of {}", self.display_account(name)))
+            .unwrap_or_default();
+        let detail = check.detail.as_ref().map(|text| format!(": {text}")).unwrap_or_default();
+        match check.kind {
+            CheckKind::SqlcheckWarning => format!("SQLCHECK reports{on}{detail}"),
+            CheckKind::SqlcheckCritical => format!("SQLCHECK reports as critical{on}{detail}"),
+            CheckKind::ExpirationDate => {
+                format!("every logon{of} fails after the account's expiration date{detail}")
+            }
+            kind => format!("the check `{}`{of} has failed{on}{detail}", kind.name()),
+        }
+    }
+}

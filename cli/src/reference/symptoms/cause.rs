@@ -1,0 +1,137 @@
+//! One cause of a logon error, and what the estate knows about it.
+
+use callboard_sim::call_chain::{Odds, Symptom};
+use callboard_sim::delegation::account_state::AccountState;
+use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::model::logon_check::{CallEnd, CheckKind, LogonCheck};
+
+use super::{Situation, findings};
+
+/// Where the estate has the result of a cause's check.
+#[derive(Clone, Copy)]
+pub(crate) enum Proof {
+    /// In a `[[logon-check]]` of the computer, or of the account that logs on.
+    Check(CheckKind),
+    /// In one of the service's account.
+    OfService(CheckKind),
+    /// In the key for a state of the service's account.
+    ServiceState(AccountState),
+    /// In other keys.
+    Derived(fn(&Situation<'_>) -> Finding),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Finding {
+    Open,
+    RuledOut,
+    /// With what was measured.
+    Proved(Option<String>),
+}
+
+impl Finding {
+    pub(crate) fn is_proved(&self) -> bool {
+        matches!(self, Finding::Proved(_))
+    }
+}
+
+/// The computer on which a command runs.
+#[derive(Clone, Copy)]
+pub(crate) enum Place {
+    Caller,
+    Server,
+    Anywhere,
+}
+
+/// One cause. `answer::chains::error` fills in the `{placeholders}`.
+pub(crate) struct Cause {
+    pub(crate) id: &'static str,
+    /// The messages that it can give, each with the odds that it is behind that one.
+    pub(super) gives: &'static [(Symptom, Odds)],
+    pub(crate) applies: fn(&Situation<'_>) -> bool,
+    /// The circumstance that it needs, for a reader without a chain; empty if it is the usual one.
+    pub(crate) only: &'static str,
+    pub(crate) text: &'static str,
+    /// The one command that confirms it.
+    pub(crate) check: (Place, &'static str),
+    /// The output of that command which confirms it.
+    pub(crate) sign: &'static str,
+    pub(crate) proof: Proof,
+    pub(crate) cure: &'static str,
+}
+
+impl Cause {
+    pub(crate) fn odds(&self, symptom: Symptom) -> Option<Odds> {
+        self.gives.iter().find(|(one, _)| *one == symptom).map(|(_, odds)| *odds)
+    }
+
+    pub(crate) fn kind(&self) -> Option<CheckKind> {
+        match self.proof {
+            Proof::Check(kind) | Proof::OfService(kind) => Some(kind),
+            Proof::ServiceState(_) | Proof::Derived(_) => None,
+        }
+    }
+
+    /// Whether the cause holds for every call from and to its computer. The questions measure all of these.
+    pub(crate) fn is_about_computer(&self) -> bool {
+        use CheckKind::*;
+        matches!(self.kind(), Some(Clock | SecureChannel | DomainController | KerberosPort | LdapPort))
+    }
+
+    /// Returns the key that says the same as the cause, so that the simulation may list it too.
+    pub(crate) fn fact(&self, call: &Situation<'_>) -> Option<(FactOwner, ChainFact)> {
+        match self.proof {
+            Proof::ServiceState(state) => {
+                Some((FactOwner::Account(call.checked().key_account()), ChainFact::of_state(state)))
+            }
+            Proof::Check(CheckKind::Impersonation) => {
+                Some((FactOwner::Call(call.call().index_in_file), ChainFact::CallAs))
+            }
+            Proof::Check(_) | Proof::OfService(_) | Proof::Derived(_) => None,
+        }
+    }
+
+    pub(crate) fn end(&self) -> CallEnd {
+        match self.check.0 {
+            Place::Caller => CallEnd::Caller,
+            Place::Server | Place::Anywhere => CallEnd::Server,
+        }
+    }
+
+    pub(crate) fn result<'a>(&self, call: &Situation<'a>) -> Option<&'a LogonCheck> {
+        let checked = call.checked();
+        let account = match self.proof {
+            Proof::OfService(_) | Proof::ServiceState(_) => checked.key_account(),
+            Proof::Check(_) | Proof::Derived(_) => call.refused_account(),
+        };
+        checked.check(self.kind()?, self.end(), &account)
+    }
+
+    pub(crate) fn finding(&self, call: &Situation<'_>) -> Finding {
+        match (self.proof, self.result(call)) {
+            (Proof::Derived(find), _) => find(call),
+            (Proof::ServiceState(state), _) => findings::service_state(call, state),
+            (_, None) => Finding::Open,
+            (_, Some(check)) if check.passed => Finding::RuledOut,
+            (_, Some(check)) => Finding::Proved(check.detail.clone()),
+        }
+    }
+
+    /// Whether the cause explains a message once it is proved. A computer that is cut off from its domain can fail
+    /// in any way, and a caller then falls back to NTLM.
+    pub(crate) fn explains(&self, symptom: Symptom) -> bool {
+        use CheckKind::*;
+        use Symptom::*;
+
+        let cuts_off = matches!(
+            self.kind(),
+            Some(Clock | ControllerClocks | SecureChannel | DomainController | KerberosPort | NameResolution)
+        );
+        let refuses = matches!(self.kind(), Some(SecurityLog | NetworkLogon | Password));
+        self.odds(symptom).is_some()
+            || cuts_off && matches!(symptom, SspiContext | NoController | WrongKey | NoTgt)
+            || (cuts_off || refuses) && matches!(symptom, UntrustedDomain | Unauthorized | AccessDenied)
+            || cuts_off
+                && self.end() == CallEnd::Caller
+                && matches!(symptom, Anonymous | UsesNtlm | ProxyWithoutTicket)
+    }
+}
