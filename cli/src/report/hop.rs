@@ -93,7 +93,7 @@ fn draw_requests(hops: &HopsV1, Simulated { estate, requests, .. }: Simulated<'_
                     format_chain_path([hop.client.as_str(), SSIS_SERVICE_LABEL]),
                     hop.target
                 ),
-                path: ConnectionPathV1::from_package_store_access(placements),
+                path: ConnectionPathV1::from_package_store_access(placements).with_short_names(),
                 exchanges: list_ssis_exchanges(estate, &requests[start + shown]),
                 causes: &[],
             });
@@ -117,7 +117,8 @@ fn list_ssis_exchanges(estate: &Estate, row: &Row) -> Vec<AuthExchange> {
                 format!("The logon arrives in the simulation. But by Microsoft's rule, {}.", answer.detail),
             )
         } else {
-            AuthExchange::refusal(if is_connected { 2 } else { 1 }, "no access", to_sentence(answer.detail))
+            let label = if is_connected && way.is_none() { "not tried" } else { "no access" };
+            AuthExchange::refusal(if is_connected { 2 } else { 1 }, label, to_sentence(answer.detail))
         });
     }
     exchanges

@@ -77,6 +77,22 @@ impl ConnectionPathV1 {
         (self.outcome, self.after_failover)
     }
 
+    /// Shortens the names on the way to a package store, so that they fit the head of a lane.
+    pub(super) fn with_short_names(mut self) -> ConnectionPathV1 {
+        if self.start.note.strip_prefix("on ") == Some(self.start.name.as_str()) {
+            self.start.note = std::mem::replace(&mut self.start.name, "User".to_owned());
+        }
+        for hop in &mut self.hops {
+            let name = std::mem::take(&mut hop.to.name);
+            let place = name.rfind(" on ").or_else(|| name.find(" of ").filter(|_| name.starts_with("msdb")));
+            hop.to = HopEndpointV1 {
+                name: name.split(' ').next().unwrap_or_default().to_owned(),
+                note: place.map_or("", |at| &name[at + 1..]).to_owned(),
+            };
+        }
+        self
+    }
+
     pub(super) fn from_call_chain(chain: &ChainV1) -> ConnectionPathV1 {
         let outcome = match chain.arrival {
             arrival if arrival.is_success() => HopOutcome::Works,
