@@ -104,5 +104,5 @@ fn every_command_follows_a_link_that_breaks_and_is_repaired() {
     let hash = plan["hash"].as_str().expect("it has a hash");
     let gate = |week| one_line(&change, &format!("gate @plan.json --approved {hash} --current @{week}"));
     assert!(gate("w3").starts_with("GO"), "{}", gate("w3"));
-    assert!(gate("w1").starts_with("NO GO") && gate("w1").contains("Far"), "{}", gate("w1"));
+    assert!(gate("w1").contains("No go") && gate("w1").contains("between Sales and Far"), "{}", gate("w1"));
 }
