@@ -18,6 +18,7 @@ use crate::analysis::findings::{is_problem, role_of_finding};
 const SSIS_OFFLINE_RULE: &str = "SSIS019";
 /// The rule on the startup type of SSIS.
 pub(super) const EARLY_START_RULE: &str = "SSIS035";
+pub(super) const DCOM_RULE: &str = "SSIS020";
 
 /// What the fact of a rule can lead to in a simulation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,7 +43,7 @@ pub(super) fn effect_of(finding: &Finding) -> Option<RuleEffect> {
         "SSIS007" | "SSIS010" | "SSIS011" | "SSIS012" | "SSIS013" | "SSIS015" | "SSIS016" | "SSIS017"
         | "SSIS018" | "SSIS021" | "SSIS022" => RuleEffect::WrongConfiguration,
         EARLY_START_RULE if finding.severity == Severity::Warning => RuleEffect::WrongConfiguration,
-        "SSIS020" => RuleEffect::Refusal,
+        DCOM_RULE => RuleEffect::Refusal,
         _ => return None,
     })
 }

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
@@ -13,7 +14,7 @@ use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 
 use super::effects::{EARLY_START_RULE, Fit, RuleEffect, Suspect, best_fit, effect_of};
-use super::settings;
+use super::settings::{self, WrongSetting};
 use super::symptom::{Symptom, is_about_gap};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
 
@@ -31,8 +32,10 @@ impl Exam {
     pub(crate) fn new(estate: Estate, findings: Vec<Finding>, known: Known<'_>, stop: &AtomicBool) -> Exam {
         let intent = read_intent(&estate, &findings);
         let diagnosis = Diagnosis::new(&estate, &intent, known, stop);
+        let settings = settings::find(&estate, &diagnosis, &intent, &findings);
         let serious = findings.iter().filter(|finding| {
             is_symptom(&estate, &diagnosis, finding)
+                || is_behind_owners(&estate, &settings, finding)
                 || !intent.accepts_refusals && refuses_on_some_nodes(&estate, &findings, finding)
         });
         let (errors, warnings): (Vec<_>, Vec<_>) =
@@ -51,9 +54,7 @@ impl Exam {
             .collect();
         symptoms.sort_by_cached_key(|symptom| symptom.is_effect(&estate));
         // These come last, because the search for the cure of their outage tries more than one node.
-        symptoms.extend(
-            settings::find(&estate, &diagnosis, &intent, &findings).into_iter().map(Symptom::Setting),
-        );
+        symptoms.extend(settings.into_iter().map(Symptom::Setting));
         Exam { estate, findings, diagnosis, symptoms }
     }
 
@@ -147,10 +148,21 @@ fn refuses_on_some_nodes(estate: &Estate, findings: &[Finding], finding: &Findin
     estate.intended.iter().map(|ssis| &estate.resources[ssis.resource]).any(|ssis| {
         let owners = Some(possible_owners(estate, ssis.group))
             .filter(|all| all.len() > 1)
-            .unwrap_or(ssis.possible_owners);
+            .unwrap_or(ssis.possible_owners.union(NodeSet::of(estate.groups[ssis.group].owner_node)));
         owners.iter().any(|node| is_about(finding, node))
             && owners.iter().any(|node| !findings.iter().any(|one| is_about(one, node)))
     })
+}
+
+/// Returns whether a missing service is only a warning because its node is wrongly left out of the possible owners.
+fn is_behind_owners(estate: &Estate, settings: &[WrongSetting], finding: &Finding) -> bool {
+    finding.severity == Severity::Warning
+        && settings.iter().any(|setting| {
+            let WrongSetting::NotPossibleOwner(resource, node) = *setting else { return false };
+            let lacking =
+                Objection::NoService(resource).causes(estate, estate.resources[resource].group, node);
+            lacking.iter().any(|cause| finding.stated_causes.contains(cause))
+        })
 }
 
 /// Returns whether the owner has acknowledged that a failover of a role can fail.

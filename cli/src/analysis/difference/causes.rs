@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
-use callboard_sim::impact::readiness::Objection;
+use callboard_sim::impact::readiness::{Gravity, Objection, meaning_of_flaw};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::HarmedObject;
 use callboard_validator::finding::Finding;
@@ -87,6 +87,8 @@ impl CauseChanges {
         // `knowledge` compares needed objects on every replica, and says which lists were not read.
         let is_gap = |id: &CauseId| matches!(id.kind, CauseKind::Gap(_));
         new.retain(|id| if is_gap(id) { earlier.shown.contains_key(id) } else { read_before.was_read(id) });
+        // The table of flaws says which leave a takeover only in doubt.
+        new.retain(|id| !matches!(id.kind, CauseKind::Flaw(kind) if meaning_of_flaw(kind).meaning.diff < Gravity::Harm));
         fixed.retain(|id| !is_gap(id) && read_after.rules_out(id));
         Some(CauseChanges {
             fixed: ExclusiveCauses { checkup: before, ids: fixed },

@@ -13,7 +13,9 @@ use callboard_sim::verdict::diagnosis::{Damage, Defect};
 use callboard_validator::finding::Severity;
 
 use super::states::of_node;
-use crate::analysis::checkup::effects::{RuleEffect, effect_of, wrong_configuration};
+use crate::analysis::checkup::effects::{
+    DCOM_RULE, EARLY_START_RULE, RuleEffect, effect_of, wrong_configuration,
+};
 use crate::analysis::checkup::settings::{barring, of_replica, wrong_modes};
 use crate::analysis::checkup::{Exam, Symptom, WrongSetting};
 
@@ -53,7 +55,8 @@ fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
             let mut all = behind_outage(estate, role);
             // These are known, but do their harm only once the service runs.
             let errors = exam.findings.iter().filter(|one| {
-                effect_of(one) == Some(RuleEffect::WrongConfiguration) && one.severity == Severity::Error
+                matches!(effect_of(one), Some(RuleEffect::WrongConfiguration | RuleEffect::NoStart))
+                    && one.severity == Severity::Error
             });
             all.extend(errors.flat_map(|one| one.causes().into_owned()));
             all
@@ -105,6 +108,9 @@ fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     let owners = possible_owners(estate, role);
     if owners.len() < 2 && estate.availability_group_in_role(role).is_none() {
         for node in estate.cluster.all_nodes().difference(owners).iter() {
+            // These rules look only at possible owners.
+            let rules = [EARLY_START_RULE, DCOM_RULE].into_iter().filter(|_| !estate.intended.is_empty());
+            all.extend(rules.map(|code| of_node(estate, CauseKind::Rule(code), node)));
             all.extend(barring(estate, role, node).flat_map(|one| one.causes(estate)));
             all.extend(
                 [CauseKind::NoAddress, CauseKind::Takeover]

@@ -21,7 +21,7 @@ use callboard_sim::verdict::diagnosis::Defect;
 pub(crate) use self::comparison::{CauseSet, Comparison};
 pub(crate) use self::evidence::Evidence;
 pub(crate) use self::states::failed_beside;
-use super::effects::{self, Fit, Suspect};
+use super::effects::{self, Fit, RuleEffect, Suspect};
 use super::{Checkup, Exam, Symptom};
 use crate::analysis::findings::flaws_of_finding;
 
@@ -68,8 +68,14 @@ impl Checkup {
         let suspects = Suspect::among(estate, symptoms.iter().map(|(_, one)| *one));
         let mut causes =
             Causes { all: Vec::new(), masked: masks::find(&self.exam), positions: BTreeMap::new() };
+        // Where a rule says what is wrong with a configuration, the packages that it lacks are only its effect.
+        let has_wrong_file = suspects.iter().any(|one| one.effect == Some(RuleEffect::WrongConfiguration));
         for &(problem, symptom) in &symptoms {
             for (id, part) in split(estate, symptom) {
+                if id.kind == CauseKind::PackagesUnserved && has_wrong_file {
+                    causes.masked.insert(id);
+                    continue;
+                }
                 let is_broken_now = matches!(part, Part::Gap(gap) if symptom.locks_out(estate, gap));
                 let keys = vec![keys::of_symptom(estate, symptom, &id)];
                 causes.add(Cause { id, problem, symptom, part, is_broken_now, keys });

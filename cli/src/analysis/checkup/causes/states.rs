@@ -85,6 +85,12 @@ fn of_offline_role<'a>(
                 origins.extend(down.contains(&provider).then(|| offline(provider)));
             }
         }
+        // Somebody has taken it offline, so no repair brings it back.
+        if !estate.resources[*resource].persistent_state
+            && !down.iter().any(|one| origins.contains(&offline(*one)))
+        {
+            origins.clear();
+        }
         Trace { id: offline(*resource), part: Part::Resource(*resource), origins }
     };
     // Providers come first, so that they are known when their dependents are traced.
