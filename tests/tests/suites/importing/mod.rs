@@ -15,6 +15,7 @@ mod import_replicas;
 mod measured_faults;
 mod redact;
 mod redact_laws;
+mod repair_laws;
 mod saved_results;
 mod server_objects;
 mod weekly;

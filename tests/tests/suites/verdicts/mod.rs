@@ -6,6 +6,8 @@ mod compare;
 mod diff;
 mod diff_settings;
 mod explain_estate;
+mod fault_laws;
+pub(crate) mod faults;
 mod implied_facts;
 mod objection_laws;
 mod one_verdict;

@@ -2,7 +2,10 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_sim::impact::readiness::{ConditionState, Gravity, Listing, Meaning, Objection, Occasion};
+use callboard_sim::impact::readiness::{
+    ConditionState, Gravity, Listing, Meaning, Objection, Occasion, meaning_of_flaw,
+};
+use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_tests::Overlay;
 use callboard_tests::changes::Change;
@@ -11,63 +14,76 @@ use callboard_tests::three_nodes::Layout::{self, Group, Instance};
 use callboard_tests::three_nodes::{CALL, SSIS_CLIENT};
 use callboard_validator::check;
 
+use self::Plan::{Current, Stale};
+use super::faults::{Fault, sample};
+
+/// What a fault makes of a plan for the sound cluster. Any changed setting makes it stale, however harmless it is.
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Plan {
+    Current,
+    Stale,
+}
+
 /// One way to raise an objection. In `fault`, NODE is the target and OTHER is the other secondary node.
 struct Case {
     layout: Layout,
     /// A patch that leaves the cluster sound.
     setup: &'static str,
     fault: String,
+    plan: Plan,
     is_raised: fn(&Objection) -> bool,
 }
 
-/// Defines `cases` from rows of the form `pattern => [(layout, setup, fault), ...]`. The patterns must be exhaustive.
+/// Defines `cases` from rows of the form `pattern => [(layout, setup, fault, plan), ...]`. The patterns must be exhaustive.
 macro_rules! cases {
-    ($($pattern:pat => [$(($layout:expr, $setup:expr, $fault:expr)),* $(,)?],)*) => {
+    ($($pattern:pat => [$(($layout:expr, $setup:expr, $fault:expr, $plan:expr)),* $(,)?],)*) => {
         fn cases() -> Vec<Case> {
             use Objection::*;
             let _has_each_kind = |objection: &Objection| match objection { $($pattern => (),)* };
             vec![$($(Case {
-                layout: $layout, setup: $setup, fault: $fault.to_string(), is_raised: |one| matches!(one, $pattern)
+                layout: $layout, setup: $setup, fault: $fault.to_string(), plan: $plan,
+                is_raised: |one| matches!(one, $pattern)
             },)*)*]
         }
     };
 }
 
 cases! {
-    NodeDown => [(Group, "", node("state = 'Down'")), (Instance, "", node("state = 'Down'"))],
-    NodePaused => [(Group, "", node("state = 'Paused'")), (Instance, "", node("state = 'Paused'"))],
-    NotPossibleOwner => [(Instance, "", "resource = [{ name = 'Disk S', possible-owners = ['N1', 'OTHER'] }]")],
-    NoAddress => [(Instance, ONE_NETWORK, OTHER_SUBNET)],
-    Unread(..) => [(Group, "", replica("unknown = ['synchronization-state']"))],
+    NodeDown => [(Group, "", node("state = 'Down'"), Stale), (Instance, "", node("state = 'Down'"), Stale)],
+    NodePaused => [(Group, "", node("state = 'Paused'"), Stale), (Instance, "", node("state = 'Paused'"), Stale)],
+    NotPossibleOwner => [(Instance, "", "resource = [{ name = 'Disk S', possible-owners = ['N1', 'OTHER'] }]", Stale)],
+    NoAddress => [(Instance, ONE_NETWORK, OTHER_SUBNET, Stale)],
+    Unread(..) => [(Group, "", replica("unknown = ['synchronization-state']"), Current)],
     Unfit(..) => [
-        (Group, "", replica("granted-to-system = []")),
-        (Group, "", "resource = [{ name = 'ORDLSN', possible-owners = ['N1', 'OTHER'] }]"),
-        (Group, "", OTHER_SUBNET),
+        (Group, "", replica("granted-to-system = []"), Current),
+        (Group, "", "resource = [{ name = 'ORDLSN', possible-owners = ['N1', 'OTHER'] }]", Stale),
+        (Group, "", OTHER_SUBNET, Stale),
     ],
-    ManualFailover => [(Group, ALL_AUTOMATIC, replica("failover-mode = 'MANUAL'"))],
-    Asynchronous => [(Group, ALL_AUTOMATIC, replica("failover-mode = 'MANUAL', availability-mode = 'ASYNCHRONOUS_COMMIT'"))],
+    ManualFailover => [(Group, ALL_AUTOMATIC, replica("failover-mode = 'MANUAL'"), Stale)],
+    Asynchronous => [(Group, ALL_AUTOMATIC, replica("failover-mode = 'MANUAL', availability-mode = 'ASYNCHRONOUS_COMMIT'"), Stale)],
+    // `check_flaws` has every kind, on the second node.
     Flaw(..) => [
-        (Instance, "", service("MSSQLSERVER", r"missing-folders = ['T:\TempDB']")),
-        (Instance, "", r"resource = [{ name = 'SQL Server', data-folders = ['X:\Data'] }]"),
-        (Instance, "", service("MSSQLSERVER", "certificate = 'expired'")),
-        (Group, "", replica("lacks-clr = ['Orders']")),
+        (Instance, "", service("MSSQLSERVER", r"missing-folders = ['T:\TempDB']"), Current),
+        (Instance, "", r"resource = [{ name = 'SQL Server', data-folders = ['X:\Data'] }]", Current),
+        (Instance, "", service("MSSQLSERVER", "certificate = 'expired'"), Current),
+        (Group, "", replica("lacks-clr = ['Orders']"), Current),
     ],
-    NoRestart(_) => [(Group, "", service("MSSQLSERVER", "start-type = 'Automatic', certificate = 'no-private-key'"))],
-    NoService(_) => [(Instance, "", service("MsDtsServer130", "start-type = 'Disabled'"))],
-    NotSynchronized => [(Group, "", replica("synchronization-state = 'NOT SYNCHRONIZING'"))],
-    LongRedo(_) => [(Group, "", replica("redo-time = 2400"))],
-    Gaps(_) => [(Group, "", object("kind = 'login', missing-on = ['NODE']"))],
-    JobsDisabled(_) => [(Group, "", object("kind = 'job', disabled-on = ['NODE']"))],
-    OtherDifferences(_) => [(Group, "", object("kind = 'login', needed = false, missing-on = ['NODE']"))],
-    OutOfReach => [(Group, "", "platform = 'azure'"), (Instance, "", "platform = 'azure'")],
-    NoListener => [(Group, "", NO_LISTENER)],
-    DirectClients => [(Group, "", "direct-client = [{ availability-group = 'Orders AG', host = 'APP3', connects-to = 'N1' }]")],
-    OtherListenerAccount => [(Group, "", replica(r"account = 'CONTOSO\svc-two'"))],
-    NewerVersion => [(Group, "", replica("sql-server = '2022'"))],
-    WrongConfiguration(_) => [(Instance, NO_CHECKPOINT, node("registry = 'shipped:estates/k2/default.reg'"))],
+    NoRestart(_) => [(Group, "", service("MSSQLSERVER", "start-type = 'Automatic', certificate = 'no-private-key'"), Current)],
+    NoService(_) => [(Instance, "", service("MsDtsServer130", "start-type = 'Disabled'"), Stale)],
+    NotSynchronized => [(Group, "", replica("synchronization-state = 'NOT SYNCHRONIZING'"), Current)],
+    LongRedo(_) => [(Group, "", replica("redo-time = 2400"), Current)],
+    Gaps(_) => [(Group, "", object("kind = 'login', missing-on = ['NODE']"), Current)],
+    JobsDisabled(_) => [(Group, "", object("kind = 'job', disabled-on = ['NODE']"), Current)],
+    OtherDifferences(_) => [(Group, "", object("kind = 'login', needed = false, missing-on = ['NODE']"), Current)],
+    OutOfReach => [(Group, "", "platform = 'azure'", Current), (Instance, "", "platform = 'azure'", Current)],
+    NoListener => [(Group, "", NO_LISTENER, Stale)],
+    DirectClients => [(Group, "", "direct-client = [{ availability-group = 'Orders AG', host = 'APP3', connects-to = 'N1' }]", Current)],
+    OtherListenerAccount => [(Group, "", replica(r"account = 'CONTOSO\svc-two'"), Current)],
+    NewerVersion => [(Group, "", replica("sql-server = '2022'"), Current)],
+    WrongConfiguration(_) => [(Instance, NO_CHECKPOINT, node("registry = 'shipped:estates/k2/default.reg'"), Stale)],
     ClientsRefused => [
-        (Group, CALL, replica(r"account = 'CONTOSO\svc-two'")),
-        (Instance, SSIS_CLIENT, node("dcom-access = []")),
+        (Group, CALL, replica(r"account = 'CONTOSO\svc-two'"), Current),
+        (Instance, SSIS_CLIENT, node("dcom-access = []"), Current),
     ],
     // It takes SSIS outside the cluster: see the transcript `several-faults`.
     PackagesUnserved(_) => [],
@@ -108,26 +124,28 @@ struct Trial {
     role: &'static str,
     node: &'static str,
     title: String,
+    plan: Plan,
     wrong: Vec<String>,
 }
 
 impl Trial {
-    fn new(layout: Layout, setup: &str, fault: &str, node: &'static str) -> Trial {
+    fn new(layout: Layout, [common, setup]: [&str; 2], fault: &str, plan: Plan, node: &'static str) -> Trial {
         let fault = fault.replace("NODE", node).replace("OTHER", if node == "N2" { "N3" } else { "N2" });
         let moved = layout.moved_to(node);
-        let files = Change::between(&layout.with(&[setup]), &layout.with(&[setup, &moved]));
-        files.write("faulty.toml", &layout.with(&[setup, &fault]));
-        files.write("faulty-moved.toml", &layout.with(&[setup, &fault, &moved]));
+        let files = Change::between(&layout.with(&[common, setup]), &layout.with(&[common, setup, &moved]));
+        files.write("faulty.toml", &layout.with(&[common, setup, &fault]));
+        files.write("faulty-moved.toml", &layout.with(&[common, setup, &fault, &moved]));
         Trial {
             files,
             role: layout.role(),
             node,
             title: format!("{layout:?} on {node} with {fault}"),
+            plan,
             wrong: Vec::new(),
         }
     }
 
-    fn find(&self, is_raised: fn(&Objection) -> bool) -> Option<Objection> {
+    fn find(&self, is_raised: impl Fn(&Objection) -> bool) -> Option<Objection> {
         let text = self.files.read("faulty.toml").replace("shipped:", "scenarios/");
         let files = Overlay([("faulty.toml".to_owned(), text.into_bytes())].into());
         let estate = check::estate(&files, "faulty.toml").estate?;
@@ -157,12 +175,11 @@ impl Trial {
         occasion: Occasion,
     ) {
         let gravity = meaning.on(occasion);
-        // Any changed setting makes a plan stale, however harmless it is.
-        let (asked, planned, gated): (_, _, &[&str]) = match gravity {
-            Gravity::Harm => ("NO ", "NOT READY", &["No go"]),
-            Gravity::Doubt => ("UNKNOWN", "UNKNOWN", &["No go"]),
-            Gravity::Caution if meaning.needs_approval => ("YES", "READY", &["No go"]),
-            Gravity::Caution | Gravity::Irrelevant => ("YES", "READY", &["GO", "The cluster has changed"]),
+        let (asked, planned, gated) = match gravity {
+            Gravity::Harm => ("NO ", "NOT READY", "No go"),
+            Gravity::Doubt => ("UNKNOWN", "UNKNOWN", "No go"),
+            Gravity::Caution if meaning.needs_approval => ("YES", "READY", "No go"),
+            Gravity::Caution | Gravity::Irrelevant => ("YES", "READY", "GO"),
         };
         self.expect(&format!("what-if @faulty.toml {question}"), &[asked]);
         // A desired estate with a role on a node that is down is refused before it is planned.
@@ -172,10 +189,20 @@ impl Trial {
         }
         let (said, plan) = self.files.plan(sound);
         assert_eq!(said.code, 0, "{}: {}", self.title, said.out);
-        self.expect(
-            &format!("gate @plan.json --approved {} --current @faulty.toml", plan["hash"].as_str().unwrap()),
-            gated,
-        );
+        let line =
+            format!("gate @plan.json --approved {} --current @faulty.toml", plan["hash"].as_str().unwrap());
+        let said = self.files.run(&line);
+        let text = said.out + &said.err;
+        let is_stale = text.contains("The cluster has changed");
+        if is_stale != (self.plan == Stale)
+            || !is_stale && !text.contains(gated)
+            || (said.code == 0) != (!is_stale && gated == "GO")
+        {
+            self.wrong.push(format!(
+                "{}\nthe plan should be {:?}, and else {gated}\n{text}",
+                self.title, self.plan
+            ));
+        }
     }
 
     fn check_report(&mut self, meaning: Meaning) {
@@ -231,12 +258,12 @@ impl Trial {
 fn check_all(node: &'static str) {
     let stride = if cfg!(feature = "thorough") { 1 } else { 10 };
     let mut wrong = Vec::new();
-    for (number, Case { layout, setup, fault, is_raised }) in cases().into_iter().rev().enumerate() {
+    for (number, Case { layout, setup, fault, plan, is_raised }) in cases().into_iter().rev().enumerate() {
         // Most faults block a plan for a second reason too. A long redo does so only as an objection.
         if number % stride != 0 && !fault.contains("redo-time") {
             continue;
         }
-        let mut trial = Trial::new(layout, setup, &fault, node);
+        let mut trial = Trial::new(layout, ["", setup], &fault, plan, node);
         match trial.find(is_raised) {
             Some(objection) => trial.check(&objection),
             None => wrong.push(format!(
@@ -260,6 +287,40 @@ fn each_objection_to_the_third_node_gets_the_answers_of_its_row() {
     check_all("N3");
 }
 
+fn check_flaws(count: usize) {
+    let flaws = Fault::all().into_iter().filter(|one| one.flaw().is_some());
+    let mut wrong = Vec::new();
+    for fault in sample(1, flaws.collect(), count) {
+        let plan = if fault.makes_plan_stale.unwrap() { Stale } else { Current };
+        let mut trial =
+            Trial::new(fault.layout, fault.setup.each_ref().map(String::as_str), &fault.patch, plan, "N2");
+        match trial.find(|one| one.flaw().map(|flaw| flaw.kind) == fault.flaw()) {
+            Some(objection) => trial.check(&objection),
+            // Only a primary has this flaw, so no move from the stated state meets it.
+            None if fault.flaw() == Some(FlawKind::DatabaseSuspect) => {
+                trial.check_report(meaning_of_flaw(FlawKind::DatabaseSuspect).meaning)
+            }
+            None => wrong.push(format!("{} does not raise {}", trial.title, fault.name)),
+        }
+        wrong.append(&mut trial.wrong);
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n=====\n"));
+}
+
+#[test]
+fn each_kind_of_flaw_has_a_case_and_some_get_the_answers_of_their_row() {
+    let covered = Vec::from_iter(Fault::all().iter().filter_map(Fault::flaw));
+    let missing = Vec::from_iter(FlawKind::ALL.iter().filter(|kind| !covered.contains(kind)));
+    assert!(missing.is_empty(), "add {missing:?} to fixtures/faults.toml");
+    check_flaws(2);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn each_kind_of_flaw_gets_the_answers_of_its_row() {
+    check_flaws(usize::MAX);
+}
+
 #[test]
 fn what_only_the_loss_of_the_owner_shows_is_a_problem_and_stops_no_move() {
     let only_vote = "quorum = false
@@ -269,7 +330,7 @@ fn what_only_the_loss_of_the_owner_shows_is_a_problem_and_stops_no_move() {
     for (objection, layout, fault) in
         [(Objection::NoQuorum, Group, only_vote), (Objection::StaysOffline, Instance, no_start)]
     {
-        let mut trial = Trial::new(layout, "", fault, "N2");
+        let mut trial = Trial::new(layout, [""; 2], fault, Stale, "N2");
         trial.expect("what-if @faulty.toml lose N1", &["NO "]);
         trial.check(&objection);
         assert!(trial.wrong.is_empty(), "{}", trial.wrong.join("\n=====\n"));

@@ -132,6 +132,7 @@ callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix
 #> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
 #> Problem  needs a manual fix: Sales stays offline if N1 fails
 #> Cause    replica N2 is asynchronous
+#>          replica N2 is set to manual failover
 #> Fix      manual step: set replica N2 of Sales to synchronous commit; then set replica N2 of Sales to automatic failover
 #>          with this fix, Sales is back within about 30 s of a failure (simulated)
 #>          side effect: commit latency rises, because commits wait for the secondary

@@ -1,0 +1,237 @@
+//! One fault never hides another: adding one is new and fixes nothing, and repairing one makes nothing new.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::collections::BTreeSet;
+
+use callboard_tests::changes::{Change, estate};
+use callboard_tests::flaws::ask;
+use callboard_tests::pages::{examples, laid_over};
+use callboard_validator::rules::RULES;
+use toml::{Table, Value};
+
+use super::faults::{Fault, Week, cluster, sample};
+
+const SEED: u64 = 94;
+
+/// Writes an estate, and stores its report.
+fn store(files: &Change, name: &str, text: &str) -> Option<Week> {
+    files.write(name, text);
+    Week::first(files, name)
+}
+
+/// Tries each fault from none to one, from one to two, and from one to repaired and to unread.
+fn check_each_fault(count: usize) {
+    let mut wrong = Vec::new();
+    for fault in sample(SEED, Fault::all(), count) {
+        let with = |patches: &[&str]| cluster(&[&fault], patches);
+        let files = Change::between("", "");
+        store(&files, "none.toml", &with(&[]));
+        store(&files, "one.toml", &with(&[&fault.patch]));
+        let weight = usize::from(fault.is_problem());
+        let mut steps = vec![("none.toml", "one.toml", [weight, 0]), ("one.toml", "none.toml", [0, weight])];
+        if let Some(second) = &fault.twice {
+            store(&files, "two.toml", &with(&[&fault.patch, second]));
+            steps.extend([("one.toml", "two.toml", [weight, 0]), ("two.toml", "one.toml", [0, weight])]);
+        }
+        if let Some(unread) = &fault.unread {
+            files.write("unread.toml", &with(&[unread]));
+            steps.push(("one.toml", "unread.toml", [0, 0]));
+        }
+        for (earlier, later, changes) in steps {
+            let week = Week::since(&files, earlier, later);
+            let repeats_old = week.texts("new").iter().any(|text| week.texts("same").contains(text));
+            if week.changes() != changes || changes[0] > 0 && week.code != 1 || repeats_old {
+                wrong.push(format!(
+                    "{}, {earlier} to {later}: {}",
+                    fault.name,
+                    serde_json::json!(week.causes)
+                ));
+            }
+        }
+        let report = files.run("report @one.toml -v -o @page.html").out;
+        if !fault.is_named_in(&report) {
+            wrong.push(format!("{} is not named:\n{report}", fault.name));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn some_faults_are_one_cause_each_time_that_they_occur() {
+    check_each_fault(3);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn each_fault_is_one_cause_each_time_that_it_occurs() {
+    check_each_fault(usize::MAX);
+}
+
+/// Returns a text that is the same for any order of the lists in a value.
+fn unordered(value: &Value) -> String {
+    let parts: BTreeSet<String> = match value {
+        Value::Table(table) => {
+            table.iter().map(|(key, value)| format!("{key}={}", unordered(value))).collect()
+        }
+        Value::Array(items) => items.iter().map(unordered).collect(),
+        other => return other.to_string(),
+    };
+    format!("({})", Vec::from_iter(parts).join(","))
+}
+
+fn are_equal(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|text| unordered(&Value::Table(text.parse::<Table>().unwrap())));
+    one == other
+}
+
+/// Returns what is wrong between a week with the first fault and one with both. `other_counts` says that the second is a problem.
+fn compare_with_both(files: &Change, first: &str, other_counts: bool) -> Option<String> {
+    let added = Week::since(files, first, "both.toml");
+    let repaired = Week::since(files, "both.toml", first);
+    let is_noticed = added.code == 1 && !added.texts("new").is_empty();
+    let holds =
+        is_noticed == other_counts && added.texts("fixed").is_empty() && repaired.texts("new").is_empty();
+    (!holds).then(|| {
+        format!(
+            "from {first}: new {:?}, fixed {:?}; new after the repair {:?}",
+            added.texts("new"),
+            added.texts("fixed"),
+            repaired.texts("new")
+        )
+    })
+}
+
+fn pairs<T>(all: &[T]) -> impl Iterator<Item = [&T; 2]> {
+    all.iter().enumerate().flat_map(|(at, one)| all[..at].iter().map(move |other| [other, one]))
+}
+
+fn check_pairs_of_faults(count: usize) {
+    let all = Fault::all();
+    let is_agent = |fault: &Fault| fault.name.starts_with("agent-");
+    // A release has its own flaws, the states of one Agent are one fault, and no patch may overwrite the other.
+    let can_meet = |[a, b]: &[&Fault; 2]| {
+        a.layout == b.layout
+            && (a.is_problem() || b.is_problem())
+            && !(is_agent(a) && is_agent(b))
+            && ![a, b].iter().any(|one| one.setup[1].contains("windows-server"))
+    };
+    let commute = |pair @ [a, b]: &[&Fault; 2]| {
+        are_equal(&cluster(pair, &[&a.patch, &b.patch]), &cluster(pair, &[&b.patch, &a.patch]))
+    };
+    let mut wrong = Vec::new();
+    for pair @ [a, b] in sample(SEED, pairs(&all).filter(can_meet).collect(), usize::MAX)
+        .into_iter()
+        .filter(commute)
+        .take(count)
+    {
+        let files = Change::between("", "");
+        store(&files, "both.toml", &cluster(&pair, &[&a.patch, &b.patch]));
+        let report = files.run("report @both.toml -v -o @page.html").out;
+        for (file, own, other) in [("a.toml", a, b), ("b.toml", b, a)] {
+            store(&files, file, &cluster(&pair, &[&own.patch]));
+            let mut found = Vec::from_iter(compare_with_both(&files, file, other.is_problem()));
+            found.extend(
+                (own.is_problem() && !own.is_named_in(&report)).then(|| format!("{} is not named", own.name)),
+            );
+            wrong.extend(found.iter().map(|what| format!("{} and {}: {what}", a.name, b.name)));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn some_pairs_of_faults_hide_nothing() {
+    check_pairs_of_faults(if cfg!(feature = "thorough") { 20 } else { 3 });
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn no_pair_of_faults_hides_anything() {
+    check_pairs_of_faults(usize::MAX);
+}
+
+/// A bad example of a rule's page.
+struct Example {
+    code: &'static str,
+    file: String,
+    base: String,
+    patch: String,
+}
+
+fn rule_examples() -> Vec<Example> {
+    let mut all = Vec::new();
+    for rule in
+        RULES.iter().filter(|rule| ["CLU", "SSIS", "DEL"].iter().any(|family| rule.code.starts_with(family)))
+    {
+        let bad =
+            examples(rule.page).into_iter().flatten().filter(|one| one.has("bad") && one.kind == "toml");
+        for (number, block) in (1..).zip(bad) {
+            let base = block.word("base").unwrap_or("k2");
+            if !block.has("scenario") && ["ag", "k2", "k2d", "replica-pair"].contains(&base) {
+                let patch = block.text.replace("= \"k2", "= \"shipped:estates/k2");
+                all.push(Example {
+                    code: rule.code,
+                    file: format!("{}-{number}.toml", rule.code),
+                    base: estate(base, &[]),
+                    patch,
+                });
+            }
+        }
+    }
+    all
+}
+
+fn rules_of(files: &Change, file: &str) -> BTreeSet<String> {
+    let result = ask(files, &format!("validate @{file}"));
+    result["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one["rule"].as_str().unwrap().to_owned())
+        .collect()
+}
+
+/// Pairs up to `count` of the examples that are a problem by themselves, and returns the number of pairs.
+fn check_pairs_of_examples(count: usize) -> usize {
+    let files = Change::between("", "");
+    let examine = |example: Example| {
+        let alone = store(&files, &example.file, &laid_over(&example.base, &example.patch)?)?;
+        let rules = rules_of(&files, &example.file);
+        (!alone.causes.is_empty() && rules.contains(example.code)).then_some((example, rules))
+    };
+    let all =
+        Vec::from_iter(sample(SEED, rule_examples(), usize::MAX).into_iter().filter_map(examine).take(count));
+    let mut wrong = Vec::new();
+    let mut tried = 0;
+    for [(a, of_a), (b, of_b)] in pairs(&all).filter(|[(a, _), (b, _)]| a.base == b.base) {
+        let in_turn = |first: &Example, second: &Example| laid_over(&files.read(&first.file), &second.patch);
+        // A pair counts only if both are still there: neither overwrites or includes the other.
+        let Some((both, _)) = in_turn(a, b).zip(in_turn(b, a)).filter(|(one, other)| are_equal(one, other))
+        else {
+            continue;
+        };
+        if of_a.contains(b.code) || of_b.contains(a.code) || store(&files, "both.toml", &both).is_none() {
+            continue;
+        }
+        let rules = rules_of(&files, "both.toml");
+        if rules.contains(a.code) && rules.contains(b.code) {
+            tried += 1;
+            let found = [a, b].into_iter().filter_map(|one| compare_with_both(&files, &one.file, true));
+            wrong.extend(found.map(|what| format!("{} and {}: {what}", a.file, b.file)));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    tried
+}
+
+#[test]
+fn some_pairs_of_rule_examples_hide_nothing() {
+    assert!(check_pairs_of_examples(5) > 0);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn no_pair_of_rule_examples_hides_anything() {
+    assert!(check_pairs_of_examples(usize::MAX) > 1_000);
+}

@@ -1,0 +1,93 @@
+## Two faults of a role each get their own fix, and the result is that of both
+take scenarios/estates/second-node.toml
+sed 's/^name = "Data Disk"/&\npossible-owners = ["SQL1"]/' second-node.toml > both.toml
+callboard report both.toml | labelled Problem Cause Fix
+callboard diff both.toml second-node.toml | labelled Verdict Caution
+#> Problem  Ledger stays offline if SQL1 fails
+#> Cause    the possible owners of "Data Disk" are limited to SQL1
+#> Fix      manual step: add SQL2 as a possible owner of "Data Disk"
+#>          together with the other fixes, Ledger is back within about 60 s of a failure (simulated)
+#>          side effect: the storage must be attached to SQL2
+#> Problem  "SQL Server" would not start: the tempdb folder "T:\TempDB" is missing on SQL2 (CLU064)
+#> Fix      manual step: create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service
+#>          this clears the warning; a failover needs the other fixes too (simulated)
+#> BETTER  Ledger on SQL2 has an obstacle only in both.toml: the node is not a possible owner of every resource
+
+## A fix claims no failover while a fault without a simulated fix remains
+take scenarios/estates/replica-pair.toml
+sed -i 's/^name = "N2"/&\nsubnet = "198.51.100.0\/24"/; $a granted-to-system = []' replica-pair.toml
+callboard report replica-pair.toml | labelled Problem Cause Fix
+#> Problem      Sales stays offline if N1 fails
+#> Cause        the cluster lacks permissions on replica N2
+#> Fix          grant NT AUTHORITY\SYSTEM its three permissions on replica N2 of Sales:
+#>                GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#>              this removes the cause, but a failover also needs the other problems fixed (simulated)
+#> Problem      N2 cannot take over Sales, even by a forced failover
+#> Cause        its listener has no address in the subnet of N2
+#> Fix          add a listener IP address in the subnet of N2 (not simulated)
+
+## A login that the primary lacks is broken now, is new after a failover, and has a plan
+take scenarios/estates/replica-pair.toml
+printf "[[server-object]]\nkind = 'login'\nname = 'shop_app'\navailability-group = 'Sales AG'\nmissing-on = ['N2']\n" >> replica-pair.toml
+sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
+callboard report replica-pair.toml -o week1.json > /dev/null
+callboard report moved.toml --since week1.json --fail-on new | labelled Verdict Problem Cause Exit
+callboard plan moved.toml --change fix | labelled Verdict
+#> WORSE  of 1 cluster, 1 has a new problem
+#> Problem  new in Replica pair: Sales is Online on N2, but not working
+#> Cause    login "shop_app" is missing on N2
+#> [exit 1]
+#> READY  1 step, no outage, can be rolled back
+
+## A planned failover makes no fault new or fixed
+take scenarios/estates/replica-pair.toml
+sed -i 's/AUTOMATIC/MANUAL/; s/^replica-server.*/&\nlog-backups = []/; $a endpoint-certificate = "expired"' replica-pair.toml
+sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
+callboard report replica-pair.toml -o week1.json > /dev/null
+callboard report moved.toml --since week1.json --format json | grep -E '"state": "(new|same|fixed)"' | uniq -c
+#>       4           "state": "same",
+
+## What a report without facts shows, even as a warning, is not new, and a second database is
+take scenarios/estates/replica-pair.toml
+take tests/tests/fixtures/report-without-facts.json
+sed '$s/AUTOMATIC/MANUAL/; s/^databases.*/databases = ["Orders", "Stock"]/; s/^replica-server.*/&\nlog-backups = ["Orders"]/' replica-pair.toml > week.toml
+printf "[[server-object]]\nkind = 'login'\nname = 'shop_app'\navailability-group = 'Sales AG'\nmissing-on = ['N2']\n" >> week.toml
+callboard report week.toml --since report-without-facts.json --fail-on new | labelled Verdict Exit
+sed -i 's/^log-backups.*/log-backups = []/' week.toml
+callboard report week.toml --since report-without-facts.json --fail-on new | labelled Verdict Problem Exit
+#> SAME  of 1 cluster, none has a new problem; 1 still needs a fix
+#> WORSE  of 1 cluster, 1 has a new problem; 1 still needs a fix
+#> Problem  new in Replica pair: no replica has backed up the log of Orders in the last 24 hours (CLU076)
+#>          this may be older: another problem could have masked it in the earlier report
+#> [exit 1]
+
+## A user whose SID no replica has is named
+take scenarios/estates/replica-pair.toml
+printf "[[server-object]]\nkind = 'login'\nname = 'shop_app'\navailability-group = 'Sales AG'\ndiffers-on = ['N1', 'N2']\n" >> replica-pair.toml
+callboard report replica-pair.toml | labelled Warning
+callboard explain 'users cannot log in after the failover' replica-pair.toml | labelled Cause Fix
+#> Warning      user "shop_app" in a database of "Sales AG" is orphaned: the login of that name has its SID on no replica (CLU060)
+#> Cause        database user "shop_app" is orphaned: the login of that name has its SID on no replica
+#> Fix          if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary (not simulated)
+
+## A replica with two faults gets both, and capture waits for it
+take scenarios/estates/replica-pair.toml
+sed -i 's/^databases.*/databases = ["Orders", "Stock"]\nreplicated-databases = ["Stock"]/' replica-pair.toml
+printf "missing-databases = ['Stock']\nsuspended-databases = ['Orders']\nsuspend-reason = 'SUSPEND_FROM_USER'\n" >> replica-pair.toml
+callboard report replica-pair.toml | labelled Problem Cause Fix Risk
+#> Problem      broken now: replica N2 of Sales has not joined Stock
+#>              data movement is suspended (SUSPEND_FROM_USER)
+#> Fix          seed or restore Stock on N2, and join the AG there; then ask why somebody suspended it, then run ALTER DATABASE with SET HADR RESUME on N2 (not simulated)
+#> Risk         until that is repaired, the cluster does not survive the loss of N1
+#>              replication or CDC waits for replica N2 of Sales, and reads no changes of Stock until it synchronizes
+
+## A node whose own SSIS service lists other stores is a problem
+take scenarios/estates/k2-before.toml scenarios/estates/k2
+sed -i '0,/shipped-default/s//relative-store/' k2-before.toml
+callboard report k2-before.toml | labelled Verdict Problem Cause Fix
+#> FIX NEEDED  "K2 before" does not survive the loss of N1
+#> Problem      if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
+#> Cause        SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
+#>              ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
+#> Fix          set ServerName to SQLV1, then restart the SSIS service
+#>              this resolves it (simulated)
