@@ -8,7 +8,7 @@ use callboard_validator::check::{
     LoadedScenario, ScenarioLoadResult, ScenarioReferences, judge_untolerated_findings, load_scenario_on,
 };
 use callboard_validator::files::Files;
-use callboard_validator::finding::{Report, Severity};
+use callboard_validator::finding::{Finding, Report, Severity};
 
 use super::files::WithEstate;
 use super::patch_night::plan_patch;
@@ -86,7 +86,7 @@ impl Job<'_> {
             rehearsal.expected.retain(|one| {
                 report.findings.iter().any(|found| found.is_about_scenario() && found.code == one.code)
             });
-            report.findings.retain(|finding| finding.is_about_scenario());
+            report.findings.retain(Finding::is_about_scenario);
         }
         let job = Job { files: &files, estate: Some(&files.estate), ..self };
         job.judge(report, stage).map_err(|report| {

@@ -17,7 +17,7 @@ pub(crate) fn parse_keyword_field<T>(
     let value = parse(written.value);
     if value.is_none() {
         if let Some(meant) = nearest(written.value, known.iter().copied()) {
-            reader.misread.add_typo(written.place, written.value, meant);
+            reader.misread.add_misspelled_value(written.place, written.value, meant);
         }
         let message = format!("`{}` is not a valid value for this key", written.value);
         let finding = reader.report("SYN003", written.value, written.place, message);
@@ -48,7 +48,7 @@ fn report_unknown_name_dyn(
     let message = format!("no {kind} is named `{}`", name.value);
     let help = match near {
         Some(near) => {
-            reader.misread.add_typo(name.place, name.value, near);
+            reader.misread.add_misspelled_value(name.place, name.value, near);
             format!("did you mean `{near}`?")
         }
         None => match join_names(known) {

@@ -410,7 +410,7 @@ impl Survey {
         {
             // A name that differs more may be a real type of another product.
             if strsim::osa_distance(&written.value.to_lowercase(), &near.to_lowercase()) == 1 {
-                reader.misread.add_typo(written.place, written.value, near);
+                reader.misread.add_misspelled_value(written.place, written.value, near);
             }
             let message = format!("`{}` is not a resource type that callboard simulates", written.value);
             let finding = reader.report("SYN006", &resource.value, written.place, message);

@@ -44,6 +44,7 @@ pub struct Typo {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Misread {
     pub(crate) typos: BTreeSet<Typo>,
+    has_misspelled_key: bool,
     /// The tables that have a key whose meaning is not known, and their names.
     pub(crate) incomplete_tables: BTreeSet<Place>,
     /// The folded names of the entries below such a key.
@@ -51,13 +52,21 @@ pub(crate) struct Misread {
 }
 
 impl Misread {
-    pub(crate) fn add_typo(&mut self, place: Place, written: &str, meant: &str) {
+    /// After a misspelled key, a name may be unknown only because its table was not read.
+    pub(crate) fn add_misspelled_value(&mut self, place: Place, written: &str, meant: &str) {
+        if !self.has_misspelled_key {
+            self.add_typo(place, written, meant);
+        }
+    }
+
+    fn add_typo(&mut self, place: Place, written: &str, meant: &str) {
         if self.typos.len() < MAX_TYPOS {
             self.typos.insert(Typo { place, written: written.to_owned(), meant: meant.to_owned() });
         }
     }
 
     pub(crate) fn extend(&mut self, other: Misread) {
+        self.has_misspelled_key |= other.has_misspelled_key;
         self.typos.extend(other.typos);
         self.incomplete_tables.extend(other.incomplete_tables);
         self.skipped_names.extend(other.skipped_names);
@@ -80,6 +89,7 @@ pub(super) fn report_unknown_keys(
             let help = if let Some(meant) =
                 find_meant_key(&key.value, tables.clone().count() > 0, known, entries)
             {
+                misread.has_misspelled_key = true;
                 misread.add_typo(key.place, &key.value, meant);
                 // Each further table of a list repeats the key in its header.
                 tables.skip(1).for_each(|table| {

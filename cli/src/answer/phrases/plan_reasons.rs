@@ -34,6 +34,8 @@ pub(crate) fn summarize_scenarios(all: &[PlanScenarioV1]) -> Vec<Statement> {
     let total = count_with_noun(all.len(), "scenario");
     let mut clause = if first.result == ScenarioResultV1::NotRun {
         format!("{total} not run, because the plan cannot be carried out")
+    } else if passed.is_empty() {
+        "no scenario passes after the change".to_owned()
     } else {
         format!(
             "{} of {total} {} after the change",

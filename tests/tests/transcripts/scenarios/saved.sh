@@ -2,24 +2,54 @@
 
 ## The file expects what users notice, and is never replaced
 callboard what-if shipped:k2 lose N1 --save-scenario tests/s.toml | labelled Note; cat tests/s.toml
+#> Note         saved as the test tests/s.toml, which passes
+#> # Saved by `callboard what-if`. Test it with `callboard run`, or before a change with `plan --scenarios`.
+#> title = "The cluster survives if N1 loses power"
+#> estate = "shipped:estates/k2.toml"
 #>
+#> # If one of these roles runs elsewhere, the test is also run with it on this node.
+#> [hit-roles]
+#> "SQLG" = "N1"
+#>
+#> [[script]]
+#> do = "lose"
+#> target = "N1"
+#>
+#> [expect]
+#> verdict = "yes"  # the answer of `what-if`
+#> downtime = [
+#>     { object = "SQLG", at-most = "70s" },  # about 50 s when saved
+#> ]
+#> client = [
+#>     { client = "C1", request = "list", store = "msdb", verdict = "allowed" },
+#>     { client = "C1", request = "list", store = "file-system", verdict = "allowed" },
+#>     { client = "C1", request = "save", store = "file-system", verdict = "allowed" },
+#> ]
+#> # The findings of today. The test also passes once they are repaired.
+#> tolerate = ["SSIS001: SSIS", "SSIS027: SSIS"]
 callboard what-if shipped:k2 lose N2 --save-scenario tests/s.toml
-#>
+#> error: cannot write `tests/s.toml`: it exists already; delete it, or name another file
+#> [exit 2]
 
 ## A bad outcome is saved with the good expectation, and passes after the repair
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario s.toml | labelled Note
-#>
+#> Note     the saved test s.toml fails for now, because it expects the good outcome
 callboard run s.toml | labelled Problem Cause
-#>
+#> Problem  s.toml:16 expects that Sales is down for at most 5 min; found: it stays down
+#>          s.toml:14 expects that `what-if` answers yes; found: no
+#>          role Sales stays offline until you act
+#> Cause    SQL1 is down, and no replica of Sales takes over: SQL2 is set to manual failover
 callboard run s.toml --estate shipped:tutorial/after.json --fail-on warning | head -1
-#>
+#> PASS  The cluster survives if SQL1 loses power: 3 of 3 expectations met
 
 ## A role that has moved away is tested on its old node too
 callboard what-if shipped:replica-pair lose N1 --save-scenario s.toml > /dev/null
 take scenarios/estates/replica-pair.toml; sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
 callboard run s.toml --estate moved.toml | grep -E '^PASS|hit-roles'
-#>
+#> PASS  The cluster survives if N1 loses power: 3 of 3 expectations met
+#>              it also passes with Sales on N1 (`hit-roles`)
 sed -i 's/AUTOMATIC/MANUAL/' moved.toml; callboard run s.toml --estate moved.toml | grep -E 'at most|hit-roles'
-#>
+#> Problem  s.toml:16 expects that Sales is down for at most 50 s; found, starting with Sales on N1: it stays down
+#> Note     it passes with today's owner nodes; this is the run with Sales on N1 (`hit-roles`)
 sed -i 's/SYNCHRONOUS/ASYNCHRONOUS/' moved.toml; callboard run s.toml --estate moved.toml | labelled Problem
-#>
+#> Problem  s.toml expects to run with Sales on N1 too (`hit-roles`); found: Sales cannot move to N1, because the replica or the primary is asynchronous, so the replica is never synchronized (41142)

@@ -22,7 +22,11 @@ impl ScenarioResultV1 {
 
 impl PlanScenarioV1 {
     fn describe_results(&self) -> String {
-        let too = if self.result == self.today { " too" } else { "" };
+        let too = match self.today {
+            today if today != self.result => "",
+            ScenarioResultV1::Error | ScenarioResultV1::NotRun => " either",
+            ScenarioResultV1::Pass | ScenarioResultV1::Fail | ScenarioResultV1::Unknown => " too",
+        };
         format!(
             "{} after the change; it {} today{too}",
             self.result.to_predicate(),
