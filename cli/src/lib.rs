@@ -99,8 +99,7 @@ use library::BuiltInOverlayReader;
 
 /// Simulates a Windows failover cluster from files, without touching it
 ///
-/// It shows what fails over, for how long and with which configuration, and checks the files against
-/// Microsoft's rules. An estate is the TOML file that describes one cluster.
+/// It shows what fails over, for how long, and whether it works. An estate file describes a cluster.
 #[derive(Debug, Parser)]
 #[command(
     name = "callboard",

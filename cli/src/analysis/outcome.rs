@@ -13,6 +13,8 @@ use callboard_validator::finding::Finding;
 use callboard_validator::check::{LoadedScenario, RejectedScenario};
 use callboard_validator::finding::{Report, Severity};
 
+use super::recovery::WaysOut;
+
 /// The result of validating and simulating one scenario file.
 #[derive(Debug)]
 pub struct Outcome {
@@ -205,6 +207,13 @@ impl Outcome {
             .findings
             .iter()
             .filter(|finding| finding.is_about_scenario() && !self.expects(finding.code))
+    }
+}
+
+impl ScenarioImpact {
+    /// Searches for the recoveries that an answer offers.
+    pub(crate) fn with_ways_out(&self) -> (&ScenarioImpact, WaysOut) {
+        (self, WaysOut::of_what_if(&self.what_if, &self.outcome, &self.assessment))
     }
 }
 

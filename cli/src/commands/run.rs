@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::analysis::outcome::{Outcome, RunOptions};
+use crate::analysis::outcome::{Outcome, RunOptions, ScenarioImpact};
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
@@ -156,7 +156,8 @@ pub(super) fn write_outcomes(
     match (outcomes, unreadable) {
         ([one], []) => view.write_answer(
             format,
-            &answer::runs::scenario_answer(one, one.impact(seed).as_ref()).finish(),
+            &answer::runs::scenario_answer(one, one.impact(seed).as_ref().map(ScenarioImpact::with_ways_out))
+                .finish(),
             result,
             (render::run::SECTION_NAMES, &|name, out| {
                 render::run::print_section(one, name, view.detail(), out)

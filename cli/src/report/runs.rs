@@ -76,7 +76,7 @@ impl<'a> ShownRun<'a> {
                     assessment: &one.assessment,
                     seed,
                 };
-                FailureTimelineV1::from_run(&simulation, scenario_answer(outcome, Some(one)))
+                FailureTimelineV1::from_run(&simulation, scenario_answer(outcome, Some(one.with_ways_out())))
             }),
         }
     }

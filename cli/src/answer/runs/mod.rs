@@ -23,13 +23,9 @@ const MAX_WARNINGS: usize = 3;
 const MAX_LISTED_SCENARIOS: usize = 18;
 
 /// Builds the answer of `callboard run` for a single scenario.
-pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<&ScenarioImpact>) -> Answer {
+pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact, WaysOut)>) -> Answer {
     let mut answer = match impact {
-        Some(impact) => describe_run(
-            outcome,
-            impact,
-            &WaysOut::of_what_if(&impact.what_if, &impact.outcome, &impact.assessment),
-        ),
+        Some((impact, ways_out)) => describe_run(outcome, impact, &ways_out),
         None => {
             let mut answer = Answer::default();
             answer.add(Statement::new(LabelV1::Result, "not simulated: Windows would reject this cluster"));

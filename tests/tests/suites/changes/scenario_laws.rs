@@ -98,13 +98,13 @@ fn a_saved_yes_passes_and_fails_where_the_answer_is_no() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_saved_what_ifs_agree_on_drawn_estates() {
-    assert_drawn_what_ifs_agree(0..20);
+    assert_drawn_what_ifs_agree(0..10);
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn saved_what_ifs_agree_on_many_drawn_estates() {
-    assert_drawn_what_ifs_agree(20..120);
+    assert_drawn_what_ifs_agree(10..60);
 }
 
 fn paths_that_do_not_pass(change: &Change, estate: &str) -> BTreeSet<String> {

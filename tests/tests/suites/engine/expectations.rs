@@ -53,7 +53,7 @@ fn a_name_that_an_expectation_misspells_is_an_error() {
 #[test]
 fn a_line_of_a_script_that_says_too_little_is_an_error() {
     for (line, told) in [
-        ("do = \"fail\"\ntarget = \"SSIS\"", "SYN005"),
+        ("do = \"lose\"", "SYN005"),
         ("at = \"0s\"\ntarget = \"SSIS\"", "SYN005"),
         ("at = \"0s\"\ndo = \"fail\"", "SYN005"),
         ("at = \"0s\"\ndo = \"fial\"\ntarget = \"SSIS\"", "SYN006"),

@@ -48,7 +48,8 @@ fn every_scenario_does_what_it_expects() {
     }
 }
 
-/// No expectation can see `package-run` or `dns-loss`, so these only must not be refused.
+/// No expectation can see `package-run` or `dns-loss`, so these only must not be refused. Nor can an upper limit such
+/// as `downtime` miss a fault, so a scenario with one is not examined.
 #[test]
 fn no_line_of_a_script_could_be_left_out() {
     for scenario in Manual::with_rare_keys().scenarios() {

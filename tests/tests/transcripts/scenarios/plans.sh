@@ -6,7 +6,7 @@ callboard what-if replica-pair.toml lose N1 --save-scenario tests/n1.toml > /dev
 callboard plan replica-pair.toml slow.toml --scenarios tests -o plan.json | labelled Problem Cause Result
 #> Problem      scenario `The cluster survives if N1 loses power` fails after the change; it passes today
 #> Cause        tests/n1.toml:16 expects that Sales is down for at most 50 s; found: down for 1 min 47.6 s, including 1 min 40.6 s before the cluster starts it again and 5 s to start SALESLSN
-#> Result       0 of 1 scenario pass after the change
+#> Result       no scenario passes after the change
 callboard apply plan.json --backend script | head -1
 #> REFUSED  this plan is blocked by a safety check
 callboard plan plan.json --override 'agreed with the owner' -o accepted.json | grep '^OVERRIDDEN'
@@ -22,7 +22,7 @@ callboard report accepted.json -o page.html > /dev/null; grep -c '<dt>Scenarios'
 printf "title = 'Old node'\nscript = [{ do = 'lose', target = 'OLDSQL' }]\n" > old.toml
 callboard plan shipped:replica-pair --change dr-test --scenarios old.toml --override 'no time' | grep -E '^(NOT|Problem|Cause|\[)'
 #> NOT READY  blocked by a safety check; do not run this plan
-#> Problem  scenario `old.toml` cannot run after the change; it cannot run today too
+#> Problem  scenario `old.toml` cannot run after the change; it cannot run today either
 #> Cause    old.toml:2: no node is named `OLDSQL` (SYN006)
 #> [exit 1]
 
