@@ -295,6 +295,18 @@ fn check_flaws(count: usize) {
         let mut trial =
             Trial::new(fault.layout, fault.setup.each_ref().map(String::as_str), &fault.patch, plan, "N2");
         match trial.find(|one| one.flaw().map(|flaw| flaw.kind) == fault.flaw()) {
+            // The move would leave every other node with an older version, which blocks its plan.
+            Some(objection) if fault.flaw() == Some(FlawKind::NewerVersion) => {
+                trial.expect("what-if @faulty.toml failover SQLG to N2", &["UNKNOWN"]);
+                trial.expect("plan @faulty.toml @faulty-moved.toml", &["NOT READY"]);
+                trial.check_report(objection.meaning());
+            }
+            // `gate` takes what an export lacks from the plan, and lists it as not checked.
+            Some(objection) if fault.flaw() == Some(FlawKind::NodeNotRead) => {
+                trial.expect("what-if @faulty.toml failover SQLG to N2", &["UNKNOWN"]);
+                trial.expect("plan @faulty.toml @faulty-moved.toml", &["UNKNOWN"]);
+                trial.check_report(objection.meaning());
+            }
             Some(objection) => trial.check(&objection),
             // Only a primary has this flaw, so no move from the stated state meets it.
             None if fault.flaw() == Some(FlawKind::DatabaseSuspect) => {
