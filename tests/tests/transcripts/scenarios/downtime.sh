@@ -68,3 +68,13 @@ callboard run . --fail-on warning | head -1
 #> FAIL  4 scenarios: 0 passed, 4 failed
 sed -i "s/'SSIS001'/'EXP002', 'EXP003', &/" *.toml; callboard run . --fail-on warning | head -1
 #> PASS  4 scenarios: 4 passed, 0 failed
+
+## A role that fails on the target of its move and comes back gets the warning too
+cat > s.toml <<'END'
+title = 'SQLG can move'
+estate = 'shipped:k2'
+script = [{ do = 'disk-path-loss', target = 'Disk S', node = 'N2' }, { do = 'move', target = 'SQLG', to = 'N2' }]
+expect.works = ['SQLG']
+END
+callboard run s.toml | labelled Warning | grep -c EXP003
+#> 1
