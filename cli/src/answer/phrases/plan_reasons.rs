@@ -22,7 +22,15 @@ impl SafetyCheckProblemV1 {
     pub(crate) fn to_statement(&self, label: LabelV1) -> Statement {
         match &self.instruction {
             Some((text, command)) => Statement::verbatim(label, text).with_commands([command.clone()]),
-            None => Statement::verbatim(label, &self.text),
+            None => match &self.clauses[..] {
+                // The title, the expectation and its cause are too long for one line.
+                [problem, unmet, causes @ ..] if self.kind.starts_with("scenario") => {
+                    Statement::new(label, problem)
+                        .with_remarks([format!("the test at {unmet}")])
+                        .with_remarks(causes.iter().cloned())
+                }
+                _ => Statement::verbatim(label, &self.text),
+            },
         }
     }
 }

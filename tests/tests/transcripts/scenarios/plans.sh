@@ -44,7 +44,7 @@ callboard gate plan.json --approved $hash --current replica-pair.toml | grep -E 
 echo 'redo-time = "45s"' | tee -a replica-pair.toml >> new.toml
 callboard gate plan.json --approved $hash --current replica-pair.toml
 #> No go. The export shows a new problem that affects the plan.
-#> Scenario `The cluster survives if N1 loses power` fails after the change; it fails today too. s.toml:16 expects that Sales is down for at most 50 s; found: down for 1 min 12.6 s, including 45 s of redo and 20.6 s before the cluster starts it again.
+#> Scenario `The cluster survives if N1 loses power` fails after the change; it fails today too. The test at s.toml:16 expects that Sales is down for at most 50 s; found: down for 1 min 12.6 s, including 45 s of redo and 20.6 s before the cluster starts it again.
 #> Fix it and export again, or make a new plan from this export.
 #> [exit 2]
 callboard gate plan.json --approved $hash --current new.toml | tail -1

@@ -7,7 +7,7 @@ callboard what-if shipped:k2 lose N1 --save-scenario tests/s.toml | labelled Not
 #> title = "The cluster survives if N1 loses power"
 #> estate = "shipped:estates/k2.toml"
 #>
-#> # If one of these roles runs elsewhere, the test is also run with it on this node.
+#> # Where the affected roles ran when saved. After a failover, the test also runs with them moved back.
 #> [hit-roles]
 #> "SQLG" = "N1"
 #>
