@@ -49,7 +49,7 @@ function Test-Trip([string] $Options, [string] $Asks) {
     $role = (Get-Plan).origin.ssis.role
     $first = (Get-ClusterGroup $role).OwnerNode.Name
     Assert-Said "what-if after lose $first" '^YES'
-    Assert-Same (Move-ClusterGroup $role -Node ERPDB02).State Online
+    Assert-Same (Move-ClusterGroup $role -Node (('ERPDB01', 'ERPDB02') -ne $first)[0]).State Online
     Export-Cluster moved
     Assert-Said 'hop moved --fail-on broken' $(if ($Options -match 'same-role') { 'WORKS' } else { 'double hop' })
     Assert-Same (Move-ClusterGroup $role -Node $first).State Online

@@ -2,8 +2,13 @@
 
 use std::sync::Arc;
 
+use callboard_sim::model::service::engine_service_name;
+
 use super::description::{ClusterDescription, Kind};
+use super::object::{list_items, text_or_empty};
 use crate::document::keys::{ChangedBy, Key};
+use crate::survey::server_names::split_server_name;
+use crate::words::names::{DEFAULT_INSTANCE, same_name};
 
 impl ClusterDescription {
     /// Returns a copy that takes from `earlier` the settings that were not collected: the keys under `unknown`,
@@ -13,6 +18,25 @@ impl ClusterDescription {
         let mut completed = self.with_keys_from(earlier, |name, key| {
             self.is_marked_unknown(name, key) || key == Key::Replicas && !self.has_explicit_value(name, key)
         });
+        // The account that an instance reports today replaces the one that its service had.
+        for replica in list_items(self.value("", Key::Replicas))
+            .iter()
+            .filter(|replica| !replica[Key::ReplicaAccount].is_null())
+        {
+            let (host, instance) = split_server_name(text_or_empty(&replica[Key::ReplicaServerName]));
+            if self.is_marked_unknown(&host, Key::Services) {
+                let engine = engine_service_name(instance.as_deref().unwrap_or(DEFAULT_INSTANCE));
+                let services = completed.table_mut(Kind::Node, &host)[Key::Services]
+                    .as_array_mut()
+                    .into_iter()
+                    .flatten();
+                for service in services
+                    .filter(|service| same_name(text_or_empty(&service[Key::InstalledService]), &engine))
+                {
+                    service[Key::ServiceAccount] = replica[Key::ReplicaAccount].clone();
+                }
+            }
+        }
         for (node, registry) in earlier.registries.iter().filter(|(node, _)| self.has(Kind::Node, node)) {
             completed.registries.entry(node.clone()).or_insert_with(|| Arc::clone(registry));
         }

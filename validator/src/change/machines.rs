@@ -13,7 +13,8 @@ use super::cluster::{LiveCluster, Refusal};
 use super::description::{CheckpointDescription, ClusterDescription, Kind};
 use super::object::{find_or_insert_table, list_items, list_items_mut, text_or_empty};
 use super::registry::RegistryData;
-use super::setting::Value;
+use super::setting::{Setting, TextFile, Value, Volume};
+use super::ssis::configuration;
 use super::storage::path_of_entry;
 use super::write::value_to_json;
 use crate::document::keys::Key;
@@ -76,6 +77,18 @@ impl LiveCluster {
                         .find(|file| is_default_file(file))
                         .cloned(),
                 );
+                // The desired estate may have an edited file there, and the edit needs a step.
+                let volume = Volume::Local(node.to_owned());
+                let found = next.file_or_folder_value(&Setting::File(volume.clone(), path.clone()));
+                if !next.takes_unread_as_absent
+                    && !matches!(found, Some(Value::File(file)) if configuration::is_unedited(&file.text))
+                {
+                    next.put_file(
+                        &volume,
+                        &path,
+                        TextFile { text: configuration::of_setup(), is_utf16: false },
+                    );
+                }
             }
             next.metadata_mut(Kind::Node, node).has_setup_configuration_file = true;
         } else if !installs && next.metadata(Kind::Node, node).has_setup_configuration_file {

@@ -37,9 +37,6 @@ pub(crate) fn describe_uncollectable(estate: &Estate) -> Vec<String> {
                 .to_owned(),
         );
     }
-    if !estate.intended.is_empty() && estate.clients.is_empty() {
-        clauses.push("whether users can connect to SSIS; add each to the estate as a [[client]]".to_owned());
-    }
     clauses
 }
 

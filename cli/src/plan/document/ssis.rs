@@ -22,7 +22,8 @@ impl SsisChangeV1 {
     }
 
     pub(crate) fn describe_double_hop(&self) -> Option<&'static str> {
-        (self.layout != Layout::SameRole)
+        // An own role gets the warning of DEL001.
+        (self.layout == Layout::NotClustered)
             .then_some("in this layout, users on a workstation can't manage packages in msdb (double hop)")
     }
 

@@ -34,6 +34,11 @@ pub fn of_setup() -> String {
     with_stores(".", r"..\Packages")
 }
 
+/// Whether a file has the stores of Setup.
+pub(in crate::change) fn is_unedited(text: &str) -> bool {
+    folders(text).iter().map(location_of).eq(folders(&of_setup()).iter().map(location_of))
+}
+
 /// Returns the name that Setup gives a folder.
 pub(super) fn usual_name(kind: FolderKind) -> &'static str {
     match kind {

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 use super::choice::Choice;
 use super::{Layout, OWN_ADDRESS, OWN_NAME, Obstacle, PLACEHOLDER_NAME, RESOURCE};
 use crate::change::description::CheckpointDescription;
-use crate::change::{AVAILABLE_STORAGE, ClusterDescription, Key, Kind, Setting};
+use crate::change::{AVAILABLE_STORAGE, ClusterDescription, Key, Kind, Setting, Value};
 use crate::survey::keys::looks_like_ssis_key;
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
@@ -106,7 +106,17 @@ impl Choice<'_> {
             (Layout::OwnRole, Some(own)) => self.cluster.estate().groups[own].name.clone(),
             (Layout::OwnRole, None) => {
                 let role = desired.add_numbered(Kind::Role, self.wanted_name()?);
-                desired.set_value(&role, Key::OwnerNode, json!(self.cluster.owner(self.instance.role)));
+                // Sharing the load is what an own role is for.
+                let of_sql = self.cluster.owner(self.instance.role);
+                let mut nodes = desired.names(Kind::Node);
+                nodes.retain(|node| self.cluster.read(&Setting::Node(node.clone())) == Value::UP);
+                let is_remote = |node: &str| {
+                    of_sql.is_some_and(|sql| {
+                        desired.value(sql, Key::Subnet) != desired.value(node, Key::Subnet)
+                    })
+                };
+                let owner = json!(nodes.iter().min_by_key(|node| (is_remote(node), of_sql == Some(node))));
+                desired.set_value(&role, Key::OwnerNode, owner);
                 role
             }
         };

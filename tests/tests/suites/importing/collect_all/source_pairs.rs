@@ -6,7 +6,7 @@ use callboard_tests::changes::{Change, estate};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value;
 
-use super::collect_all::{collect, query};
+use super::{collect, saved_results};
 use crate::changes::serve::holds;
 
 /// Returns the cluster as typed, as queried and, if wanted and possible, as collected.
@@ -17,10 +17,16 @@ fn sources(text: &str, servers: &str, collects: bool) -> (Change, Vec<String>) {
     if collects && holds(&change, &collect(&change, "all", "")) {
         names.push("all");
     }
-    std::fs::create_dir(change.path("queried")).unwrap();
-    servers
-        .split_whitespace()
-        .for_each(|server| change.write(&format!("queried/{server}.txt"), &query(&change, server, "")));
+    // An export must be newer than the source of its plan.
+    for (folder, day) in [("earlier", 0), ("queried", 100_000)] {
+        std::fs::create_dir(change.path(folder)).unwrap();
+        for server in servers.split_whitespace() {
+            change.write(
+                &format!("{folder}/{server}.txt"),
+                &saved_results::unpadded(&saved_results::run_query(&change, server, "", day)),
+            );
+        }
+    }
     names.extend((!servers.is_empty()).then_some("queried"));
     let paths = names.iter().map(|name| change.path(name)).collect();
     (change, paths)
@@ -33,7 +39,7 @@ fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
         let (change, same) = sources(&text, servers, collects);
         let manual = text.replacen("failover-mode = \"AUTOMATIC\"", "failover-mode = \"MANUAL\"", 1);
         let changed = (manual != text).then(|| sources(&manual, servers, collects));
-        for planned in &same {
+        for planned in same.iter().map(|path| path.replace("queried", "earlier")) {
             let said = change.run(&format!("plan {planned} --change patch --override test -o @plan.json"));
             assert_eq!(said.code, 0, "{shipped}: {said:?}");
             let plan: Value = serde_json::from_str(&change.read("plan.json")).unwrap();
