@@ -82,7 +82,7 @@ fn what_the_cluster_leaves_open_is_listed_with_its_option() {
         ("", "--ssis own-role --ssis-name ETL", "--ssis-address"),
         ("", "--ssis own-role --ssis-name erpsql --ssis-address 192.0.2.20", "already uses ERPSQL"),
         ("", "--ssis own-role --ssis-name ETL --ssis-address 192.0.2.10", "already uses 192.0.2.10"),
-        (SECOND_INSTANCE, "--ssis same-role", "--sql-role: FIN or "),
+        (SECOND_INSTANCE, "--ssis same-role", "--sql-role: 'SQL Server (MSSQLSERVER)' or FIN"),
         (second_version, "--ssis same-role", "--ssis-version: 2016 or 2019"),
         ("resource = [{ name = 'Cluster Disk 4', remove = true }]", "--ssis own-role", "there is none"),
         (

@@ -22,8 +22,8 @@ fn sources(text: &str, servers: &str, collects: bool) -> (Change, Vec<String>) {
         std::fs::create_dir(change.path(folder)).unwrap();
         for server in servers.split_whitespace() {
             change.write(
-                &format!("{folder}/{server}.txt"),
-                &saved_results::unpadded(&saved_results::run_query(&change, server, "", day)),
+                &format!("{folder}/{server}.json"),
+                &saved_results::json_rows(&saved_results::run_query(&change, server, "", day)).to_string(),
             );
         }
     }
@@ -37,8 +37,9 @@ fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
     for (shipped, servers) in clusters {
         let text = estate(shipped, &[]);
         let (change, same) = sources(&text, servers, collects);
-        let manual = text.replacen("failover-mode = \"AUTOMATIC\"", "failover-mode = \"MANUAL\"", 1);
-        let changed = (manual != text).then(|| sources(&manual, servers, collects));
+        // A manual failover mode alone could be the first step of the plan.
+let manual = text.replace("\"AUTOMATIC\"", "\"MANUAL\"").replace("\"SYNCHRONOUS_COMMIT\"", "\"ASYNCHRONOUS_COMMIT\"");
+let changed = (manual != text).then(|| sources(&manual, servers, collects));
         for planned in same.iter().map(|path| path.replace("queried", "earlier")) {
             let said = change.run(&format!("plan {planned} --change patch --override test -o @plan.json"));
             assert_eq!(said.code, 0, "{shipped}: {said:?}");
@@ -52,7 +53,7 @@ fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
                     "gate @plan.json --approved {} --current {export}",
                     plan["hash"].as_str().unwrap()
                 ));
-                if (said.code == 0, said.err.contains("MANUAL")) != (is_same, !is_same) {
+                if (said.code == 0, said.err.contains("ASYNCHRONOUS")) != (is_same, !is_same) {
                     wrong.push(format!("{shipped}, {planned}, {export}: {}{}", said.out, said.err));
                 }
             }
