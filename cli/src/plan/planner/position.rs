@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_validator::change::ssis::stores::is_made_by_setup;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
@@ -291,6 +292,14 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
                 // Few exports include this property, and it affects only virtual machine roles.
                 Setting::Property(_, property) if property.estate_key() == Key::ResiliencyPeriod => {
                     planned_state.role(name).is_ok_and(|id| planned_state.estate().groups[id].virtual_machine)
+                }
+                // People do not type the services that come with Windows and SQL Server.
+                Setting::StartType { service, .. } | Setting::ServiceAccount { service, .. }
+                    if export.read(setting) == Value::None
+                        && as_read.is_collected()
+                        && !export.description().is_collected() =>
+                {
+                    ssis_versions_of_service(service).next().is_some()
                 }
                 // A service that the plan's estate did not list is unknown, not absent.
                 Setting::StartType { .. } | Setting::ServiceAccount { .. }

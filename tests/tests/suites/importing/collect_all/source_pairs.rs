@@ -35,11 +35,14 @@ fn sources(text: &str, servers: &str, collects: bool) -> (Change, Vec<String>) {
 fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
     let mut wrong = Vec::new();
     for (shipped, servers) in clusters {
-        let text = estate(shipped, &[]);
+        let text = estate(shipped, &[])
+            .replace(&format!("= \"{shipped}/"), &format!("= \"shipped:estates/{shipped}/"));
         let (change, same) = sources(&text, servers, collects);
         // A manual failover mode alone could be the first step of the plan.
-let manual = text.replace("\"AUTOMATIC\"", "\"MANUAL\"").replace("\"SYNCHRONOUS_COMMIT\"", "\"ASYNCHRONOUS_COMMIT\"");
-let changed = (manual != text).then(|| sources(&manual, servers, collects));
+        let manual = text
+            .replace("\"AUTOMATIC\"", "\"MANUAL\"")
+            .replace("\"SYNCHRONOUS_COMMIT\"", "\"ASYNCHRONOUS_COMMIT\"");
+        let changed = (manual != text).then(|| sources(&manual, servers, collects));
         for planned in same.iter().map(|path| path.replace("queried", "earlier")) {
             let said = change.run(&format!("plan {planned} --change patch --override test -o @plan.json"));
             assert_eq!(said.code, 0, "{shipped}: {said:?}");
@@ -71,12 +74,7 @@ fn a_typed_estate_and_the_query_pass_each_others_gate_until_a_mode_changes() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn all_sources_pass_each_others_gate_until_a_mode_changes() {
-    let clusters = [
-        ("two-data-centers", "N1 N2 N3"),
-        ("contoso", "SQL1 SQL2 SQL3"),
-        ("k2", ""),
-        ("k2d", ""),
-        ("stand-alone", ""),
-    ];
+    let clusters =
+        [("two-data-centers", "N1 N2 N3"), ("contoso", ""), ("k2", ""), ("k2d", ""), ("stand-alone", "")];
     assert_each_pair_agrees(&clusters, true);
 }
