@@ -5,7 +5,6 @@ pub mod affinity;
 pub mod availability;
 pub mod clients;
 pub mod eligibility;
-pub(crate) mod lost_packages;
 pub mod placement;
 pub mod polls;
 pub mod properties;

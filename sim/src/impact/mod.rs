@@ -7,6 +7,7 @@ mod coordinators;
 #[doc(hidden)]
 mod objection;
 mod overload;
+mod packages;
 #[doc(hidden)]
 pub mod readiness;
 mod risk;
@@ -17,10 +18,12 @@ mod upgrades;
 pub use aftermath::RunConsequences;
 pub use coordinators::{LostCoordinator, lost_coordinators};
 pub use overload::{Overload, overloads, overloads_during};
+pub use packages::lost_access;
+pub(crate) use packages::nodes_with_unknown_stores;
 pub use risk::Risk;
 pub use roles::{
     RoleImpact, RoleOutage, downtime_beside_lasting_outages, downtime_per_role, is_needed_by_clients,
-    lost_access, role_outages, services, wrong_configurations,
+    role_outages, services, wrong_configurations,
 };
 #[doc(hidden)]
 pub use side_effects::side_effects_in;

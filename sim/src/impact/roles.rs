@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-pub use crate::decisions::lost_packages::lost_access;
 use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, ResourceId};

@@ -333,8 +333,7 @@ impl RunEffects {
             }
         }
         let first = (run.scenario.estate_version(run.initial_world().estate), run.initial_world());
-        let unread =
-            crate::decisions::lost_packages::nodes_with_unknown_stores(first, (estate, run.final_world()));
+        let unread = impact::nodes_with_unknown_stores(first, (estate, run.final_world()));
         all.extend(unread.iter().map(MissingEvidence::UnknownUnclusteredSsis));
         all.extend(suspects.iter().filter_map(|role| {
             Some(MissingEvidence::RoleMayFailOnNode(

@@ -147,7 +147,9 @@ fn the_answer_and_the_list_of_fixes_say_how_to_impersonate() {
 
 #[test]
 fn the_msdb_of_a_replica_is_no_package_store() {
-    let said = callboard(&["hop", "shipped:contoso", "--fail-on", "broken"]);
+    let said = callboard(&["hop", "shipped:contoso", "--as-stated", "--fail-on", "broken"]);
+    // SQL2 loads another file (SSIS010).
+    assert_eq!(callboard(&["hop", "shipped:contoso", "--fail-on", "broken"]).code, 1);
     assert!(said.out.contains("msdb of FINANCE") && !said.out.contains("SHOP"), "{}", said.out);
     assert_eq!(said.code, 0);
 }

@@ -23,6 +23,7 @@ pub struct ClientDocument {
     /// The server name typed in Management Studio: a node, the DnsName of a network name, or `localhost`, `.`
     /// and `(local)` for the client's own computer. A full DNS name and the `address` of an IP Address
     /// resource work too. Default: the network name that the SSIS resource depends on, else one of its role.
+    /// Outside the cluster: that of SQL Server, else the first node with SSIS.
     pub connects_to: Field<String>,
     /// How the client logs on to the service: "negotiate" (Kerberos, else NTLM), "kerberos" or "ntlm".
     /// Default "negotiate".

@@ -14,8 +14,14 @@ use serde_json::Value;
 use super::collect;
 use crate::changes::serve::holds;
 
-/// The examples whose answer rests on something that no collector sees.
-const NOT_SEEN: &[(&str, &str)] = &[];
+/// The examples that differ, each with what only one source shows.
+const NOT_SEEN: &[(&str, &str)] = &[
+    ("SSIS004-1", "a command line is never collected"),
+    ("SSIS006-2", "the time that a disk takes to come online decides a race"),
+    ("SSIS009-4", "the typed estate asks for the names of another release"),
+    ("SSIS012-1", "the typed estate lists a second configuration file, so no fix is chosen"),
+    ("SSIS020-1", "the rights of an assumed workstation are no harm in a failover"),
+];
 
 /// Replaces the clients by an administrator on a workstation, and drops what only people know.
 fn with_workstation(text: &str) -> String {
@@ -37,6 +43,10 @@ fn ask(change: &Change, line: &str) -> Value {
 
 fn answers(change: &Change, estate: &str) -> Vec<String> {
     let hop = ask(change, &format!("hop @{estate}"))["answer"]["parts"]["word"].to_string();
+    // Without SSIS, no workstation is assumed.
+    if ["null", "\"NO HOP\""].contains(&hop.as_str()) {
+        return vec![hop];
+    }
     let steps = [
         "client-list WORKSTATION store=msdb",
         "client-save WORKSTATION store=file-system package=New",
