@@ -98,7 +98,7 @@ impl AccountChange {
             AccountChange::Unlock => account.states.retain(|state| *state != AccountState::LockedOut),
             AccountChange::Extend => account.states.retain(|state| *state != AccountState::Expired),
             AccountChange::RenewPassword => {
-                account.states.retain(|state| *state != AccountState::PasswordExpired)
+                account.states.retain(|state| *state != AccountState::PasswordExpired);
             }
             AccountChange::ResetPassword => account.has_aes_keys = true,
             AccountChange::SetEncryptionTypes(types) => account.enc_types = Some(*types),

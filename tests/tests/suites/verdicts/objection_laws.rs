@@ -310,7 +310,7 @@ fn check_flaws(count: usize) {
             Some(objection) => trial.check(&objection),
             // Only a primary has this flaw, so no move from the stated state meets it.
             None if fault.flaw() == Some(FlawKind::DatabaseSuspect) => {
-                trial.check_report(meaning_of_flaw(FlawKind::DatabaseSuspect).meaning)
+                trial.check_report(meaning_of_flaw(FlawKind::DatabaseSuspect).meaning);
             }
             None => wrong.push(format!("{} does not raise {}", trial.title, fault.name)),
         }

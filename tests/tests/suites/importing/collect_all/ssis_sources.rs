@@ -109,7 +109,7 @@ fn assert_sources_agree(is_chosen: impl Fn(&str) -> bool) {
         }
         std::fs::create_dir_all(change.path(&format!("{label}/files"))).unwrap();
         files.iter().for_each(|(name, bytes)| {
-            std::fs::write(change.path(&format!("{label}/{name}")), bytes).unwrap()
+            std::fs::write(change.path(&format!("{label}/{name}")), bytes).unwrap();
         });
         script += &format!("Open-Folder '{}'; {}", change.path(&label), collect(&change, "all", ""));
         labels.push(label);
