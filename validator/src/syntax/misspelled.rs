@@ -93,7 +93,7 @@ pub(super) fn report_unknown_keys(
                 misread.add_typo(key.place, &key.value, meant);
                 // Each further table of a list repeats the key in its header.
                 tables.skip(1).for_each(|table| {
-                    misread.add_typo(table.place, &format!("{}]]", key.value), &format!("{meant}]]"))
+                    misread.add_typo(table.place, &format!("{}]]", key.value), &format!("{meant}]]"));
                 });
                 format!("did you mean `{meant}`?")
             } else {

@@ -82,9 +82,10 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         Setting::Adapter(adapter) => (Kind::Node, &adapter.node),
         Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
         Setting::Witness => (Kind::Quorum, ""),
-        Setting::PackagesCopied(_) | Setting::CloudTaskDone(_) | Setting::ApplicationTest => {
-            (Kind::Estate, "")
+        Setting::PackagesCopied(moved) => {
+            moved.to.volume.as_ref().map_or((Kind::Estate, ""), |at| (at.kind(), at.name()))
         }
+        Setting::CloudTaskDone(_) | Setting::ApplicationTest => (Kind::Estate, ""),
         Setting::Other { kind, name, .. } | Setting::ObjectName { kind, new: name, .. } => (*kind, name),
     }
 }

@@ -29,13 +29,13 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
         let Some(HarmedObject::Role(role)) = symptom.victim(estate) else { continue };
         match symptom {
             Symptom::Harm(_, harm) if matches!(harm.damage, Damage::Outage(_)) => {
-                all.extend(behind_outage(estate, role))
+                all.extend(behind_outage(estate, role));
             }
             Symptom::Harm(..) | Symptom::UnfitTarget(_) => all.extend(of_clients(estate, role)),
             Symptom::Setting(WrongSetting::ManualFailover(_)) => all.extend(of_other_partners(estate, role)),
             // A client that an error shuts out already loses nothing in a failover.
             Symptom::Finding(finding) if finding.severity == Severity::Error => {
-                all.extend(of_clients(estate, role))
+                all.extend(of_clients(estate, role));
             }
             Symptom::Finding(_)
             | Symptom::Setting(_)

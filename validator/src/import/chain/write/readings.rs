@@ -56,7 +56,7 @@ impl CallWriter<'_, '_> {
         match reading {
             Reading::Result(check) => self.record(check.clone()),
             Reading::AllowedHosts(kind, patterns) => {
-                self.record_for_host(LogonCheck::new(*kind, covers(patterns, &call.host())))
+                self.record_for_host(LogonCheck::new(*kind, covers(patterns, &call.host())));
             }
             Reading::Redirections(kind, entries) => self.write_redirections(*kind, entries),
             Reading::Trusts(kind, trusts) => {
