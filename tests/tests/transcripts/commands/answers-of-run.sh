@@ -59,8 +59,11 @@ printf "title = 'Typo'\nestate = 'shipped:m3'\nexpect.final.N9 = 'Up'\n" > typo.
 callboard run up.toml down.toml --show expectations
 #> FAIL  2 scenarios: 1 passed, 1 failed
 #>
+#> Problem  down.toml:3 expects that N1 is Down at the end; found: Up
+#> Cause    no role is interrupted
+#>
 #> RESULT  SCENARIO
-#> fail    down.toml:3 expects that N1 is Down at the end; found: Up
+#> fail    Down
 #> pass    Up
 #>
 #> Next     run the failed scenario alone to see what happens
@@ -77,7 +80,7 @@ callboard run up.toml down.toml --show expectations
 #> [exit 1]
 callboard run up.toml typo.toml --show expectations | grep -e '^FAIL' -e '^error  ' -e '^failures'
 #> FAIL  2 scenarios: 1 passed, 0 failed, 1 not simulated
-#> error   typo.toml has errors and can't be simulated
+#> error   typo.toml:3: no node, role or resource is named `N9` (SYN006)
 #> error         typo.toml can't be simulated
 callboard run up.toml down.toml --format json | grep -e '"passed"' -e '"failed"'
 #>   "passed": 1,

@@ -170,7 +170,7 @@ callboard validate --show-harm SSIS010 | sed -n '1,3p;/^Problem/p;/^Cause/p;/^be
 #> PASS  Without a registry checkpoint, the second node loads its local configuration: 4 of 4 expectations met
 #> Problem      SSIS starts on N2 with the wrong configuration, yet shows Online
 #> Cause        it reads a different configuration file
-#> timeline, with [rules] and {events}
+#> timeline, with {events}
 
 ## A file in another encoding is refused with the way to save it
 printf "name = 'Z\374rich'\n" > estate.toml

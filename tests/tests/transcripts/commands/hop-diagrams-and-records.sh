@@ -14,7 +14,7 @@ callboard hop shipped:k2d --client C1 --target msdb --as-stated --format mermaid
 #>     P0->>P2: TGS-REQ for RPCSS/ISV1, kerberos as dba
 #>     P0->>P3: AP-REQ, kerberos as dba
 #>     P4->>P2: AS-REQ, kerberos as N2$
-#>     P4-xP2: TGS-REQ, S4U2Proxy for MSSQLSvc/SQLV1:1433, kerberos as dba - the user's ticket was issued for a different service account
+#>     P4-xP2: TGS-REQ, S4U2Proxy for MSSQLSvc/SQLV1:1433, kerberos as dba - the service's account is not allowed to delegate to this SPN
 #>     P4-xP5: NTLM logon, ntlm as NT AUTHORITY\ANONYMOUS LOGON - SQL Server error 18456: the service has no user credentials, so the server sees an anonymous logon
 #>     Note over P4: documented rule - denied-double-hop
 #>     Note over P4: delegation is not supported by Microsoft for this service
@@ -54,6 +54,9 @@ callboard hop estate.toml --show dcom | without_basis
 callboard explain shipped:k2d > estate.toml
 callboard hop estate.toml --client N1 --target msdb --as-stated | without_next
 #> FAILS  a user on N1 can't manage packages in msdb of SQLV1 (Kerberos refuses it)
+#> Path     user (N1) --Kerberos--> SSIS (N2) --NTLM, anonymous--> msdb of SQLV1
+#> Cause    the service has no user credentials, so the server sees an anonymous logon
+#> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'. (18456)
 #> FROM     msdb of SQLV1
 #> node N1  probably not (Kerberos)
 

@@ -36,7 +36,6 @@ sed -n '/^2\. /,/^3\. /p' page | grep -v '^3\. '
 #>
 #>    file    shipped:s05-one-narrow-owner (One resource with too few possible owners keeps SQL Server
 #>            offline on a node that could run it)
-#>    result  Offline@N2
 #>
 #>          time
 #>           |
@@ -56,14 +55,11 @@ sed -n '/^2\. /,/^3\. /p' page | grep -v '^3\. '
 #>    A role moves as a whole, and N2 is not a possible owner of SSIS. So the role stays offline,
 #>    although N2 could run SQL Server.
 #>
-#>    rule    B6 Possible Owners: add or remove nodes (documented)
 #>    rule    A new owner must be up, not paused, isolated or quarantined, and a possible owner of
-#>            every resource. (documented)
+#>            every resource.
 #>    rule    If no other node can own a role, it stays on its node, or stays offline if that node is
-#>            lost. (documented)
-#>    rule    CLU003: every role should have at least two possible owner nodes (documented)
-#>    source  Integration Services (SSIS) in a Cluster (procedure 2, step 6)
-#>            https://learn.microsoft.com/sql/integration-services/service/integration-services-ssis-in-a-cluster
+#>            lost.
+#>    rule    CLU003: every role should have at least two possible owner nodes
 #>    source  Failover Cluster API: ClusResGroup.Move
 #>            https://learn.microsoft.com/previous-versions/windows/desktop/mscs/clusresgroup-move
 #>
@@ -77,7 +73,6 @@ sed -n '/^Answers/,$p' page | sed -n '/^4\. /,/  v$/p'
 #>
 #>    file    shipped:s10-edit-while-online (The other safe order: bring the resource online, edit the
 #>            registry on its owner node, then restart it)
-#>    result  Online@N1 (wrong configuration: wrong-file)
 #>
 #>         time
 #>          |

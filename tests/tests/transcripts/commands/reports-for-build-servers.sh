@@ -168,7 +168,8 @@ cat report.xml; tail -1 messages
 #>     <testsuite name="G moves on" tests="2" skipped="0" errors="0" failures="1">
 #>         <testcase name="final: G is Online@N3" classname="failover.toml" file="failover.toml">
 #>             <failure message="at the end: Online@N2" type="EXP001">final: G is Online@N3: at the end: Online@N2
-#> decided at 6600 ms</failure>
+#> decided at 6600 ms
+#> cause: &quot;G&quot; is offline for about 7 s, N1 -&gt; N2</failure>
 #>         </testcase>
 #>         <testcase name="final: N1 is Down" classname="failover.toml" file="failover.toml"/>
 #>     </testsuite>

@@ -239,7 +239,7 @@ callboard what-if estate.toml move ISG then offline SQLG | labelled Verdict Prob
 #> Problem  role SQLG ("SQL Server") stays offline until you act
 #>          afterwards client C1 can't list packages in the package folder (no DCOM access)
 #> Cause    for SQLG, it is set to stay offline (PersistentState 0)
-#>          client C1 loses access to packages if N2 fails
+#>          while N1 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
 #> Outage   ISG is offline for about 25 s, N2 -> N1
 
 ## The status tells when a restart would load another configuration
@@ -276,10 +276,10 @@ group = [{ name = 'Print' }]
 resource = [{ name = 'Queue', type = 'Generic Service', group = 'Print', service-name = 'Spooler', state = 'Offline' }]
 END
 callboard what-if estate.toml online Queue --show timeline | grep Spooler
-#>        0 s  N1   service Spooler started: its resource comes online [wsfc:W-GS-02 tension:T14] {7036@N1}
+#>        0 s  N1   service Spooler started: its resource comes online {7036@N1}
 callboard what-if shipped:k2d restart SSIS --show timeline | grep MsDtsServer130
-#>        5 s  N2   service MsDtsServer130 stopped: its resource goes offline [wsfc:W-GS-05] {258@N2 259@N2 7036@N2}
-#>        5 s  N2   MsDtsServer130 reads P:\SSIS\MsDtsSrvr.ini.xml: ServerName SQLV1, StorePath P:\Packages (the registry points to this file, which the service reads only at startup) [wsfc:W-GS-02 tension:T14]
+#>        5 s  N2   service MsDtsServer130 stopped: its resource goes offline {258@N2 259@N2 7036@N2}
+#>        5 s  N2   MsDtsServer130 reads P:\SSIS\MsDtsSrvr.ini.xml: ServerName SQLV1, StorePath P:\Packages (the registry points to this file, which the service reads only at startup)
 
 ## Five doubts about the estate are spelled out, and the others counted
 {

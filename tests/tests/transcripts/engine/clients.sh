@@ -83,6 +83,7 @@ callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Problem C
 #> NO  do not move role SQLG yet
 #> Problem      SSIS starts on N2 with the wrong configuration, yet shows Online
 #> Cause        SSIS has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#>              the configuration path on N2 is "C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml", but on N1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Outage       SQLG is offline for about 55 s, N1 -> N2
 sed -i "1a unknown = ['checkpoint']" k2.toml
 callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Next
@@ -116,7 +117,7 @@ change.resource = [
 script = [{ at = '0s', do = 'client-list', target = 'C1', store = 'msdb' }]
 END
 callboard run scenario.toml --show timeline | grep 'C1' | tail -1
-#>        0 s  N1   C1 lists msdb (.): allowed, because SSIS and SQL Server count as one server (no double hop) [seed:014 ssis:S-22]
+#>        0 s  N1   C1 lists msdb (.): allowed, because SSIS and SQL Server count as one server (no double hop)
 
 ## A package folder on a share whose content is not listed exists
 take scenarios/estates/k2/shipped-default.ini.xml

@@ -188,17 +188,17 @@ END
     callboard run scenario.toml --show timeline | grep 'A failed over'
 }
 online 0 heartbeat-phase 4500
-#>      5.1 s  N2   A failed over N1 -> N2: its owner node left the cluster [wsfc:W-FO-01 wsfc:W-FO-03] {1153@N2}
+#>      5.1 s  N2   A failed over N1 -> N2: its owner node left the cluster {1153@N2}
 online 0 heartbeat-phase 9000
-#>      5.6 s  N2   A failed over N1 -> N2: its owner node left the cluster [wsfc:W-FO-01 wsfc:W-FO-03] {1153@N2}
+#>      5.6 s  N2   A failed over N1 -> N2: its owner node left the cluster {1153@N2}
 online 0 online-time 4500
-#>      5.6 s  N2   A failed over N1 -> N2: its owner node left the cluster [wsfc:W-FO-01 wsfc:W-FO-03] {1153@N2}
+#>      5.6 s  N2   A failed over N1 -> N2: its owner node left the cluster {1153@N2}
 online 2 placement 1
-#>      5.6 s  N3   A failed over N1 -> N3: its owner node left the cluster [wsfc:W-FO-01 wsfc:W-FO-03] {1153@N3}
+#>      5.6 s  N3   A failed over N1 -> N3: its owner node left the cluster {1153@N3}
 online 2 placement 2
-#>      5.6 s  N2   A failed over N1 -> N2: its owner node left the cluster [wsfc:W-FO-01 wsfc:W-FO-03] {1153@N2}
+#>      5.6 s  N2   A failed over N1 -> N2: its owner node left the cluster {1153@N2}
 online 2 tie-breaker-vote 1
-#>      5.6 s  N2   A failed over N1 -> N2: its owner node left the cluster [wsfc:W-FO-01 wsfc:W-FO-03] {1153@N2}
+#>      5.6 s  N2   A failed over N1 -> N2: its owner node left the cluster {1153@N2}
 
 ## A time that can't vary is no choice
 cat > scenario.toml <<'END'
@@ -212,8 +212,8 @@ script = [{ at = '0s', do = 'restart', target = 'a1' }]
 choice = [{ number = 0, what = 'online-time', takes = 2000 }]
 END
 callboard run scenario.toml --show timeline | grep 'OnlinePending -> Online'
-#>        8 s  N1   a1 OnlinePending -> Online: takes 5 s on average [wsfc:W-RES-02]
-#>       10 s  N1   a2 OnlinePending -> Online: takes 5 s on average [wsfc:W-RES-02]
+#>        8 s  N1   a1 OnlinePending -> Online: takes 5 s on average
+#>       10 s  N1   a2 OnlinePending -> Online: takes 5 s on average
 
 ## Without a seed an exponential time is exactly its mean
 take scenarios/estates/n3.toml

@@ -59,8 +59,8 @@ callboard what-if estate.toml network-cut between=N1+N2,N3 --format lines | grep
 
 ## A node that starts without an adapter logs 1553
 callboard what-if shipped:m3 network-cut N3 then reboot N3 --show timeline | grep '{155'
-#>     16.5 s  N3   N3 cannot be a cluster member: none of its network adapters works [wsfc:W-NODE-14] {1553@N3}
-#>   1 min 17.9 s  N3   N3 cannot be a cluster member: none of its network adapters works [wsfc:W-NODE-14] {1553@N3}
+#>     16.5 s  N3   N3 cannot be a cluster member: none of its network adapters works {1553@N3}
+#>   1 min 17.9 s  N3   N3 cannot be a cluster member: none of its network adapters works {1553@N3}
 
 ## An address without a stated network fails when its node has no network for clients left
 cat > estate.toml <<'END'
@@ -71,9 +71,9 @@ group = [{ name = 'Files', owner-node = 'N1' }]
 resource = [{ name = 'IP', type = 'IP Address', group = 'Files' }]
 END
 callboard what-if estate.toml network-cut N1 on=East --show timeline | grep 'IP .*-> \(Failed\|Online:\)'
-#>        0 s  N1   IP Online -> Failed: the network interface for this address has failed [wsfc:W-IP-02] {1127@N1 1077@N1 1069@N1}
-#>      0.5 s  N1   IP OnlinePending -> Failed: the network interface for this address has failed [wsfc:W-IP-02] {1127@N1 1077@N1 1069@N1}
-#>      1.5 s  N2   IP OnlinePending -> Online: took 1 s [wsfc:W-RES-02]
+#>        0 s  N1   IP Online -> Failed: the network interface for this address has failed {1127@N1 1077@N1 1069@N1}
+#>      0.5 s  N1   IP OnlinePending -> Failed: the network interface for this address has failed {1127@N1 1077@N1 1069@N1}
+#>      1.5 s  N2   IP OnlinePending -> Online: took 1 s
 
 ## An address in a network that is closed to clients is Failed from the start
 cat > estate.toml <<'END'

@@ -38,7 +38,7 @@ callboard what-if estate.toml service-kill ClusSvc node=N2 --format lines | grep
 ## With HangRecoveryAction 1 a Cluster service that hangs is only logged
 callboard what-if shipped:app3 set cluster property=hang-recovery-action value=1 \
     then service-hang ClusSvc node=N2 lasts=90s --show timeline | grep '{[0-9]'
-#>   1 min 1 s  N2   the Cluster service on N2 hangs, and it is logged: it did not respond to Windows for 60 s [wsfc:W-NODE-12] {4869@N2}
+#>   1 min 1 s  N2   the Cluster service on N2 hangs, and it is logged: it did not respond to Windows for 60 s {4869@N2}
 
 ## A node that stood still misses the peers that it can't reach when it goes on
 callboard what-if shipped:m2w node-hang N1 N2 lasts=20s then network-cut between=N1,N2 at=1s --format lines | grep -E 'hang|unreachable|action=down'

@@ -195,8 +195,8 @@ cluster = { preferred-site = 'Main', cross-site-threshold = 5 }
 node = [{ name = 'N1', site = 'Main' }, { name = 'N2', site = 'Second' }]
 END
 callboard run scenario.toml --show timeline | grep -E 'quorum votes|N2 unreachable'
-#>        0 s  N1   quorum votes: 1 of 1 vote (N1), 1 needed [wsfc:W-Q-01]
-#>     14.5 s  N1   N2 unreachable: 5 heartbeats missed, one every 1 s [wsfc:W-HB-01 wsfc:W-HB-02]
+#>        0 s  N1   quorum votes: 1 of 1 vote (N1), 1 needed
+#>     14.5 s  N1   N2 unreachable: 5 heartbeats missed, one every 1 s
 
 ## A coin toss decides whether half of ten nodes can form the cluster
 { echo "windows-server = '2019'"; for n in $(seq 10); do printf "[[node]]\nname = 'N$n'\n"; done; } > ten.toml

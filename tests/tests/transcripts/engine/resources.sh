@@ -197,16 +197,16 @@ callboard what-if shipped:k2 move SQLG then online SQLG at=1s --format lines | g
 ## A failed resource is not restarted on a node that has stopped being a possible owner
 callboard what-if shipped:k2 set SSIS property=restart-delay value=10s then fail SSIS at=10s \
     then set SSIS property=possible-owners 'value=["N2"]' at=11s --show timeline | grep 'not restarted'
-#>       20 s  N1   SSIS is not restarted (next try at 1 h 20 s): that node cannot bring the role online [wsfc:W-MOVE-02]
+#>       20 s  N1   SSIS is not restarted (next try at 1 h 20 s): that node cannot bring the role online
 
 ## Where paused nodes may restart resources, the restart threshold is the reason for giving up
 take scenarios/estates/k2.toml scenarios/estates/k2
 reason() { callboard what-if k2.toml pause N1 then fail SSIS then fail SSIS --show timeline | grep 'not restarted'; }
 reason
-#>        1 s  N1   SSIS is not restarted (next try at 1 h 1 s): its node is paused, so nothing can come online there [wsfc:W-NODE-06]
+#>        1 s  N1   SSIS is not restarted (next try at 1 h 1 s): its node is paused, so nothing can come online there
 echo "paused-node-allows-restart = 'true'" >> k2.toml
 reason
-#>        7 s  N1   SSIS is not restarted (next try at 1 h 7 s): it reached its restart threshold (1) on this node [wsfc:W-RST-05] {1638@N1}
+#>        7 s  N1   SSIS is not restarted (next try at 1 h 7 s): it reached its restart threshold (1) on this node {1638@N1}
 
 ## With a restart-success of 0 no restart works
 take scenarios/estates/app3.toml

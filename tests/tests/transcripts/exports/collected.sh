@@ -101,7 +101,7 @@ cat > N1.json <<'END'
 END
 import N1.json
 #>   N1.json: collect.ps1
-#> [[node]]  name = "N1"  registry = "files/of-n1.reg"
+#> [[node]]  name = "N1"  looked-for = ['C:\SSIS\MsDtsSrvr.ini.xml']  registry = "files/of-n1.reg"
 #> [[node.file]]  path = 'C:\SSIS\MsDtsSrvr.ini.xml'  from = "files/of-n1.ini.xml"
 iconv -f UTF-16 -t UTF-8 imported/files/of-n1.reg | tr -d '\r'
 #> Windows Registry Editor Version 5.00

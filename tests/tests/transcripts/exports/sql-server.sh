@@ -165,7 +165,7 @@ failed 'Sqlcmd: Error: Microsoft ODBC Driver 18 for SQL Server : SSL Provider: T
 #> Warning  result.txt:1: the query failed: the client does not trust the certificate of the server; if you trust the server, add -C to sqlcmd, or -TrustServerCertificate to Invoke-Sqlcmd
 #> [exit 2]
 failed "Invoke-Sqlcmd : Login failed for user 'ALMA\\ann'." 'At line:1 char:1'
-#> Warning  result.txt:1: the query failed: SQL Server received the account name, and refused the login; `callboard explain` with its message has the fix
+#> Warning  result.txt:1: the query failed: SQL Server refused the login of ALMA\ann; create one for it, with VIEW SERVER STATE and VIEW ANY DEFINITION
 #> [exit 2]
 failed 'Sqlcmd: Error: Microsoft ODBC Driver 17 for SQL Server : Login timeout expired.'
 #> Warning  result.txt:1: the query failed: the client got no answer from SQL Server in time; `callboard explain` with its message has the fix

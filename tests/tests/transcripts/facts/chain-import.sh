@@ -4,7 +4,7 @@ chain | sed 's/^account = .*/instance = "SALES"/' > my.toml
 callboard import my.toml sqlcheck.txt -o shop
 sed -n '/^name = "Orders"/,/^$/p; /^name = "svc-sql"/,/^$/p' shop/estate.toml
 causes shop
-#> IMPORTED  3 accounts and 3 settings
+#> IMPORTED  3 accounts and 4 settings
 #>
 #> Unknown  the settings of WS1 and WEB1
 #>          to collect it, run this script there, and import its file into the same folder:
@@ -28,7 +28,7 @@ causes shop
 #>
 #>       "verdict": "anonymous",
 #>       "causes": [
-#>         "\"Shop\" cannot use Kerberos for \"Orders\", because no account has the SPN MSSQLSvc/DB1.contoso.example:49974 (assumed).",
+#>         "\"Shop\" cannot use Kerberos for \"Orders\", because no account has the SPN MSSQLSvc/DB1.contoso.example:49974.",
 #>         "The computer account WEB1$ is not trusted for delegation (assumed)."
 #>       ],
 
@@ -72,7 +72,7 @@ causes shop
 as_powershell_saves < "$PROJECT/tests/tests/fixtures/sqlcheck.txt" > db1.txt
 callboard import db1.txt -o db1 | without_basis
 sed -n '/^\[\[service/,/^$/p' db1/estate.toml
-#> IMPORTED  3 accounts and 6 settings
+#> IMPORTED  3 accounts and 7 settings
 #>
 #>
 #> Next     add a [[client]] and its [[call]], or import your chain file with these files; then run:
@@ -182,13 +182,14 @@ callboard import my.toml result.txt -o shop | head -1
 causes shop
 printf '"net_transport";"auth_scheme"\r\n"Shared memory";"NTLM"\r\n' > local.csv
 callboard import my.toml local.csv -o local | labelled Verdict Warning
-#> IMPORTED  1 setting
+#> IMPORTED  3 settings
 #>       "verdict": "unknown",
 #>       "causes": [
 #>         "The call was seen to use NTLM, but according to the file it uses Kerberos, so MSSQLSvc/DB1.contoso.example:1433 is missing or on two accounts, or the caller uses another name; once it is fixed, remove `observed-authentication`."
 #>       ],
-#> IMPORTED, WITH GAPS  no new fact
-#> Warning  local.csv: nothing was taken from it: a local connection or a SQL login says nothing about Kerberos. Connect from another computer with Windows authentication
+#> IMPORTED, WITH GAPS  1 setting
+#> Warning  local.csv: a local connection or a SQL login says nothing about Kerberos. Connect from another computer with Windows authentication
+#>          the check `remote-query` has failed
 
 ## klist: a ticket with ok_as_delegate shows unconstrained delegation, and one for another name is reported
 chain > my.toml
@@ -200,7 +201,7 @@ callboard import my.toml short.txt -o short | labelled Warning
 klist HTTP/web1 0x40a10000 | sed 's/anna/admin/' > admin.txt
 callboard import my.toml admin.txt -o admin | labelled Warning
 callboard import klist.txt -o alone
-#> IMPORTED  2 settings
+#> IMPORTED  3 settings
 #>       "verdict": "as-user",
 #> Warning  short.txt: klist has a ticket for HTTP/web1, but the call from "Anna" to "Shop" asks for HTTP/WEB1.contoso.example; correct its `host` or the `port`
 #> Warning  admin.txt: nothing was taken from it: the tickets belong to admin@contoso.example, who must be the `user` of exactly one client

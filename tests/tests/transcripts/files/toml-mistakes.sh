@@ -80,6 +80,7 @@ for parts in 80 81; do
   callboard validate estate.toml | grep -e SYN001 -e SYN002
 done
 #> Error    SYN002 estate.toml:1: unknown key `1`
+#>            callboard explain SYN002
 #> Error    SYN001 estate.toml:1: recursion limit
 #>            callboard explain SYN001
 

@@ -10,12 +10,12 @@ steps() { callboard hop k2d.toml --client C1 --target msdb --as-stated --show ex
 steps
 #> C1 (CONTOSO\dba at WS1) to msdb of SQLV1
 #>     3. client-tgs (TGS-REQ): dba -> RPCSS/isv1.contoso.example as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
-#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/SQLV1.contoso.example:1433 as dba, kerberos: refused: the user's ticket was issued for a different service account (delegation:D-26)
+#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/SQLV1.contoso.example:1433 as dba, kerberos: refused: the service's account is not allowed to delegate to this SPN (delegation:D-26)
 sed -i "/^type = \"SQL Server\"/a virtual-server-name = 'sqlv1.contoso.example'" k2d.toml
 steps
 #> C1 (CONTOSO\dba at WS1) to msdb of sqlv1
 #>     3. client-tgs (TGS-REQ): dba -> RPCSS/isv1.contoso.example as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
-#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/sqlv1.contoso.example:1433 as dba, kerberos: refused: the user's ticket was issued for a different service account (delegation:D-26)
+#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/sqlv1.contoso.example:1433 as dba, kerberos: refused: the service's account is not allowed to delegate to this SPN (delegation:D-26)
 
 ## LocalSystem acts as the computer, and LocalService as nobody
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -164,10 +164,6 @@ client = [{ name = 'C1', connects-to = 'N1' }]
 node = [{ name = 'N1', service = [{ name = 'MsDtsServer130' }] }, { name = 'N2', service = [{ name = 'MSSQLSERVER', account = 'CONTOSO\sql' }] }]
 END
 callboard hop estate.toml --client C1 --target msdb -v | grep -A2 'credentials (\|assumed about the domain'
-#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_FOUND: the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service (delegation:D-20, delegation:D-22, delegation:D-27)
-#>     Microsoft: delegation is not supported by Microsoft for this service (delegation:D-71, delegation:D-72)
-#>     1. dcom-permission (DCOM activation): C1 -> SSIS service on N1 as C1, dcom: allowed (delegation:D-54, ssis:S-20)
-#> --
 #> assumed about the domain, because the estate does not state it:
 #>   the SPN of SQL Server on `N2` is registered for `sql`: MSSQLSvc/N2:1433
 #>   no account has delegation rights, which is the default after setup

@@ -163,12 +163,10 @@ callboard import n1.json | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes, 2 roles and 3 resources
 grep -E '^(name|file) ' imported/estate.toml
 #> name = "N1"
-#> file = []
 #> name = "N2"
 #> name = "A"
 #> name = "B"
 #> name = "Here"
-#> file = []
 #> name = "Offline"
 #> name = "There"
 

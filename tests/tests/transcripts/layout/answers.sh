@@ -57,6 +57,7 @@ callboard what-if shipped:contoso patch SQL1
 #>
 #> Problem      "Import service" starts on SQL2 with the wrong configuration, yet shows Online
 #> Cause        "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#>              the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>              with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Outage       Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
@@ -75,6 +76,7 @@ callboard report shipped:contoso
 #>
 #> Problem      "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
 #> Cause        "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#>              the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>              with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Data         if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
@@ -120,6 +122,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #>
 #> Problem  In step 6, Import service comes online on SQL2 with a wrong configuration.
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Outage   "Import service" is offline twice, for about 60 s in total
@@ -172,7 +175,7 @@ callboard what-if prod lose ALMA1
 #>
 #> Next         to collect it, run the replica query on the primary and import the result:
 #>                callboard import --query -o replicas.sql
-#> Simulated from prod/estate.toml; your cluster was not touched. Assumed: 13 values. More: -v
+#> Simulated from prod/estate.toml; your cluster was not touched. Assumed: 14 values. More: -v
 
 ## Notes are only counted beside errors, and the reason of an accepted finding is said once
 callboard validate shipped:contoso | cut -c 1-100
@@ -215,7 +218,7 @@ callboard hop my.toml
 #>
 #> Next     verify the assumptions first; this writes a read-only script that collects the settings:
 #>            callboard hop my.toml --collector -o collect-chain.ps1
-#> Simulated from my.toml; nothing was changed. Assumed: 17 values. More: -v
+#> Simulated from my.toml; nothing was changed. Assumed: 20 values. More: -v
 
 ## Logs have every change in a table, and then one incident
 callboard explain shipped:logs
@@ -271,7 +274,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines
 callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /callboard /p' > next.sh
 . ./next.sh | grep -e '^READY' -e '^WRITTEN'
-#> READY  9 steps, with an outage, takes about 35 s, can be rolled back
+#> READY  10 steps, with an outage, can be rolled back
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 grep -c '"parts"' plan.json
 #> 0

@@ -111,9 +111,9 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G', volumes = ['S:
 checkpoint = [{ resource = 'Disk', key = 'SOFTWARE\App' }]
 END
 callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/^    ]/s/^ *"(.*): not collected.*/\1/p'
-#> The setting volumes of the resource Disk
 #> Start type of Agent on N1
 #> Service Agent on N1, outside the cluster
+#> The setting volumes of the resource Disk
 #> File C:\\a.xml on N1
 #> Folder S:\\Store on Disk
 #> Registry value Mode in SOFTWARE\\App on N1

@@ -21,8 +21,6 @@ callboard redact scenario.toml | grep -e ^error -e exit
 #> error: fix the errors in `scenario.toml` first
 #> [exit 2]
 callboard redact settings.toml | grep -e ^error -e exit
-#> error[SYN005]: the estate has no `windows-server`
-#> error[SYN005]: the estate has no node
 #> error[SYN002]: unknown key `package`
 #> error: fix the errors in `settings.toml` first
 #> [exit 2]

@@ -41,11 +41,11 @@ failure = [{ do = 'node-power-off', target = 'N1', mttf = { fixed = '1h' }, mttr
 package-run = [{ target = 'SSIS', package = 'Load', every = '20s', lasts = '30s' }]
 END
 callboard sample k2.toml --run 0 --years 0.0002 --show timeline | grep 'Load\|SSIS .*-> Online'
-#>        1 h  N1   package Load interrupted: its process stopped, and packages do not restart automatically [ssis:D-02 tension:T12]
+#>        1 h  N1   package Load interrupted: its process stopped, and packages do not restart automatically
 #>   1 h 3.598 s       package-run Load refused: the service is not running
 #>   1 h 23.598 s       package-run Load refused: the service is not running
-#>   1 h 41.332 s  N2   SQL Server Agent, SSIS Offline -> OnlinePending: its dependencies are online [wsfc:W-DEP-03]
-#>   1 h 46.332 s  N2   SQL Server Agent, SSIS OnlinePending -> Online: took 5 s [wsfc:W-RES-02]
+#>   1 h 41.332 s  N2   SQL Server Agent, SSIS Offline -> OnlinePending: its dependencies are online
+#>   1 h 46.332 s  N2   SQL Server Agent, SSIS OnlinePending -> Online: took 5 s
 #> Load through SSIS: 314 runs started, 2 could not start, 1 aborted after 16.4 s of work
 
 ## A package that ends as the service stops has finished
@@ -57,8 +57,8 @@ package-run = [{ target = 'SSIS', package = 'Load', every = { uniform = ['100s',
 END
 # The runs of 400 s, 500 s and 600 s meet the crash at 600 s: the first has just ended, the last has just begun.
 callboard sample k2.toml --run 0 --years 0.00003 --show timeline | grep Load
-#>     10 min  N1   package Load interrupted: its process stopped, and packages do not restart automatically [ssis:D-02 tension:T12]
-#>     10 min  N1   package Load interrupted: its process stopped, and packages do not restart automatically [ssis:D-02 tension:T12]
+#>     10 min  N1   package Load interrupted: its process stopped, and packages do not restart automatically
+#>     10 min  N1   package Load interrupted: its process stopped, and packages do not restart automatically
 #> Load through SSIS: 9 runs started, 0 could not start, 2 aborted after 100 s of work
 
 ## A package that ends as its service stops has finished, also when another service stopped while it ran

@@ -116,7 +116,7 @@ callboard hop shipped:iis-to-sql-server
 #> 2    Shop on WEB1  Orders on DB1  MSSQLSvc/DB1.contoso.example:1433  NTLM      ANONYMOUS LOGON
 #>
 #> More: -v, or --show chains,fixes,exchanges
-#> Simulated from shipped:estates/double-hop/iis-to-sql-server.toml; nothing was changed. Assumed: 17 values.
+#> Simulated from shipped:estates/double-hop/iis-to-sql-server.toml; nothing was changed. Assumed: 20 values.
 
 ## The other commands begin with a sentence too
 callboard run shipped:s02-different-group-failover | head -n 2

@@ -199,15 +199,15 @@ after() { printf '%s\n' "$@" | callboard serve shipped:ag2 --spare spare.toml | 
 own='{"do":"write-file","on":"N1","path":"C:\\Own.txt","text":"own"}'
 install='{"do":"start-type","on":"N1","name":"MsDtsServer130","text":"Manual"}'
 after "$own" "$install"
-#> "Contents":[{"Path":"C:\\Own.txt","Text":"own"},{"Path":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","Text":"<spare/>\n"}]
-#> "Entries":[{"Key":"SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile","Name":"","Text":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","Type":"String"}]
+#> "Contents":[{"Path":"C:\\Own.txt","Text":"own"},{"Path":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","Text":"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<DtsServiceConfiguration xmlns:xsd=\"http://www.w3.org/2001/XMLSchema\" xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\">\n  <StopExecutingPackagesOnShutdown>true</StopExecutingPackagesOnShutdown>\n  <TopLevelFolders>\n    <Folder xsi:type=\"SqlServerFolder\">\n      <Name>MSDB</Name>\n      <ServerName>.</ServerName>\n    </Folder>\n    <Folder xsi:type=\"FileSystemFolder\">\n      <Name>File System</Name>\n      <StorePath>..\\Packages</StorePath>\n    </Folder>\n  </TopLevelFolders>\n</DtsServiceConfiguration>\n"},{"Path":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Packages"}]
+#> "Entries":[{"Key":"SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile","Name":"","Text":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","Type":"String"},{"Key":"SOFTWARE\\Classes\\AppID\\{00000000-0000-0000-0000-000000000130}","Name":"","Text":"Microsoft SQL Server Integration Services 13.0","Type":"String"}]
 after "$own" "$install" '{"do":"remove-service","on":"N1","name":"MsDtsServer130"}'
 #> "Contents":[{"Path":"C:\\Own.txt","Text":"own"}]
 #> "Entries":[]
 # What is there already stays.
 after '{"do":"write-file","on":"N1","path":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","text":"<own/>"}' "$install"
-#> "Contents":[{"Path":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","Text":"<own/>"}]
-#> "Entries":[{"Key":"SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile","Name":"","Text":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","Type":"String"}]
+#> "Contents":[{"Path":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","Text":"<own/>"},{"Path":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Packages"}]
+#> "Entries":[{"Key":"SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile","Name":"","Text":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml","Type":"String"},{"Key":"SOFTWARE\\Classes\\AppID\\{00000000-0000-0000-0000-000000000130}","Name":"","Text":"Microsoft SQL Server Integration Services 13.0","Type":"String"}]
 after '{"do":"set-value","on":"N1","key":"SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile","text":"S:\\own.xml"}' "$install"
-#> "Contents":[]
-#> "Entries":[{"Key":"SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile","Name":"","Text":"S:\\own.xml","Type":"String"}]
+#> "Contents":[{"Path":"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Packages"}]
+#> "Entries":[{"Key":"SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile","Name":"","Text":"S:\\own.xml","Type":"String"},{"Key":"SOFTWARE\\Classes\\AppID\\{00000000-0000-0000-0000-000000000130}","Name":"","Text":"Microsoft SQL Server Integration Services 13.0","Type":"String"}]

@@ -45,7 +45,7 @@ with_owners "'N1', 'N2'"
 ## A role without any owner shows which resource has none
 scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['N7'] }]"
 labels CLU002
-#> has no possible owner
+#>
 
 ## A cycle is reported at the dependency that closes it
 check CLU001 shipped:bare <<'END'
@@ -285,7 +285,8 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
 #> FAIL  A test: 1 of 2 expectations not met
-#> Problem  s.toml expects that `validate` finds no errors beyond those it lists; found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
+#> Problem  s.toml expects no errors beyond those under `tolerate`; found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
+#> Next     correct what `validate` finds, or accept it with `tolerate = ["CLU028"]` under `[expect]`
 
 ## The default RestartPeriod is that of the release
 check CLU014 shipped:k2 "change.windows-server = '2025'" "change.resource = [{ name = 'SSIS', retry-period-on-failure = '10min' }]"

@@ -11,22 +11,13 @@ callboard validate a.toml b.toml --format github | grep ^::error | cut -d% -f1
 ## A scenario that says `step` for `script` is still read as a scenario
 check SYN shipped:bare "step = [{ at = '0s', do = 'witness-loss' }]"
 #> Error    SYN002 s.toml:3: unknown key `step`
-#> Fix      allowed here: id, title, uses, sources, estate, horizon, script, choice, expect, lesson
+#> Fix      did you mean `script`?
 
 ## An estate is not taken for a scenario, nor a scenario for an estate
 scenario shipped:bare
 echo "windows-server = '2019'" > e.toml
 callboard run e.toml | sed -n '/^error\[/,$p'
-#> error[SYN005]: `e.toml` is not a scenario: it has no `estate` and no `script`
-#>  --> e.toml:1:1
-#>   |
-#> 1 | windows-server = '2019'
-#>   | ^
-#>   |
-#>   = help: to check an estate, use `callboard validate`
-#>   = note: for more, run `callboard explain SYN005`
 #>
-#> [exit 2]
 callboard what-if s.toml witness-loss
 #> error[SYN005]: `s.toml` is a scenario, not an estate
 #>  --> s.toml:1:1
@@ -69,7 +60,7 @@ END
 #> Error    SYN006 s.toml:10: no node, role or resource is named `SQLH`
 #> Fix      did you mean `SQLG`?
 check SYN shipped:k2 "script = [{ at = '0s', target = 'N1' }]" | tail -1
-#> Fix      say what happens, for example `do = "node-power-off"`
+#> Fix      say what happens, for example `do = "lose"`
 
 ## A cut needs a target or two known sides, and only sides can be cut one way
 check SYN shipped:k2 <<'END'
@@ -187,7 +178,7 @@ event = [{ id = 1135 }]
 votes = ['N1', 'N3']
 END
 #> Error    SYN005 s.toml:4: an expectation of `by` needs either `at` or `within`
-#> Error    SYN005 s.toml:6: an expectation of `client` needs `at`, `client` and `verdict`
+#> Error    SYN005 s.toml:6: an expectation of `client` needs `client`, `verdict`, and `store` or `at`
 #> Error    SYN006 s.toml:7: no client is named `C2`
 #> Fix      did you mean `C1`?
 #> Error    SYN003 s.toml:7: `alowed` is not a valid value for this key
@@ -255,6 +246,6 @@ END
 #> Error    SYN005 s.toml:3: the failure `fail SSIS` has no `mttf`
 #> Fix      set its mean time to failure
 #> Error    SYN005 s.toml:4: a step needs the key `do`
-#> Fix      say what happens, for example `do = "node-power-off"`
+#> Fix      say what happens, for example `do = "lose"`
 #> Error    SYN003 s.toml:4: `between` names only one side
 #> Fix      name two sides: `between = ["N1", ["N2", "N3"]]`

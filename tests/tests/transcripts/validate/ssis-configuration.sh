@@ -61,9 +61,9 @@ change.node = [
 ]
 change.resource = [{ name = 'DWH', type = 'SQL Server', group = 'SQLG', virtual-server-name = 'SQLV2', instance-name = 'DWH' }]
 END
-#> Error    SSIS015 c.xml:3: `ServerName` `.\DWH` points to `N1`, which has no service `MSSQL$DWH`
+#> Error    SSIS015 c.xml:3: `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`
 #> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
-#> Error    SSIS015 c.xml:4: `ServerName` `.\TEST` points to `N1`, which has no service `MSSQL$TEST`
+#> Error    SSIS015 c.xml:4: `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
 #> Fix      list one folder for each instance, with its network name, then restart the SSIS service
 #> Unknown  the facts needed to check 1 rule fully (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
@@ -81,8 +81,8 @@ findings s.toml --only SSIS002 --show skipped
 ## Outside the cluster, an empty entry and other values leave SSIS with the file that setup installed
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v ^Fix
-#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N1`, which has no service `MSSQLSERVER`
-#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N2`, which has no service `MSSQLSERVER`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
 
 ## A wrong store path beside a right one is only a warning
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'

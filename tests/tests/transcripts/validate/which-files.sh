@@ -25,7 +25,7 @@ callboard run d | head -4
 #> FAIL  1 scenario: 0 passed, 0 failed, 1 not simulated
 #>
 #> RESULT  SCENARIO
-#> error   d/a.toml has errors and can't be simulated
+#> error   d/a.toml:1: invalid literal string, expected `'` (SYN001)
 
 ## A result replaces an earlier result or other text, but no estate or scenario, whatever its name
 write_over() { printf '%s\n' "$2" > "$1" && callboard rules --output "$1" | grep . || echo "$1 is replaced"; }

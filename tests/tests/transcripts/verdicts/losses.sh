@@ -30,16 +30,16 @@ callboard what-if estate.toml lose N1 Quorum --show timeline | grep '^NO\|^Probl
 #> NO  the cluster does not survive if N1 loses power and the witness fails
 #> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until you act
 #>        0 s  lose N1 Quorum
-#>        0 s  N1   quorum votes: 3 of 3 votes (N1, N2, witness), 2 needed [wsfc:W-Q-01]
+#>        0 s  N1   quorum votes: 3 of 3 votes (N1, N2, witness), 2 needed
 #>        0 s  N1   node-power-off N1
 #>        0 s       witness-loss
-#>        0 s  N2   the witness is unreachable [wsfc:W-Q-11 wsfc:W-Q-20] {1562@N2}
-#>        0 s  N2   Quorum Online -> Failed: no node can reach the witness [wsfc:W-Q-20] {1069@N2}
-#>        0 s  N2   Cluster Group starts to move to N1: the witness failed, so another node tries to bring it online [wsfc:W-Q-20 wsfc:W-Q-25] {1558@N2}
-#>        0 s  N2   Cluster Group starts to go offline [wsfc:W-GRP-04] {1203@N2}
-#>        0 s  N2   Quorum Failed -> Offline: its role is going offline [wsfc:W-FO-02 wsfc:W-RES-09]
-#>        0 s  N2   Cluster Group Online -> Offline: it follows the state of its resources [wsfc:W-GRP-01]
-#>        0 s  N1   Cluster Group failed over N2 -> N1: the witness failed, so another node tries to bring it online [wsfc:W-Q-20 wsfc:W-Q-25]
+#>        0 s  N2   the witness is unreachable {1562@N2}
+#>        0 s  N2   Quorum Online -> Failed: no node can reach the witness {1069@N2}
+#>        0 s  N2   Cluster Group starts to move to N1: the witness failed, so another node tries to bring it online {1558@N2}
+#>        0 s  N2   Cluster Group starts to go offline {1203@N2}
+#>        0 s  N2   Quorum Failed -> Offline: its role is going offline
+#>        0 s  N2   Cluster Group Online -> Offline: it follows the state of its resources
+#>        0 s  N1   Cluster Group failed over N2 -> N1: the witness failed, so another node tries to bring it online
 
 ## Other resources restart, and the answer says so
 pair
