@@ -146,8 +146,10 @@ impl RunSummary {
         let first =
             |labels: &[LabelV1]| labels.iter().find_map(|label| answer.clauses(*label).next()).cloned();
         let fact = answer.deciding_fact().map(|fact| format!("not known: {}", fact.to_phrase()));
+        let outage =
+            first(&[LabelV1::Outage]).filter(|_| !impact.assessment.effects.interrupted_roles.is_empty());
         RunSummary {
-            cause: first(&[LabelV1::Cause, LabelV1::Problem, LabelV1::Outage]),
+            cause: first(&[LabelV1::Cause, LabelV1::Problem]).or(outage),
             doubt: fact.or_else(|| first(&[LabelV1::Caution])),
             not_checked: answer.clauses(LabelV1::NotChecked).cloned().collect(),
         }

@@ -211,8 +211,7 @@ fn a_folder_names_what_cannot_be_played() {
     std::fs::write(folder.join("sound.toml"), scenario("")).unwrap();
     let said = callboard(&["run", folder.to_str().unwrap()]);
     std::fs::remove_dir_all(&folder).unwrap();
-    let named =
-        said.out.lines().any(|line| line.contains("broken.toml") && line.contains("can't be simulated"));
+    let named = said.out.lines().any(|line| line.contains("broken.toml:5: no verb is named `pawse`"));
     assert!(
         said.code == 2 && named && said.out.contains("1 passed, 0 failed, 1 not simulated"),
         "{}",

@@ -121,7 +121,9 @@ fn twins_among_scenarios(mut is_wanted: impl FnMut(&toml::Value) -> bool) -> usi
             continue;
         }
         let Some(estate) = estate_of(&name, &document, &mut files) else { continue };
-        if !document["script"].as_array().unwrap().iter().any(&mut is_wanted) {
+        let steps = document["script"].as_array().unwrap();
+        // `transcripts/scenarios/steps.sh` compares the steps that have no time.
+        if steps.iter().any(|step| step.get("at").is_none()) || !steps.iter().any(&mut is_wanted) {
             continue;
         }
         twins += 1;

@@ -60,7 +60,6 @@ callboard run up.toml down.toml --show expectations
 #> FAIL  2 scenarios: 1 passed, 1 failed
 #>
 #> Problem  down.toml:3 expects that N1 is Down at the end; found: Up
-#> Cause    no role is interrupted
 #>
 #> RESULT  SCENARIO
 #> fail    Down

@@ -16,8 +16,9 @@ check SYN shipped:bare "step = [{ at = '0s', do = 'witness-loss' }]"
 ## An estate is not taken for a scenario, nor a scenario for an estate
 scenario shipped:bare
 echo "windows-server = '2019'" > e.toml
-callboard run e.toml | sed -n '/^error\[/,$p'
-#>
+callboard run e.toml
+#> error: cannot read `e.toml`: it is not a scenario; to test an estate, use `callboard run SCENARIOS --estate e.toml` or `callboard validate e.toml`
+#> [exit 2]
 callboard what-if s.toml witness-loss
 #> error[SYN005]: `s.toml` is a scenario, not an estate
 #>  --> s.toml:1:1
