@@ -123,6 +123,8 @@ fn likeness(estate: &Estate, symptom: &Symptom) -> Likeness {
         Asynchronous => CauseId::new(ManualFailover),
         DiskOnly | NoVote | NoWitness | WitnessOnNode => CauseId::new(Quorum),
         NoService => CauseId::new(NoService).about(&cause.item),
+        // The checkpoint that SSIS lacks would also make the registries of its nodes agree.
+        CauseKind::Rule("SSIS018") => CauseId::new(CauseKind::Rule("SSIS010")),
         kind => CauseId::new(kind),
     };
     (symptom.victim(estate), symptom.causes(estate).into_iter().next().map(common))
