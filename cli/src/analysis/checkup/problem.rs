@@ -125,6 +125,8 @@ fn likeness(estate: &Estate, symptom: &Symptom) -> Likeness {
         NoService => CauseId::new(NoService).about(&cause.item),
         // The checkpoint that SSIS lacks would also make the registries of its nodes agree.
         CauseKind::Rule("SSIS018") => CauseId::new(CauseKind::Rule("SSIS010")),
+        // Each instance gets a GRANT of its own.
+        CauseKind::NoPermissions => CauseId::new(cause.kind).on(&cause.server),
         kind => CauseId::new(kind),
     };
     (symptom.victim(estate), symptom.causes(estate).into_iter().next().map(common))
