@@ -152,12 +152,14 @@ group = [{ name = "G", preferred-owners = ["N1"] }]"#;
 pub fn everyday() -> Vec<(&'static str, Change)> {
     let stand_alone = estate("k2-before", &[r#"resource = [{ name = "Disk S", file = false }]"#])
         .replace("shipped-default.ini", "relative-store.ini");
+    // Only a person copies packages.
+    let without_packages = |patch| estate("k2", &[patch]).replace("packages = [\"CleanUp\"]", "");
     vec![
         ("cluster SSIS", clustering_ssis()),
-        ("take SSIS out of the cluster", Change::between(&estate("k2", &[]), &stand_alone)),
+        ("take SSIS out of the cluster", Change::between(&without_packages(""), &stand_alone)),
         (
             "move SSIS to a role of its own",
-            Change::between(&estate("k2", &[SPARE_DISK]), &estate("k2d", &[])),
+            Change::between(&without_packages(SPARE_DISK), &estate("k2d", &[])),
         ),
         ("owners and failback", Change::of("k2", "", OWNERS)),
         ("a share for the witness disk", Change::of("k2", "", SHARE_FOR_DISK)),

@@ -169,7 +169,21 @@ fn configured_stores(estate: &Estate) -> Vec<Option<StoreId>> {
             Some(ssis::EffectiveConfig::AsIntended) => {
                 ssis::running_service_and_config(estate, &world, resource).map(|(_, loaded)| loaded.content)
             }
-            Some(ssis::EffectiveConfig::WrongValues) => None,
+            // But nobody names a share by accident.
+            Some(ssis::EffectiveConfig::WrongValues) => {
+                let loaded = ssis::running_service_and_config(estate, &world, resource).into_iter();
+                let named = loaded
+                    .flat_map(|(_, loaded)| listed_stores(estate, loaded.content, Some(resource), node))
+                    .flatten();
+                stores.extend(
+                    named
+                        .filter(|store| {
+                            matches!(StoreTarget::of_store(estate, *store), StoreTarget::Share(_))
+                        })
+                        .map(Some),
+                );
+                None
+            }
             _ => intended.configuration_file.and_then(|file| world.files[file]),
         };
         stores.extend(

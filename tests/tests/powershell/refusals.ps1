@@ -1,5 +1,5 @@
 Open-Cluster 'untouched.state'
-Assert-Same (Invoke-Apply 0 '(?s)preview.*overridden: CHG4711' -WhatIf).steps.after.Count 17
+Assert-Same (Invoke-Apply 0 '(?s)preview.*overridden: CHG4711' -WhatIf).steps.after.Count 18
 $env:CALLBOARD_SESSION = 'deserialized'; Invoke-Apply 2 'PowerShell 7'
 $env:CALLBOARD_SESSION = 'not-elevated'; Invoke-Apply 2 'Administrator rights'
 $env:CALLBOARD_SESSION = ''
@@ -22,14 +22,14 @@ Open-Cluster; Stop-Computer N2
 Start-Sleep 60; Invoke-Apply 2 'N2 does not answer'
 
 # The other node is lost while SSIS is stopped.
-Open-Cluster; 1..6 | ForEach-Object { Invoke-Apply 0 "up to step $_" -Step }
+Open-Cluster; 1..7 | ForEach-Object { Invoke-Apply 0 "up to step $_" -Step }
 Stop-Computer N2 -Force; Start-Sleep 60
 Invoke-Apply 0 '(?s)^DONE.*Not checked'
 
 # Reading decides, whatever a command answers.
 Open-Cluster
 function Add-ClusterCheckpoint { }
-Assert-Same (Invoke-Apply 1 '(?s)STOPPED. Step 8.*reported no error.*SSIS is offline').steps[7, 8].outcome 'failed not-reached'
+Assert-Same (Invoke-Apply 1 '(?s)STOPPED. Step 9.*reported no error.*SSIS is offline').steps[8, 9].outcome 'failed not-reached'
 function Add-ClusterCheckpoint { $input | FailoverClusters\Add-ClusterCheckpoint @args; throw 'The answer was lost.' }
 Invoke-Apply 0 '^DONE'
 
@@ -38,4 +38,5 @@ Stop-ClusterResource SSIS; Rename-Item S:\SSIS Away; Start-ClusterResource SSIS;
 Invoke-Apply 1 'event 272'
 
 Set-Content S:\Packages\New.dtsx ''
-Invoke-Apply 1 'not empty' -Undo
+Invoke-Apply 3010 'move all files out' -Undo
+Invoke-Apply 1 'not empty' -Undo -Done

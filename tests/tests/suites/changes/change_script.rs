@@ -125,7 +125,7 @@ fn slow_a_process_that_is_really_killed_is_followed_by_another() {
     );
     holds(
         &change,
-        "Open-Cluster on-killed.state; Assert-Same (Invoke-Apply 0 '^DONE').steps[6, 7].outcome 'already done'",
+        "Open-Cluster on-killed.state; Assert-Same (Invoke-Apply 0 '^DONE').steps[7, 8].outcome 'already done'",
     );
     assert_eq!(assert_arrived(&change), 1);
 }
@@ -185,7 +185,8 @@ fn slow_a_person_adds_a_disk_and_confirms_what_nobody_can_read() {
         Invoke-Apply 3010 'dcom-access.*BI.*-Done'
         Invoke-Apply 3010 'Add the Physical Disk P: to the role ISG' -Done
         Get-ClusterAvailableDisk | Add-ClusterDisk | Move-ClusterResource -Group ISG
-        Invoke-Apply 0 '^DONE'
+        Invoke-Apply 3010 'Copy the packages from S:'
+        Invoke-Apply 0 '^DONE' -Done
         Assert-Same (Get-ClusterResource SSIS | ForEach-Object { $_.State; $_.OwnerGroup; $_.OwnerNode }) 'Online ISG N2'");
 }
 
@@ -342,8 +343,8 @@ fn slow_the_powershell_backend_asks_passes_switches_on_and_believes_only_the_res
         assert!(output.status.code() == Some(code) && said.contains(says), "{switches}: {said}");
     };
     apply(session.get_program(), "", 2, "add --yes");
-    apply(session.get_program(), "--what-if", 0, "Step 9, preview");
-    apply(session.get_program(), "--yes --step", 0, "Done up to step 1 of 9");
+    apply(session.get_program(), "--what-if", 0, "Step 10, preview");
+    apply(session.get_program(), "--yes --step", 0, "Done up to step 1 of 10");
     apply(session.get_program(), "--yes --undo", 0, "Step 1, undone");
     apply("true".as_ref(), "--yes", 1, "unknown what was changed");
     apply(change.path("none").as_ref(), "--yes", 2, "nothing was changed");

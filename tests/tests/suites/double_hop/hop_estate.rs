@@ -290,9 +290,9 @@ fn the_two_conditions_do_not_depend_on_dcom() {
     assert_eq!(verdicts, ["denied-double-hop", "allowed", "allowed", "allowed"]);
 }
 
-/// Without clients there is still a seat at each node, with a user of the domain.
+/// Without clients an administrator is assumed, on a workstation and on each node.
 #[test]
-fn an_estate_without_clients_is_asked_from_its_nodes() {
+fn an_estate_without_clients_is_asked_from_a_workstation_and_its_nodes() {
     let without = text(K2D);
     let (before, rest) = without.split_once("[[client]]").unwrap();
     let (_, after) = rest.split_once("[timings.online]").unwrap();
@@ -300,8 +300,8 @@ fn an_estate_without_clients_is_asked_from_its_nodes() {
     let hops = hops["hops"].as_array().unwrap();
     let seats: Vec<(&str, &str)> =
         hops.iter().map(|hop| (hop["client"].as_str().unwrap(), hop["user"].as_str().unwrap())).collect();
-    assert_eq!(seats, [("N1", "somebody"), ("N2", "somebody")]);
-    assert_eq!(kdc(&hops[1]), "allowed by the user's own credentials: the server sees `somebody`");
+    assert_eq!(seats, ["WORKSTATION", "N1", "N2"].map(|client| (client, "ssis-admin")));
+    assert_eq!(kdc(&hops[2]), "allowed by the user's own credentials: the server sees `ssis-admin`");
 }
 
 #[test]
@@ -358,16 +358,13 @@ fn the_account_of_an_instance_is_the_one_its_service_has() {
     );
 }
 
-/// Too many places of the groups, or too many seats and stores with the groups where they are.
+/// The roles have too many combinations of owner nodes.
 #[test]
 fn a_table_beyond_all_bounds_is_refused_with_the_way_to_choose() {
     let files = big_estate::files(Size { nodes: 64, groups: 80 });
-    for more in [&[][..], &["--as-stated"]] {
-        let said = callboard_on(files.clone(), &[&["hop", ESTATE], more].concat());
-        assert_eq!(said.code, 2, "{more:?}");
-        let told = said.err.contains("more than 4096") && said.err.contains("choose with --client");
-        assert!(told, "{}", said.err);
-    }
+    let said = callboard_on(files, &["hop", ESTATE]);
+    assert_eq!(said.code, 2);
+    assert!(said.err.contains("more than 4096") && said.err.contains("choose with --client"), "{}", said.err);
 }
 
 /// An expectation of the KDC that does not come true fails the scenario.

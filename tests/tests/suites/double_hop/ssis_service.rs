@@ -64,15 +64,15 @@ fn no_letter_passes_the_lesson() {
 }
 
 #[test]
-fn a_local_folder_is_unreachable_only_by_a_stated_name() {
+fn setups_own_empty_folder_is_reached_on_each_node() {
     let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let file = scratch.path().join("copy.toml");
     let shipped = callboard(&["example", "ssis-not-clustered", "-o", "-"]).out;
     let named = shipped.replace("[[client]]", "[[client]]\nconnects-to = \"SQLV1\"");
-    for (estate, is_unreachable) in [(shipped, false), (named, true)] {
+    for estate in [shipped, named] {
         std::fs::write(&file, estate).unwrap();
         let shown = callboard(&["hop", file.to_str().unwrap()]).out;
-        assert_eq!(shown.contains("not reachable"), is_unreachable, "{shown}");
+        assert!(!shown.contains("not reachable"), "{shown}");
         let heading = shown.lines().find(|line| line.starts_with("FROM")).unwrap();
         assert!(heading.contains("on N1") && heading.contains("on N2"), "{shown}");
     }

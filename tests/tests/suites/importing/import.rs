@@ -436,6 +436,7 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     for (line, count) in [
         ("subnet-mask = \"255.255.255.0\"\n", 8),
         ("embedded-failure-action = 2\n", 28),
+        ("package-count = 0\n", 1),
         ("ms-ds-supported-encryption-types = 0\n", 3),
     ] {
         assert_eq!(estate.matches(line).count(), count);

@@ -18,4 +18,6 @@ mod redact_laws;
 mod repair_laws;
 mod saved_results;
 mod server_objects;
+mod source_pairs;
+mod ssis_sources;
 mod weekly;

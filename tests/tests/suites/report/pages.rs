@@ -143,12 +143,12 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     let shown = text(between(&page(&[&path]), "<main>", "</main>"));
     let parts = [
         "What changes",
-        "Downtime Steps 6 to 9: SSIS is offline for 13 s.",
+        "Downtime Steps 7 to 10: SSIS is offline for 13 s.",
         "Risks during the change",
         "Rollback",
         string(&stored["hash"]),
         "The steps",
-        "9. Bring SSIS online",
+        "10. Bring SSIS online",
         "Before and after",
     ];
     let positions = parts.map(|part| shown.find(part).unwrap_or_else(|| panic!("{part}\n{shown}")));

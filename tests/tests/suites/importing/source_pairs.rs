@@ -6,7 +6,8 @@ use callboard_tests::changes::{Change, estate};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value;
 
-use super::{collect, saved_results};
+use super::collect_all::collect;
+use super::saved_results;
 use crate::changes::serve::holds;
 
 /// Returns the cluster as typed, as queried and, if wanted and possible, as collected.

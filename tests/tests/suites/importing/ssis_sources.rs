@@ -11,7 +11,7 @@ use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use callboard_validator::rules::RULES;
 use serde_json::Value;
 
-use super::collect;
+use super::collect_all::collect;
 use crate::changes::serve::holds;
 
 /// The examples that differ, each with what only one source shows.
