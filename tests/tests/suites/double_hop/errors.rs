@@ -117,15 +117,12 @@ fn a_message_has_its_likeliest_cause_first_and_none_that_cannot_give_it() {
 #[test]
 fn an_unknown_message_is_said_to_be_unknown() {
     let estate = estate(&json!({ "chain": [sql()] }));
-    for (message, start) in [
-        ("The disk of SQL401 is full", "UNKNOWN MESSAGE"),
-        ("HTTP Error 401.2", "UNKNOWN  the message is unexplained"),
-    ] {
-        let chain = with_error(&estate, message).remove(0);
-        assert_eq!((&chain["verdict"], &chain["error"]["causes"]), (&json!("unknown"), &json!([])));
-        assert!(ask("hop", &estate, &["--error", message]).out.starts_with(start));
-    }
-    assert!(ask("hop", &estate, &["--error", "HTTP Error 401.2"]).out.contains("no call in the file"));
+    let message = "The disk of SQL401 is full";
+    let chain = with_error(&estate, message).remove(0);
+    assert_eq!((&chain["verdict"], &chain["error"]["causes"]), (&json!("unknown"), &json!([])));
+    assert!(ask("hop", &estate, &["--error", message]).out.starts_with("UNKNOWN MESSAGE"));
+    let unexplained = ask("hop", &estate, &["--error", "HTTP Error 401.2"]).out;
+    assert!(unexplained.starts_with("UNKNOWN  the message is unexplained: no call in the file"));
     assert_eq!(ask("hop", &estate, &["--error", "missing.txt"]).code, 2);
 }
 

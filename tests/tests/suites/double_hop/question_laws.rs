@@ -299,6 +299,14 @@ fn hide_other_causes(sound: &Value, message: &str, per_kind: usize, tally: &mut 
     });
     for cause in causes {
         let mut route = all_routes(&model(sound)).remove(0);
+        if cause["id"] == "name-leads-elsewhere" {
+            let call = &mut route.legs[usize::try_from(cause["hop"].as_u64().unwrap()).unwrap() - 1].call;
+            // Behind an alias, the other name is a key that the simulation follows.
+            if call.target_host.is_some() {
+                continue;
+            }
+            call.cname_target = Some("old.contoso.example".to_owned());
+        }
         let is_locked = cause["id"] == "service-locked-out";
         let command = cause["command"].as_str().unwrap();
         for account in
