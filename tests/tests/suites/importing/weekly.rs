@@ -179,7 +179,7 @@ fn a_report_names_the_instances_without_a_result_in_every_format() {
     save_results(&change, "rest", &[r"N1\HR", r"N2\HR"], "", 0, FORMATS[0].1);
     change.run("import @rest -o @prod");
     let said = one_line(&change, "report @prod -o @page.html");
-    assert!(said.contains("Pay_app") && !said.contains("were not read"), "{said}");
+    assert!(said.contains("Pay_app") && !said.contains("has a replica"), "{said}");
 }
 
 #[test]

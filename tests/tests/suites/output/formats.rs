@@ -106,7 +106,11 @@ fn junit_has_a_case_for_every_rule_that_was_judged() {
     let names: Vec<&str> = suites.test_suites.iter().map(|suite| suite.name.as_str()).collect();
     assert_eq!(names, SOME);
     let [scenario, _, file] = &suites.test_suites[..] else { panic!("{names:?}") };
-    assert_eq!(scenario.test_cases.len(), RULES.len() - 2, "every rule but EXP001, and CLU041 for exports");
+    assert_eq!(
+        scenario.test_cases.len(),
+        RULES.len() - 4,
+        "all but EXP001 to EXP003, and CLU041 for exports"
+    );
     let failed = |suite: &quick_junit::TestSuite| -> Vec<String> {
         let cases = suite.test_cases.iter();
         let failed = cases.filter(|case| matches!(case.status, TestCaseStatus::NonSuccess { .. }));
