@@ -2,9 +2,6 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-mod source_pairs;
-mod ssis_sources;
-
 use std::fmt::Write;
 
 use callboard_tests::changes::{Change, estate};

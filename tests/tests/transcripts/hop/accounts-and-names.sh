@@ -157,11 +157,16 @@ callboard hop k2d.toml --client C1 --target msdb --as-stated --mode samba-4.22 -
 #>     - set TRUSTED_FOR_DELEGATION on `ISV1$`
 
 ## The SPNs of a stand-alone instance are taken to be registered for its account
+cat > remote.xml <<'END'
+<DtsServiceConfiguration xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"><TopLevelFolders>
+<Folder xsi:type="SqlServerFolder"><Name>MSDB</Name><ServerName>N2</ServerName></Folder>
+</TopLevelFolders></DtsServiceConfiguration>
+END
 cat > estate.toml <<'END'
 windows-server = '2019'
 sql-server = '2016'
 client = [{ name = 'C1', connects-to = 'N1' }]
-node = [{ name = 'N1', service = [{ name = 'MsDtsServer130' }] }, { name = 'N2', service = [{ name = 'MSSQLSERVER', account = 'CONTOSO\sql' }] }]
+node = [{ name = 'N1', service = [{ name = 'MsDtsServer130' }], file = [{ path = 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml', from = 'remote.xml' }] }, { name = 'N2', service = [{ name = 'MSSQLSERVER', account = 'CONTOSO\sql' }] }]
 END
 callboard hop estate.toml --client C1 --target msdb -v | grep -A2 'credentials (\|assumed about the domain'
 #> assumed about the domain, because the estate does not state it:

@@ -21,11 +21,17 @@ callboard hop k2d.toml --target msdb --client C1 --show exchanges | grep '^  ISG
 #>   ISG on N1, SQLG on N2
 
 ## Stand-alone instances are local to the SSIS of their own node, and a double hop from another
+cat > both.xml <<'END'
+<DtsServiceConfiguration xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"><TopLevelFolders>
+<Folder xsi:type="SqlServerFolder"><Name>Own</Name><ServerName>.</ServerName></Folder>
+<Folder xsi:type="SqlServerFolder"><Name>Test</Name><ServerName>N2\TEST</ServerName></Folder>
+</TopLevelFolders></DtsServiceConfiguration>
+END
 cat > estate.toml <<'END'
 windows-server = '2019'
 sql-server = '2016'
 node = [
-    { name = 'N1', service = [{ name = 'MsDtsServer130' }, { name = 'MSSQLSERVER' }] },
+    { name = 'N1', service = [{ name = 'MsDtsServer130' }, { name = 'MSSQLSERVER' }], file = [{ path = 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml', from = 'both.xml' }] },
     { name = 'N2', service = [{ name = 'MSSQL$TEST' }] },
 ]
 client = [{ name = 'C1', connects-to = 'N1' }]

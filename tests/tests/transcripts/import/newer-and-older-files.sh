@@ -31,7 +31,7 @@ collected N2 2026-04-01 '"Exists": "True", "Content": "<new/>"' S > april.json
 callboard import march.json april.json -o together | labelled Warning; cat together/files/* && echo
 callboard import march.json -o again | head -1; callboard import april.json -o again | labelled Warning; cat again/files/* && echo
 collected N2 2026-04-01 '"Exists": "False"' S > deleted.json
-callboard import march.json deleted.json -o deleted | head -1; grep -e '^file' -e ^from deleted/estate.toml
+callboard import march.json deleted.json -o deleted | head -1; grep -e '^looked-for ' -e ^from deleted/estate.toml
 #> Warning  march.json:3: `owner-node` of `ETL` is "N1" here, but "N2" at april.json:3, which the estate has
 #>          march.json:5: `S:\ssis.xml` is not the same here as at april.json:5, which the estate follows
 #> <new/>

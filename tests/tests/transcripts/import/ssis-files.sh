@@ -161,7 +161,7 @@ cat > n1.json <<'END'
 END
 callboard import n1.json | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes, 2 roles and 3 resources
-grep -E '^(name|file) ' imported/estate.toml
+grep -E '^(name|looked-for) ' imported/estate.toml
 #> name = "N1"
 #> name = "N2"
 #> name = "A"
