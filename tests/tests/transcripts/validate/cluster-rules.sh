@@ -43,7 +43,7 @@ with_owners "'N1', 'N2'"
 #> Fix      allow its listener and addresses on the node of every replica, as SQL Server does
 
 ## A role without any owner shows which resource has none
-scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['N7'] }]"
+scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['Elsewhere'] }]"
 labels CLU002
 #>
 
