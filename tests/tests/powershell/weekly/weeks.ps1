@@ -14,7 +14,7 @@ function Assert-LikeCollector([string] $Folder) {
 Set-Content servers.txt '# Sales', ' N1 ', ''
 Assert-Said (Invoke-Week 0 current '') '^0 Read: N1 Read: N2 Read: N3 .*NOTHING TO FIX'
 Assert-LikeCollector first
-Assert-Said (Invoke-Week 1 desired 'N3=unreachable') '^1 .*WORSE.*lacks permissions on replica N2.*No result from N3\.'
+Assert-Said (Invoke-Week 1 desired 'N3=unreachable') '^1 .*WORSE.*lacks permissions on N2.*No result from N3\.'
 Assert-LikeCollector second
 Assert-Said (Invoke-Week 2 current 'N3=unreachable') '^1 .*No result from N3\.'
 Assert-Said (Invoke-Week 3 current 'N1=unreachable') '^1 Not read: N1.*Read: N2 Read: N3'

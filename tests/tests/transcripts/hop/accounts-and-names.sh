@@ -169,6 +169,10 @@ client = [{ name = 'C1', connects-to = 'N1' }]
 node = [{ name = 'N1', service = [{ name = 'MsDtsServer130' }], file = [{ path = 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml', from = 'remote.xml' }] }, { name = 'N2', service = [{ name = 'MSSQLSERVER', account = 'CONTOSO\sql' }] }]
 END
 callboard hop estate.toml --client C1 --target msdb -v | grep -A2 'credentials (\|assumed about the domain'
+#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_FOUND: the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service (delegation:D-20, delegation:D-22, delegation:D-27)
+#>     Microsoft: delegation is not supported by Microsoft for this service (delegation:D-71, delegation:D-72)
+#>     1. dcom-permission (DCOM activation): C1 -> SSIS service on N1 as C1, dcom: allowed (delegation:D-54, ssis:S-20)
+#> --
 #> assumed about the domain, because the estate does not state it:
 #>   the SPN of SQL Server on `N2` is registered for `sql`: MSSQLSvc/N2:1433
 #>   no account has delegation rights, which is the default after setup

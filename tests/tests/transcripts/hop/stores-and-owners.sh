@@ -37,8 +37,8 @@ node = [
 client = [{ name = 'C1', connects-to = 'N1' }]
 END
 callboard hop estate.toml --client C1 --target msdb | sed -n '/^FROM/,/^$/p'
-#> FROM       msdb of N1
-#> client C1  yes
+#> FROM       msdb of N1  msdb of N2\TEST
+#> client C1  yes         no (double hop)
 #>
 callboard hop estate.toml --client C1 --target 'msdb of N1' --show exchanges | grep -E '^C1|no role|credentials \(|derived'
 #> C1 (C1 at C1) to msdb of N1

@@ -39,6 +39,7 @@ callboard import march.json deleted.json -o deleted | head -1; grep -e '^looked-
 #> Warning  march.json:5: `S:\ssis.xml` is not the same here as at april.json:5, which the estate follows
 #> <new/>
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes, 1 role and 1 resource
+#> looked-for = ['S:\ssis.xml']
 
 ## A drive letter or a site that has gone in a new file of collect.ps1 goes from the estate
 collected N1 2026-03-01 '"Exists": "True", "Content": "<a/>"' S > march.json

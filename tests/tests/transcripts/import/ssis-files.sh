@@ -163,10 +163,12 @@ callboard import n1.json | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes, 2 roles and 3 resources
 grep -E '^(name|looked-for) ' imported/estate.toml
 #> name = "N1"
+#> looked-for = ['C:\MsDtsSrvr.ini.xml']
 #> name = "N2"
 #> name = "A"
 #> name = "B"
 #> name = "Here"
+#> looked-for = ['H:\MsDtsSrvr.ini.xml']
 #> name = "Offline"
 #> name = "There"
 

@@ -45,7 +45,7 @@ with_owners "'N1', 'N2'"
 ## A role without any owner shows which resource has none
 scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['Elsewhere'] }]"
 labels CLU002
-#>
+#> has no possible owner
 
 ## A cycle is reported at the dependency that closes it
 check CLU001 shipped:bare <<'END'
