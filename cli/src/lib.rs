@@ -73,6 +73,7 @@ pub mod library;
 mod progress;
 mod quotes;
 mod saved_answer;
+mod shortcuts;
 mod text;
 mod workers;
 

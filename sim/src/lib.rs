@@ -40,8 +40,6 @@ pub mod model;
 pub mod run;
 pub mod sample;
 pub mod second_hop;
-#[doc(hidden)]
-pub mod shortcuts;
 pub mod sweep;
 pub mod trade_off;
 pub mod verdict;

@@ -43,6 +43,7 @@ use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 use crate::render;
+use crate::shortcuts;
 use crate::text::printable;
 
 pub use options::{FailOn, Format};
@@ -67,7 +68,8 @@ fn take_estate_from_report(
     io: &mut Io<'_>,
 ) -> Result<(Estate, Report), Error> {
     match report.estate.take() {
-        Some(estate) if Error::unreadable(&report, name).is_none() => {
+        Some(mut estate) if Error::unreadable(&report, name).is_none() => {
+            estate.allows_shortcuts = shortcuts::are_allowed();
             warn_about_unrecognized_input(&report, &estate, io)?;
             Ok((*estate, report))
         }

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::findings;
 use crate::analysis::recovery::WaysOut;
+use crate::shortcuts;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::Verb;
@@ -367,13 +368,13 @@ pub(super) fn read_what_if_request(
     until: Option<EndTimeOption<'_>>,
     io: &mut Io<'_>,
 ) -> Result<ValidatedWhatIf, Error> {
-    let question =
-        what_if::read_and_validate(io.files.as_ref(), name, asked, until).map_err(
-            |refusal| match refusal {
-                WhatIfError::Words(said) => Error::Misspoken { said },
-                WhatIfError::Estate(report) => report_cannot_simulate(&report, name, io),
-            },
-        )?;
+    let mut question = what_if::read_and_validate(io.files.as_ref(), name, asked, until).map_err(
+        |refusal| match refusal {
+            WhatIfError::Words(said) => Error::Misspoken { said },
+            WhatIfError::Estate(report) => report_cannot_simulate(&report, name, io),
+        },
+    )?;
+    shortcuts::pass_to(&mut question.chain.scenario);
     warn_about_unrecognized_input(&question.report, &question.chain.scenario.estate, io)?;
     Ok(question)
 }

@@ -15,6 +15,7 @@ use crate::analysis::checkup::attribution::{Involvement, RunHarms};
 use crate::analysis::checkup::{Problem, Symptom};
 use crate::json::answer::Verdict;
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+use crate::shortcuts;
 
 pub(crate) fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {
     // A plan that can do nothing about a problem must not read as "yes".
@@ -56,6 +57,7 @@ fn simulate_refused_patch(plan: &Plan) -> Option<RunHarms> {
     let patch = RequestedAction { words: vec!["patch".to_owned()], at: None };
     let mut chain =
         what_if::read_and_validate(&start.description().files(), ESTATE_FILE, &[patch], None).ok()?.chain;
+    shortcuts::pass_to(&mut chain.scenario);
     let options = AssessmentOptions { roles_with_doubtful_failover: &[], skips_further_failures: true };
     let (_, assessment) = Assessment::simulate(&mut chain, options).ok()?;
     // Patching leaves no node off, so the start stands for the end.

@@ -107,6 +107,9 @@ pub struct Estate {
     pub availability_groups_with_unknown_owners: Vec<ResourceId>,
     /// The clients and services that call each other, for checking credential delegation.
     pub call_graph: CallGraph,
+    /// Whether work may be skipped that cannot change an answer. Tests turn that off, and compare.
+    #[doc(hidden)]
+    pub allows_shortcuts: bool,
 }
 
 /// Returns every group except the core group `Cluster Group`, highest priority first (`wsfc:W-START-01`).

@@ -3,8 +3,8 @@
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, ResourceId};
-use crate::shortcuts::are_shortcuts_allowed;
 use crate::world::World;
+use crate::world::replicas::Replication;
 
 /// The roles whose state, resources or replicas can differ.
 #[derive(Debug)]
@@ -18,7 +18,7 @@ pub enum ChangedRoles {
 impl ChangedRoles {
     /// Compares two states.
     pub fn between((estate, before): (&Estate, &World), (later, after): (&Estate, &World)) -> ChangedRoles {
-        if !are_shortcuts_allowed() || !std::ptr::eq(estate, later) || !has_same_servers(before, after) {
+        if !estate.allows_shortcuts || !std::ptr::eq(estate, later) || !has_same_servers(before, after) {
             return ChangedRoles::All;
         }
         let (old, new) = (&before.replication, &after.replication);
@@ -63,12 +63,59 @@ impl ChangedRoles {
     }
 }
 
+/// Names every field, so that a new one does not pass for unchanged.
 fn has_same_servers(before: &World, after: &World) -> bool {
-    (before.alive, before.view, before.forced) == (after.alive, after.view, after.forced)
-        && (before.dns_lost, before.ad_lost) == (after.dns_lost, after.ad_lost)
-        && before.others == after.others
-        && before.nodes == after.nodes
-        && before.services == after.services
-        && before.networks == after.networks
-        && before.links == after.links
+    let World {
+        alive,
+        view,
+        forced,
+        dns_lost,
+        ad_lost,
+        others,
+        nodes,
+        services,
+        networks,
+        links,
+        // The caller compares the rest of these, role by role.
+        replication: Replication { stopped_instances, availability_groups: _, replicas: _ },
+        estate: _,
+        groups: _,
+        resources: _,
+        // These decide what happens next, and show in a role only once it has.
+        now: _,
+        clock: _,
+        queue: _,
+        polls: _,
+        loops: _,
+        forming: _,
+        missed: _,
+        drains: _,
+        waiting: _,
+        blocked: _,
+        failbacks: _,
+        failovers: _,
+        restarts: _,
+        leaving: _,
+        waited_for: _,
+        group_sets: _,
+        // Quorum reaches the roles through the membership.
+        database: _,
+        votes: _,
+        witness_lost_at: _,
+        witness_reachable: _,
+        before_force: _,
+        // The data of SSIS is no part of a role's state, resources or replicas.
+        files: _,
+        checkpoints: _,
+        packages: _,
+        running: _,
+    } = before;
+    (*alive, *view, *forced) == (after.alive, after.view, after.forced)
+        && (*dns_lost, *ad_lost) == (after.dns_lost, after.ad_lost)
+        && *others == after.others
+        && *nodes == after.nodes
+        && *services == after.services
+        && *networks == after.networks
+        && *links == after.links
+        && *stopped_instances == after.replication.stopped_instances
 }

@@ -10,7 +10,6 @@ use crate::model::availability_group::AvailabilityGroup;
 use crate::model::estate::Estate;
 use crate::model::ids::{EstateId, GroupId, Id, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
 use crate::model::verb::Action;
-use crate::shortcuts::are_shortcuts_allowed;
 use crate::world::diagnostics::HealthCheckMode;
 use crate::world::links::Links;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaWorld};
@@ -120,7 +119,7 @@ impl IdleGroups {
     pub(crate) fn applies(estate: &Estate, world: &World) -> bool {
         estate.availability_groups.len() > 1
             && matches!(world.polls, HealthCheckMode::Skipped)
-            && are_shortcuts_allowed()
+            && estate.allows_shortcuts
     }
 
     /// Returns whether an action writes only to the inputs that are compared here. Any other wakes all groups.

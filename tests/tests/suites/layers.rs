@@ -55,7 +55,6 @@ const SIM: &[&str] = &[
     "containers",
     "model",
     "delegation",
-    "shortcuts",
     "renamed",
 ];
 
@@ -111,6 +110,7 @@ const CLI: &[&str] = &[
     "cluster_exports",
     "reference",
     "saved_answer",
+    "shortcuts",
     "dashes",
     "quotes",
     "workers",

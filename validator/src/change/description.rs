@@ -136,6 +136,7 @@ pub struct ClusterDescription {
     pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
     pub(super) has_earlier_defaults: bool,
     pub(super) takes_unread_as_absent: bool,
+    pub(super) forbids_shortcuts: bool,
 }
 
 impl ClusterDescription {

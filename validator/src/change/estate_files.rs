@@ -42,11 +42,16 @@ pub(super) struct WrittenEstate {
     pub(super) files: MemoryFiles,
     /// The generated name of each written file, with its path on the cluster.
     cluster_paths_by_file: Vec<(String, String)>,
+    allows_shortcuts: bool,
 }
 
 impl WrittenEstate {
-    /// Users never see the generated file names, so messages get the paths on the cluster instead.
-    pub(super) fn with_cluster_paths(&self, mut report: Report) -> Report {
+    /// Adds to a report on the files what they do not hold.
+    pub(super) fn complete(&self, mut report: Report) -> Report {
+        if let Some(estate) = &mut report.estate {
+            estate.allows_shortcuts = self.allows_shortcuts;
+        }
+        // Users never see the generated file names, so messages get the paths on the cluster instead.
         for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/")) {
             for (name, path) in &self.cluster_paths_by_file {
                 finding.message = finding.message.replace(name, path);
@@ -66,6 +71,12 @@ impl ClusterDescription {
     /// are omitted while they name a missing object.
     pub fn files(&self) -> MemoryFiles {
         self.write_and_validate(check::build_model_without_rules).0.files
+    }
+
+    /// Sets `allows_shortcuts` in every model that is made of the description.
+    #[doc(hidden)]
+    pub fn with_shortcuts(self, are_allowed: bool) -> ClusterDescription {
+        ClusterDescription { forbids_shortcuts: !are_allowed, ..self }
     }
 
     /// Validates the description, and returns the same report as `callboard validate`.
@@ -94,6 +105,7 @@ impl ClusterDescription {
             file_contents,
             has_earlier_defaults: _,
             takes_unread_as_absent: _,
+            forbids_shortcuts: _,
         } = self;
         let edited = objects.iter().zip(other.objects.values()).filter(|((_, a), b)| !Arc::ptr_eq(a, b));
         let is_rest_equal = objects.keys().eq(other.objects.keys())
@@ -134,8 +146,9 @@ impl ClusterDescription {
                 let written = WrittenEstate {
                     files: writer.files,
                     cluster_paths_by_file: writer.cluster_paths_by_file,
+                    allows_shortcuts: !self.forbids_shortcuts,
                 };
-                let report = written.with_cluster_paths(report);
+                let report = written.complete(report);
                 return (written, report);
             }
             left_out = writer.omitted_entry_indices;

@@ -73,7 +73,7 @@ impl Base {
         }
         self.description = Arc::clone(other);
         let report = self.estate.validate(&self.written.files);
-        (!report.findings.iter().any(is_syntax_error)).then(|| self.written.with_cluster_paths(report))
+        (!report.findings.iter().any(is_syntax_error)).then(|| self.written.complete(report))
     }
 }
 

@@ -318,6 +318,7 @@ impl Lowering<'_, '_> {
             listeners: Vec::new(),
             availability_groups_with_unknown_owners: Vec::new(),
             call_graph: CallGraph::default(),
+            allows_shortcuts: true,
         };
         resources::keep_instances_on_their_release(&mut estate);
         self.add_availability_groups(&mut estate);

@@ -17,6 +17,7 @@ use super::effects::{EARLY_START_RULE, Fit, RuleEffect, Suspect, best_fit, effec
 use super::settings::{self, WrongSetting};
 use super::symptom::{Symptom, is_about_gap};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
+use crate::shortcuts;
 
 /// An estate with its findings and its diagnosis.
 #[derive(Clone)]
@@ -29,7 +30,13 @@ pub(crate) struct Exam {
 }
 
 impl Exam {
-    pub(crate) fn new(estate: Estate, findings: Vec<Finding>, known: Known<'_>, stop: &AtomicBool) -> Exam {
+    pub(crate) fn new(
+        mut estate: Estate,
+        findings: Vec<Finding>,
+        known: Known<'_>,
+        stop: &AtomicBool,
+    ) -> Exam {
+        estate.allows_shortcuts = shortcuts::are_allowed();
         let intent = read_intent(&estate, &findings);
         let diagnosis = Diagnosis::new(&estate, &intent, known, stop);
         let settings = settings::find(&estate, &diagnosis, &intent, &findings);

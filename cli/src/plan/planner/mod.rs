@@ -50,6 +50,7 @@ use self::rehearsal::failures::StepFailures;
 use self::rehearsal::moves::RoleMoveAssessment;
 use self::step::PlanStep;
 use self::workloads::{WorkloadIndex, WorkloadOutage};
+use crate::shortcuts;
 
 /// The purpose of a change plan: to reach a desired estate, to patch every node, or to test a failover.
 pub(crate) enum PlanGoal {
@@ -122,6 +123,7 @@ impl Plan {
 
 /// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
 pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, Refusal> {
+    let current = current.with_shortcuts(shortcuts::are_allowed());
     let (start, differences) = match goal {
         PlanGoal::ReachDesiredEstate { desired, renames } => {
             let desired = desired.clone().with_releases_stated_for(&current);

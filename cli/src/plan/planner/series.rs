@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use callboard_sim::model::availability_group::ModeChange;
-use callboard_sim::shortcuts::are_shortcuts_allowed;
 use callboard_validator::change::{LiveCluster, ReplicaOperation, Setting};
 
 use super::services::availability_group_name;
@@ -34,7 +33,7 @@ pub(super) fn allows_shortcuts(cluster: &LiveCluster) -> bool {
     estate.availability_groups.len() >= MIN_GROUPS_FOR_SHORTCUTS
         && estate.promises.is_empty()
         && estate.affinity_rules.is_empty()
-        && are_shortcuts_allowed()
+        && estate.allows_shortcuts
 }
 
 pub(super) fn work_of(setting: &Setting) -> Option<Work> {

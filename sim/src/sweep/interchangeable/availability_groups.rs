@@ -12,8 +12,7 @@ use crate::world::replicas::AvailabilityGroupWorld;
 pub fn like_availability_groups(estate: &Estate, world: &World) -> IdVec<GroupId, GroupId> {
     let mut classes = Vec::new();
     let first_like = |role| {
-        let Some(own) = describe(estate, world, role).filter(|_| crate::shortcuts::are_shortcuts_allowed())
-        else {
+        let Some(own) = describe(estate, world, role).filter(|_| estate.allows_shortcuts) else {
             return role;
         };
         if let Some((_, first)) = classes.iter().find(|(known, _)| *known == own) {

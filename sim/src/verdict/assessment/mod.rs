@@ -23,7 +23,6 @@ use crate::model::scenario::Scenario;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
 use crate::run::Run;
-use crate::shortcuts::are_shortcuts_allowed;
 use crate::world::choices::{Choices, Nominal};
 
 /// The work budget for simulating the other random outcomes of a run, counted in trace records and resources
@@ -393,7 +392,7 @@ impl<'a> OutcomeComparison<'a> {
         if maintained.is_some()
             && !varies_votes
             && cluster.nodes.len() > MAX_IDENTICAL_NODES_TRIED
-            && are_shortcuts_allowed()
+            && trial.estate().allows_shortcuts
             && outcomes::are_nodes_identical(trial.estate())
         {
             return;

@@ -15,6 +15,7 @@ use super::checks::Checker;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::plan::planner::order::Blocked;
 use crate::plan::planner::step::{Lifecycle, PlanStep, planned_failover};
+use crate::shortcuts;
 
 /// The risk assessment for consecutive plan steps that move roles, or for the period in which one node is
 /// drained.
@@ -134,6 +135,7 @@ pub(super) fn assess_patch_night(
     let patch = RequestedAction { words: vec!["patch".to_owned()], at: None };
     let ValidatedWhatIf { mut chain, report, .. } =
         what_if::read_and_validate(&start.description().files(), ESTATE_FILE, &[patch], None).ok()?;
+    shortcuts::pass_to(&mut chain.scenario);
     let suspects = roles_with_unsimulated_problems(&chain.scenario.estate, &report.findings);
     let options = AssessmentOptions {
         roles_with_doubtful_failover: &suspects,

@@ -7,7 +7,6 @@ use crate::model::estate::Estate;
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Action, Scenario};
-use crate::shortcuts::are_shortcuts_allowed;
 
 /// Removes the idle values from variants, and the variants that then repeat another or one of `tried`.
 pub(in crate::verdict) fn without_idle_values(
@@ -16,7 +15,7 @@ pub(in crate::verdict) fn without_idle_values(
     tried: &[UnknownSettingVariant],
 ) -> Vec<UnknownSettingVariant> {
     // A changed setting can give a value its effect, and the length of a list tells that it is cut short.
-    if !scenario.later.is_empty() || variants.len() > MAX_COMBINATIONS || !are_shortcuts_allowed() {
+    if !scenario.later.is_empty() || variants.len() > MAX_COMBINATIONS || !scenario.estate.allows_shortcuts {
         return variants;
     }
     let mut kept = Vec::new();
