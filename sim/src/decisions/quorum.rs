@@ -32,7 +32,9 @@ fn can_arbitrate_for_witness(estate: &Estate, world: &World) -> bool {
 
 /// Returns whether the witness share is on a node or role of this cluster that does not serve it now.
 pub(crate) fn is_witness_share_host_down(estate: &Estate, world: &World) -> bool {
-    let is_down = |node: NodeId| world.nodes[node].machine != Machine::On || world.nodes[node].cut_off;
+    let is_down = |node: NodeId| {
+        world.nodes[node].machine != Machine::On || !world.links.reaches_outside(&estate.cluster, node)
+    };
     match estate.cluster.witness_share_host() {
         None => false,
         Some(WitnessShareHost::Resource(resource)) => !world.serving(estate, resource),
@@ -73,7 +75,7 @@ pub(crate) fn can_reach_witness(estate: &Estate, world: &World, nodes: NodeSet) 
             let host = witness_share_node(estate, world);
             let site = estate.cluster.sites.iter().find(|site| site.hosts_witness_share == Some(true));
             nodes.iter().any(|node| {
-                !world.nodes[node].cut_off
+                world.links.reaches_outside(&estate.cluster, node)
                     && host.is_none_or(|host| world.links.can_communicate(&estate.cluster, node, host))
                     && site
                         .is_none_or(|site| !world.links.is_cut_from_site(&estate.cluster, node, site.nodes))

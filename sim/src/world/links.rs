@@ -87,15 +87,9 @@ impl Links {
 
     /// Whether a route carries heartbeats.
     fn carries_heartbeats(&self, cluster: &Cluster, route: Route) -> bool {
-        let attached = |node, network| {
-            !self.cut_networks.contains(&network) && !self.cut_adapters.contains(&(network, node))
-        };
         let works = match route.via {
-            Some(network) => attached(route.a, network) && attached(route.b, network),
-            None => [route.a, route.b].into_iter().all(|node| {
-                let mut networks = cluster.networks_of(node).peekable();
-                networks.peek().is_none() || networks.any(|network| attached(node, network))
-            }),
+            Some(network) => self.is_attached(route.a, network) && self.is_attached(route.b, network),
+            None => self.has_network(cluster, route.a) && self.has_network(cluster, route.b),
         };
         works && !self.cut_routes.contains(&route)
     }
@@ -133,6 +127,21 @@ impl Links {
     pub fn has_adapter(&self, cluster: &Cluster, node: NodeId) -> bool {
         let mut networks = cluster.networks_of(node).peekable();
         networks.peek().is_none() || networks.any(|network| !self.cut_adapters.contains(&(network, node)))
+    }
+
+    /// Whether a node has a working adapter in a working network.
+    fn has_network(&self, cluster: &Cluster, node: NodeId) -> bool {
+        let mut networks = cluster.networks_of(node).peekable();
+        networks.peek().is_none() || networks.any(|network| self.is_attached(node, network))
+    }
+
+    fn is_attached(&self, node: NodeId, network: NetworkId) -> bool {
+        !self.cut_networks.contains(&network) && !self.cut_adapters.contains(&(network, node))
+    }
+
+    /// Whether a node can exchange packets with servers outside the cluster, such as the one of a witness.
+    pub(crate) fn reaches_outside(&self, cluster: &Cluster, node: NodeId) -> bool {
+        self.is_intact() || !self.frozen_nodes.contains(node) && self.has_network(cluster, node)
     }
 
     /// The nodes whose interface in a network has no link, because their cable or the whole network is cut.

@@ -49,7 +49,7 @@ pub(super) fn begin_arbitration(cx: &mut StepContext<'_>, leader: NodeId) {
     cx.schedule_after(wait, Event::WitnessArbitrated(leader));
 }
 
-/// Restarts a node's arbitration for a share or cloud witness, because the node has a working adapter again.
+/// Restarts a node's arbitration for a share or cloud witness, because the node has a network again.
 pub(super) fn restart_arbitration(cx: &mut StepContext<'_>, node: NodeId) {
     let is_own_arbitration = |event| event == Event::WitnessArbitrated(node);
     if cx.estate.cluster.witness.is_some_and(|witness| witness.kind != WitnessKind::Disk)

@@ -95,7 +95,13 @@ pub(crate) fn reconnect_links(cx: &mut StepContext<'_>, reach: &LinkSelection) {
 /// state.
 pub(super) fn on_links_restored(cx: &mut StepContext<'_>, before: &Links) {
     schedule_network_detection(cx, before);
-    for node in update_cut_off_nodes(cx).iter() {
+    update_cut_off_nodes(cx);
+    let cluster = &cx.estate.cluster;
+    let is_back = |node: &NodeId| {
+        cx.world.links.reaches_outside(cluster, *node) && !before.reaches_outside(cluster, *node)
+    };
+    let reconnected: NodeSet = cx.world.nodes.ids().filter(is_back).collect();
+    for node in reconnected.iter() {
         arbitration::restart_arbitration(cx, node);
     }
     for (one, other) in members_connected_only_in(cx, &cx.world.links, before) {
