@@ -1,13 +1,14 @@
 //! The simulated ways out of a run that ends badly: for the roles that stay offline, and the commands that fail.
 
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
+use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::verb::{Action, ResumeFailback, Verb};
-use callboard_sim::run::Run;
+use callboard_sim::run::{Failover, Run};
 use callboard_sim::verdict::recovery::{Recovery, commands_succeed};
-use callboard_sim::verdict::{Assessment, CommandFailure, CommandFailureCause, FailedCommand};
+use callboard_sim::verdict::{Assessment, CommandFailure, CommandFailureCause, FailedCommand, RunEffects};
 use callboard_sim::world::World;
 
 /// The simulated remedies for the harm of one run.
@@ -25,6 +26,17 @@ impl WaysOut {
         assessment: &Assessment,
     ) -> WaysOut {
         WaysOut::find(&what_if.scenario, &outcome.before, &outcome.run, assessment)
+    }
+
+    /// Returns the failovers of a run, without those that would lose data although the recovery needs no such loss.
+    pub(crate) fn relevant_failovers(&self, estate: &Estate, effects: &RunEffects) -> Vec<Failover> {
+        let is_avoided = |one: &Failover| {
+            let role = estate.resources[one.availability_group].group;
+            one.at.is_none()
+                && one.data_loss != DataLoss::None
+                && self.recovery.as_ref().is_some_and(|recovery| recovery.keeps_data_of(role))
+        };
+        effects.availability_group_effects.failovers.iter().copied().filter(|one| !is_avoided(one)).collect()
     }
 
     /// Searches after `run`, which began in the state `before`.

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
@@ -204,7 +205,7 @@ impl Risks<'_> {
         if self.stranding.iter().any(|(_, fault)| is_own(fault)) {
             return (recovery, DataRisk::SinceBackup);
         }
-        let downtimes = downtimes_without_fix(self.sweep);
+        let downtimes = self.sweep.availability_groups.downtimes.iter();
         let worst = downtimes.filter(|one| single_faults(one).any(is_own)).max_by_key(|one| one.data_loss);
         let has_groups = self.sweep.vocabulary.estate.resources.iter().any(|one| one.is_availability_group());
         let is_open = self.is_uncertain || has_groups && recovery == RecoveryMode::Unknown;
@@ -220,12 +221,6 @@ impl Risks<'_> {
     }
 }
 
-/// Lists the downtimes, except those that end without data loss once a partner is fixed, as by a GRANT.
-pub(crate) fn downtimes_without_fix(sweep: &SweepResult) -> impl Iterator<Item = &AvailabilityGroupDowntime> {
-    let downtimes = sweep.availability_groups.downtimes.iter().zip(&sweep.has_lossless_fix);
-    downtimes.filter(|(_, has_fix)| !**has_fix).map(|(downtime, _)| downtime)
-}
-
 fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &Action> {
     downtime.fault_sequences.iter().filter(|one| one.faults.len() == 1).map(|one| &one.faults[0])
 }
@@ -234,7 +229,7 @@ fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &
 /// because there is none, which must not read as good news.
 pub(crate) fn stranding_faults(sweep: &SweepResult) -> Vec<(ResourceId, &Action)> {
     let estate = &sweep.vocabulary.estate;
-    let downtimes: Vec<_> = downtimes_without_fix(sweep).collect();
+    let downtimes = &sweep.availability_groups.downtimes;
     if downtimes.is_empty() {
         return Vec::new();
     }
@@ -245,9 +240,10 @@ pub(crate) fn stranding_faults(sweep: &SweepResult) -> Vec<(ResourceId, &Action)
             let lost = lost_nodes(estate, fault);
             let is_left = |one: &ReplicaId| !estate.replica_nodes(*one).difference(lost).is_empty();
             let mut left = view.group.replicas.iter().copied().filter(is_left).peekable();
-            left.peek().is_some() && left.all(|one| view.unfitness(one).is_some())
+            // A recovery fixes any other unfitness.
+            left.peek().is_some() && left.all(|one| view.unfitness(one) == Some(Unfitness::NoListenerAddress))
         };
-        let own = downtimes.iter().copied().filter(|one| one.availability_group == view.group.resource);
+        let own = downtimes.iter().filter(|one| one.availability_group == view.group.resource);
         found.extend(own.flat_map(single_faults).filter(strands).map(|fault| (view.group.resource, fault)));
     }
     found

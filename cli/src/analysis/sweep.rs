@@ -54,9 +54,6 @@ pub struct SweepResult {
     pub varied: Option<AssumptionSensitivity>,
     /// The recovery from each downtime of an availability group, as far as the budget goes.
     pub recoveries: Vec<Option<Recovery>>,
-    /// For each of those downtimes, whether it ends without data loss once a partner is fixed, as by a GRANT.
-    #[doc(hidden)]
-    pub has_lossless_fix: Vec<bool>,
     /// The steps with which `what-if` shows the first broken promise; `None` if that needs no fault, or needs
     /// random choices that `what-if` does not make.
     pub what_if_steps: Option<Vec<ScriptStep>>,

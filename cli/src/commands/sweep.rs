@@ -255,11 +255,8 @@ fn run_sweep(
     let share_site = WitnessSiteRisk::evaluate(&vocabulary, &settings, &found, &io.stop);
     let groups = AvailabilityGroupSweep::run(&vocabulary, &settings, &io.stop);
     let chains = CallChainSweep::run(&vocabulary, &settings, &io.stop);
-    let (recoveries, has_lossless_fix) =
-        sweep_recoveries::find(&vocabulary, &groups.downtimes).into_iter().unzip();
     Ok(SweepResult {
-        recoveries,
-        has_lossless_fix,
+        recoveries: sweep_recoveries::find(&vocabulary, &groups.downtimes),
         what_if_steps: steps_that_break_first_promise(&vocabulary.estate, &found, &examples),
         path,
         classes,

@@ -7,7 +7,7 @@ use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::single_failures::{downtimes_without_fix, stranding_faults};
+use crate::analysis::single_failures::stranding_faults;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
@@ -39,8 +39,12 @@ impl DataLossRiskV1 {
     pub(super) fn from_sweep(swept: &SweepResult, is_uncertain: bool, answer: &mut Answer) -> DataLossRiskV1 {
         let estate = &swept.vocabulary.estate;
         let role = |group| quoted_group_name(estate, group);
-        let risky: Vec<&AvailabilityGroupDowntime> =
-            downtimes_without_fix(swept).filter(|one| one.data_loss != DataLoss::None).collect();
+        let risky: Vec<&AvailabilityGroupDowntime> = swept
+            .availability_groups
+            .downtimes
+            .iter()
+            .filter(|one| one.data_loss != DataLoss::None)
+            .collect();
         let mut clauses = limited(describe_cases(estate, &risky));
         let stranded = describe_stranded_groups(swept);
         let has_stranded = !stranded.is_empty();

@@ -248,10 +248,10 @@ fn lower_property_assignment(
 ) -> model::Setting {
     model::Setting {
         of: match written.of {
-            PropertyOwner::Cluster => model::SettingTarget::Cluster,
-            PropertyOwner::Node(node) | PropertyOwner::Instance { node, .. } => {
-                model::SettingTarget::Node(ids.nodes[node])
-            }
+            PropertyOwner::Cluster | PropertyOwner::Account(_) => model::SettingTarget::Cluster,
+            PropertyOwner::Node(node)
+            | PropertyOwner::Instance { node, .. }
+            | PropertyOwner::Service { node, .. } => model::SettingTarget::Node(ids.nodes[node]),
             PropertyOwner::Group(group) => model::SettingTarget::Group(ids.groups[group]),
             PropertyOwner::Resource(resource) => model::SettingTarget::Resource(ids.resources[resource]),
         },

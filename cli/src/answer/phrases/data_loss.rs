@@ -32,16 +32,13 @@ pub(crate) fn describe_pending_failovers(
     estate: &Estate,
     world: &World,
     effects: &RunEffects,
+    failovers: &[Failover],
 ) -> Vec<String> {
     let is_lost = |one: &Failover| {
         effects.roles_left_offline.iter().any(|lost| lost.impact.resources.contains(&one.availability_group))
     };
-    let mut waiting: Vec<&Failover> = effects
-        .availability_group_effects
-        .failovers
-        .iter()
-        .filter(|failover| failover.at.is_none() && is_lost(failover))
-        .collect();
+    let mut waiting: Vec<&Failover> =
+        failovers.iter().filter(|failover| failover.at.is_none() && is_lost(failover)).collect();
     waiting.sort_by_key(|failover| std::cmp::Reverse(failover.data_loss));
     let clause = |failover: &Failover, data: &str| {
         let to = format_node(estate, failover.new_primary_node);
@@ -98,10 +95,14 @@ pub(crate) fn describe_no_loss(estate: &Estate, effects: &RunEffects) -> Option<
 }
 
 /// Lists the facts about data loss that the estate does not state.
-pub(crate) fn describe_missing_facts(estate: &Estate, effects: &RunEffects) -> Vec<Unknown> {
+pub(crate) fn describe_missing_facts(
+    estate: &Estate,
+    effects: &RunEffects,
+    failovers: &[Failover],
+) -> Vec<Unknown> {
     let effects = &effects.availability_group_effects;
     let about = |topic, wanted: &dyn Fn(&Failover) -> bool, [before, after]: [&str; 2]| {
-        let failovers = effects.failovers.iter().filter(|failover| wanted(failover));
+        let failovers = failovers.iter().filter(|failover| wanted(failover));
         let names: BTreeSet<String> =
             failovers.map(|failover| quoted_group_name(estate, failover.availability_group)).collect();
         let subject = format!("{before} {} {after}", join_list(names.clone(), "and"));

@@ -27,7 +27,8 @@ impl AssessedRun<'_> {
         answer.state(LabelV1::Problem, self.offline_roles());
         self.add_offline_causes(answer);
         let mut losses = data_loss::describe_data_losses(estate, &self.run.last, effects);
-        losses.extend(data_loss::describe_pending_failovers(estate, &self.run.last, effects));
+        let failovers = self.ways_out.relevant_failovers(estate, effects);
+        losses.extend(data_loss::describe_pending_failovers(estate, &self.run.last, effects, &failovers));
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Data, losses);
         answer.state_first(
             MAX_EFFECTS_PER_KIND + 1,

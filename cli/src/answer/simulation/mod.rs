@@ -86,7 +86,8 @@ impl AssessedRun<'_> {
         membership::add_split_brain_note(self, &mut answer);
         membership::add_unsimulated_health_checks(self, &mut answer);
         answer.state(LabelV1::Effect, self.address_change());
-        notes::add_failover_side_effects(&mut answer, estate, effects);
+        let failovers = self.ways_out.relevant_failovers(estate, effects);
+        notes::add_failover_side_effects(&mut answer, estate, effects, &failovers);
         side_effects::add_side_effects(&mut answer, estate, effects);
         takeover::add_objections(&mut answer, estate, effects);
         answer

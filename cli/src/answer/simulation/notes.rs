@@ -7,7 +7,7 @@ use callboard_sim::decisions::availability::listener::{ListenerConnectionDelay, 
 use callboard_sim::impact::UpgradedDatabases;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::run::ListenerChange;
+use callboard_sim::run::{Failover, ListenerChange};
 use callboard_sim::verdict::{MissingEvidence, RunEffects};
 
 use crate::answer::phrases::wording::{format_nodes, format_resource, quoted_group_name};
@@ -22,11 +22,11 @@ pub(in crate::answer) fn add_failover_side_effects(
     answer: &mut Answer,
     estate: &Estate,
     effects: &RunEffects,
+    failovers: &[Failover],
 ) {
     let availability = &effects.availability_group_effects;
-    answer.data_loss =
-        availability.failovers.iter().map(|failover| DataLossV1::from_failover(estate, failover)).collect();
-    answer.unknown.extend(data_loss::describe_missing_facts(estate, effects));
+    answer.data_loss = failovers.iter().map(|failover| DataLossV1::from_failover(estate, failover)).collect();
+    answer.unknown.extend(data_loss::describe_missing_facts(estate, effects, failovers));
     let is_back =
         |one: &&_| effects.roles_left_offline.iter().all(|lost| !lost.impact.resources.contains(*one));
     let blocked: Vec<String> = availability

@@ -9,7 +9,7 @@ use crate::world::ResourceState;
 /// now.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RecoveryProcedure {
-    /// The replica to make primary: one without data loss, if there is one.
+    /// The replica to make primary: one without data loss, if there is one. It may need a fix first.
     pub replica: ReplicaId,
     /// Whether quorum must first be forced on the node of the new primary replica.
     pub forces_quorum: bool,
@@ -48,20 +48,29 @@ impl AvailabilityGroupView<'_> {
         }
         let forces_quorum = self.world.working_members().is_empty();
         let is_usable = |replica: &ReplicaId| {
-            let (info, node) = (&self.estate.replicas[*replica], self.replica_node(*replica));
+            let node = self.replica_node(*replica);
             let has_quorum =
                 if forces_quorum { !self.world.nodes[node].cut_off } else { self.is_replica_up(*replica) };
             self.is_instance_responding(*replica)
                 && has_quorum
-                && info.grants_cluster_permissions(&self.estate.assumptions)
                 && super::listener::has_listener_address_on(self.estate, self.group.resource, node)
         };
         let usable = self.group.replicas.iter().copied().filter(is_usable);
         // Clients can't reach a replica whose network is down, however complete its data is.
         let is_unreachable =
             |replica| self.world.lacks_client_interface(self.estate, self.replica_node(replica));
-        let replica =
-            usable.min_by_key(|replica| (is_unreachable(*replica), self.risk_of_going_on_with(*replica)))?;
+        // A GRANT is a smaller price than any loss of data.
+        let needs_grant = |replica: ReplicaId| {
+            !self.estate.replicas[replica].grants_cluster_permissions(&self.estate.assumptions)
+        };
+        let replica = usable.min_by_key(|&one| {
+            (
+                is_unreachable(one),
+                !self.has_all_commits(one),
+                needs_grant(one),
+                self.risk_of_going_on_with(one),
+            )
+        })?;
         let can_lose_data = !self.has_all_commits(replica);
         let was_forced = self.world.availability_group(self.group.resource).needs_forced_failover;
         let action = if forces_quorum || was_forced || can_lose_data {

@@ -215,19 +215,6 @@ fn newly_stopped_secondary_replicas(
         .collect()
 }
 
-/// Returns the worst data loss of each availability group that failed over in a run, or that is down at its
-/// end and would have to continue without its primary.
-pub fn worst_data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataLoss> {
-    let at_risk = groups_with_data_at_risk(estate, &run.last)
-        .map(|group| (group, DataLoss::Possible { estimate: None }));
-    let mut losses: BTreeMap<ResourceId, DataLoss> = at_risk.collect();
-    for failover in worst_failovers(run) {
-        let loss = losses.entry(failover.availability_group).or_insert(failover.data_loss);
-        *loss = failover.data_loss.max(*loss);
-    }
-    losses
-}
-
 fn newly_suspended_replicas(view: AvailabilityGroupView<'_>, before: &World) -> Option<SuspendedReplicas> {
     let new = view
         .secondaries()

@@ -1,6 +1,7 @@
 //! The effects of a run on availability groups: data loss, the reasons why a group stays down, and how to
 //! recover it.
 
+mod data_loss;
 mod effects;
 mod lost_databases;
 mod obstacles;
@@ -9,8 +10,9 @@ mod outage;
 mod sweep;
 mod upgrade;
 
+pub use data_loss::worst_data_loss;
 pub(super) use effects::groups_with_data_at_risk;
-pub use effects::{AvailabilityGroupEffects, SuspendedReplicas, worst_data_loss, worst_failovers};
+pub use effects::{AvailabilityGroupEffects, SuspendedReplicas, worst_failovers};
 pub use lost_databases::LostDatabases;
 pub use obstacles::{FailoverObstacle, IneligibleReplica};
 pub use orders::ReplicaCommandFailure;

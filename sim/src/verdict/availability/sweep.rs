@@ -6,7 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 
-use super::effects::{worst_data_loss, worst_failovers};
+use super::data_loss::{roles_to_restore, worst_data_loss};
+use super::effects::worst_failovers;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::history::record::RecordKind;
 use crate::impact::{self, RunConsequences};
@@ -67,7 +68,7 @@ pub struct AvailabilityGroupDowntime {
     pub cause: OfflineCause,
     /// The manual failover that the availability group needs, if any.
     pub required_failover: Option<Failover>,
-    /// The data lost by continuing without the failed replica.
+    /// The data that the best recovery loses if no failed component returns.
     pub data_loss: DataLoss,
     /// Whether the same faults do less harm if a random choice, such as the failover target, turns out
     /// differently.
@@ -95,13 +96,9 @@ impl AvailabilityGroupDowntime {
             },
         );
         let ((_, run), estate) = (worst?, trial.estate());
-        // The group can't come back without a failover cluster instance that is its primary.
         let view =
             AvailabilityGroupView { estate, world: &run.last, group: estate.availability_group(group)? };
-        let instance = view.clustered_primary().filter(|one| !run.last.serving(estate, *one));
-        let roles: Vec<_> =
-            instance.into_iter().chain([group]).map(|one| estate.resources[one].group).collect();
-        Recovery::find(&trial.what_if().scenario, &run, &roles)
+        Recovery::find(&trial.what_if().scenario, &run, &roles_to_restore(view))
     }
 
     fn harm(&self) -> Harm {
@@ -310,8 +307,11 @@ impl AvailabilityGroupSweep {
                 (CompletedRun { scenario, simulation_result: &simulated }, worst_failovers(run));
             let losses = worst_data_loss(&scenario.estate, run);
             let downtime = |(group, hit): (ResourceId, impact::RoleImpact)| {
-                let failover =
-                    failovers.iter().copied().find(|one| one.availability_group == group && one.at.is_none());
+                let data_loss = losses.get(&group).copied().unwrap_or(DataLoss::None);
+                // A failover that loses more than the best recovery is not required.
+                let failover = failovers.iter().copied().find(|one| {
+                    one.availability_group == group && one.at.is_none() && one.data_loss <= data_loss
+                });
                 let began = run
                     .outages
                     .iter()
@@ -326,7 +326,7 @@ impl AvailabilityGroupSweep {
                         .zip(began)
                         .map(|(back, began)| back.since(began)),
                     cause: causes::find_offline_cause(&observed, &hit),
-                    data_loss: losses.get(&group).copied().unwrap_or(DataLoss::None),
+                    data_loss,
                     required_failover: failover,
                     depends_on_chance: false,
                 }

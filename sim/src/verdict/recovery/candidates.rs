@@ -170,7 +170,7 @@ impl<'a> Candidates<'a> {
         })
     }
 
-    fn group_in(self, role: GroupId) -> Option<AvailabilityGroupView<'a>> {
+    pub(super) fn group_in(self, role: GroupId) -> Option<AvailabilityGroupView<'a>> {
         let group = self.estate.availability_group_in_role(role)?;
         Some(AvailabilityGroupView { estate: self.estate, world: self.world, group })
     }

@@ -5,15 +5,19 @@
 //! simulated, so a [`Way`] is its own proof.
 
 mod candidates;
+mod fixed_targets;
 #[doc(hidden)]
 pub mod fixes;
 mod search;
 mod way_back;
 
+use std::collections::BTreeSet;
+
 use self::fixes::TargetFix;
 use self::search::Search;
 use crate::decisions::quiescence::{self, Quiescence};
-use crate::model::ids::{GroupId, ResourceId};
+use crate::model::estate::Estate;
+use crate::model::ids::{EstateId, GroupId, Id, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::verb::{Action, StartKind};
 use crate::run::Run;
@@ -78,16 +82,35 @@ impl Recovery {
     /// Searches for the ways to bring back `roles`, which `run` leaves offline. Returns `None` if there are no
     /// such roles, or if the cluster is still changing.
     pub fn find(scenario: &Scenario, run: &Run, roles: &[GroupId]) -> Option<Recovery> {
-        if roles.is_empty()
-            || run.given_up
-            || quiescence::remaining_activity(&run.last) == Quiescence::UnderWay
-        {
+        if roles.is_empty() || !is_at_rest(run) {
             return None;
         }
         let ways = Search::after(scenario, run, roles).find_ways();
         let is_unrestored = |role: &GroupId| ways.iter().all(|way| !way.restores.contains(role));
         Some(Recovery { unrestored: roles.iter().copied().filter(is_unrestored).collect(), ways })
     }
+
+    /// Returns whether a way brings a role back with all its data, even if no failed component returns.
+    #[doc(hidden)]
+    pub fn keeps_data_of(&self, role: GroupId) -> bool {
+        self.ways
+            .iter()
+            .any(|way| way.restores.contains(&role) && !way.loses_data && !way.path.needs_repair())
+    }
+}
+
+fn is_at_rest(run: &Run) -> bool {
+    !run.given_up && quiescence::remaining_activity(&run.last) != Quiescence::UnderWay
+}
+
+/// Returns those of `roles` for which [`Recovery::keeps_data_of`] would hold, without working out the shortest ways.
+pub(super) fn roles_that_keep_data(estate: &Estate, run: &Run, roles: &[GroupId]) -> BTreeSet<GroupId> {
+    // The other versions of an estate belong to the script of the run, which is not at hand.
+    if roles.is_empty() || !is_at_rest(run) || run.last.estate != EstateId::from_index(0) {
+        return BTreeSet::new();
+    }
+    let scenario = Scenario::without_script(estate.clone());
+    Search::after(&scenario, run, roles).restore_without_loss()
 }
 
 /// Returns whether commands, given one after the other in the state `from`, are all carried out and leave

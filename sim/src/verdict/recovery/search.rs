@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::candidates::Candidates;
 use super::fixes::TargetFix;
 use super::{Path, Step, Way};
-use crate::decisions::availability::AvailabilityGroupView;
 use crate::impact;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
@@ -25,9 +24,6 @@ const MAX_TARGETS_TO_THIN: usize = 16;
 /// The most availability groups that give up their secondaries. With the way back, that makes the eight `set`
 /// steps that a what-if may have.
 const MAX_UNPROTECTED_GROUPS: usize = 4;
-
-/// The most fixes for the partners of one group: the permissions, and the owners of its few resources.
-const MAX_FIXES_PER_GROUP: usize = 4;
 
 /// The actions that should bring a role back, in order.
 type Attempt = (GroupId, Vec<Action>);
@@ -105,6 +101,17 @@ impl<'a> Search<'a> {
         ways
     }
 
+    /// Returns the roles that the surviving components bring back without a loss of data.
+    pub(super) fn restore_without_loss(&mut self) -> BTreeSet<GroupId> {
+        let mut path = Path::at(self.start.clone());
+        self.start_roles(&mut path);
+        if !self.is_done(&path) {
+            path = self.force(&path, false);
+        }
+        let (before, after) = (self.offline_roles(self.start), self.offline_roles(&path.end));
+        if path.loses_data() || !after.is_subset(&before) { BTreeSet::new() } else { &before - &after }
+    }
+
     pub(super) fn carries_out(&mut self, commands: &[Action]) -> bool {
         let steps = commands.iter().map(std::slice::from_ref);
         self.replay(Path::at(self.start.clone()), steps).is_some_and(|path| self.is_done(&path))
@@ -150,7 +157,7 @@ impl<'a> Search<'a> {
     }
 
     /// Brings as many roles online as is possible without a repair and without force.
-    fn start_roles(&mut self, path: &mut Path) {
+    pub(super) fn start_roles(&mut self, path: &mut Path) {
         if self.is_done(path) {
             return;
         }
@@ -186,7 +193,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn fail_over(&mut self, path: &mut Path, is_forced: bool, allows_loss: bool) {
+    pub(super) fn fail_over(&mut self, path: &mut Path, is_forced: bool, allows_loss: bool) {
         let most = self.estate.availability_groups.iter().map(|group| group.replicas.len()).max();
         for choice in 0..most.unwrap_or(0) {
             self.attempt_each(path, |state, role| {
@@ -223,9 +230,10 @@ impl<'a> Search<'a> {
     fn force_groups(&mut self, path: &mut Path, allows_loss: bool) {
         let step_count = path.steps.len();
         self.fail_over(path, true, false);
-        self.fail_over_after_fixes(path);
+        self.start_after_fixes(path, false);
         if allows_loss {
             self.fail_over(path, true, true);
+            self.start_after_fixes(path, true);
         }
         if path.steps.len() > step_count {
             self.take(path, self.candidates(path).replica_resumes());
@@ -240,35 +248,15 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Fixes the partners that have all the data and fails over to them, if that brings a group back.
-    fn fail_over_after_fixes(&mut self, path: &mut Path) {
-        let mut fixed = path.clone();
-        let offline = self.roles_without_primary(path);
-        for &role in &offline {
-            for _ in 0..MAX_FIXES_PER_GROUP {
-                let Candidates { estate, world } = self.candidates(&fixed);
-                let group = estate.availability_group_in_role(role);
-                let Some(fix) =
-                    group.and_then(|group| TargetFix::find(AvailabilityGroupView { estate, world, group }))
-                else {
-                    break;
-                };
-                let next = self.sequel.add_version(fixed.end.estate, |estate| fix.apply(estate));
-                let action = fix.to_action(self.sequel.estate_version(next), (fixed.end.estate, next));
-                self.fixes.push((action.clone(), fix));
-                self.take(&mut fixed, vec![action]);
-            }
-        }
-        if fixed.steps.len() > path.steps.len() {
-            self.fail_over(&mut fixed, false, false);
-            self.fail_over(&mut fixed, true, false);
-            if self.roles_without_primary(&fixed).len() < offline.len() {
-                *path = fixed;
-            }
+    pub(super) fn make_fix(&mut self, path: &mut Path, fix: TargetFix) {
+        let next = self.sequel.add_version(path.end.estate, |estate| fix.apply(estate));
+        if let Some(action) = fix.to_action(self.sequel.estate_version(next), (path.end.estate, next)) {
+            self.fixes.push((action.clone(), fix));
+            self.take(path, vec![action]);
         }
     }
 
-    fn roles_without_primary(&self, path: &Path) -> BTreeSet<GroupId> {
+    pub(super) fn roles_without_primary(&self, path: &Path) -> BTreeSet<GroupId> {
         let mut roles = self.offline_roles(&path.end);
         roles.retain(|role| !self.candidates(path).waits_for_secondaries(*role));
         roles
@@ -436,7 +424,7 @@ impl<'a> Search<'a> {
     }
 
     fn push(&self, path: &mut Path, actions: Vec<Action>, Settled { world, loses_data }: Settled) {
-        let fix = self.fixes.iter().find(|(action, _)| *action == actions[0]).map(|(_, fix)| *fix);
+        let fix = self.fixes.iter().find(|(action, _)| *action == actions[0]).map(|(_, fix)| fix.clone());
         path.steps.push(Step { actions, before: std::mem::replace(&mut path.end, world), fix, loses_data });
     }
 }

@@ -251,7 +251,9 @@ impl<'a> StepParser<'a, '_> {
             Verb::Failover => self.parse_failover(target?)?,
             Verb::DatabaseLoss => self.parse_database_loss(target?)?,
             Verb::ServiceStart => self.parse_service_start(target?)?,
-            Verb::Set if self.targets_replica(target?) => self.parse_modify_replica(target?)?,
+            Verb::Set if !self.sets_service() && self.targets_replica(target?) => {
+                self.parse_modify_replica(target?)?
+            }
             Verb::Set => self.parse_set(target?)?,
         })
     }

@@ -40,7 +40,22 @@ pub enum PropertyOwner {
         replica: usize,
         node: usize,
     },
+    /// A `[[node.service]]` table of a node.
+    #[doc(hidden)]
+    Service {
+        node: usize,
+        service: usize,
+    },
+    /// A `[[directory.account]]` table.
+    #[doc(hidden)]
+    Account(usize),
 }
+
+/// The keys that decide whether a service starts on its node.
+const SERVICE_KEYS: [Key; 3] = [Key::StartType, Key::MissingFolders, Key::Certificate];
+/// The keys that decide whether an account can log on.
+const ACCOUNT_KEYS: [Key; 5] =
+    [Key::AccountExists, Key::UserAccountControl, Key::LockedOut, Key::AccountExpired, Key::PasswordExpired];
 
 impl PropertyOwner {
     /// Finds an estate key of this cluster, node, role or resource by name. The keys of `[quorum]` belong to
@@ -52,6 +67,8 @@ impl PropertyOwner {
             PropertyOwner::Group(_) => TableKind::Role.key(name),
             PropertyOwner::Resource(_) => TableKind::Resource.key(name),
             PropertyOwner::Instance { .. } => Some(Key::GrantedToSystem).filter(|key| key.name() == name),
+            PropertyOwner::Service { .. } => SERVICE_KEYS.into_iter().find(|key| key.name() == name),
+            PropertyOwner::Account(_) => ACCOUNT_KEYS.into_iter().find(|key| key.name() == name),
         }
     }
 }
@@ -121,6 +138,16 @@ impl PropertyAssignment {
                     tables.iter_mut().filter(|table| server_name(table) == instance).for_each(put);
                 }
             }
+            PropertyOwner::Service { node, service } => {
+                list(estate, "node", node, &|node: &mut Tree| {
+                    list(node, Key::Services.name(), service, &put)
+                });
+            }
+            PropertyOwner::Account(account) => {
+                if let Some(directory) = estate.table_at(Key::Directory.name(), place) {
+                    list(directory, Key::Accounts.name(), account, &put);
+                }
+            }
             PropertyOwner::Cluster => {
                 let is_of_quorum = self.key().is_some_and(|key| key.row().table == TableKind::Quorum);
                 let table = if is_of_quorum { Key::Quorum } else { Key::Cluster }.name();
@@ -173,7 +200,42 @@ impl StepParser<'_, '_> {
         Some(PropertyOwner::Instance { replica: replica.document_index, node })
     }
 
+    fn sets_one_of(&self, keys: &[Key]) -> bool {
+        keys.iter().any(|key| self.step_document.value.property.text() == Some(key.name()))
+    }
+
+    pub(super) fn sets_service(&self) -> bool {
+        self.step_document.value.node.0.is_some() && self.sets_one_of(&SERVICE_KEYS)
+    }
+
+    fn resolve_stated_service(&mut self, target: Located<&String>) -> Option<PropertyOwner> {
+        let node = self.resolve_node(self.step_document.value.node.located()?)?;
+        let tables = &self.survey.document.node[node].value.service;
+        let names = tables.iter().map(|one| one.value.name.text().unwrap_or_default());
+        let service = names.clone().position(|name| same_name(name, target.value));
+        if service.is_none() {
+            report_unknown_name(self.reader, "service", target, names);
+        }
+        Some(PropertyOwner::Service { node, service: service? })
+    }
+
+    fn resolve_stated_account(&mut self, target: Located<&String>) -> Option<PropertyOwner> {
+        let tables = &self.survey.document.directory.account;
+        let names = tables.iter().map(|one| one.value.name.text().unwrap_or_default());
+        let account = names.clone().position(|name| same_name(name, target.value));
+        if account.is_none() {
+            report_unknown_name(self.reader, "account", target, names);
+        }
+        account.map(PropertyOwner::Account)
+    }
+
     fn resolve_set_target(&mut self, target: Located<&String>) -> Option<PropertyOwner> {
+        if self.sets_service() {
+            return self.resolve_stated_service(target);
+        }
+        if self.sets_one_of(&ACCOUNT_KEYS) {
+            return self.resolve_stated_account(target);
+        }
         let own_name = self.survey.document.cluster.name.text();
         let is_cluster =
             same_name(target.value, "cluster") || own_name.is_some_and(|name| same_name(name, target.value));

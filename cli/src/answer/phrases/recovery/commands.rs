@@ -96,8 +96,8 @@ fn of_path(
 ) -> Vec<Instruction> {
     let mut commands = Vec::new();
     for step in &path.steps {
-        if let Some(fix) = step.fix {
-            commands.push(simulated(&fixes::describe(estate, fix), Some(fixes::command(estate, fix))));
+        if let Some(fix) = &step.fix {
+            commands.push(simulated(&fixes::describe(estate, fix), fixes::command(estate, fix)));
             continue;
         }
         for action in &step.actions {

@@ -1,10 +1,11 @@
-//! Words the fixes that let a replica with all the data take over.
+//! Words the fixes that let a node with all the data take over.
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::model::availability_group::SystemPermission;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{NodeSet, ReplicaId};
+use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId};
 use callboard_sim::verdict::recovery::Way;
 use callboard_sim::verdict::recovery::fixes::TargetFix;
 
@@ -14,10 +15,19 @@ use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{display_host, quoted_name};
 use crate::text::powershell::string_literal_for_console as literal;
+use crate::text::takeover::describe_fix;
 use crate::text::tsql;
 
-pub(super) fn describe(estate: &Estate, fix: TargetFix) -> String {
-    match fix {
+pub(super) fn describe(estate: &Estate, fix: &TargetFix) -> String {
+    match *fix {
+        TargetFix::RemoveFlaw(ref flaw) => describe_fix(estate, flaw),
+        TargetFix::EnableService(service) => {
+            let service = &estate.services[service];
+            (FlawKind::ServiceDisabled.info().fix)(
+                &quoted_name(&service.name),
+                &format_node(estate, service.node),
+            )
+        }
         TargetFix::GrantPermissions(replica, _) => describe_cure(estate, replica, &Unfitness::NoPermissions),
         TargetFix::AllowOwner(resource, node) => {
             format!(
@@ -29,9 +39,15 @@ pub(super) fn describe(estate: &Estate, fix: TargetFix) -> String {
     }
 }
 
-/// Returns the server on which a fix is made, and its command.
-pub(super) fn command(estate: &Estate, fix: TargetFix) -> (String, String) {
-    match fix {
+/// Returns the server on which a fix is made, and its command; `None` for work that no one command does.
+pub(super) fn command(estate: &Estate, fix: &TargetFix) -> Option<(String, String)> {
+    Some(match *fix {
+        TargetFix::RemoveFlaw(_) => return None,
+        TargetFix::EnableService(service) => {
+            let service = &estate.services[service];
+            let command = format!("Set-Service -Name {} -StartupType Manual", literal(&service.name));
+            (estate.cluster.nodes[service.node].name.clone(), command)
+        }
         TargetFix::GrantPermissions(replica, _) => {
             let all = SystemPermission::NAMED.iter().map(|(_, permission)| *permission);
             (
@@ -51,7 +67,7 @@ pub(super) fn command(estate: &Estate, fix: TargetFix) -> (String, String) {
             );
             (estate.cluster.nodes[node].name.clone(), command)
         }
-    }
+    })
 }
 
 fn describe_cure(estate: &Estate, replica: ReplicaId, why: &Unfitness) -> String {
@@ -87,8 +103,32 @@ pub(crate) fn advise_unfit_partner(
 pub(super) fn before_loss(estate: &Estate, way: &Way, label: LabelV1) -> Option<Statement> {
     let world = &way.path.steps.first().filter(|_| way.loses_data && !way.path.forces_quorum())?.before;
     let groups = way.restores.iter().filter_map(|role| estate.availability_group_in_role(*role));
-    let mut partners =
-        groups.flat_map(|group| AvailabilityGroupView { estate, world, group }.unfit_partners());
-    let (replica, why) = partners.find(|(_, why)| *why == Unfitness::NoListenerAddress)?;
-    Some(advise_unfit_partner(estate, replica, &why, label))
+    groups.map(|group| AvailabilityGroupView { estate, world, group }).find_map(|view| {
+        let partner = view.unfit_partners().into_iter().find(|(_, why)| *why == Unfitness::NoListenerAddress);
+        let advice = partner.map(|(replica, why)| advise_unfit_partner(estate, replica, &why, label));
+        advice.or_else(|| advise_unfit_node(view, label))
+    })
+}
+
+/// Advises a fix that is not simulated, such as an upgrade, for a node that has the disks of a clustered primary.
+fn advise_unfit_node(view: AvailabilityGroupView<'_>, label: LabelV1) -> Option<Statement> {
+    let AvailabilityGroupView { estate, world, .. } = view;
+    let instance = view.clustered_primary()?;
+    let resource = &estate.resources[instance];
+    let has_disks = |node: &NodeId| {
+        let mut faults =
+            estate.groups[resource.group].resources.iter().map(|one| &world.resources[*one].faults);
+        faults.all(|faults| !faults.corrupt && !faults.no_path.contains(*node))
+    };
+    let flaw =
+        world.working_members().iter().filter(has_disks).find_map(|node| resource.start_blocker(node))?;
+    let clause = format!(
+        "{}, then start {} there, since its disks have all the data",
+        describe_fix(estate, flaw),
+        format_resource(estate, instance)
+    );
+    let advice = AdviceV1 { kind: AdviceKindV1::Recovery, ..AdviceV1::default() };
+    // The search has tried the others, in vain.
+    (!TargetFix::RemoveFlaw(flaw.clone()).is_settable())
+        .then(|| Statement::new(label, clause).not_simulated().weighing(Weight::First).with_advice(advice))
 }

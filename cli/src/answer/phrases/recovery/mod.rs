@@ -80,7 +80,7 @@ fn label_of_way(at: usize) -> LabelV1 {
     if at == 0 { LabelV1::Recover } else { LabelV1::Or }
 }
 
-/// Returns true for a way without a repair that follows one with a repair, unless it only fixes a partner.
+/// Returns true for a way without a repair that follows one with a repair, unless it only makes fixes.
 fn is_last_resort(recovery: &Recovery, at: usize) -> bool {
     let path = &recovery.ways[at].path;
     let is_harmless_fix = path.steps.iter().any(|step| step.fix.is_some()) && !path.uses_force();
@@ -104,7 +104,7 @@ fn describe_steps(estate: &Estate, path: &Path) -> String {
     let mut steps: Vec<String> = path
         .steps
         .iter()
-        .map(|step| match step.fix {
+        .map(|step| match &step.fix {
             Some(fix) => fixes::describe(estate, fix),
             None => phrases::describe(estate, &step.before, &step.actions),
         })
