@@ -2,11 +2,12 @@
 
 use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
 use callboard_sim::delegation::mode::KdcMode;
+use callboard_sim::impact::wrong_configurations;
 use callboard_sim::live::Simulation;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ssis::SqlTarget;
 use callboard_sim::model::time::Millis;
-use callboard_sim::model::verb::Action;
+use callboard_sim::model::verb::{Action, StartKind};
 use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_sim::second_hop::table::{Row, Selection, table_in_states};
 use callboard_sim::second_hop::target::StoreTarget;
@@ -22,16 +23,36 @@ pub(crate) fn simulate(estate: &Estate, mode: KdcMode, selection: &Selection) ->
 }
 
 /// Moves the roles as `what-if` does, because the order in which resources start decides what clustered SSIS loads.
-/// Returns `None` if that cannot matter, or a role does not arrive.
+/// After a crash a disk comes online later, so that state counts if it is worse. Returns `None` if the order cannot
+/// matter, or a role does not arrive.
 fn after_moves(estate: &Estate, placement: &RolePlacement) -> Option<World> {
-    let moves =
-        || placement.0.iter().copied().filter(|(role, node)| estate.groups[*role].owner_node != *node);
-    moves().find(|(role, _)| {
-        estate.intended.iter().any(|ssis| estate.resources[ssis.resource].group == *role)
-    })?;
+    let has_ssis = |role| estate.intended.iter().any(|ssis| estate.resources[ssis.resource].group == role);
+    let (role, _) = placement
+        .0
+        .iter()
+        .find(|(role, node)| has_ssis(*role) && estate.groups[*role].owner_node != *node)?;
+    let node = estate.groups[*role].owner_node;
+    let crash = [Action::NodePowerOff(node), Action::NodeStart { node, how: StartKind::Normal }];
+    let planned = arrive(estate, &[], placement)?;
+    let wrong = |world: &World| wrong_configurations(estate, world).len();
+    Some(
+        arrive(estate, &crash, placement)
+            .filter(|crashed| wrong(crashed) > wrong(&planned))
+            .unwrap_or(planned),
+    )
+}
+
+/// Returns the state after some actions and the moves that are then left.
+fn arrive(estate: &Estate, first: &[Action], placement: &RolePlacement) -> Option<World> {
     let mut simulation = Simulation::new(estate.clone());
-    for (group, node) in moves() {
-        simulation.start_action(&Action::Move { group, to: Some(node) }).ok()?;
+    for action in first {
+        simulation.start_action(action).ok()?;
+        simulation.settle(LONGEST_MOVE);
+    }
+    for &(group, node) in &placement.0 {
+        if simulation.world().groups[group].owner != node {
+            simulation.start_action(&Action::Move { group, to: Some(node) }).ok()?;
+        }
     }
     simulation.settle(LONGEST_MOVE);
     let world = simulation.world();

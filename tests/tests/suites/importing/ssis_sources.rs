@@ -17,7 +17,6 @@ use crate::changes::serve::holds;
 /// The examples that differ, each with what only one source shows.
 const NOT_SEEN: &[(&str, &str)] = &[
     ("SSIS004-1", "a command line is never collected"),
-    ("SSIS006-2", "the time that a disk takes to come online decides a race"),
     ("SSIS009-4", "the typed estate asks for the names of another release"),
     ("SSIS012-1", "only the export shows that the file on the witness disk is missing"),
     ("SSIS020-1", "the rights of an assumed workstation are no harm in a failover"),
