@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use callboard_validator::logs::reasons::Load;
-use callboard_validator::logs::{Host, Intent};
+use callboard_validator::logs::{Host, Intent, Recovery};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -38,6 +38,9 @@ pub(crate) struct LogAnalysisV1 {
     /// The clauses of the other notes.
     #[serde(skip)]
     pub(crate) remarks: Vec<String>,
+    /// The position of the incident that the answer begins with.
+    #[serde(skip)]
+    pub(crate) lead: usize,
 }
 
 /// The clock on which an answer has its times.
@@ -72,6 +75,16 @@ pub(crate) struct IncidentV1 {
     pub(crate) role: Option<String>,
     /// The changes of a primary or an owner that belong to the incident.
     pub(crate) changes: Vec<ChangeV1>,
+    /// The time for which its roles were down; null if the logs show none.
+    pub(crate) outage: Option<OutageV1>,
+    /// A warning about data loss.
+    #[serde(skip)]
+    pub(crate) risk: Option<String>,
+    /// Why the given estate has no automatic failover, if that is no `problem`.
+    #[serde(skip)]
+    pub(crate) limit: Option<String>,
+    #[serde(skip)]
+    pub(crate) sort_time_ms: i64,
     /// What probably led to the cause, the one that explains most first. Empty if the logs do not tell.
     pub(crate) reasons: Vec<ReasonV1>,
     /// The reasons that the node's samples speak against.
@@ -132,6 +145,27 @@ pub(crate) struct IncidentV1 {
     /// A clause that says how late the old primary wrote its part, if it was frozen.
     #[serde(skip)]
     pub(crate) late_report: Option<String>,
+}
+
+/// An outage, from its first sign to its end.
+#[derive(Debug, Serialize, JsonSchema)]
+#[schemars(rename = "LoggedOutageV1")]
+pub(crate) struct OutageV1 {
+    /// The first record of any log that shows the failure.
+    pub(crate) first_sign: LogPositionV1,
+    /// The record in which the last role is back; null if the logs do not have it.
+    pub(crate) end: Option<LogPositionV1>,
+    /// The longest downtime of any of its roles, in milliseconds.
+    pub(crate) away_ms: Option<u64>,
+    /// How it ended: `automatic`, `manual`, by a `restart` of SQL Server, `delayed` without a logged order,
+    /// `pending` at the end of the logs, or `unknown`.
+    #[schemars(with = "String")]
+    pub(crate) recovery: Recovery,
+    /// Whether a role stayed down until somebody acted.
+    pub(crate) waited: bool,
+    /// Its start and its end in one clause, unless it was planned.
+    #[serde(skip)]
+    pub(crate) text: Option<String>,
 }
 
 /// A reason behind the cause of an incident, with its figures.
@@ -235,6 +269,9 @@ pub(crate) struct ChangeV1 {
     /// The old holder and the new one, also where they have no name.
     #[serde(skip)]
     pub(crate) hosts: [Option<Host>; 2],
+    /// The position of its incident.
+    #[serde(skip)]
+    pub(crate) incident: usize,
 }
 
 /// One log record, with its location and meaning.
@@ -255,6 +292,9 @@ pub(crate) struct LogRecordV1 {
     /// The beginning of the message as the log has it, for the page.
     #[serde(skip)]
     pub(crate) quote: Arc<str>,
+    /// What it has in common with the same record of other roles.
+    #[serde(skip)]
+    pub(crate) event: Option<String>,
 }
 
 /// The file, line and time of a log record.
@@ -278,14 +318,26 @@ pub(crate) struct LogPositionV1 {
 }
 
 impl ChangeV1 {
+    pub(crate) fn is_failover(&self) -> bool {
+        self.outcome == "moved" || self.has_failed()
+    }
+
     pub(crate) fn has_failed(&self) -> bool {
         self.outcome == "failed"
     }
 }
 
 impl IncidentV1 {
-    pub(crate) fn failover_count(&self) -> usize {
-        self.changes.iter().filter(|change| change.outcome == "moved" || change.has_failed()).count()
+    pub(crate) fn has_waited(&self) -> bool {
+        self.outage.as_ref().is_some_and(|outage| outage.waited)
+    }
+
+    pub(crate) fn downtime_ms(&self) -> Option<u64> {
+        self.outage.as_ref()?.away_ms
+    }
+
+    pub(crate) fn outage_text(&self) -> Option<&String> {
+        self.outage.as_ref()?.text.as_ref()
     }
 
     /// Returns the replay that says most: one that differs, or else the first that was simulated.
@@ -299,8 +351,12 @@ impl IncidentV1 {
     }
 
     /// Returns the time by which tables know the incident. A server that stood still logs its cause later.
+    /// An outage that waited for a person is known by its start.
     pub(crate) fn position(&self) -> &LogPositionV1 {
-        self.changes.first().map_or(&self.first, |change| &change.place)
+        match &self.outage {
+            Some(outage) if outage.waited => &outage.first_sign,
+            _ => self.changes.first().map_or(&self.first, |change| &change.place),
+        }
     }
 }
 

@@ -6,9 +6,9 @@ use std::io;
 use clap::builder::styling::Style;
 
 use super::layout::LayoutWriter;
-use crate::answer::incident::tables::{LogTables, MAX_LISTED_ROWS, incidents_in_full};
+use crate::answer::incident::tables::{LogTables, MAX_LISTED_ROWS};
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1};
+use crate::json::incident::{IncidentV1, LogAnalysisV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::to_sentence;
 
@@ -36,7 +36,9 @@ impl IncidentPrinter {
             return super::answer::print_answer(answer, &[], layout);
         }
         let is_list = logs.incidents.len() > MAX_DETAILED_INCIDENTS && !self.is_verbose;
-        let shown = incidents_in_full(logs, is_list);
+        let mut shown = Vec::from_iter(&logs.incidents);
+        shown[..=logs.lead].rotate_right(1);
+        shown.truncate(if is_list { 1 } else { shown.len() });
         for (position, incident) in shown.iter().enumerate() {
             if position > 0 {
                 writeln!(layout.out)?;
@@ -44,7 +46,7 @@ impl IncidentPrinter {
             self.print_incident(incident, layout)?;
             // One change needs no table, if its incident is shown.
             if position == 0 && logs.history.len() > usize::from(!is_list) {
-                self.print_history(&logs.history, layout)?;
+                self.print_history(logs, layout)?;
             }
         }
         if is_list {
@@ -56,7 +58,8 @@ impl IncidentPrinter {
                 &self.tables.warnings(&logs.warnings, self.row_limit(MAX_LISTED_ROWS)),
             )?;
         }
-        for note in &logs.notes {
+        let highlights = Vec::from_iter(logs.highlights().iter().map(|clause| to_sentence(clause)));
+        for note in highlights.iter().chain(&logs.notes) {
             layout.print_paragraph("Note: ", Style::new(), note)?;
         }
         layout.print_paragraph("", Style::new().dimmed(), &answer.basis)
@@ -76,6 +79,7 @@ impl IncidentPrinter {
             .iter()
             .map(|reason| &reason.text)
             .chain(&incident.calm)
+            .chain(&incident.limit)
             .chain(&incident.late_report);
         let simulated = incident.changes.iter().flat_map(|change| &change.simulated).map(|one| &one.text);
         for clause in findings.chain(simulated).chain(incident.problem.iter().map(|problem| &problem.text)) {
@@ -100,10 +104,10 @@ impl IncidentPrinter {
         if self.is_verbose { usize::MAX } else { short }
     }
 
-    fn print_history(self, history: &[ChangeV1], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-        let table = self.tables.history(history, self.row_limit(MAX_HISTORY_ROWS));
+    fn print_history(self, logs: &LogAnalysisV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+        let table = self.tables.history(logs, self.row_limit(MAX_HISTORY_ROWS));
         let which = if table.more > 0 { "the latest (-v shows all)" } else { "oldest first" };
-        let count = count_with_noun(history.len(), "change");
+        let count = count_with_noun(logs.history.len(), "change");
         writeln!(layout.out, "\n{count} of a primary or an owner, {which}:")?;
         layout.print_table(&table)
     }

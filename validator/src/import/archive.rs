@@ -1,6 +1,6 @@
 //! Reads a ZIP archive like a folder. Nothing is written to disk, so the paths inside it are only labels.
 
-use std::io::{Cursor, Read};
+use std::io::{self, Cursor, Read, Seek};
 
 use zip::ZipArchive;
 
@@ -16,6 +16,23 @@ const MAX_UNPACKED_SIZE: u64 = 4096 * MIB;
 const MAX_ENTRIES: usize = 20_000;
 const MAX_NESTING_DEPTH: usize = 3;
 const UNPACK_ADVICE: &str = "unpack the files that you need, and name their folder";
+
+const DAMAGED_ENTRY: &str = "it is damaged in the ZIP archive; copy the archive again";
+
+/// Like [`EntryVisitor`], for contents that are unpacked while they are read.
+type StreamVisitor<'a> = &'a mut dyn FnMut(&str, Result<OpenFile<'_>, String>);
+
+/// The bytes of a ZIP archive, whose directory is at its end.
+#[doc(hidden)]
+pub enum ArchiveSource<'a> {
+    /// It is read into memory first.
+    Stream(OpenFile<'a>),
+    Disk(std::fs::File),
+}
+
+trait Seekable: Read + Seek {}
+
+impl<T: Read + Seek> Seekable for T {}
 
 /// A callback that receives the name of each archived file, with either its contents or the reason why it
 /// can't be read.
@@ -55,6 +72,39 @@ pub fn visit_archived_files(
     is_wanted: &dyn Fn(&str) -> bool,
     visitor: EntryVisitor<'_>,
 ) -> Result<usize, String> {
+    stream_archived_files(ArchiveSource::Stream(file), name, is_wanted, &mut |name, entry| match entry
+        .and_then(|mut entry| read_all(&mut entry.bytes))
+    {
+        Ok(bytes) => visitor(name, Ok(&UnpackedFile(&bytes))),
+        Err(why) => visitor(name, Err(why)),
+    })
+}
+
+/// Like [`visit_archived_files`], without holding any unpacked file in memory.
+#[doc(hidden)]
+pub fn stream_archived_files(
+    source: ArchiveSource<'_>,
+    name: &str,
+    is_wanted: &dyn Fn(&str) -> bool,
+    visitor: StreamVisitor<'_>,
+) -> Result<usize, String> {
+    let mut walk =
+        ArchiveWalker { visitor, is_wanted, entry_count: 0, unpacked_size: 0, visited_file_count: 0 };
+    let visited = match source {
+        ArchiveSource::Stream(file) => walk.visit_archive(name, &mut Cursor::new(read_archive(file)?), 1),
+        ArchiveSource::Disk(file) => walk.visit_archive(name, &mut io::BufReader::new(file), 1),
+    };
+    visited.map_err(|(ArchiveError::Unreadable(why) | ArchiveError::OverLimit(why))| why)?;
+    Ok(walk.visited_file_count)
+}
+
+fn read_all(reader: &mut dyn Read) -> Result<Vec<u8>, String> {
+    let mut bytes = Vec::new();
+    reader.read_to_end(&mut bytes).map_err(|why| why.to_string())?;
+    Ok(bytes)
+}
+
+fn read_archive(file: OpenFile<'_>) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let size = file.size.unwrap_or_default();
     if size <= MAX_ARCHIVE_SIZE {
@@ -66,11 +116,7 @@ pub fn visit_archived_files(
             MAX_ARCHIVE_SIZE / MIB
         ));
     }
-    let mut walk =
-        ArchiveWalker { visitor, is_wanted, entry_count: 0, unpacked_size: 0, visited_file_count: 0 };
-    walk.visit_archive(name, &bytes, 1)
-        .map_err(|(ArchiveError::Unreadable(why) | ArchiveError::OverLimit(why))| why)?;
-    Ok(walk.visited_file_count)
+    Ok(bytes)
 }
 
 enum ArchiveError {
@@ -82,7 +128,7 @@ enum ArchiveError {
 
 /// Visits the files of a ZIP archive and of those nested in it, and keeps the totals for the limits.
 struct ArchiveWalker<'a> {
-    visitor: EntryVisitor<'a>,
+    visitor: StreamVisitor<'a>,
     is_wanted: &'a dyn Fn(&str) -> bool,
     entry_count: usize,
     unpacked_size: u64,
@@ -90,26 +136,23 @@ struct ArchiveWalker<'a> {
 }
 
 impl ArchiveWalker<'_> {
-    fn visit_archive(&mut self, name: &str, bytes: &[u8], depth: usize) -> Result<(), ArchiveError> {
+    fn visit_archive(
+        &mut self,
+        name: &str,
+        bytes: &mut dyn Seekable,
+        depth: usize,
+    ) -> Result<(), ArchiveError> {
         if depth > MAX_NESTING_DEPTH {
             return Err(ArchiveError::Unreadable(format!(
                 "ZIP archives are nested more than {MAX_NESTING_DEPTH} deep; {UNPACK_ADVICE}"
             )));
         }
-        let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| {
+        let mut archive = ZipArchive::new(bytes).map_err(|_| {
             ArchiveError::Unreadable("the ZIP archive is damaged or cut off; copy it again".to_owned())
         })?;
         for (path, index) in self.list_wanted_entries(&archive)? {
             let name = format!("{name}/{path}");
-            let result =
-                unpack_entry(&mut archive, index).map_err(ArchiveError::Unreadable).and_then(|bytes| {
-                    if has_zip_signature(&bytes) {
-                        return self.visit_archive(&name, &bytes, depth + 1);
-                    }
-                    self.visited_file_count += 1;
-                    (self.visitor)(&name, Ok(&UnpackedFile(&bytes)));
-                    Ok(())
-                });
+            let result = self.visit_entry(&mut archive, index, &name, depth);
             match result {
                 Err(ArchiveError::Unreadable(why)) => {
                     self.visited_file_count += 1;
@@ -121,11 +164,30 @@ impl ArchiveWalker<'_> {
         Ok(())
     }
 
+    fn visit_entry(
+        &mut self,
+        archive: &mut ZipArchive<impl Seekable>,
+        index: usize,
+        name: &str,
+        depth: usize,
+    ) -> Result<(), ArchiveError> {
+        let OpenFile { mut bytes, size } = open_entry(archive, index).map_err(ArchiveError::Unreadable)?;
+        let start = read_all(&mut bytes.by_ref().take(4)).map_err(ArchiveError::Unreadable)?;
+        let mut whole = start.as_slice().chain(bytes);
+        if has_zip_signature(&start) {
+            let inner = read_all(&mut whole).map_err(ArchiveError::Unreadable)?;
+            return self.visit_archive(name, &mut Cursor::new(inner), depth + 1);
+        }
+        self.visited_file_count += 1;
+        (self.visitor)(name, Ok(OpenFile { bytes: Box::new(whole), size }));
+        Ok(())
+    }
+
     /// Lists the path and index of each archive entry that is wanted. Checks the size limits before
     /// anything is unpacked.
     fn list_wanted_entries(
         &mut self,
-        archive: &ZipArchive<Cursor<&[u8]>>,
+        archive: &ZipArchive<impl Seekable>,
     ) -> Result<Vec<(String, usize)>, ArchiveError> {
         self.entry_count += archive.len();
         if self.entry_count > MAX_ENTRIES {
@@ -167,10 +229,8 @@ fn could_be_export(path: &str) -> bool {
         && FileCommand::Import.extensions().iter().any(|known| known.eq_ignore_ascii_case(extension))
 }
 
-/// Decompresses one ZIP entry, and fails if its size differs from the declared one.
-fn unpack_entry(archive: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> Result<Vec<u8>, String> {
-    let damaged = || "it is damaged in the ZIP archive; copy the archive again".to_owned();
-    let entry = archive.by_index_data(index).map_err(|_| damaged())?;
+fn open_entry<R: Seekable>(archive: &mut ZipArchive<R>, index: usize) -> Result<OpenFile<'_>, String> {
+    let entry = archive.by_index_data(index).map_err(|_| DAMAGED_ENTRY.to_owned())?;
     let size = entry.size();
     if entry.encrypted() {
         return Err(format!("it has a password; {UNPACK_ADVICE}"));
@@ -180,10 +240,22 @@ fn unpack_entry(archive: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> Result
     }
     let file =
         archive.by_index(index).map_err(|why| format!("it can't be unpacked ({why}); {UNPACK_ADVICE}"))?;
-    let mut bytes = Vec::new();
-    // Reading past the end makes the library verify the checksum.
-    file.take(size + 1).read_to_end(&mut bytes).map_err(|_| damaged())?;
-    if bytes.len() as u64 == size { Ok(bytes) } else { Err(damaged()) }
+    Ok(OpenFile { bytes: Box::new(CheckedEntry { file, remaining: size }), size: Some(size) })
+}
+
+/// Fails if an entry does not have its declared size. The library verifies the checksum at its end.
+struct CheckedEntry<R> {
+    file: R,
+    remaining: u64,
+}
+
+impl<R: Read> Read for CheckedEntry<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let damaged = || io::Error::other(DAMAGED_ENTRY);
+        let count = self.file.read(buffer).map_err(|_| damaged())?;
+        self.remaining = self.remaining.checked_sub(count as u64).ok_or_else(damaged)?;
+        if count == 0 && self.remaining > 0 && !buffer.is_empty() { Err(damaged()) } else { Ok(count) }
+    }
 }
 
 /// The contents of one file from a ZIP archive, as a file source ([`Files`]) that returns these bytes
@@ -271,7 +343,7 @@ mod tests {
                 unpacked_size,
                 visited_file_count: 0,
             };
-            let result = walker.visit_archive("a.zip", &small_archive(), 2);
+            let result = walker.visit_archive("a.zip", &mut Cursor::new(small_archive()), 2);
             (matches!(result, Err(ArchiveError::OverLimit(_))), walker.visited_file_count)
         };
         // The archive declares three bytes.

@@ -45,6 +45,8 @@ use std::collections::BTreeSet;
 use callboard_sim::model::version::WindowsVersion;
 
 #[doc(hidden)]
+pub use archive::{ArchiveSource, stream_archived_files};
+#[doc(hidden)]
 pub use archive::{has_zip_signature, visit_archived_files};
 #[doc(hidden)]
 pub use chain::{ChainQuestion, CheckSite, shows_missing_login_mapping, site_of_check};

@@ -81,6 +81,26 @@ impl Cause {
         )
     }
 
+    /// Whether a role is down as soon as this fault hits it or its node.
+    pub(super) fn takes_role_down(self) -> bool {
+        use Cause::*;
+        match self {
+            NetworkLost | HeartbeatsLost | StorageLost | QuorumLost | RhsDeadlock | SqlStopped
+            | HealthCheckTimeout | SqlUnhealthy | LeaseExpired | Crashed => true,
+            AdminMove
+            | NodeStopped
+            | WitnessLost
+            | AddressConflict
+            | NetworkNameFailed
+            | SystemPermissionsMissing
+            | ReplicaNotSynchronized
+            | FailoverThresholdReached
+            | Unknown
+            | Quarantined
+            | StartFailed => false,
+        }
+    }
+
     /// Whether this cause is about nodes and their votes, which no move of a role can take away.
     pub(super) fn is_of_membership(self) -> bool {
         matches!(self, Cause::HeartbeatsLost | Cause::QuorumLost | Cause::NetworkLost | Cause::Quarantined)

@@ -9,6 +9,22 @@ const MAX_SAMPLES: usize = 100;
 /// The number of letters by which the errors of cluster.log are told apart. Their digits vary.
 const IDENTIFYING_LETTERS: usize = 80;
 
+/// SQL Server raises this error for each connection that is closed before its login, as by a port check.
+const CLOSED_CONNECTION: u32 = 17830;
+/// The shortest login timeout that a client can have.
+const SLOW_LOGIN_MS: u64 = 1_000;
+
+fn login_ms(text: &str) -> Option<u64> {
+    text.split_once("Time spent during login: total ")?.1.split(' ').next()?.parse().ok()
+}
+
+/// Whether a line is part of an error that healthy servers log all day.
+#[doc(hidden)]
+pub fn is_routine_error(line: &str) -> bool {
+    login_ms(line)
+        .map_or_else(|| line.contains(&format!("Error: {CLOSED_CONNECTION},")), |ms| ms < SLOW_LOGIN_MS)
+}
+
 #[derive(Debug, Default)]
 pub(super) struct ErrorSamples {
     pub(super) texts: Vec<String>,
@@ -28,7 +44,11 @@ impl ErrorSamples {
             number.extend(["\n", &record.text]);
             return;
         }
+        let login_ms = login_ms(&record.text);
         let is_new = match (error_number, record.event_id) {
+            _ if login_ms.is_some() || record.event_id == Some(CLOSED_CONNECTION) => {
+                login_ms >= Some(SLOW_LOGIN_MS) && insert(&mut self.sql_errors, || CLOSED_CONNECTION)
+            }
             (Some(number), _) => insert(&mut self.sql_errors, || number),
             (None, Some(id)) => record.provider != EventProvider::Other && insert(&mut self.events, || id),
             (None, None) => {

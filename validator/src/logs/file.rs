@@ -6,6 +6,7 @@ use std::io::{self, BufRead, Read};
 use super::LogSummary;
 use super::cause::Cause;
 use super::clock::{ClockSetting, LogTimeZone, TimeZoneHints};
+use super::coverage::Contents;
 use super::errors::ErrorSamples;
 use super::failed_start::{FailedStart, StartEvent, StartWatch};
 use super::head::Head;
@@ -24,6 +25,8 @@ use crate::source::xel;
 
 /// The limit on the pairs of replicas that are remembered from one log.
 const MAX_CONNECTIONS: usize = 256;
+/// The limit on the error logs that are joined in one file.
+const MAX_HEADS: usize = 25_000;
 /// The name of a group that no log names.
 const UNNAMED_GROUP: &str = "(unnamed group)";
 
@@ -31,7 +34,9 @@ const UNNAMED_GROUP: &str = "(unnamed group)";
 #[derive(Debug, Default)]
 pub(super) struct LogFile {
     pub(super) summary: LogSummary,
+    /// The [`Room`] has them from the end of this file until all files are read.
     pub(super) observations: Vec<Observation>,
+    pub(super) contents: Contents,
     pub(super) time_zone_hints: TimeZoneHints,
     pub(super) setting: ClockSetting,
     pub(super) series: Series,
@@ -70,7 +75,7 @@ impl LogFile {
         reader.end_log(room);
         let mut file = reader.finish();
         file.summary = LogSummary { line_count, has_section_headings, ..file.summary };
-        room.finish_file(&mut file.observations);
+        room.finish_file(std::mem::take(&mut file.observations));
         Ok(file)
     }
 
@@ -92,6 +97,8 @@ impl LogFile {
                 reader.add_record(record, room, errors);
             }
             if let Some((utc_ms, measure)) = read::xel::measure(event) {
+                reader.file.contents.add_sample(utc_ms);
+                reader.file.summary.has_samples = true;
                 measurements.add(Measurement {
                     utc_ms,
                     file_index: index,
@@ -105,7 +112,7 @@ impl LogFile {
         // Events are written in the order of their buffers, of which each CPU can have its own.
         file.observations.sort_by_key(|one| one.time.map(|time| time.date_time));
         file.summary = LogSummary { line_count: summary.event_count, xel: Some(summary), ..file.summary };
-        room.finish_file(&mut file.observations);
+        room.finish_file(std::mem::take(&mut file.observations));
         Ok(file)
     }
 }
@@ -163,6 +170,7 @@ impl FileReader {
         }
         self.note_language(&record, error_number.is_some());
         errors.add(&record, error_number);
+        self.file.contents.add_record(&record);
         let sighting = signs::recognize(&record);
         let event = sighting.as_ref().map_or(StartEvent::Other, start_event);
         if event == StartEvent::Begins {
@@ -240,11 +248,14 @@ impl FileReader {
             if !is_number {
                 last.mentioned_names = observation.mentioned_names;
                 last.text = room.share(observation.text);
+                last.start_errors = observation.start_errors.or(last.start_errors.take());
             }
             self.ends_with_number = false;
             return;
         }
-        match room.admit(observation, kept) {
+        let has_room = !begins_head || heads.len() < MAX_HEADS;
+        let admission = if has_room { room.admit(observation, kept) } else { Admission::NoRoom };
+        match admission {
             Admission::Kept => {
                 self.ends_with_number = is_number;
                 if begins_head {

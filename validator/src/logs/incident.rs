@@ -6,12 +6,15 @@ use std::ops::Range;
 use super::LogDiagnosis;
 use super::cause::Cause;
 use super::clock::Timeline;
+use super::coverage::LogSource;
 use super::history::{self, Change, Doubt, Host, Step};
 use super::moves;
 use super::observation::Observation;
+use super::outage::Outage;
 use super::reasons::Health;
-use super::servers::ServerId;
+use super::servers::{ServerId, computer_of};
 use super::signs::CauseEvidence::*;
+use super::system_events::SystemEvent;
 use super::takeover::FailedTakeover;
 
 /// The longest time between two log records of causes or failures that still belong to the same incident.
@@ -60,6 +63,14 @@ pub struct Incident {
     /// The first takeover that failed, or the first whose error is known.
     #[doc(hidden)]
     pub failed_takeover: Option<Box<FailedTakeover>>,
+    #[doc(hidden)]
+    pub outage: Option<Box<Outage>>,
+    /// What the System log of the failed node decides.
+    #[doc(hidden)]
+    pub system_event: Option<SystemEvent>,
+    /// The logs that were read for that time: of the target of a failed takeover, or else of the failed node.
+    #[doc(hidden)]
+    pub given_logs: Vec<LogSource>,
 }
 
 impl Incident {
@@ -84,6 +95,16 @@ impl Incident {
         self.timeline = without_repetitions(self.timeline.iter().chain(&later.timeline));
         self.timeline.sort_by_key(Observation::millis);
         self.changes.extend(later.changes);
+        self.changes.sort_by_key(|change| change.observation.millis());
+        self.failed_takeover = self.failed_takeover.take().or(later.failed_takeover);
+    }
+
+    /// Returns the node that the cause affected, or else the one that lost a role.
+    pub(super) fn failed_node(&self) -> Option<&str> {
+        self.node.as_deref().or_else(|| match self.changes.first()?.from.as_ref()? {
+            Host::Named(server) => Some(computer_of(server)),
+            Host::WriterOf(_) => None,
+        })
     }
 
     /// Returns the first error of a start of SQL Server that failed. Its own log says more than that of Windows.
@@ -99,7 +120,8 @@ impl Incident {
         let is_exception = |one: &&Observation| {
             one.cause() == Some(Cause::Crashed) && !matches!(one.step, Some(Step::Starts { .. }))
         };
-        let has_lost_node = self.consequences.contains(&Cause::HeartbeatsLost);
+        let has_lost_node = self.consequences.contains(&Cause::HeartbeatsLost)
+            || self.system_event == Some(SystemEvent::WindowsCrash);
         let mut own =
             self.timeline.iter().filter(|one| one.server == crash.server && one.millis() <= crash.millis());
         own.find(is_exception)
@@ -117,7 +139,8 @@ impl Incident {
     }
 
     /// Returns the time of the cause, or of the first change if a stalled server logged the cause later.
-    pub(super) fn sort_time_ms(&self) -> i64 {
+    #[doc(hidden)]
+    pub fn sort_time_ms(&self) -> i64 {
         let changes = self.changes.iter().map(|change| change.observation.millis());
         changes.fold(self.first_cause_observation.millis(), i64::min)
     }
@@ -369,6 +392,9 @@ impl<'a> IncidentCandidate<'a> {
             report_delay_ms: None,
             health: Health::default(),
             failed_takeover: None,
+            outage: None,
+            system_event: None,
+            given_logs: Vec::new(),
         })
     }
 
@@ -402,7 +428,7 @@ pub(super) fn without_repetitions<'a>(records: impl Iterator<Item = &'a Observat
         let writer = names_writer.then_some((record.server, &record.logging_node));
         let names = &record.mentioned_names;
         let names = (&names.node, &names.role, &names.resource, &names.target_node_or_address);
-        seen.insert((record.summary_template, record.error_code(), names, writer))
+        seen.insert((record.summary_template, record.error_code(), names, writer, record.is_recovery()))
     };
     records.filter(is_new).cloned().collect()
 }

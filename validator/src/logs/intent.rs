@@ -20,7 +20,7 @@ pub enum Intent {
 impl Incident {
     #[doc(hidden)]
     pub fn intent(&self) -> Intent {
-        if self.failed_start().is_some() || self.failed_takeover.is_some() {
+        if self.failed_start().is_some() || self.failed_takeover.is_some() || self.has_waited() {
             return Intent::Fault;
         }
         if self.is_requested_stop() {

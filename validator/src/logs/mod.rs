@@ -3,11 +3,13 @@
 //! `read` splits text into records, `signs` matches them against known messages, `servers` finds who wrote
 //! them, `clock` puts them on one clock, and `copies` keeps one record of each event. `history` makes an
 //! incident of each change of a primary, and `incident` groups the other records by time. `takeover` finds the
-//! moves that failed, and `reasons` what lies behind a timeout. Memory is bounded for logs of any length and number.
+//! moves that failed, `outage` the first sign and the end, `system_events` how a node went down, and `reasons` what
+//! lies behind a timeout. `coverage` knows which logs were given. Memory is bounded for logs of any length and number.
 
 mod cause;
 mod clock;
 mod copies;
+mod coverage;
 mod errors;
 mod failed_start;
 mod file;
@@ -19,6 +21,7 @@ mod language;
 pub(crate) mod lines;
 mod moves;
 mod observation;
+mod outage;
 mod overlaps;
 mod pattern;
 mod quotes;
@@ -28,29 +31,41 @@ pub mod reasons;
 mod room;
 mod servers;
 mod signs;
+mod system_events;
 mod takeover;
 mod timestamp;
 mod writers;
 
+use std::collections::BTreeSet;
 use std::io::{self, BufRead, Read};
 
 pub use cause::Cause;
 pub use clock::{Clock, ClockDoubt, ClockSetting, ClockShift, LogTimeZone};
+#[doc(hidden)]
+pub use coverage::LogSource;
+#[doc(hidden)]
+pub use errors::is_routine_error;
 pub use history::{Change, Doubt, Downtime, Host, Outcome, RoleKind};
 pub use incident::Incident;
 #[doc(hidden)]
 pub use intent::Intent;
 pub use observation::Observation;
+#[doc(hidden)]
+pub use outage::{Outage, Recovery};
 pub use pattern::MentionedNames;
 pub use read::LogKind;
 pub(crate) use signs::read_move;
+#[doc(hidden)]
+pub use system_events::SystemEvent;
 #[doc(hidden)]
 pub use takeover::FailedTakeover;
 pub use timestamp::{DateFormat, Timestamp, parse_utc_offset};
 
 use clock::UtcOffsets;
+use coverage::Coverage;
 use errors::ErrorSamples;
 use file::LogFile;
+use incident::MAX_RECORD_GAP_MS;
 use reasons::{Evidence, Measurements};
 use room::Room;
 use servers::Series;
@@ -88,6 +103,9 @@ pub struct LogSummary {
     /// How much was read, if it is an Extended Events file.
     #[doc(hidden)]
     pub xel: Option<crate::source::xel::Summary>,
+    /// Whether it has samples of the health of its server.
+    #[doc(hidden)]
+    pub has_samples: bool,
 }
 
 impl LogSummary {
@@ -136,6 +154,9 @@ pub struct LogDiagnosis {
     /// The indexes of the files with samples that could be of any server.
     #[doc(hidden)]
     pub unassigned_files: Vec<usize>,
+    /// The time before which records were dropped, because there are too many.
+    #[doc(hidden)]
+    pub dropped_before: Option<Timestamp>,
 }
 
 impl LogDiagnosis {
@@ -155,6 +176,17 @@ impl LogDiagnosis {
         if self.incidents.len() == MAX_INCIDENTS + MAX_INCIDENTS / 4 {
             self.keep_latest();
         }
+    }
+
+    /// Drops the warnings about a crash or a restart of Windows that an incident has taken up.
+    fn drop_explained_warnings(&mut self) {
+        let events = self.incidents.iter().flat_map(|one| &one.timeline).filter(|one| one.is_system_event());
+        let used = BTreeSet::from_iter(events.map(|one| (one.file_index, one.millis())));
+        self.warnings.retain(|one| {
+            let [start, end] =
+                [-MAX_RECORD_GAP_MS, MAX_RECORD_GAP_MS].map(|gap| (one.file_index, one.millis() + gap));
+            !one.is_system_event() || used.range(start..=end).next().is_none()
+        });
     }
 
     fn keep_latest(&mut self) {
@@ -206,21 +238,30 @@ impl LogSet {
 
     /// Finds the incidents in all logs that were read.
     pub fn diagnose(mut self) -> LogDiagnosis {
+        let dropped_before = self.room.horizon();
+        for (file, records) in self.files.iter_mut().zip(self.room.into_records()) {
+            file.observations = records;
+        }
         file::name_only_group(&mut self.files);
         let files_after_gaps = servers::mark_gaps(&mut self.files);
         let mut servers = servers::identify(&mut self.files);
-        let mut diagnosis =
-            LogDiagnosis { files_after_gaps, error_samples: self.errors.texts, ..LogDiagnosis::default() };
+        let mut diagnosis = LogDiagnosis {
+            files_after_gaps,
+            dropped_before,
+            error_samples: self.errors.texts,
+            ..LogDiagnosis::default()
+        };
         let series = Vec::from_iter(self.files.iter().map(|file| file.series.clone()));
         let writers = Writers::new(&self.files);
+        let mut coverage = Coverage::new(&self.files, &writers);
         self.measurements.sort();
         diagnosis.has_dropped_samples = self.measurements.has_dropped_oldest;
-        let measured_files = Vec::from_iter(self.measurements.files());
         diagnosis.unassigned_files =
-            measured_files.iter().copied().filter(|file| writers.is_unknown(*file)).collect();
+            self.measurements.files().filter(|file| writers.is_unknown(*file)).collect();
         let timelines = clock::build_timelines(self.files, &servers, &mut diagnosis);
         let mut reigns = Vec::new();
         for mut timeline in timelines {
+            coverage.learn_clocks(&timeline.observations);
             let offsets = UtcOffsets::new(&timeline, &servers);
             diagnosis.overlapping_files.extend(overlaps::resolve(&mut timeline.observations, &series));
             copies::merge(&mut timeline.observations, &mut servers);
@@ -228,25 +269,33 @@ impl LogSet {
                 Vec::from_iter(timeline.observations.iter().filter(|one| one.mark.is_some()).cloned());
             let takeovers = takeover::find(&timeline.observations, &writers);
             let on_other_clocks = std::mem::take(&mut diagnosis.incidents);
-            reigns.extend(history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis));
+            let (own_reigns, vacancies) =
+                history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis);
+            reigns.extend(own_reigns);
             incident::add_incidents(&timeline, &mut diagnosis);
             diagnosis.keep_latest();
             takeover::add_to_incidents(takeovers, &mut diagnosis.incidents);
+            outage::join_incidents(vacancies, &mut diagnosis.incidents);
+            system_events::decide(&mut diagnosis.incidents, &marked, &writers);
             let evidence = Evidence {
                 records: &marked,
                 measurements: &self.measurements,
-                measured_files: &measured_files,
+
                 offsets: &offsets,
                 writers: &writers,
-                servers: &servers,
             };
-            diagnosis.incidents.iter_mut().for_each(|incident| reasons::explain(incident, &evidence));
+            for incident in &mut diagnosis.incidents {
+                outage::measure(incident);
+                reasons::explain(incident, &evidence);
+                incident.given_logs = coverage.given_for(incident);
+            }
             diagnosis.incidents.splice(..0, on_other_clocks);
             diagnosis.keep_latest();
         }
         diagnosis.servers_named_by_folder = servers.into_iter().filter_map(|one| one.folder_name).collect();
         history::name_steady_roles(&mut diagnosis.incidents, &reigns);
         history::suspect_quarantine(&mut diagnosis.incidents);
+        diagnosis.drop_explained_warnings();
         diagnosis
     }
 }

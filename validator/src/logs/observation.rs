@@ -11,7 +11,7 @@ use super::read::{LogKind, LogRecord, first_bytes};
 use super::reasons::Measurement;
 use super::servers::ServerId;
 use super::signs::{CauseEvidence, Mark, STOP_REQUEST, Sighting};
-use super::timestamp::{self, DateFormat, Timestamp};
+use super::timestamp::{self, Timestamp};
 
 /// The limit on the records that are searched around one moment. It bounds the work for any input.
 pub(super) const MAX_NEARBY_RECORDS: usize = 1_000;
@@ -59,7 +59,7 @@ pub struct Observation {
     pub(super) server: Option<ServerId>,
     /// Whether that instance was last seen as a secondary.
     pub(super) is_on_secondary: bool,
-    /// The errors of a failed start, of which this record is the first, or the whole text of an ODBC error.
+    /// The errors of a failed start, of which this record is the first, or the whole text if its mark needs it.
     pub(super) start_errors: Option<Arc<str>>,
 }
 
@@ -88,17 +88,19 @@ impl Observation {
             head: 0,
             server: None,
             is_on_secondary: false,
-            start_errors: (sighting.mark == Some(Mark::ConnectionError)).then(|| record.text.as_str().into()),
+            start_errors: sighting
+                .mark
+                .is_some_and(Mark::needs_whole_text)
+                .then(|| record.text.as_str().into()),
             mark: sighting.mark,
         }
     }
 
     /// Makes the record of a measurement. It has no words of its own: the reason that rests on it has them.
     pub(super) fn of_measurement(measurement: &Measurement) -> Observation {
-        let date_time = timestamp::from_millis(measurement.utc_ms);
         let record = LogRecord {
             line: measurement.event_number,
-            time: Some(Timestamp { date_time, date_format: DateFormat::YearFirst }),
+            time: Some(Timestamp::at(measurement.utc_ms)),
             ..LogRecord::default()
         };
         Observation {
@@ -146,10 +148,16 @@ impl Observation {
         self.cause() == Some(Cause::StartFailed)
     }
 
-    /// Whether a user fails a group over to the replica that writes the record.
+    /// Whether the record is an event of Windows that tells how a node or its SQL Server went down.
     #[doc(hidden)]
-    pub fn is_ordered_failover(&self) -> bool {
-        self.step == Some(Step::Waits) && self.cause() == Some(Cause::AdminMove)
+    pub fn is_system_event(&self) -> bool {
+        matches!(self.mark, Some(Mark::WindowsCrash | Mark::ServiceCrash | Mark::ShutdownRequest))
+    }
+
+    /// Whether the record is an order that was given while its role was down.
+    #[doc(hidden)]
+    pub fn is_recovery(&self) -> bool {
+        self.mark == Some(Mark::Recovery)
     }
 
     pub(super) fn is_stop_request(&self) -> bool {

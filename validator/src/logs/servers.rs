@@ -28,6 +28,10 @@ pub(super) struct Series {
 }
 
 impl Series {
+    pub(super) fn is_current(&self) -> bool {
+        self.number == 0
+    }
+
     pub(super) fn has_same_stem(&self, other: &Series) -> bool {
         self.stem == other.stem
     }

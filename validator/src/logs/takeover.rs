@@ -221,6 +221,7 @@ impl FailedTakeover {
             outcome: Outcome::Failed,
             downtime: None,
             observation: self.start.clone(),
+            online: None,
         };
         changes.insert(position, attempt);
         changes[position..].sort_by_key(|change| change.observation.millis());

@@ -66,6 +66,11 @@ impl Timestamp {
         Some((Timestamp { date_time: day.to_datetime(time), date_format: format }, rest.0))
     }
 
+    /// Returns the timestamp for which [`Timestamp::to_millis`] gives this number.
+    pub(super) fn at(millis: i64) -> Timestamp {
+        Timestamp { date_time: from_millis(millis), date_format: DateFormat::YearFirst }
+    }
+
     /// Whether the timestamp has a year, a month and a day.
     pub fn has_full_date(self) -> bool {
         !matches!(self.date_format, DateFormat::NoYear | DateFormat::NoDate)

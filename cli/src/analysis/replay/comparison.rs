@@ -39,7 +39,7 @@ pub(super) fn compare(ending: Ending, stage: &Stage<'_>, incident: &Incident, ch
     let agrees_if = |holds| if holds { Agreement::Agrees } else { Agreement::OtherOutcome };
     let Some(node) = ending.node else {
         // A simulated fault lasts, while a real one is repaired, or somebody fails the role over by hand.
-        return agrees_if(change.outcome != Outcome::Moved || is_recovered_by_hand(incident, change));
+        return agrees_if(change.outcome != Outcome::Moved || incident.has_waited_for(change));
     };
     let has_moved = node != stage.from;
     match change.outcome {
@@ -64,8 +64,7 @@ fn is_tried_as_move(incident: &Incident) -> bool {
 }
 
 fn is_recovered_by_hand(incident: &Incident, change: &Change) -> bool {
-    let mut before = incident.timeline.iter().take_while(|one| one.place() != change.observation.place());
-    !incident.cause.is_planned() && before.any(|one| one.is_ordered_failover())
+    incident.has_waited_for(change) && incident.recovery_order().is_some()
 }
 
 fn has_log_of(incident: &Incident, node: &str) -> bool {
@@ -88,8 +87,6 @@ pub(super) fn distance(ending: Ending, change: &Change) -> u64 {
     match (ending.node, change.downtime) {
         (None, _) => u64::MAX,
         (Some(_), None) => 0,
-        (Some(_), Some(Downtime::AtLeast(ms) | Downtime::AtMost(ms) | Downtime::Exactly(ms))) => {
-            ms.abs_diff(ending.downtime.0)
-        }
+        (Some(_), Some(logged)) => logged.millis().abs_diff(ending.downtime.0),
     }
 }

@@ -42,6 +42,8 @@ pub(crate) struct Replays {
     pub(crate) refusal: Option<String>,
     /// For each incident, the replay of each change.
     pub(crate) by_incident: Vec<Vec<Result<Replay, Skip>>>,
+    /// For each incident, what keeps its role from failing over.
+    pub(crate) obstacles: Vec<Option<Obstacle>>,
     /// The problems of the cluster, if a role did not fail over.
     pub(crate) checkup: Option<Checkup>,
     /// When its newest facts were read.
@@ -56,7 +58,19 @@ pub(crate) struct Replay {
     pub(crate) downtime: Millis,
     pub(crate) agreement: Agreement,
     /// The position of the problem in the checkup that keeps the role from failing over.
-    pub(crate) problem: Option<usize>,
+    problem: Option<usize>,
+}
+
+pub(crate) enum Obstacle {
+    /// Its position in the checkup.
+    Problem(usize),
+    /// The modes of these replicas, which may well be intended.
+    Modes(Vec<ManualReplica>),
+}
+
+pub(crate) struct ManualReplica {
+    pub(crate) name: String,
+    pub(crate) is_asynchronous: bool,
 }
 
 /// The reason why a change was not replayed.
@@ -94,7 +108,8 @@ impl Replays {
             );
         };
         let needs_checkup =
-            incidents.iter().flat_map(|one| &one.changes).any(|one| one.outcome != Outcome::Moved);
+            incidents.iter().flat_map(|one| &one.changes).any(|one| one.outcome != Outcome::Moved)
+                || incidents.iter().any(Incident::has_waited);
         let describe = || ClusterDescription::read(files, name);
         let checkup =
             if needs_checkup { Checkup::unasked(estate, &report.findings, describe, stop) } else { None };
@@ -109,10 +124,13 @@ impl Replays {
         let mut by_incident =
             Vec::from_iter(incidents.iter().rev().map(|incident| player.replay_incident(incident)));
         by_incident.reverse();
+        let obstacles = Vec::from_iter(
+            incidents.iter().zip(&by_incident).map(|(one, own)| player.find_obstacle(one, own)),
+        );
         let of_nodes = estate.cluster.nodes.iter().map(|node| &node.read_at);
         let times = of_nodes.chain(estate.replicas.iter().map(|replica| &replica.read_at));
         let read_at = times.flatten().filter_map(|time| time.parse().ok()).max();
-        Replays { path: path.to_owned(), refusal: None, by_incident, checkup, read_at }
+        Replays { path: path.to_owned(), refusal: None, by_incident, obstacles, checkup, read_at }
     }
 }
 
@@ -170,6 +188,21 @@ impl Player<'_> {
             problem: if is_kept_back { self.problem(stage.role, &steps) } else { None },
             steps,
         })
+    }
+
+    fn find_obstacle(&mut self, incident: &Incident, replays: &[Result<Replay, Skip>]) -> Option<Obstacle> {
+        if let Some(position) = replays.iter().flatten().find_map(|replay| replay.problem) {
+            return Some(Obstacle::Problem(position));
+        }
+        let change = incident.changes.iter().find(|change| incident.has_waited_for(change))?;
+        let stage = Stage::new(self.estate, change).ok()?;
+        let replicas = stage.manual_replicas();
+        if replicas.is_empty() {
+            return None;
+        }
+        // An export from after the recovery has the role on its new node, from where the same modes hold it back.
+        let loss = stage.loss_of(self.estate.groups[stage.role].owner_node);
+        Some(self.problem(stage.role, &loss).map_or(Obstacle::Modes(replicas), Obstacle::Problem))
     }
 
     fn what_if(&self, steps: &[Step]) -> Option<WhatIfSequence> {

@@ -4,9 +4,9 @@ use callboard_sim::impact::services;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::resource::ResourceKind;
-use callboard_validator::logs::{Cause, Change, Host, Incident, Observation, Outcome};
+use callboard_validator::logs::{Cause, Change, Host, Incident, Observation, Outcome, SystemEvent};
 
-use super::Skip;
+use super::{ManualReplica, Skip};
 
 /// The words of one step of `what-if`.
 pub(crate) type Step = Vec<String>;
@@ -42,12 +42,12 @@ fn find_node(estate: &Estate, host: Option<&Host>) -> Result<Option<NodeId>, Ski
 
 impl<'a> Stage<'a> {
     pub(super) fn new(estate: &'a Estate, change: &Change) -> Result<Stage<'a>, Skip> {
-        Ok(Stage {
-            estate,
-            role: find_role(estate, &change.role).ok_or(Skip::NoSuchRole)?,
-            from: find_node(estate, change.from.as_ref())?.ok_or(Skip::OwnerUnknown)?,
-            to: find_node(estate, change.to.as_ref())?,
-        })
+        let role = find_role(estate, &change.role).ok_or(Skip::NoSuchRole)?;
+        let named = find_node(estate, change.from.as_ref())?;
+        let to = find_node(estate, change.to.as_ref())?;
+        let is_pair = estate.cluster.nodes.len() == 2 && change.outcome == Outcome::Moved;
+        let partner = estate.cluster.nodes.ids().find(|node| is_pair && to.is_some_and(|to| to != *node));
+        Ok(Stage { estate, role, from: named.or(partner).ok_or(Skip::OwnerUnknown)?, to })
     }
 
     pub(super) fn name(&self, node: NodeId) -> &'a str {
@@ -61,6 +61,26 @@ impl<'a> Stage<'a> {
         };
         words.extend(node.map(|node| format!("to={}", self.name(node))));
         words
+    }
+
+    pub(super) fn loss_of(&self, node: NodeId) -> Vec<Step> {
+        vec![step(&["node-power-off", self.name(node)])]
+    }
+
+    /// Lists the replicas whose modes rule out any automatic failover from the old primary.
+    pub(super) fn manual_replicas(&self) -> Vec<ManualReplica> {
+        let Some(group) = self.estate.availability_group_in_role(self.role) else { return Vec::new() };
+        let replicas = self.estate.replicas.iter().filter(|one| one.availability_group == group.resource);
+        let (own, others): (Vec<_>, Vec<_>) =
+            replicas.partition(|one| Host::Named(one.server_name.clone()).is_on(self.name(self.from)));
+        let sides = [own, others].into_iter().filter(|side| side.iter().all(|one| !one.modes.is_automatic()));
+        sides
+            .flatten()
+            .map(|one| ManualReplica {
+                name: one.server_name.clone(),
+                is_asynchronous: !one.modes.is_synchronous(),
+            })
+            .collect()
     }
 
     /// Returns the step that brings the role to where the log has it. An export shows another day.
@@ -81,6 +101,12 @@ impl<'a> Stage<'a> {
         // The cluster restarts a resource in place before it moves its role.
         let twice = |words: &[&str]| vec![step(words), step(words)];
         match incident.cause {
+            _ if incident.system_event == Some(SystemEvent::WindowsCrash) => {
+                vec![once(&["node-power-off", node])]
+            }
+            _ if incident.system_event == Some(SystemEvent::ServiceCrash) => {
+                vec![once(&["service-kill", service])]
+            }
             Cause::AdminMove => vec![vec![self.move_to(self.to)]],
             Cause::NodeStopped if incident.timeline.iter().any(Observation::shows_windows_shutdown) => {
                 vec![once(&["node-reboot", node]), once(&["node-stop", node, "how=shutdown"])]
@@ -117,6 +143,7 @@ impl<'a> Stage<'a> {
             }
             // Whatever made the role leave, the question is whether its target can take it.
             _ if change.outcome == Outcome::Failed => vec![vec![self.move_to(self.to)]],
+            _ if incident.has_waited() => vec![self.loss_of(self.from)],
             Cause::WitnessLost
             | Cause::AddressConflict
             | Cause::NetworkNameFailed

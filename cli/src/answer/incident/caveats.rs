@@ -50,6 +50,10 @@ fn group<K: PartialEq>(pairs: impl Iterator<Item = (usize, K)>) -> Vec<(K, Vec<u
     groups
 }
 
+fn is_blank(file: LogSummary) -> bool {
+    file.record_count == 0 && !file.has_samples
+}
+
 impl Caveats {
     pub(super) fn of(diagnosis: &LogDiagnosis, files: &LogFiles, skipped: &[SkippedFile]) -> Caveats {
         let mut caveats = Caveats::default();
@@ -108,10 +112,19 @@ impl Caveats {
         {
             self.unread.push(format!("the logs have too many failures; those in {names} are left out, from line {line} on; name fewer logs"));
         }
-        if let Some(names) = names(|file| !file.is_log() && !file.has_unknown_format() && file.line_count > 0)
-            && files.len() > 1
+        if let Some(names) = names(|file| is_blank(file) && file.xel.is_none() && !file.has_unknown_format())
         {
             self.unread.push(format!("there are no log records in {names}"));
+        }
+        // Other sessions, and files without any event, are normal in a LOG folder.
+        if files.iter().all(|(_, file)| is_blank(*file)) {
+            let whole = names(|file| file.xel.is_some_and(|read| !read.is_cut && !read.is_damaged));
+            self.unread.extend(
+                whole.map(|names| format!("no event in {names} is about a cluster or a server's health")),
+            );
+        } else if let Some(names) = names(|file| is_blank(file) && file.xel.is_some() && file.line_count > 0)
+        {
+            self.remarks.push(format!("no event in {names} is about a cluster or a server's health"));
         }
     }
 
@@ -128,6 +141,11 @@ impl Caveats {
         if !diagnosis.unassigned_files.is_empty() {
             let names = name_files(&diagnosis.unassigned_files, files);
             self.unread.push(format!("no server is named in {names}, so those samples were not used; keep each server's .xel files in one folder with its ERRORLOG"));
+        }
+        if let Some(time) = diagnosis.dropped_before {
+            let time = time.date_time.strftime("%Y-%m-%d %H:%M");
+            self.unread
+                .push(format!("the logs have too many records, so the oldest were left out, up to {time}"));
         }
         if diagnosis.has_dropped_samples {
             self.remarks.push("the oldest samples of the .xel files were left out; name fewer files for the reasons of old incidents".to_owned());

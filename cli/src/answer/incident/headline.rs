@@ -2,8 +2,9 @@
 
 use callboard_validator::logs::Intent;
 
+use super::rows::fold_changes;
 use crate::answer::Headline;
-use crate::json::incident::{IncidentV1, LogAnalysisV1};
+use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1};
 use crate::json::parts::ToneV1;
 use crate::text::count_with_noun;
 
@@ -16,9 +17,12 @@ const INTENTS: [(Intent, &str); 4] = [
 
 pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
     let all = || logs.incidents.iter();
-    let failovers =
-        Vec::from_iter(all().flat_map(|one| std::iter::repeat_n(one.intent, one.failover_count())));
-    let others = Vec::from_iter(all().filter(|one| one.failover_count() == 0).map(|one| one.intent));
+    let rows = fold_changes(&logs.history);
+    let moves = rows.iter().map(|row| row.change).filter(|change| change.is_failover());
+    let failovers = Vec::from_iter(moves.map(|change| logs.incidents[change.incident].intent));
+    let others = Vec::from_iter(
+        all().filter(|one| !one.changes.iter().any(ChangeV1::is_failover)).map(|one| one.intent),
+    );
     let faults = all().filter(|one| one.intent == Intent::Fault).count();
     let tone = if faults > 0 {
         ToneV1::Bad
@@ -28,8 +32,9 @@ pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
         ToneV1::Caution
     };
     let (counted, noun) = if failovers.is_empty() { (&others, "incident") } else { (&failovers, "failover") };
-    let failed = logs.history.iter().filter(|change| change.has_failed()).count();
+    let failed = rows.iter().filter(|row| row.change.has_failed()).count();
     let word = match failed {
+        0 if logs.incidents.len() == 1 && shown.has_waited() => count_with_noun(1, "outage"),
         0 => count_with_noun(counted.len(), noun),
         _ if failed == counted.len() || logs.incidents.len() == 1 => {
             count_with_noun(failed, "failed failover")
@@ -48,11 +53,7 @@ pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
     }
     let is_only_fault = faults == 1 && shown.intent == Intent::Fault && !has_both;
     clause += if is_only_fault { ": " } else { "; shown below: " };
-    clause += &shown.title;
-    let time = shown.position().date_and_time();
-    if !time.is_empty() {
-        clause += &format!(" at {time}");
-    }
+    clause += &shown.title_and_time();
     headline.saying(clause)
 }
 

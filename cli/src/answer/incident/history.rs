@@ -1,17 +1,20 @@
 //! Describes the changes of a primary or an owner, and what the logs leave open about them.
 
 use callboard_sim::model::time::Millis;
-use callboard_validator::logs::{Cause, Change, Doubt, Downtime, Host, Incident, Outcome, RoleKind};
+use callboard_validator::logs::{
+    Cause, Change, Doubt, Downtime, Host, Incident, LogSource, Outcome, RoleKind,
+};
 
-use super::{LogFiles, clock, log_location};
+use super::{LogFiles, clock, log_location, outage};
 use crate::json::incident::ChangeV1;
 use crate::text::phrases::{display_duration, display_host, join_list, quoted_name};
 
 const WHY_NO_START: &str = "why the role did not come online there";
 const WHY_NO_TAKEOVER: &str =
     "why no other replica took over; it may have been down, not synchronized or set to manual failover";
+const WHY_NO_OWNER: &str = "why no other node took over";
 /// The questions that a problem of the user's cluster answers.
-pub(super) const TAKEOVER_QUESTIONS: [&str; 2] = [WHY_NO_START, WHY_NO_TAKEOVER];
+pub(super) const TAKEOVER_QUESTIONS: [&str; 3] = [WHY_NO_OWNER, WHY_NO_START, WHY_NO_TAKEOVER];
 
 pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogFiles) -> ChangeV1 {
     let name = |host: &Option<Host>| match host {
@@ -30,6 +33,11 @@ pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogF
         Some(Downtime::AtMost(ms)) => (Some(ms), Some("at-most")),
         None => (None, None),
     };
+    let remark = match change.outcome {
+        Outcome::Failed => "; the takeover failed",
+        _ if incident.has_waited_for(change) => "; no automatic failover",
+        Outcome::Moved | Outcome::Restarted | Outcome::NotBack => "",
+    };
     ChangeV1 {
         place: log_location(&change.observation, files),
         clock: clock::zone_word(change.observation.clock),
@@ -44,6 +52,7 @@ pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogF
             Outcome::Failed => "failed",
         },
         simulated: None,
+        incident: 0,
         away_ms,
         away_is,
         cause: incident.cause.name(),
@@ -52,8 +61,7 @@ pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogF
             cell(&change.from),
             cell(&change.to),
             change.downtime.map_or("unknown".to_owned(), describe_downtime),
-            describe_reason(incident)
-                + if change.outcome == Outcome::Failed { "; the takeover failed" } else { "" },
+            describe_reason(incident) + remark,
         ],
     }
 }
@@ -119,16 +127,17 @@ fn describe_host(host: Option<&Host>, files: &LogFiles) -> String {
     }
 }
 
-/// Returns a clause about the roles that went the same way as the first, with the longest downtime.
+/// Returns a clause about the roles that went the same way as the one that was hit worst, with the longest downtime.
 pub(super) fn change_clause(changes: &[Change], files: &LogFiles) -> Option<String> {
-    let first = changes.iter().find(|one| one.outcome == Outcome::Failed).or(changes.first())?;
+    let first = changes.iter().rev().max_by_key(|one| {
+        (one.outcome == Outcome::Failed, one.outcome == Outcome::NotBack, one.downtime.map(Downtime::millis))
+    })?;
     let is_alike =
         |other: &&Change| (&other.from, &other.to, other.outcome) == (&first.from, &first.to, first.outcome);
     let alike: Vec<&Change> = changes.iter().filter(is_alike).collect();
     let names = join_list(alike.iter().map(|change| quoted_name(&change.role)), "and");
     let (roles, was) = if alike.len() == 1 { ("role", "was") } else { ("roles", "were") };
-    let length = |(Downtime::Exactly(ms) | Downtime::AtLeast(ms) | Downtime::AtMost(ms)): &Downtime| *ms;
-    let longest = alike.iter().filter_map(|change| change.downtime).max_by_key(length);
+    let longest = alike.iter().filter_map(|change| change.downtime).max_by_key(|time| time.millis());
     let away =
         longest.map(|time| format!(" and {was} down for {}", describe_downtime(time))).unwrap_or_default();
     let (from, to) = (describe_host(first.from.as_ref(), files), describe_host(first.to.as_ref(), files));
@@ -172,6 +181,7 @@ pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<Strin
     let describe = |doubt: &Doubt| {
         match doubt {
         Doubt::OldLogMissing => match change.and_then(|change| change.from.as_ref()) {
+            Some(_) if incident.given_logs.contains(&LogSource::ErrorLog) => format!("why the role left {old}"),
             Some(_) => {
                 format!("why the role left {old}; that is in the error log of that server for that time")
             }
@@ -195,10 +205,14 @@ pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<Strin
     }
     };
     let has_ended = matches!(incident.cause, Cause::SqlStopped | Cause::Crashed | Cause::NodeStopped);
+    let is_unexplained = incident.has_waited() && !outage::is_wait_explained(incident);
     let about_outcome = change.and_then(|change| match (change.outcome, change.kind) {
         (Outcome::NotBack, _) if incident.cause == Cause::StartFailed => {
             Some("whether SQL Server has started since")
         }
+        (_, RoleKind::AvailabilityGroup) if is_unexplained => Some(WHY_NO_TAKEOVER),
+        _ if is_unexplained => Some(WHY_NO_OWNER),
+        _ if incident.has_waited() => None,
         (Outcome::NotBack, _) => Some("whether another server took over, or the role is still offline"),
         (Outcome::Restarted, RoleKind::AvailabilityGroup) if has_ended => Some(WHY_NO_TAKEOVER),
         _ => None,

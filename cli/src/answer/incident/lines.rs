@@ -1,10 +1,10 @@
-//! The answer of `explain` about logs: every change in a table, and then one incident.
+//! The answer of `explain` about logs: the important incident, and every change in a table.
 
 use callboard_validator::logs::{Cause, MentionedNames};
 
 use super::advice::IncidentAdvice;
 use super::headline;
-use super::tables::{LogTables, MAX_LISTED_ROWS, incidents_in_full};
+use super::tables::{LogTables, MAX_LISTED_ROWS};
 use crate::answer::phrases::known_message::{self, format_title};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::AnswerV1;
@@ -16,6 +16,9 @@ use crate::text::count_with_noun;
 
 const NO_FAILOVER: &str = "these lines show no failover and no failed role";
 const NOT_UNDERSTOOD: &str = "whether a role failed over: not all of these logs were understood";
+
+/// A longer history follows the important incident, so that it does not push that off the screen.
+const MAX_OVERVIEW_ROWS: usize = 3;
 
 /// The most rows that each table of an answer may have.
 #[derive(Clone, Copy)]
@@ -51,7 +54,7 @@ pub(crate) fn describe_cause(cause: Cause) -> AnswerV1 {
         Answer::new(Headline::new(ToneV1::Neutral, "KNOWN").quoting(format!("{} · {meaning}", cause.name())));
     answer.add(Statement::new(LabelV1::Unknown, advice.open_question));
     answer.add_all(advice.simulation_arguments.map(|words| rehearsal(CommandV1::callboard(words))));
-    answer.add(next(&super::general_step(cause)));
+    answer.add(next(&super::next_step::after_cause(cause, &[])));
     answer.basis = format!("From callboard's list of causes in logs; {NOTHING_READ}.");
     answer.finish()
 }
@@ -73,8 +76,9 @@ pub(crate) fn describe_logs(
 ) -> AnswerV1 {
     let is_several = logs.incidents.len() > 1;
     let mut answer;
-    if let Some(incident) = incidents_in_full(logs, is_several).first() {
+    if let Some(incident) = logs.lead_incident() {
         answer = Answer::new(headline::describe(logs, incident));
+        answer.state(LabelV1::Note, logs.highlights());
         add_incident(&mut answer, incident, is_several);
         add_tables(&mut answer, logs, incident, tables, limits);
         if let Some(known) = known.filter(|_| incident.error.is_none()) {
@@ -122,7 +126,7 @@ fn without_incident(logs: &LogAnalysisV1, known: Option<&LoggedMessage>) -> Answ
     }
     answer.add(Statement::next(
         Priority::Look,
-        "give `callboard explain` the logs of all nodes, for the time of the trouble",
+        "if the trouble was at another time or on another node, give those logs to `callboard explain`",
     ));
     answer
 }
@@ -142,6 +146,9 @@ fn add_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: b
         if incident.reasons.is_empty() { LabelV1::Note } else { LabelV1::Cause },
         incident.calm.clone(),
     );
+    answer.state(LabelV1::Cause, incident.limit.clone());
+    answer.state(LabelV1::Outage, incident.outage_text().cloned());
+    answer.state(LabelV1::Risk, incident.risk.clone());
     answer.state(LabelV1::Effect, incident.effects.clone());
     answer.state(LabelV1::Assumed, incident.assumption.clone());
     answer.state(LabelV1::Unknown, incident.cannot_tell.clone());
@@ -181,8 +188,8 @@ fn add_tables(
         answer.add(Statement::new(LabelV1::Note, format!("-v also shows {count} without a failover")));
     }
     let list = is_several.then(|| tables.incident_list(&others, limit));
-    answer.tables = Some([timeline].into_iter().chain(list).collect());
-    if logs.history.len() > usize::from(!is_several) || shown.simulated().is_some() {
-        answer.overview = Some(tables.history(&logs.history, limits.history));
-    }
+    let has_history = logs.history.len() > usize::from(!is_several) || shown.simulated().is_some();
+    let mut history = has_history.then(|| tables.history(logs, limits.history));
+    answer.overview = history.take_if(|table| table.rows.len() + table.more <= MAX_OVERVIEW_ROWS);
+    answer.tables = Some([timeline].into_iter().chain(history).chain(list).collect());
 }

@@ -6,25 +6,28 @@ mod clock;
 mod headline;
 mod history;
 pub(crate) mod lines;
+mod next_step;
+mod outage;
+mod questions;
+pub(crate) mod ranking;
 mod reasons;
 mod rehearsal;
 mod replay;
 mod resource_error;
+pub(crate) mod rows;
 pub(crate) mod tables;
 mod takeover;
 
 use std::collections::BTreeSet;
 
 use callboard_validator::logs::{
-    Cause, Doubt, Incident, LogDiagnosis, LogKind, LogSummary, MentionedNames, Observation, Timestamp,
+    Cause, Incident, LogDiagnosis, LogKind, LogSummary, MentionedNames, Observation, SystemEvent, Timestamp,
 };
 
 use super::Statement;
-use super::model::fetch::Source;
-use super::phrases::known_message::GET_CLUSTER_LOGS;
 use crate::analysis::replay::Replays;
 use crate::json::incident::{ClockV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
-use crate::json::parts::{CommandV1, StepV1};
+use crate::json::parts::StepV1;
 use crate::reference::messages::find::{LoggedMessage, search_log_errors};
 use crate::text::phrases::{display_host, quoted_name, to_sentence};
 use advice::IncidentAdvice;
@@ -50,15 +53,24 @@ pub(crate) fn describe_diagnosis(
     let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.summary_template));
     let mut incidents =
         Vec::from_iter(diagnosis.incidents.iter().map(|one| describe_incident(one, clock.as_ref(), files)));
+    for (position, incident) in incidents.iter_mut().enumerate() {
+        incident.changes.iter_mut().for_each(|change| change.incident = position);
+    }
     if let Some(replays) = replays {
         replay::add(&mut incidents, &diagnosis.incidents, replays);
         remarks.splice(..0, replay::remarks(&diagnosis.incidents, replays));
+    } else if diagnosis.incidents.iter().any(|one| one.has_waited() && !outage::is_wait_explained(one)) {
+        remarks.insert(
+            0,
+            "to learn why nothing took over, add your export or estate file to this command".to_owned(),
+        );
     }
     let changes = diagnosis.incidents.iter().flat_map(|one| &one.changes);
     let mut history = Vec::from_iter(changes.zip(incidents.iter().flat_map(|one| &one.changes)));
     history.sort_by_key(|(change, _)| change.observation.millis());
     LogAnalysisV1 {
         history: history.into_iter().map(|(_, described)| described.clone()).collect(),
+        lead: ranking::choose_lead(&incidents, ""),
         incidents,
         warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
         notes: to_sentences(open_questions.iter().chain(&remarks)),
@@ -85,8 +97,9 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
         clauses[0] += &format!(": {reason}");
     }
     let mut known_error = start_error.or_else(|| error.as_ref()?.known_message());
-    let mut next = error.as_ref().map_or_else(|| next_step(incident), ResourceError::next_step);
-    let mut cannot_tell = open_questions(incident, error.is_some(), files);
+    let mut next =
+        error.as_ref().map_or_else(|| next_step::after_incident(incident), ResourceError::next_step);
+    let mut cannot_tell = questions::open_questions(incident, error.is_some(), files);
     let mut title = title(incident);
     let mut occasion = None;
     // A start of SQL Server that failed says best why the takeover did.
@@ -98,6 +111,12 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
         cannot_tell = history::questions_after_failed_takeover(incident, takeover.why.is_some());
         TakeoverFailure { title, known: known_error, next, .. } = takeover;
     }
+    clauses[0].extend(outage::wait_clause(incident).map(|wait| format!("; {wait}")));
+    let outage = outage::describe(incident, files);
+    let ending = outage.as_ref().filter(|one| one.waited).and_then(|one| one.text.as_ref());
+    let summary =
+        to_sentences(clauses[..1].iter().chain(&occasion).chain(&clauses[1..]).chain(ending)).join(" ");
+    let risk = outage::risk(incident);
     let health = &incident.health;
     let ruled_out =
         Vec::from_iter(health.ruled_out.iter().map(|one| reasons::describe_ruled_out(one, files)));
@@ -116,7 +135,10 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
         node: incident.node.clone(),
         role: incident.role.clone(),
         changes: incident.changes.iter().map(|one| history::describe_change(one, incident, files)).collect(),
-        summary: to_sentences(clauses[..1].iter().chain(&occasion).chain(&clauses[1..])).join(" "),
+        summary,
+        outage,
+        limit: None,
+        sort_time_ms: incident.sort_time_ms(),
         occasion,
         effects: clauses.split_off(1),
         cause_text: clauses.concat(),
@@ -124,7 +146,8 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
         title,
         timeline: incident.timeline.iter().map(|entry| describe_evidence(entry, incident, files)).collect(),
         cannot_tell,
-        to_do: advice_in_sentences(known_error.as_ref(), &next),
+        to_do: advice_in_sentences(risk.as_ref(), known_error.as_ref().and_then(fix_of_error), &next),
+        risk,
         next,
         rehearsal_caveat: rehearsal::caveat(incident),
         rehearse: rehearsal::command(incident),
@@ -141,11 +164,15 @@ fn title(incident: &Incident) -> String {
     fill_placeholders(IncidentAdvice::for_cause(incident.cause).title, &names, incident.node.as_ref())
 }
 
-fn advice_in_sentences(error: Option<&LoggedMessage>, next: &StepV1) -> String {
-    let explanation =
-        error.map(|known| known.found.explanations()[0].entry).filter(|entry| !entry.fix.is_empty());
-    let fix = explanation.map(|entry| format!("{} {} ", entry.cause, entry.fix)).unwrap_or_default();
-    fix + &Statement::to_do(&next.text).with_commands(next.commands.clone()).to_sentence()
+fn fix_of_error(error: &LoggedMessage) -> Option<String> {
+    let entry = error.found.explanations()[0].entry;
+    (!entry.fix.is_empty()).then(|| format!("{} {}", entry.cause, entry.fix))
+}
+
+/// A warning about data loss comes before any fix.
+fn advice_in_sentences(risk: Option<&String>, fix: Option<String>, next: &StepV1) -> String {
+    let step = Statement::to_do(&next.text).with_commands(next.commands.clone()).to_sentence();
+    Vec::from_iter(to_sentences(risk).into_iter().chain(fix).chain([step])).join(" ")
 }
 
 fn is_in_error_logs_only(incident: &Incident) -> bool {
@@ -173,8 +200,11 @@ fn summary(incident: &Incident, error: Option<&ResourceError<'_>>, files: &LogFi
 fn describe_cause(incident: &Incident, cause: Cause) -> String {
     let shutdown = incident.timeline.iter().find(|one| one.shows_windows_shutdown());
     let shutdown = shutdown.filter(|_| cause == Cause::NodeStopped);
+    let event = incident.system_event.as_ref().filter(|_| cause == incident.cause);
     let template = match cause {
-        Cause::NodeStopped if shutdown.is_some() => advice::WINDOWS_SHUTDOWN,
+        _ if event == Some(&SystemEvent::WindowsCrash) => advice::WINDOWS_CRASH,
+        _ if event == Some(&SystemEvent::ServiceCrash) => advice::SERVICE_CRASH,
+        Cause::NodeStopped if shutdown.is_some() || event.is_some() => advice::WINDOWS_SHUTDOWN,
         Cause::SqlStopped if incident.is_requested_stop() => advice::REQUESTED_STOP,
         Cause::Crashed if incident.fatal_exception().is_some() => advice::PROCESS_CRASH,
         Cause::AdminMove if !incident.changes.is_empty() => advice::ORDERED_MOVE,
@@ -209,7 +239,8 @@ fn cause_clause(incident: &Incident) -> String {
     let then = if incident.failed_start().is_some() {
         (*cause != Cause::StartFailed).then_some(&Cause::StartFailed)
     } else {
-        consequences.iter().rfind(is_decisive).or(consequences.first())
+        let is_told = |later: &Cause| *later == Cause::SqlStopped && incident.system_event.is_some();
+        consequences.iter().rfind(is_decisive).or(consequences.iter().find(|later| !is_told(later)))
     };
     let then =
         then.map(|later| format!(", and then {}", describe_cause(incident, *later))).unwrap_or_default();
@@ -223,96 +254,8 @@ fn first_cause_clause(incident: &Incident) -> String {
     }
     let is_plain = incident.is_cause_certain || incident.cause == Cause::Unknown;
     let qualifier = if is_plain { "" } else { "probable cause: " };
-    format!("{qualifier}{}", describe_cause(incident, incident.cause))
-}
-
-fn next_step(incident: &Incident) -> StepV1 {
-    let action = |cause| IncidentAdvice::for_cause(cause).recommended_action;
-    let clause = if incident.failed_start().is_some() {
-        return general_step(Cause::StartFailed);
-    } else if incident.doubts.contains(&Doubt::OldLogMissing) {
-        advice::BRING_ERROR_LOGS.to_owned()
-    } else if incident.fatal_exception().is_some() {
-        advice::READ_DUMP.to_owned()
-    } else if incident.is_requested_stop() {
-        advice::FIND_REQUESTER.to_owned()
-    } else if incident.consequences.contains(&Cause::Quarantined) {
-        format!("{}; {}", action(incident.cause), action(Cause::Quarantined))
-    } else if let Some(step) = reasons::next_step(incident) {
-        step
-    } else if incident.has_lost_node_survived() {
-        let names = MentionedNames { node: incident.node.clone(), ..MentionedNames::default() };
-        fill_placeholders(advice::CHECK_NETWORK, &names, None)
-    } else {
-        return general_step(incident.cause);
-    };
-    StepV1::new(clause, [])
-}
-
-/// Returns the next step after a cause, whatever else the logs show.
-fn general_step(cause: Cause) -> StepV1 {
-    let commands = match cause {
-        Cause::Unknown => vec![CommandV1::on_server(GET_CLUSTER_LOGS)],
-        Cause::StartFailed => {
-            let collect = Source::Collector.instruction().into_iter().flat_map(|(_, commands)| commands);
-            collect.chain([CommandV1::callboard("report callboard-NODE-TIME.json")]).collect()
-        }
-        _ => Vec::new(),
-    };
-    StepV1::new(IncidentAdvice::for_cause(cause).recommended_action, commands)
-}
-
-fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -> Vec<String> {
-    let cause = incident.cause;
-    let is_told = incident
-        .doubts
-        .iter()
-        .any(|doubt| matches!(doubt, Doubt::OldLogMissing | Doubt::OldLogSilent | Doubt::OldLogTranslated));
-    let by_error_log = match cause {
-        Cause::Unknown => {
-            Some("whether this was a planned move or a failed health check; cluster.log shows that")
-        }
-        Cause::AdminMove if !incident.is_cause_certain => Some(
-            "whether a failed health check took the role offline instead, which looks the same here; cluster.log shows that",
-        ),
-        Cause::QuorumLost => {
-            Some("whether the Cluster service lost quorum or was stopped; cluster.log shows that")
-        }
-        Cause::NodeStopped if !incident.is_cause_certain => {
-            Some("whether the Cluster service was stopped or lost quorum; cluster.log shows that")
-        }
-        _ => None,
-    };
-    let mut questions = match by_error_log.filter(|_| is_in_error_logs_only(incident)) {
-        _ if is_told && cause == Cause::Unknown => Vec::new(),
-        Some(question) => vec![question],
-        None => general_questions(incident, has_error_code),
-    };
-    // The logs of the cluster show whether the node went down with SQL Server.
-    let is_settled = |later: &Cause| matches!(later, Cause::HeartbeatsLost | Cause::SqlStopped);
-    if let Some(question) = reasons::open_question(incident) {
-        questions = vec![question];
-    } else if incident.fatal_exception().is_some() {
-        questions = vec!["what raised the exception; the memory dump shows that"];
-    } else if cause == Cause::Crashed && incident.consequences.iter().any(is_settled) {
-        questions = vec!["why it ended"];
-    } else if incident.has_lost_node_survived() {
-        questions = vec!["whether that node was cut off or frozen"];
-    }
-    questions.into_iter().map(str::to_owned).chain(history::open_questions(incident, files)).collect()
-}
-
-fn general_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str> {
-    let cause = incident.cause;
-    let mut questions = vec![if has_error_code {
-        ResourceError::open_question(cause)
-    } else {
-        IncidentAdvice::for_cause(cause).open_question
-    }];
-    if !incident.is_cause_certain && cause != Cause::Unknown {
-        questions.push("whether this came first or only came with the failure; read the minutes before it");
-    }
-    questions
+    let by = outage::requester(incident).map(|who| format!(", by {who}")).unwrap_or_default();
+    format!("{qualifier}{}{by}", describe_cause(incident, incident.cause))
 }
 
 /// Replaces the placeholders of a description with names, or with general words where the log has none.
@@ -346,8 +289,12 @@ fn describe_evidence(record: &Observation, incident: &Incident, files: &LogFiles
     let reason = reasons::resting_on(record, incident);
     let mut of_takeover =
         incident.failed_takeover.iter().flat_map(|one| one.error.iter().chain([&one.failure]));
+    let is_recovery = incident.has_waited() && record.is_recovery();
     LogRecordV1 {
-        is_decisive: reason.is_some() || of_takeover.any(|one| one.place() == record.place()),
+        is_decisive: reason.is_some()
+            || is_recovery
+            || incident.system_event.is_some() && record.is_system_event()
+            || of_takeover.any(|one| one.place() == record.place()),
         text: reason.and_then(reasons::timeline_text).unwrap_or(described.text),
         ..described
     }
@@ -370,6 +317,10 @@ fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecor
         is_sign: observation.shows_cause_or_failure(),
         is_decisive: false,
         quote: observation.text.clone(),
+        event: observation.mentioned_names.role.is_some().then(|| {
+            let names = MentionedNames { role: None, resource: None, ..observation.mentioned_names.clone() };
+            fill_placeholders(observation.summary_template, &names, observation.logging_node.as_ref())
+        }),
     }
 }
 

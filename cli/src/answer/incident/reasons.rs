@@ -2,11 +2,11 @@
 
 use callboard_sim::model::time::Millis;
 use callboard_validator::logs::reasons::{
-    Clue, Component, Load, MAX_GAP_MS, MAX_LEAD_MS, Reason, SLOW_DISK_SECONDS,
+    Clue, Component, Load, MAX_GAP_MS, MAX_LEAD_MS, Reason, SLOW_DISK_SECONDS, reach_ms,
 };
-use callboard_validator::logs::{Cause, Incident, Observation};
+use callboard_validator::logs::{Cause, Incident, LogSource, Observation};
 
-use super::{LogFiles, log_location};
+use super::{LogFiles, advice, log_location, next_step};
 use crate::json::incident::{RangeV1, ReasonV1};
 use crate::text::phrases::{display_duration, display_host, join_list};
 
@@ -55,7 +55,7 @@ fn words(reason: &Reason) -> Words {
         Clue::SlowDisks => ("its storage was slow", "why the storage was slow", STORAGE),
         Clue::LongIo => ("its storage took over 15 s for a request", "why the storage was slow", STORAGE),
         Clue::StorageReset => ("its storage did not answer in time", "why the storage was slow", STORAGE),
-        Clue::Snapshot => ("a snapshot backup froze it", "how long the snapshot paused the machine",
+        Clue::Snapshot => ("a snapshot backup froze it", "which backup job took the snapshot",
             "find the backup job that took a snapshot, and check how long it pauses the virtual machine"),
         Clue::Gap => ("the machine was paused", "what paused the machine",
             "check the host for a snapshot, a live migration or throttling of the virtual machine"),
@@ -109,24 +109,46 @@ fn node_of(incident: &Incident) -> String {
     incident.node.as_deref().map_or("the node".to_owned(), display_host)
 }
 
+/// Says when the evidence was seen. Nothing is known about the time between samples.
+fn describe_time(reason: &Reason) -> String {
+    let first = display_seconds(reason.lead_ms);
+    match (reason.loads.len(), reason.end_lead_ms.filter(|_| reason.gap_ms.is_none())) {
+        _ if reason.is_logged_late => "just after the failure".to_owned(),
+        (1, _) => format!("in one sample, {first} before the failure"),
+        (count @ 2.., Some(last)) => {
+            format!("in {count} samples, from {first} to {} before the failure", display_seconds(last))
+        }
+        _ => format!("{first} before the failure"),
+    }
+}
+
+fn describe_length(reason: &Reason) -> String {
+    reason
+        .end_lead_ms
+        .map(|end| format!("; that lasted {}", display_seconds(reason.lead_ms - end)))
+        .unwrap_or_default()
+}
+
 pub(super) fn describe(reason: &Reason, incident: &Incident, files: &LogFiles) -> ReasonV1 {
     let figures = figures(reason, files);
     let node = node_of(incident);
-    let when = format!("{} before the failure", display_seconds(reason.lead_ms));
+    let when = describe_time(reason);
     let because = words(reason).because;
     let text = if let Some(cpu) = figures.cpu_percent {
         let share = reason
             .sql_cpu_percent
             .map(|own| format!("; SQL Server used {own:.0} %, and other processes the rest"));
+        let later = reason.later_cpu_percent.map(|next| format!("; the next sample had {next:.0} %"));
         format!(
-            "the CPU of {node} was at {} in the {when}{}",
+            "the CPU of {node} was at {} {when}{}{}",
             display_percent(cpu),
-            share.unwrap_or_default()
+            share.unwrap_or_default(),
+            later.unwrap_or_default()
         )
     } else if let Some(free) = figures.free_mb {
-        format!("{node} had only {} of free memory in the {when}", display_memory(free.min))
+        format!("{node} had only {} of free memory {when}", display_memory(free.min))
     } else if let Some(time) = figures.disk_seconds {
-        format!("the disks of {node} took up to {} for a request in the {when}", display_latency(time.max))
+        format!("the disks of {node} took up to {} for a request {when}", display_latency(time.max))
     } else if let Some(gap) = reason.gap_ms {
         format!(
             "the counters of {node}, which come every 10 s, have a gap of {} from {when}",
@@ -134,19 +156,20 @@ pub(super) fn describe(reason: &Reason, incident: &Incident, files: &LogFiles) -
         )
     } else if reason.clue == Clue::Dump {
         let title = reason.dump_title.as_ref().map(|title| format!(", for \"{title}\"")).unwrap_or_default();
-        format!("SQL Server on {node} began a memory dump {when}{title}")
+        format!("SQL Server on {node} began a memory dump {when}{title}{}", describe_length(reason))
     } else if let Some(component) = figures.component {
         let detail = if reason.clue.is_bare_error() { String::new() } else { format!(": {because}") };
         format!("sp_server_diagnostics on {node} reported an error in the {component} component{detail}")
     } else {
-        format!("{node} logged {when} that {because}")
+        format!("{node} logged {when} that {because}{}", describe_length(reason))
     };
     ReasonV1 { text, ..figures }
 }
 
 pub(super) fn describe_ruled_out(reason: &Reason, files: &LogFiles) -> ReasonV1 {
     let figures = figures(reason, files);
-    let cpu = figures.cpu_percent.map(|cpu| format!("CPU ({})", display_percent(cpu)));
+    let basis = if reason.loads.len() == 1 { " in one sample" } else { "" };
+    let cpu = figures.cpu_percent.map(|cpu| format!("CPU ({}{basis})", display_percent(cpu)));
     let memory = figures.free_mb.map(|free| format!("memory ({} free)", display_memory(free.min)));
     let disks = figures.disk_seconds.map(|time| format!("disks (up to {})", display_latency(time.max)));
     ReasonV1 { text: cpu.or(memory).or(disks).unwrap_or_default(), ..figures }
@@ -188,27 +211,28 @@ pub(super) fn next_step(incident: &Incident) -> Option<String> {
     let lacks_counters = !health.has_counters
         && incident.cause == Cause::LeaseExpired
         && super::is_in_error_logs_only(incident);
-    let sources = [
-        (!health.has_error_log, "the ERRORLOG"),
-        (health.trend.is_empty() && !health.has_xel_files, "the .xel files"),
-        (lacks_counters, "cluster.log"),
+    let wanted = [
+        Some(LogSource::ErrorLog),
+        health.trend.is_empty().then_some(LogSource::HealthSessions),
+        lacks_counters.then_some(LogSource::ClusterLog),
     ];
-    let missing = Vec::from_iter(
-        sources.iter().filter(|(is_missing, _)| *is_missing).map(|(_, name)| (*name).to_owned()),
-    );
-    Some(if missing.is_empty() {
-        format!(
-            "these logs show no reason inside {node}; check its host for a snapshot, a live migration or throttling in that minute"
-        )
-    } else {
-        format!("for the reason, also give {} of {node} to `callboard explain`", join_list(missing, "and"))
+    Some(match next_step::name_missing(wanted.into_iter().flatten(), incident) {
+        Some(missing) => format!("for the reason, also give {missing} of {node} to `callboard explain`"),
+        None => format!("these logs show no reason inside {node}; {}", advice::CHECK_HOST),
     })
 }
 
 /// Names the limits that a reason rests on, and that Microsoft does not document.
 pub(super) fn assumption(incident: &Incident) -> Option<String> {
     let reasons = &incident.health.reasons;
-    let mut clause = format!("evidence counts from {} before the failure", display_seconds(MAX_LEAD_MS));
+    let mut clause = if reasons.iter().all(|one| one.loads.is_empty() && one.end_lead_ms.is_some()) {
+        format!(
+            "evidence counts if it lasted into the {} before the failure",
+            display_seconds(reach_ms(incident.cause))
+        )
+    } else {
+        format!("evidence counts from {} before the failure", display_seconds(MAX_LEAD_MS))
+    };
     if reasons.iter().any(|one| one.clue == Clue::SlowDisks) {
         clause += &format!("; a disk is slow above {SLOW_DISK_SECONDS} s");
     }

@@ -1,7 +1,7 @@
 //! Chooses the simulation that repeats an incident: the same fault in the same place, with the same result.
 
 use callboard_validator::logs::Cause::{self, *};
-use callboard_validator::logs::{Incident, Observation, Outcome, RoleKind};
+use callboard_validator::logs::{Incident, Observation, Outcome, RoleKind, SystemEvent};
 
 use super::advice::IncidentAdvice;
 
@@ -11,11 +11,15 @@ pub(super) fn command(incident: &Incident) -> Option<String> {
     let general = |cause| IncidentAdvice::for_cause(cause).simulation_arguments.map(str::to_owned);
     let on = |estate: &str, verbs: Option<&str>| Some(format!("what-if shipped:{estate} {}", verbs?));
     let change = incident.changes.first().map(|change| (change.kind, change.outcome));
-    let has_moved = change.is_some_and(|(_, outcome)| outcome == Outcome::Moved);
+    let has_moved = change.is_some_and(|(_, outcome)| outcome == Outcome::Moved) && !incident.has_waited();
     let is_decisive = |later: &&Cause| **later == Quarantined || later.prevents_failover() && !has_moved;
     let arguments = match (incident.consequences.iter().rfind(is_decisive), change) {
         (Some(decisive), _) => general(*decisive),
-        _ if incident.failed_takeover.is_some() && !incident.cause.prevents_failover() => None,
+        _ if (incident.failed_takeover.is_some() || incident.has_waited())
+            && !incident.cause.prevents_failover() =>
+        {
+            None
+        }
         (_, None) if incident.is_on_secondary => on("replica-pair", on_secondary(incident)),
         (_, Some((RoleKind::Instance, outcome))) => on("k2d", on_instance(incident.cause, outcome)),
         // The general rehearsals of these causes are on a shared disk, which a replica does not have.
@@ -66,6 +70,7 @@ fn on_primary(incident: &Incident, has_moved: bool) -> Option<&'static str> {
     Some(match incident.cause {
         AdminMove if has_windows_shutdown(incident) => "drain N1 --then node-reboot N1",
         NodeStopped if has_windows_shutdown(incident) => "node-reboot N1",
+        _ if incident.system_event == Some(SystemEvent::WindowsCrash) => "node-power-off N1",
         Crashed if led_to(HeartbeatsLost) => "node-power-off N1",
         QuorumLost if has_moved => "network-cut N1",
         LeaseExpired if has_moved && led_to(QuorumLost) => "node-hang N1 lasts=2min",

@@ -3,12 +3,12 @@
 use callboard_validator::logs::{Change, Incident};
 
 use crate::analysis::checkup::Checkup;
-use crate::analysis::replay::{Agreement, Replay, Replays, Skip};
+use crate::analysis::replay::{Agreement, ManualReplica, Obstacle, Replay, Replays, Skip};
 use crate::answer::checkup::{describe_problems, fix_command};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::incident::{IncidentV1, SimulatedChangeV1};
 use crate::json::parts::{CommandV1, StepV1};
-use crate::text::phrases::{display_duration, display_host, quote_argument, quoted_name};
+use crate::text::phrases::{display_duration, display_host, join_list, quote_argument, quoted_name};
 
 /// The days between an incident and an export after which the cluster may well have been changed.
 const MAX_DAYS_APART: i64 = 7;
@@ -16,7 +16,8 @@ const MAX_DAYS_APART: i64 = 7;
 /// Adds the replay of each change to the descriptions of the incidents.
 pub(super) fn add(described: &mut [IncidentV1], incidents: &[Incident], replays: &Replays) {
     let problems = replays.checkup.as_ref().map(in_order_of_checkup).unwrap_or_default();
-    for ((described, incident), own) in described.iter_mut().zip(incidents).zip(&replays.by_incident) {
+    let replayed = replays.by_incident.iter().zip(&replays.obstacles);
+    for ((described, incident), (own, obstacle)) in described.iter_mut().zip(incidents).zip(replayed) {
         for ((row, change), replay) in described.changes.iter_mut().zip(&incident.changes).zip(own) {
             row.simulated = Some(Box::new(match replay {
                 Ok(replay) => describe(replay, change, &replays.path),
@@ -27,9 +28,35 @@ pub(super) fn add(described: &mut [IncidentV1], incidents: &[Incident], replays:
             described.rehearse = Some(command);
             described.rehearsal_caveat = None;
         }
-        if let Some(position) = own.iter().flatten().find_map(|replay| replay.problem) {
-            add_problem(described, &problems[position], &replays.path);
+        match obstacle {
+            Some(Obstacle::Problem(position)) => add_problem(described, &problems[*position], &replays.path),
+            Some(Obstacle::Modes(replicas)) => add_modes(described, replicas),
+            None => continue,
         }
+        described
+            .cannot_tell
+            .retain(|question| !super::history::TAKEOVER_QUESTIONS.contains(&question.as_str()));
+    }
+}
+
+fn add_modes(described: &mut IncidentV1, replicas: &[ManualReplica]) {
+    let clauses = replicas.iter().map(|replica| {
+        let mode = if replica.is_asynchronous { "asynchronous commit" } else { "manual failover" };
+        format!("{} is set to {mode}", display_host(&replica.name))
+    });
+    described.limit =
+        Some(format!("your cluster has no automatic failover for this role: {}", join_list(clauses, "and")));
+    if replicas.iter().any(|replica| replica.is_asynchronous) {
+        described.risk.get_or_insert_with(|| {
+            "a failover to an asynchronous replica must be forced, and can lose data".to_owned()
+        });
+    }
+    if described.error.is_none() {
+        described.next = StepV1::new(
+            "if it should fail over by itself, set the primary and one secondary to synchronous commit and automatic failover (not simulated)",
+            [],
+        );
+        described.to_do = super::advice_in_sentences(described.risk.as_ref(), None, &described.next);
     }
 }
 
@@ -45,7 +72,6 @@ fn in_order_of_checkup(checkup: &Checkup) -> Vec<ProblemV1> {
 }
 
 fn add_problem(described: &mut IncidentV1, problem: &ProblemV1, path: &str) {
-    described.cannot_tell.retain(|question| !super::history::TAKEOVER_QUESTIONS.contains(&question.as_str()));
     described.problem = Some(Box::new(problem.clone()));
     // An error in the log is what happened that day, whatever else is wrong with the cluster.
     if described.error.is_none() {
@@ -57,7 +83,11 @@ fn add_problem(described: &mut IncidentV1, problem: &ProblemV1, path: &str) {
                 [CommandV1::callboard(format!("report {}", quote_argument(path)))],
             )
         };
-        described.to_do = format!("{} {}", problem.advice, super::advice_in_sentences(None, &described.next));
+        described.to_do = super::advice_in_sentences(
+            described.risk.as_ref(),
+            Some(problem.advice.clone()),
+            &described.next,
+        );
     }
 }
 

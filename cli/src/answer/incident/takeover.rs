@@ -1,8 +1,8 @@
 //! Says that a takeover failed, and with which error.
 
-use callboard_validator::logs::{Cause, FailedTakeover, Incident};
+use callboard_validator::logs::{Cause, FailedTakeover, Incident, LogSource};
 
-use super::advice::IncidentAdvice;
+use super::next_step;
 use super::resource_error::ResourceError;
 use crate::answer::phrases::known_message::GET_CLUSTER_LOGS;
 use crate::json::parts::{CommandV1, StepV1};
@@ -49,16 +49,24 @@ impl TakeoverFailure {
                 Cause::ReplicaNotSynchronized => "the replica was not synchronized".to_owned(),
                 _ => super::describe_cause(incident, cause),
             });
-            described.next = StepV1::new(IncidentAdvice::for_cause(cause).recommended_action, []);
+            described.next = next_step::after_cause(cause, &incident.given_logs);
         } else if let Some(code) = code {
             described.why = Some(code.summary_clause());
             described.known = code.known_message();
             described.next = code.next_step();
         } else {
-            let clause = format!(
-                "bring the role online where it ran before; then give all of cluster.log and the LOG folder of {target} to `callboard explain`"
+            let inquiry =
+                match next_step::name_missing([LogSource::ClusterLog, LogSource::ErrorLog], incident) {
+                    Some(missing) => format!("give {missing} of {target} to `callboard explain`"),
+                    None => format!("check that each resource of the role can start on {target}"),
+                };
+            let is_back = incident.outage.as_ref().is_some_and(|outage| outage.end.is_some());
+            let first = if is_back { "" } else { "bring the role online where it ran before; then " };
+            let lacks_cluster_log = !incident.given_logs.contains(&LogSource::ClusterLog);
+            described.next = StepV1::new(
+                format!("{first}{inquiry}"),
+                lacks_cluster_log.then(|| CommandV1::on_server(GET_CLUSTER_LOGS)),
             );
-            described.next = StepV1::new(clause, [CommandV1::on_server(GET_CLUSTER_LOGS)]);
         }
         Some(described)
     }

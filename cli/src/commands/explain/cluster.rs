@@ -111,9 +111,13 @@ fn may_archive_logs(name: &str, origin: FileNameOrigin, io: &Io<'_>) -> bool {
         has_log.set(has_log.get() || is_of_log_folder(path) || inputs::has_extension(path, &["log"]));
         inputs::has_extension(path, &["zip"])
     };
-    let listed = io
-        .files
-        .open(name, origin)
-        .and_then(|file| import::visit_archived_files(file, name, &is_nested_archive, &mut |_, _| {}));
+    let listed = io.files.open(name, origin).and_then(|file| {
+        import::stream_archived_files(
+            input::archive_source(name, file),
+            name,
+            &is_nested_archive,
+            &mut |_, _| {},
+        )
+    });
     listed.is_err() || has_log.get()
 }

@@ -17,7 +17,7 @@ use crate::analysis::replay::Replays;
 use crate::answer;
 use crate::answer::checkup::Facts;
 use crate::answer::incident::lines::{RowLimits, describe_cause, describe_logs};
-use crate::answer::incident::tables::{LogTables, incidents_in_full};
+use crate::answer::incident::tables::LogTables;
 use crate::commands::Format;
 use crate::error::Error;
 use crate::exit::Exit;
@@ -285,7 +285,7 @@ fn print_logs(findings: LogFindings, args: &Args, io: &mut Io<'_>) -> Result<(),
     let tables =
         LogTables { has_several_log_files: files.len() > 1, common_folder_len: common_folder_len(&files) };
     let answer = fit_to_console(&logs, tables, known.as_ref());
-    let of_incident = incidents_in_full(&logs, true).first().and_then(|incident| incident.error.as_ref());
+    let of_incident = logs.lead_incident().and_then(|incident| incident.error.as_ref());
     render::parts::announce_verdict(&answer.parts, io)?;
     match args.format {
         ExplainFormat::Html => {

@@ -3,8 +3,8 @@
 use std::io::{BufReader, Cursor, Read};
 use std::path::{Path, PathBuf};
 
-use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile};
-use callboard_validator::import::{self, FileCommand};
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, OpenFile};
+use callboard_validator::import::{self, ArchiveSource, FileCommand};
 use callboard_validator::logs::{LogSet, LogSummary};
 use callboard_validator::source::input;
 use callboard_validator::source::xel;
@@ -36,6 +36,8 @@ pub(super) struct ExplainInput {
     pub(super) skipped: Vec<SkippedFile>,
     /// Whether a folder has a file that only looks like a log.
     has_unread_notes: bool,
+    /// The text files in folders that have nothing like a log record.
+    blank_files: Vec<String>,
     has_archive: bool,
 }
 
@@ -63,7 +65,7 @@ impl ExplainInput {
                 input.append_folder(name, io);
             } else {
                 input
-                    .append_file(name, FileNameOrigin::Typed, io.files.as_ref())
+                    .append_file(name, FileNameOrigin::Typed, io.files.open(name, FileNameOrigin::Typed))
                     .map_err(|why| Error::Unreadable { name: name.clone(), why: why.to_string() })?;
             }
         }
@@ -72,6 +74,17 @@ impl ExplainInput {
         if input.has_unread_notes && !input.is_log() && can_read_again {
             let files = Vec::from_iter(input.file_summaries.into_iter().map(|(name, _)| name));
             return Ok(ExplainInput { skipped: input.skipped, ..ExplainInput::from_files(&files, io)? });
+        }
+        if input.is_log() {
+            for name in std::mem::take(&mut input.blank_files) {
+                let is_expected = !is_named_like_log(&name);
+                let why = if is_expected {
+                    "it has no log records"
+                } else {
+                    "it is empty, or in a format that callboard does not know"
+                };
+                input.skipped.push(SkippedFile { name, why: why.to_owned(), is_expected });
+            }
         }
         match input.skipped.first() {
             Some(SkippedFile { name, why, .. }) if input.file_summaries.is_empty() => {
@@ -83,16 +96,14 @@ impl ExplainInput {
 
     fn append_folder(&mut self, folder: &str, io: &Io<'_>) {
         for name in inputs::list_possible_logs(&path_from_portable_name(folder)) {
-            self.append_member(&name, Ok(io.files.as_ref()));
+            self.append_member(&name, io.files.open(&name, FileNameOrigin::Named));
         }
     }
 
     /// Reads a file of a folder or an archive. One that can't be read does not hold up the others.
-    fn append_member(&mut self, name: &str, files: Result<&dyn Files, String>) {
-        let read = files.and_then(|files| {
-            self.append_file(name, FileNameOrigin::Named, files).map_err(|why| why.to_string())
-        });
-        if let Err(why) = read {
+    fn append_member(&mut self, name: &str, file: Result<OpenFile<'_>, String>) {
+        if let Err(why) = self.append_file(name, FileNameOrigin::Named, file) {
+            let why = why.to_string();
             self.skipped.push(SkippedFile { name: name.to_owned(), why, is_expected: false });
         }
     }
@@ -101,9 +112,9 @@ impl ExplainInput {
         &mut self,
         name: &str,
         origin: FileNameOrigin,
-        files: &dyn Files,
+        file: Result<OpenFile<'_>, String>,
     ) -> Result<(), Box<dyn std::error::Error>> {
-        let OpenFile { mut bytes, size } = files.open(name, origin)?;
+        let OpenFile { mut bytes, size } = file?;
         let mut signature = Vec::new();
         bytes.by_ref().take(xel::SIGNATURE.len() as u64).read_to_end(&mut signature)?;
         let mut whole = signature.as_slice().chain(bytes);
@@ -113,10 +124,10 @@ impl ExplainInput {
         } else if import::has_zip_signature(&signature) {
             self.has_archive = true;
             let known_count = self.file_summaries.len() + self.skipped.len();
-            let archive = OpenFile { bytes: Box::new(whole), size };
+            let archive = archive_source(name, OpenFile { bytes: Box::new(whole), size });
             let is_wanted = |path: &str| inputs::may_be_log(Path::new(path));
-            import::visit_archived_files(archive, name, &is_wanted, &mut |name, files| {
-                self.append_member(name, files);
+            import::stream_archived_files(archive, name, &is_wanted, &mut |name, file| {
+                self.append_member(name, file);
             })?;
             if origin == FileNameOrigin::Typed
                 && self.file_summaries.len() + self.skipped.len() == known_count
@@ -163,6 +174,9 @@ impl ExplainInput {
         let looks_like_log = preview.has_unknown_format() || preview.first_unread_line.is_some();
         let is_log = preview.is_log() || looks_like_log && !is_listing_of_logscout(name);
         if is_in_folder && !is_log && !inputs::is_named_like_error_log(Path::new(name)) {
+            let is_known = is_listing_of_logscout(name)
+                || import::describe_foreign_file(&text, FileCommand::Explain).is_some();
+            self.blank_files.extend((!is_known).then(|| name.to_owned()));
             return Ok(());
         }
         // Notes beside the logs quote their phrases. Such a file is reported as not understood, and proves nothing.
@@ -202,6 +216,22 @@ impl ExplainInput {
             _ => summary.is_log(),
         })
     }
+}
+
+/// Opens an archive again if it is a file on disk, where its directory can be read without loading all of it.
+pub(super) fn archive_source<'a>(name: &str, opened: OpenFile<'a>) -> ArchiveSource<'a> {
+    let path = path_from_portable_name(name);
+    let is_on_disk = path.metadata().is_ok_and(|file| file.is_file() && Some(file.len()) == opened.size);
+    let file = is_on_disk.then(|| std::fs::File::open(path).ok()).flatten();
+    file.map_or(ArchiveSource::Stream(opened), ArchiveSource::Disk)
+}
+
+/// Whether the name of a file promises a log of Windows or of the cluster.
+fn is_named_like_log(path: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or(path).to_lowercase();
+    let stem = name.rsplit_once('.').map_or(name.as_str(), |(stem, _)| stem);
+    name.ends_with("cluster.log")
+        || ["system", "application", "events", "eventlog"].iter().any(|end| stem.ends_with(end))
 }
 
 /// Whether a file is one of the lists, such as those of drivers and hotfixes, that SQL LogScout writes beside the

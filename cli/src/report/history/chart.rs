@@ -8,6 +8,7 @@ use callboard_validator::logs::Host;
 use serde::Serialize;
 
 use super::{Intent, MAX_ROWS};
+use crate::answer::incident::rows::{fold_changes, group_by, name_roles};
 use crate::json::incident::{ChangeV1, IncidentV1};
 
 /// The number of outages that fit side by side on a phone. Further ones get another chart.
@@ -17,7 +18,7 @@ const MAX_CHARTS: usize = 40;
 
 #[derive(Serialize)]
 pub(super) struct Chart<'a> {
-    role: &'a str,
+    role: String,
     is_continued: bool,
     outages: Vec<Outage<'a>>,
     lanes: Vec<Lane<'a>>,
@@ -51,11 +52,12 @@ enum Hold {
     Unknown,
 }
 
-/// Draws the changes of some numbered incidents, role by role.
+/// Draws the changes of some numbered incidents, role by role. Roles with the same history share a chart.
 pub(super) fn draw<'a>(incidents: &[(usize, &'a IncidentV1)]) -> Vec<Chart<'a>> {
-    let mut by_role: BTreeMap<String, Vec<Outage<'a>>> = BTreeMap::new();
+    let mut by_role: BTreeMap<String, (&'a str, Vec<Outage<'a>>)> = BTreeMap::new();
     for &(number, incident) in incidents {
-        for change in incident.changes.iter().take(MAX_ROWS) {
+        for row in fold_changes(&incident.changes).into_iter().take(MAX_ROWS) {
+            let change = row.change;
             let [_, _, away, _] = &change.cells;
             let outage = Outage {
                 number,
@@ -65,14 +67,24 @@ pub(super) fn draw<'a>(incidents: &[(usize, &'a IncidentV1)]) -> Vec<Chart<'a>> 
                 away,
                 change,
             };
-            by_role.entry(change.role.to_lowercase()).or_default().push(outage);
+            for role in row.roles {
+                by_role.entry(role.to_lowercase()).or_insert((role, Vec::new())).1.push(outage.clone());
+            }
         }
     }
-    by_role.values_mut().for_each(|outages| outages.sort_by_key(|outage| &outage.change.place.time));
-    let charts = by_role
-        .values()
-        .flat_map(|outages| (0..outages.len()).step_by(MAX_OUTAGES).map(|first| Chart::new(outages, first)));
-    charts.take(MAX_CHARTS).collect()
+    let groups = group_by(by_role.into_values(), |(_, outages)| {
+        Vec::from_iter(outages.iter().map(|one| (one.number, one.change.role.clone())))
+    });
+    let mut charts = Vec::new();
+    for mut alike in groups.into_iter().take(MAX_CHARTS) {
+        let roles = name_roles(&Vec::from_iter(alike.iter().map(|(role, _)| *role)));
+        let (_, mut outages) = alike.swap_remove(0);
+        outages.sort_by_key(|outage| &outage.change.place.time);
+        charts
+            .extend((0..outages.len()).step_by(MAX_OUTAGES).map(|first| Chart::new(&roles, &outages, first)));
+    }
+    charts.truncate(MAX_CHARTS);
+    charts
 }
 
 /// Whether two logs mean one server. cluster.log has the node where an error log has the instance.
@@ -84,7 +96,7 @@ fn is_same(one: &Host, other: &Host) -> bool {
 }
 
 impl<'a> Chart<'a> {
-    fn new(all: &[Outage<'a>], first: usize) -> Chart<'a> {
+    fn new(roles: &str, all: &[Outage<'a>], first: usize) -> Chart<'a> {
         let end = all.len().min(first + MAX_OUTAGES);
         let mut servers: Vec<(&Host, &'a str)> = Vec::new();
         for (host, name) in
@@ -102,7 +114,7 @@ impl<'a> Chart<'a> {
             Lane { server, holds: holds.collect() }
         };
         Chart {
-            role: &all[first].change.role,
+            role: roles.to_owned(),
             is_continued: first > 0,
             outages: all[first..end].to_vec(),
             lanes: servers.into_iter().map(lane).collect(),

@@ -7,8 +7,10 @@ use callboard_validator::logs::{Cause, Intent, LogSummary};
 use serde::Serialize;
 
 use super::html::PageTemplate;
-use crate::answer::incident::tables::{LogTables, most_telling};
-use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1, LogRecordV1};
+use crate::answer::incident::ranking::keep_latest;
+use crate::answer::incident::rows::{ChangeRow, RecordRow, fold_changes, most_telling, name_roles};
+use crate::answer::incident::tables::LogTables;
+use crate::json::incident::{IncidentV1, LogAnalysisV1};
 use crate::json::parts::PartsV1;
 use crate::text::phrases::to_sentence;
 use chart::Chart;
@@ -33,6 +35,9 @@ struct Page<'a> {
     charts: Vec<Chart<'a>>,
     incidents: Vec<Entry<'a>>,
     older_count: usize,
+    /// The number of the incident that comes first.
+    lead: usize,
+    highlights: Vec<String>,
     warnings: Vec<Proof<'a>>,
     unsettled: &'a [String],
     remarks: &'a [String],
@@ -59,6 +64,7 @@ struct Entry<'a> {
     is_own_cluster: bool,
     is_timeout: bool,
     effects: Vec<String>,
+    outage: Option<String>,
     moves: Vec<Move<'a>>,
     more_moves: usize,
     late_report: Option<String>,
@@ -71,7 +77,7 @@ struct Entry<'a> {
 
 #[derive(Serialize)]
 struct Move<'a> {
-    role: &'a str,
+    role: String,
     from: &'a str,
     to: &'a str,
     outcome: &'a str,
@@ -86,7 +92,7 @@ struct Proof<'a> {
     time: &'a str,
     logged_time: Option<&'a str>,
     place: String,
-    text: &'a str,
+    text: String,
     quote: &'a str,
 }
 
@@ -96,8 +102,9 @@ pub(crate) fn render_page(
     files: &[(String, LogSummary)],
     tables: LogTables,
 ) -> String {
-    let older_count = logs.incidents.len().saturating_sub(MAX_INCIDENTS);
-    let shown = Vec::from_iter((1..).zip(&logs.incidents).skip(older_count));
+    let pinned = logs.pinned();
+    let mut shown = Vec::from_iter((1_usize..).zip(&logs.incidents));
+    let older_count = keep_latest(&mut shown, MAX_INCIDENTS, |(number, _)| pinned.contains(&(number - 1)));
     let days = || shown.iter().filter_map(|(_, incident)| incident.position().date());
     TEMPLATE.render(&Page {
         parts,
@@ -107,7 +114,13 @@ pub(crate) fn render_page(
         charts: chart::draw(&shown),
         incidents: shown.iter().map(|(number, incident)| Entry::new(*number, incident, tables)).collect(),
         older_count,
-        warnings: logs.warnings.iter().map(|record| Proof::new(record, tables)).collect(),
+        lead: logs.lead + 1,
+        highlights: logs.highlights().iter().map(|clause| to_sentence(clause)).collect(),
+        warnings: logs
+            .warnings
+            .iter()
+            .map(|record| Proof::new(&RecordRow { record, count: 1 }, tables))
+            .collect(),
         unsettled: &logs.unsettled,
         remarks: &logs.notes[logs.unsettled.len()..],
         files: files
@@ -127,8 +140,9 @@ pub(crate) fn render_page(
 
 impl<'a> Entry<'a> {
     fn new(number: usize, incident: &'a IncidentV1, tables: LogTables) -> Entry<'a> {
-        let proof = most_telling(&incident.timeline, MAX_ROWS);
-        let problem = incident.problem.iter().map(|problem| &problem.text);
+        let moves = fold_changes(&incident.changes);
+        let (proof, more_proof) = most_telling(&incident.timeline, MAX_ROWS);
+        let problem = incident.problem.iter().map(|problem| &problem.text).chain(&incident.limit);
         let reasons =
             problem.chain(&incident.occasion).chain(incident.reasons.iter().map(|reason| &reason.text));
         Entry {
@@ -148,23 +162,25 @@ impl<'a> Entry<'a> {
             heading: &incident.date,
             cause: to_sentence(&incident.cause_text),
             effects: incident.effects.iter().map(|clause| to_sentence(clause)).collect(),
-            moves: incident.changes.iter().take(MAX_ROWS).map(Move::new).collect(),
-            more_moves: incident.changes.len().saturating_sub(MAX_ROWS),
+            outage: incident.outage_text().map(|clause| to_sentence(clause)),
+            moves: moves.iter().take(MAX_ROWS).map(Move::new).collect(),
+            more_moves: moves.iter().skip(MAX_ROWS).map(|row| row.roles.len()).sum(),
             late_report: incident.late_report.as_deref().map(to_sentence),
             cannot_tell: &incident.cannot_tell,
             to_do: &incident.to_do,
             rehearse: incident.rehearse.as_deref(),
-            more_proof: incident.timeline.len() - proof.len(),
-            proof: proof.into_iter().map(|record| Proof::new(record, tables)).collect(),
+            more_proof,
+            proof: proof.iter().map(|row| Proof::new(row, tables)).collect(),
         }
     }
 }
 
 impl<'a> Move<'a> {
-    fn new(change: &'a ChangeV1) -> Move<'a> {
+    fn new(row: &ChangeRow<'a>) -> Move<'a> {
+        let change = row.change;
         let [from, to, away, _] = &change.cells;
         Move {
-            role: &change.role,
+            role: name_roles(&row.roles),
             from,
             to,
             outcome: change.outcome,
@@ -175,13 +191,14 @@ impl<'a> Move<'a> {
 }
 
 impl<'a> Proof<'a> {
-    fn new(record: &'a LogRecordV1, tables: LogTables) -> Proof<'a> {
+    fn new(row: &RecordRow<'a>, tables: LogTables) -> Proof<'a> {
+        let record = row.record;
         Proof {
             day: record.place.date(),
             time: &record.place.time_of_day,
             logged_time: record.place.logged_time.as_deref(),
             place: tables.format_position(&record.place),
-            text: &record.text,
+            text: row.text(),
             quote: &record.quote,
         }
     }

@@ -301,6 +301,9 @@ impl Episode<'_> {
             steady_roles: Vec::new(),
             health: Health::default(),
             failed_takeover: None,
+            outage: None,
+            system_event: None,
+            given_logs: Vec::new(),
             report_delay_ms: handover.report_delay_ms(records),
             doubts: finding
                 .doubt
@@ -314,9 +317,16 @@ impl Episode<'_> {
             one.server.is_none() && (may_be_move || one.evidence != LikelyCause(Cause::AdminMove))
         };
         let of_cluster: Vec<&Observation> = members.iter().copied().filter(is_of_cluster).collect();
-        let latest_ms =
-            records.time(handover.pivot).max(incident.first_cause_observation.millis()) + MAX_CAUSE_DELAY_MS;
-        if let Some(other) = Incident::of(&of_cluster) {
+        // What is done to end a long outage did not cause it.
+        let (began_ms, arrived_ms) = handover.span(records);
+        let left_ms = if handover.is_recovery(records) {
+            arrived_ms.min(began_ms + MAX_RECORD_GAP_MS)
+        } else {
+            arrived_ms
+        };
+        let latest_ms = left_ms.max(incident.first_cause_observation.millis()) + MAX_CAUSE_DELAY_MS;
+        let signs = Vec::from_iter(of_cluster.iter().copied().filter(|one| !one.is_recovery()));
+        if let Some(other) = Incident::of(&signs) {
             add_view_of_cluster(&mut incident, other, latest_ms);
         }
         let mut seen = BTreeSet::from([incident.cause]);

@@ -5,16 +5,17 @@ use super::presence::Presence;
 use super::records::{RecordId, Records};
 use super::starts::last_sign_of_life;
 use super::tenure::{MAX_STALL_MS, RoleHistory, Tenure};
-use super::{Change, Doubt, Downtime, Host, Outcome, RoleKind, Step};
+use super::{Change, Doubt, Downtime, Host, Outcome, RoleKind, Step, may_concern};
 use crate::logs::cause::Cause;
 use crate::logs::incident::MAX_RECORD_GAP_MS;
 use crate::logs::observation::{MAX_NEARBY_RECORDS, Observation};
+use crate::logs::outage::MAX_UNATTENDED_MS;
 use crate::logs::servers::{Server, ServerId};
 
 /// The time by which one server may log a change later than another, without having stood still.
 pub(super) const MAX_LAG_MS: i64 = 60_000;
 /// The time by which the clocks of two nodes may differ.
-const MAX_DRIFT_MS: i64 = 15_000;
+pub(in crate::logs) const MAX_DRIFT_MS: i64 = 15_000;
 /// The longest time between the last activity of a server and a takeover that its crash explains.
 pub(super) const MAX_CRASH_TO_TAKEOVER_MS: i64 = 600_000;
 
@@ -265,6 +266,15 @@ impl Handover {
         (end.into_iter().chain(notice).fold(last, i64::min), last)
     }
 
+    /// Whether the role arrived only by a later order, or too late for its departure to be part of a move.
+    pub(super) fn is_recovery(&self, records: &Records) -> bool {
+        let (first, last) = self.span(records);
+        let is_order = |one: &Observation| {
+            one.is_recovery() && (self.kind == RoleKind::Instance || may_concern(one, &self.role))
+        };
+        last - first > MAX_UNATTENDED_MS || records.between(first, last).any(|(_, one)| is_order(one))
+    }
+
     fn downtime(&self, records: &Records, cause: Cause) -> Option<Downtime> {
         self.new.as_ref()?;
         let (first, last) = self.span(records);
@@ -304,6 +314,7 @@ impl Handover {
             outcome: self.outcome,
             downtime: self.downtime(records, cause),
             observation: crash.unwrap_or_else(|| records[self.pivot].clone()),
+            online: None,
         }
     }
 }

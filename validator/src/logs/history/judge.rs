@@ -154,6 +154,10 @@ impl<'a> Ending<'a> {
         self.near.iter().copied().find(|id| self.offset(*id) <= max_offset && fits(&self.records[*id]))
     }
 
+    fn may_be_move(&self) -> bool {
+        self.handover.outcome == Outcome::Moved && !self.handover.is_recovery(self.records)
+    }
+
     fn reason(&self) -> Option<Reason> {
         match self.records[self.end?].step {
             Some(Step::Leaves(reason)) => Some(reason),
@@ -229,7 +233,7 @@ impl<'a> Ending<'a> {
         match self.records[end].step? {
             Step::Starts { after_crash, .. } => after_crash.then(|| Finding::certain(Crashed, end)),
             // The cluster moves an instance by stopping its service.
-            Step::Stops if self.old.kind == RoleKind::Instance && self.handover.outcome == Outcome::Moved => {
+            Step::Stops if self.old.kind == RoleKind::Instance && self.may_be_move() => {
                 by_stop(end).filter(|finding| finding.cause != SqlStopped)
             }
             Step::Stops => by_stop(end),
@@ -255,7 +259,7 @@ impl<'a> Ending<'a> {
         let is_orderly = matches!(self.reason(), Some(Reason::Offline) | None) && !self.is_late(end);
         let had_trouble = self.first(0, is_trouble).is_some();
         let failed_before = last_failure.is_some_and(|failure| self.time - failure <= RESTART_PERIOD_MS);
-        let is_move = self.handover.outcome == Outcome::Moved && is_orderly && !had_trouble && !failed_before;
+        let is_move = self.may_be_move() && is_orderly && !had_trouble && !failed_before;
         Some(Finding::probable(if is_move { AdminMove } else { Unknown }, end))
     }
 

@@ -4,6 +4,7 @@
 //! and `handover` pairs each holder with the next. `judge` finds the cause in the old primary's log, and
 //! `claim` collects the records of each incident. `owners` reads the moves in the logs of the cluster, and
 //! `presence` tells where a server was while it logged nothing. `stops` finds what only follows from an orderly stop.
+//! `vacancy` finds the periods without a holder, and the orders that only end them.
 
 mod claim;
 mod handover;
@@ -16,6 +17,7 @@ mod stops;
 mod tenure;
 #[cfg(test)]
 mod tests;
+mod vacancy;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,12 +28,14 @@ use super::observation::Observation;
 use super::servers::{Server, ServerId, computer_of};
 use super::signs::CauseEvidence;
 
+pub(super) use handover::MAX_DRIFT_MS;
 pub(super) use owners::owner_changes;
 pub(super) use presence::name_steady_roles;
 use presence::{Presence, Reign};
 use records::{RecordId, Records};
 pub(super) use starts::parse_silence;
 pub(super) use tenure::MAX_STALL_MS;
+pub(super) use vacancy::{Vacancy, VacancyEnd};
 
 /// The cluster quarantines a node that leaves this often within [`QUARANTINE_PERIOD_MS`].
 const QUARANTINE_THRESHOLD: usize = 3;
@@ -54,6 +58,9 @@ pub struct Change {
     pub downtime: Option<Downtime>,
     /// The record in which the role arrives, or else the one in which it leaves.
     pub observation: Observation,
+    /// The record in which the cluster has the role online, if `observation` is only its move.
+    #[doc(hidden)]
+    pub online: Option<Box<Observation>>,
 }
 
 /// A kind of role whose history is known.
@@ -105,6 +112,14 @@ pub enum Downtime {
     AtLeast(u64),
     /// Counted from the last activity of the old server.
     AtMost(u64),
+}
+
+impl Downtime {
+    #[doc(hidden)]
+    pub fn millis(self) -> u64 {
+        let (Downtime::Exactly(ms) | Downtime::AtLeast(ms) | Downtime::AtMost(ms)) = self;
+        ms
+    }
 }
 
 /// A reason why the history of an incident is incomplete.
@@ -188,13 +203,14 @@ impl Step {
 }
 
 /// Adds an incident for each change that SQL Server's logs show, and removes the records that belong to them.
-/// Returns the periods between the changes.
+/// Returns the periods with a holder, and those without one.
 pub(super) fn take_incidents(
     timeline: &mut Vec<Observation>,
     servers: &[Server],
     diagnosis: &mut LogDiagnosis,
-) -> Vec<Reign> {
+) -> (Vec<Reign>, Vec<Vacancy>) {
     let mut records = interpret(std::mem::take(timeline), servers);
+    let vacancies = vacancy::find(&mut records, servers);
     let presence = Presence::new(&records, servers);
     let mut roles = tenure::list(&mut records, servers);
     roles.iter_mut().for_each(|role| presence.settle_first_starts(role, &mut records));
@@ -205,7 +221,7 @@ pub(super) fn take_incidents(
         let has_served = record.evidence == CauseEvidence::Bookkeeping && record.step != Some(Step::Settles);
         !claimed.contains(&id) && !has_served
     });
-    reigns
+    (reigns, vacancies)
 }
 
 /// Settles the meaning of the records that depends on other records.
@@ -222,7 +238,7 @@ fn interpret(timeline: Vec<Observation>, servers: &[Server]) -> Records {
 }
 
 /// Whether a record names a role, or none.
-fn may_concern(record: &Observation, role: &str) -> bool {
+pub(super) fn may_concern(record: &Observation, role: &str) -> bool {
     record.mentioned_names.role.as_ref().is_none_or(|named| named.eq_ignore_ascii_case(role))
 }
 

@@ -68,7 +68,7 @@ pub(in crate::logs) fn owner_changes(records: &[&Observation], lost_node: Option
     let mut arrivals = BTreeMap::new();
     for record in records {
         if let Some(role) = record.online_role() {
-            arrivals.insert(role, record.millis());
+            arrivals.insert(role, *record);
         } else if let Some(role) = &record.mentioned_names.role
             && record.shows_cause_or_failure()
         {
@@ -79,9 +79,10 @@ pub(in crate::logs) fn owner_changes(records: &[&Observation], lost_node: Option
         let names = &record.mentioned_names;
         let (role, to) = names.role.as_ref().zip(names.target_node_or_address.as_ref())?;
         let from = names.node.as_ref().or(lost_node.filter(|node| !node.eq_ignore_ascii_case(to)));
-        let arrival = arrivals.get(role).filter(|arrival| **arrival > record.millis());
-        let downtime =
-            arrival.zip(first_signs.get(role)).and_then(|(end, start)| u64::try_from(end - start).ok());
+        let arrival = arrivals.get(role).filter(|arrival| arrival.millis() > record.millis());
+        let downtime = arrival
+            .zip(first_signs.get(role))
+            .and_then(|(end, start)| u64::try_from(end.millis() - start).ok());
         Some(Change {
             role: role.clone(),
             kind: RoleKind::Other,
@@ -90,6 +91,7 @@ pub(in crate::logs) fn owner_changes(records: &[&Observation], lost_node: Option
             outcome: Outcome::Moved,
             downtime: downtime.map(Downtime::AtLeast),
             observation: (*record).clone(),
+            online: arrival.map(|online| Box::new((*online).clone())),
         })
     };
     records.iter().filter(|record| record.step == Some(Step::Moves)).filter_map(change).collect()

@@ -89,10 +89,12 @@ pub(in crate::logs) fn measure(event: &Event<'_>) -> Option<(i64, Measure)> {
         | "scheduler_monitor_non_yielding_iocp_ring_buffer_recorded"
         | "scheduler_monitor_non_yielding_rm_ring_buffer_recorded"
         | "scheduler_monitor_stalled_dispatcher_ring_buffer_recorded"
-        | "scheduler_monitor_deadlock_ring_buffer_recorded"
-            if !text(event, "opcode").eq_ignore_ascii_case("end") =>
-        {
-            Measure::Clue(Clue::StuckScheduler)
+        | "scheduler_monitor_deadlock_ring_buffer_recorded" => {
+            if text(event, "opcode").eq_ignore_ascii_case("end") {
+                Measure::End(Clue::StuckScheduler)
+            } else {
+                Measure::Clue(Clue::StuckScheduler)
+            }
         }
         "memory_node_oom_ring_buffer_recorded" => Measure::Clue(Clue::FailedAllocation),
         "component_health_result" => component_result(event, "state_desc")?,

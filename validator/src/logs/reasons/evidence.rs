@@ -1,13 +1,13 @@
 //! Selects the evidence that is about the failed node, and about the time before its failure.
 
 use super::clue::Scope;
+use super::duration::{self, Edge};
 use super::{Clue, Load, MAX_LEAD_MS, Measure, Measurement, Measurements, Reason, Sample};
 use crate::logs::cause::Cause;
 use crate::logs::clock::UtcOffsets;
 use crate::logs::history::{MAX_STALL_MS, Step};
 use crate::logs::incident::{Incident, SIMULTANEITY_WINDOW_MS};
 use crate::logs::observation::{Observation, between};
-use crate::logs::servers::Server;
 use crate::logs::signs::Mark;
 use crate::logs::timestamp::{DateFormat, Timestamp};
 use crate::logs::writers::{Writer, Writers};
@@ -24,10 +24,8 @@ pub(in crate::logs) struct Evidence<'a> {
     /// The records that have a [`Mark`], oldest first.
     pub(in crate::logs) records: &'a [Observation],
     pub(in crate::logs) measurements: &'a Measurements,
-    pub(in crate::logs) measured_files: &'a [usize],
     pub(in crate::logs) offsets: &'a UtcOffsets,
     pub(in crate::logs) writers: &'a Writers,
-    pub(in crate::logs) servers: &'a [Server],
 }
 
 /// The place and the time of a failure.
@@ -82,14 +80,6 @@ impl Evidence<'_> {
 }
 
 impl Failure<'_> {
-    pub(super) fn has_error_log(&self) -> bool {
-        self.victim.server.is_some_and(|id| self.evidence.servers[id].has_error_log)
-    }
-
-    pub(super) fn has_xel_files(&self) -> bool {
-        self.evidence.measured_files.iter().any(|file| self.has_written_file(*file))
-    }
-
     fn has_written_file(&self, file_index: usize) -> bool {
         self.is_victim(self.evidence.writers.of_file(file_index), file_index, Scope::Process)
     }
@@ -135,33 +125,34 @@ impl Failure<'_> {
     }
 
     /// Lists the reasons that single messages and events show.
-    pub(super) fn logged_reasons(&self) -> Vec<Reason> {
-        let start = self.onset_ms - MAX_LEAD_MS;
-        // The result that fails a health check can be written just after the failure.
-        let end = self.onset_ms + SIMULTANEITY_WINDOW_MS;
-        let is_in_time = |clue: Clue, time: i64| time <= self.onset_ms || clue.component().is_some();
-        let mut reasons = Vec::new();
+    pub(super) fn logged_reasons(&self, reach_ms: i64) -> Vec<Reason> {
+        let recent_ms = self.onset_ms - MAX_LEAD_MS;
+        // Each search is limited, and the hour before must not crowd out the last minutes.
+        let mut edges = self.edges(self.onset_ms - MAX_STALL_MS, recent_ms - 1);
+        edges.extend(self.edges(recent_ms, self.onset_ms + MAX_STALL_MS));
+        let mut reasons = duration::find_reasons(edges, self.onset_ms, reach_ms);
+        for dump in reasons.iter_mut().filter(|one| one.clue == Clue::Dump) {
+            dump.dump_title = self.dump_title(&dump.observation);
+        }
+        reasons
+    }
+
+    fn edges(&self, start: i64, end: i64) -> Vec<Edge> {
+        let mut edges = Vec::new();
         for record in self.records(start, end) {
-            if let Some(Mark::Clue(clue)) = record.mark
-                && is_in_time(clue, record.millis())
+            if let Some(mark @ (Mark::Clue(clue) | Mark::End(clue))) = record.mark
                 && self.has_written(record, clue.scope())
-                && !reasons.iter().any(|known: &Reason| known.clue == clue)
             {
-                let dump_title = if clue == Clue::Dump { self.dump_title(record) } else { None };
-                reasons.push(Reason {
-                    dump_title,
-                    ..Reason::new(clue, record.clone(), self.lead(record.millis()))
-                });
+                edges.push(Edge { clue, is_end: mark == Mark::End(clue), record: record.clone() });
             }
         }
         for (time, measurement) in self.measurements(start, end) {
-            if let Measure::Clue(clue) = measurement.measure
-                && is_in_time(clue, time)
-            {
-                reasons.push(Reason::new(clue, self.observe(measurement, time), self.lead(time)));
+            if let Measure::Clue(clue) | Measure::End(clue) = measurement.measure {
+                let is_end = measurement.measure == Measure::End(clue);
+                edges.push(Edge { clue, is_end, record: self.observe(measurement, time) });
             }
         }
-        reasons
+        edges
     }
 
     fn dump_title(&self, dump: &Observation) -> Option<String> {

@@ -96,15 +96,25 @@ fn by_meter(samples: &[Sample]) -> impl Iterator<Item = &[Sample]> {
 fn reason(clue: Clue, samples: &[Sample]) -> Option<Reason> {
     let first = samples.first()?;
     let loads = samples.iter().map(|one| one.load).collect();
-    Some(Reason { loads, ..Reason::new(clue, first.observation.clone(), first.lead_ms) })
+    Some(Reason {
+        loads,
+        end_lead_ms: samples.last().map(|last| last.lead_ms),
+        ..Reason::new(clue, first.observation.clone(), first.lead_ms)
+    })
 }
 
 /// Lists the reasons that some samples show. They are sorted by meter, and then by time.
-pub(super) fn find_reasons(samples: &[Sample]) -> impl Iterator<Item = Reason> {
+pub(super) fn find_reasons(samples: &[Sample], reach_ms: i64) -> impl Iterator<Item = Reason> {
     let of_counters = [Clue::LittleMemory, Clue::SlowDisks].map(|clue| {
+        let last = samples.iter().rposition(|one| one.load.shows(clue))?;
+        let is_over = samples
+            .get(last + 1)
+            .is_some_and(|next| next.load.meter == Meter::Counters && next.lead_ms > reach_ms);
         reason(clue, &Vec::from_iter(samples.iter().filter(|one| one.load.shows(clue)).cloned()))
+            .filter(|_| !is_over)
     });
-    [busy_cpu(samples), gap(samples)].into_iter().chain(of_counters).flatten()
+    let pause = gap(samples).filter(|pause| pause.end_lead_ms <= Some(reach_ms));
+    [busy_cpu(samples), pause].into_iter().chain(of_counters).flatten()
 }
 
 /// A peak that was over two samples before the failure does not count.
@@ -118,7 +128,8 @@ fn busy_cpu(samples: &[Sample]) -> Option<Reason> {
     let peak = series.rsplit(|one| !is_busy(one)).find(|run| !run.is_empty())?;
     let with_share = samples.iter().filter(|one| is_busy(one) && one.load.sql_cpu_percent.is_some());
     let sql_cpu_percent = with_share.min_by_key(|one| one.lead_ms).and_then(|one| one.load.sql_cpu_percent);
-    Some(Reason { sql_cpu_percent, ..reason(Clue::BusyCpu, peak)? })
+    let later_cpu_percent = series.last().filter(|last| !is_busy(last)).map(|last| last.load.cpu_percent);
+    Some(Reason { sql_cpu_percent, later_cpu_percent, ..reason(Clue::BusyCpu, peak)? })
 }
 
 fn gap(samples: &[Sample]) -> Option<Reason> {

@@ -11,6 +11,7 @@ const MAX_MEASUREMENTS: usize = 1 << 19;
 pub(in crate::logs) enum Measure {
     Load(Load),
     Clue(Clue),
+    End(Clue),
     /// A lease ended this long before its server got to say so.
     LeaseEnded {
         ago_ms: u32,

@@ -1,9 +1,11 @@
 //! Finds the reason behind a timeout or a failed health check, such as a busy CPU.
 //!
 //! A false reason is worse than none. So `evidence` has only what the failed node showed shortly before the
-//! earliest sign of its failure, and each `clue` explains only some causes. `load` judges the samples.
+//! earliest sign of its failure, and each `clue` explains only some causes. `load` judges the samples, and
+//! `duration` the messages.
 
 mod clue;
+mod duration;
 mod evidence;
 mod load;
 mod measurements;
@@ -16,8 +18,14 @@ pub(super) use evidence::Evidence;
 pub use load::{BUSY_CPU_PERCENT, Load, MAX_GAP_MS, Meter, SLOW_DISK_SECONDS, Sample};
 pub(super) use measurements::{Measure, Measurement, Measurements};
 
-/// The time before a failure from which evidence counts. It is assumed.
+/// The time before a failure from which evidence without a known end counts. It is assumed.
 pub const MAX_LEAD_MS: i64 = 120_000;
+
+/// Returns the time before a failure into which evidence with a known end must last: the default timeout, and
+/// one interval of its check.
+pub fn reach_ms(cause: Cause) -> i64 {
+    if cause == Cause::HealthCheckTimeout { 40_000 } else { 30_000 }
+}
 
 /// A probable reason for an incident, or one that its logs rule out.
 #[derive(Debug, Clone)]
@@ -27,6 +35,12 @@ pub struct Reason {
     pub observation: Observation,
     /// The time from that record to the failure.
     pub lead_ms: i64,
+    /// The time from its end or its last sample to the failure; negative if it ended afterwards.
+    pub end_lead_ms: Option<i64>,
+    /// Whether its record follows the failure, and tells of the time before it.
+    pub is_logged_late: bool,
+    /// The sample that follows a peak of the CPU.
+    pub later_cpu_percent: Option<f32>,
     /// The samples that it rests on.
     pub loads: Vec<Load>,
     /// SQL Server's part of a busy CPU.
@@ -45,9 +59,6 @@ pub struct Health {
     /// The samples of the last minutes, oldest first, each with the milliseconds until the failure.
     pub trend: Vec<(i64, Load)>,
     pub has_counters: bool,
-    pub has_error_log: bool,
-    /// Whether samples of the node were read, for whatever time.
-    pub has_xel_files: bool,
 }
 
 impl Reason {
@@ -56,6 +67,9 @@ impl Reason {
             clue,
             observation,
             lead_ms,
+            end_lead_ms: None,
+            is_logged_late: false,
+            later_cpu_percent: None,
             loads: Vec::new(),
             sql_cpu_percent: None,
             gap_ms: None,
@@ -86,15 +100,13 @@ pub(super) fn explain(incident: &mut Incident, evidence: &Evidence<'_>) {
     let mut health = Health {
         trend: samples.iter().map(|one| (one.lead_ms, one.load)).collect(),
         has_counters: samples.iter().any(|one| one.load.meter == Meter::Counters),
-        has_error_log: failure.has_error_log(),
-        has_xel_files: failure.has_xel_files(),
         ..Health::default()
     };
     health.trend.sort_by_key(|(lead_ms, _)| -lead_ms);
     samples.retain(|one| one.lead_ms <= MAX_LEAD_MS);
 
-    let mut found = failure.logged_reasons();
-    found.extend(load::find_reasons(&samples));
+    let mut found = failure.logged_reasons(reach_ms(cause));
+    found.extend(load::find_reasons(&samples, reach_ms(cause)));
     found.sort_by_key(|one| one.clue);
     let is_undisputed =
         |calm: &Reason| calm.clue.can_explain(cause) && !found.iter().any(|one| calm.repeats(one));

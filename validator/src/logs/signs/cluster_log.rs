@@ -101,6 +101,7 @@ pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
     log_signature(UnexplainedFailure, "the availability group fails its health check", &["not healthy with given HealthCheckTimeout", "[hadrag] Resource Alive result 0"]),
     log_signature(TimelineContext, "somebody simulates a failure", &["RcmApi::FailResource"]),
     log_signature(TimelineContext, "somebody takes a role or a resource offline", &["RcmApi::OfflineResource", "RcmApi::OfflineGroup"]),
+    log_signature(Bookkeeping, "somebody brings the role online", &["RcmApi::OnlineGroup: {resource}", "RcmApi::OnlineResource: {resource}"]).with_mark(Mark::OnlineRequest),
     log_signature(TimelineContext, "the connection to another node is closed", &["Connection to Node {} is broken"]),
     // The resource of an availability group has the name of its role.
     log_signature(Bookkeeping, "{resource} is online",

@@ -56,6 +56,7 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
         &["appears to be non-yielding", "appear deadlocked due to a large number"]).with_event_ids(&[17883, 17887, 17888]).with_clue(Clue::StuckScheduler),
     log_signature(EarlyWarning(Unknown), "SQL Server has no free worker thread{on}", &["have not been picked up by a worker thread"]).with_event_ids(&[17884]).with_clue(Clue::NoFreeWorker),
     log_signature(EarlyWarning(Unknown), "SQL Server writes a memory dump{on}", &["BEGIN STACK DUMP", "Stack Dump being sent to"]).with_clue(Clue::Dump),
+    log_signature(Bookkeeping, "the memory dump ends{on}", &["External dump process return"]).with_mark(Mark::End(Clue::Dump)),
     log_signature(Bookkeeping, "a memory dump states its reason",
         &["* Deadlocked Schedulers", "* Non-yielding", "* Stalled Dispatcher", "* Stalled IOCP", "* Latch timeout", "* Access Violation occurred", "* DBCC database corruption"])
         .with_mark(Mark::DumpTitle),
@@ -65,6 +66,7 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
     log_signature(EarlyWarning(Unknown), "the connection from {local} to {peer} times out",
         &["previously established connection to availability replica {peer}"]).with_event_ids(&[35206]),
     log_signature(TimelineContext, "a snapshot backup freezes I/O{on}", &["I/O is frozen on database"]).with_clue(Clue::Snapshot),
+    log_signature(Bookkeeping, "I/O is resumed{on}", &["I/O was resumed on database"]).with_mark(Mark::End(Clue::Snapshot)),
 
     log_signature(UnexplainedFailure, "databases change their role{on}", &["is changing roles from PRIMARY to RESOLVING", "is changing roles from SECONDARY to RESOLVING"]),
     log_signature(UnexplainedFailure, "{role} can't be brought online{on}", &["Failed to bring availability group {role} online"]).with_event_ids(&[41131]).with_mark(Mark::OnlineFailure),

@@ -60,7 +60,9 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
           "A component on the server did not respond"]).with_event_ids(&[1230]),
 
     log_signature(ProvenCause(SqlStopped), "the SQL Server service ends unexpectedly{on}",
-        &["service terminated unexpectedly", "service terminated with"]).with_event_ids(&[7024, 7031, 7034]).with_required_pattern("SQL Server ("),
+        &["service terminated unexpectedly"]).with_event_ids(&[7031, 7034]).with_required_pattern("SQL Server (").with_mark(Mark::ServiceCrash),
+    log_signature(ProvenCause(SqlStopped), "the SQL Server service ends unexpectedly{on}",
+        &["service terminated with"]).with_event_ids(&[7024]).with_required_pattern("SQL Server ("),
     log_signature(ProvenCause(StartFailed), "the SQL Server service fails to start{on}", &["SQL Server ({} service failed to start"]),
     log_signature(TimelineContext, "the SQL Server service has stopped", &["service entered the stopped state"]).with_required_pattern("SQL Server ("),
 
@@ -94,12 +96,13 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
     log_signature(UnexplainedFailure, "the cluster fails {role} over", &["attempting to fail over the clustered role {role}"]).with_event_ids(&[1153]),
 
     log_signature(EarlyWarning(Unknown), "Windows has started after a crash or a loss of power",
-        &["The previous system shutdown at {} was unexpected", "has rebooted without cleanly shutting down", "has rebooted from a bugcheck"]).with_system_event_ids(&[41, 6008]),
+        &["The previous system shutdown at {} was unexpected", "has rebooted without cleanly shutting down", "has rebooted from a bugcheck"]).with_system_event_ids(&[41, 6008])
+        .with_mark(Mark::WindowsCrash),
     log_signature(EarlyWarning(Unknown), "the cluster ends a resource host process (RHS)",
         &["Resource Hosting Subsystem (RHS) process was terminated", "(RHS) stopped unexpectedly"]).with_event_ids(&[1146]),
     log_signature(EarlyWarning(Unknown), "{node} can't join the cluster", &["Cluster node {node} failed to join the cluster"]).with_event_ids(&[1653]),
     log_signature(EarlyWarning(NodeStopped), "a user or a program shuts Windows down or restarts it",
-        &["has initiated the {} of computer {} on behalf of user"]).with_system_event_ids(&[1074]),
+        &["has initiated the {} of computer {} on behalf of user"]).with_system_event_ids(&[1074]).with_mark(Mark::ShutdownRequest),
     log_signature(TimelineContext, "{role} moves to {peer}",
         &["Clustered role {role} is moving from cluster node {node} to cluster node {peer}", "Clustered role {role} is moving to cluster node {peer}"]).with_event_ids(&[1641])
         .with_step(Step::Moves),

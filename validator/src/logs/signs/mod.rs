@@ -82,6 +82,8 @@ impl CauseEvidence {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Mark {
     Clue(Clue),
+    /// The end of what a clue has begun, such as a dump.
+    End(Clue),
     /// A sample of the load, such as a row of performance counters.
     Sample,
     /// The line of a dump that says why it is written.
@@ -92,6 +94,20 @@ pub(super) enum Mark {
     ConnectionError,
     /// The error with which any failed connection can end.
     LoginTimeout,
+    /// Somebody asks for a role or a resource to be brought online.
+    OnlineRequest,
+    /// An order that was given while its role was down.
+    Recovery,
+    WindowsCrash,
+    ServiceCrash,
+    ShutdownRequest,
+}
+
+impl Mark {
+    /// Whether the end of the message matters, because it has an error, a user or a duration.
+    pub(super) fn needs_whole_text(self) -> bool {
+        matches!(self, Mark::ConnectionError | Mark::ShutdownRequest | Mark::Clue(Clue::StuckScheduler))
+    }
 }
 
 /// A known log message: the patterns and event ids that identify it, and what it indicates.
