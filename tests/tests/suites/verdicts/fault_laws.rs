@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::changes::{Change, estate};
 use callboard_tests::flaws::ask;
@@ -13,6 +13,16 @@ use toml::{Table, Value};
 use super::faults::{Fault, Week, cluster, sample};
 
 const SEED: u64 = 94;
+/// The number of pairs that go through `--since` even if their stored reports leave no question.
+const ALWAYS_COMPARED: usize = 20;
+/// The pairs of examples in which the second takes the harm of the first away.
+const UNDONE: [[&str; 2]; 3] = [
+    // Without N2, the list of owners that names only N2 is empty, and bars no node.
+    ["CLU002-1.toml", "CLU009-1.toml"],
+    // With the vote of a third node, quorum survives the loss of a node together with the witness.
+    ["CLU017-1.toml", "SSIS005-2.toml"],
+    ["CLU017-3.toml", "SSIS005-2.toml"],
+];
 
 /// Writes an estate, and stores its report.
 fn store(files: &Change, name: &str, text: &str) -> Option<Week> {
@@ -85,6 +95,13 @@ fn are_equal(one: &str, other: &str) -> bool {
     one == other
 }
 
+/// Returns whether the report of both faults has all that of the first has, and more exactly if the second is a problem.
+/// Most pairs do, and so need one analysis instead of five.
+fn only_adds(first: &Week, both: &Week, other_counts: bool) -> bool {
+    let [first, both] = [first, both].map(Week::facts);
+    first.is_subset(&both) && (both.len() > first.len()) == other_counts
+}
+
 /// Returns what is wrong between a week with the first fault and one with both. `other_counts` says that the second is a problem.
 fn compare_with_both(files: &Change, first: &str, other_counts: bool) -> Option<String> {
     let added = Week::since(files, first, "both.toml");
@@ -120,20 +137,27 @@ fn check_pairs_of_faults(count: usize) {
         are_equal(&cluster(pair, &[&a.patch, &b.patch]), &cluster(pair, &[&b.patch, &a.patch]))
     };
     let mut wrong = Vec::new();
-    for pair @ [a, b] in sample(SEED, pairs(&all).filter(can_meet).collect(), usize::MAX)
-        .into_iter()
-        .filter(commute)
-        .take(count)
-    {
-        let files = Change::between("", "");
-        store(&files, "both.toml", &cluster(&pair, &[&a.patch, &b.patch]));
-        let report = files.run("report @both.toml -v -o @page.html").out;
-        for (file, own, other) in [("a.toml", a, b), ("b.toml", b, a)] {
-            store(&files, file, &cluster(&pair, &[&own.patch]));
-            let mut found = Vec::from_iter(compare_with_both(&files, file, other.is_problem()));
-            found.extend(
-                (own.is_problem() && !own.is_named_in(&report)).then(|| format!("{} is not named", own.name)),
-            );
+    let files = Change::between("", "");
+    let mut singles: BTreeMap<String, (String, Week)> = BTreeMap::new();
+    let drawn = sample(SEED, pairs(&all).filter(can_meet).collect(), usize::MAX);
+    for (number, pair @ [a, b]) in drawn.into_iter().filter(commute).take(count).enumerate() {
+        let both = store(&files, "both.toml", &cluster(&pair, &[&a.patch, &b.patch])).unwrap();
+        for (own, other) in [(a, b), (b, a)] {
+            let unused = format!("{}.toml", singles.len());
+            let (file, alone) = singles.entry(cluster(&pair, &[&own.patch])).or_insert_with_key(|text| {
+                let week = store(&files, &unused, text).unwrap();
+                (unused, week)
+            });
+            let mut found = Vec::new();
+            if number < ALWAYS_COMPARED || !only_adds(alone, &both, other.is_problem()) {
+                found.extend(compare_with_both(&files, file, other.is_problem()));
+            }
+            if own.is_problem()
+                && !own.is_named_in(&both.lines)
+                && !own.is_named_in(&files.run("report @both.toml -v -o @page.html").out)
+            {
+                found.push(format!("{} is not named", own.name));
+            }
             wrong.extend(found.iter().map(|what| format!("{} and {}: {what}", a.name, b.name)));
         }
     }
@@ -198,26 +222,32 @@ fn check_pairs_of_examples(count: usize) -> usize {
     let examine = |example: Example| {
         let alone = store(&files, &example.file, &laid_over(&example.base, &example.patch)?)?;
         let rules = rules_of(&files, &example.file);
-        (!alone.causes.is_empty() && rules.contains(example.code)).then_some((example, rules))
+        (!alone.causes.is_empty() && rules.contains(example.code)).then_some((example, rules, alone))
     };
     let all =
         Vec::from_iter(sample(SEED, rule_examples(), usize::MAX).into_iter().filter_map(examine).take(count));
     let mut wrong = Vec::new();
     let mut tried = 0;
-    for [(a, of_a), (b, of_b)] in pairs(&all).filter(|[(a, _), (b, _)]| a.base == b.base) {
+    for [(a, of_a, a_alone), (b, of_b, b_alone)] in pairs(&all).filter(|[(a, ..), (b, ..)]| a.base == b.base)
+    {
+        let is_undone = UNDONE.iter().any(|pair| [a, b].iter().all(|one| pair.contains(&one.file.as_str())));
         let in_turn = |first: &Example, second: &Example| laid_over(&files.read(&first.file), &second.patch);
         // A pair counts only if both are still there: neither overwrites or includes the other.
         let Some((both, _)) = in_turn(a, b).zip(in_turn(b, a)).filter(|(one, other)| are_equal(one, other))
         else {
             continue;
         };
-        if of_a.contains(b.code) || of_b.contains(a.code) || store(&files, "both.toml", &both).is_none() {
+        if of_a.contains(b.code) || of_b.contains(a.code) || is_undone {
             continue;
         }
+        let Some(week) = store(&files, "both.toml", &both) else { continue };
         let rules = rules_of(&files, "both.toml");
         if rules.contains(a.code) && rules.contains(b.code) {
             tried += 1;
-            let found = [a, b].into_iter().filter_map(|one| compare_with_both(&files, &one.file, true));
+            let open = [(a, a_alone), (b, b_alone)]
+                .into_iter()
+                .filter(|(_, alone)| tried <= ALWAYS_COMPARED || !only_adds(alone, &week, true));
+            let found = open.filter_map(|(one, _)| compare_with_both(&files, &one.file, true));
             wrong.extend(found.map(|what| format!("{} and {}: {what}", a.file, b.file)));
         }
     }

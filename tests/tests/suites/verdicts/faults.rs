@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use std::collections::BTreeSet;
+
 use callboard_sim::impact::readiness::meaning_of_flaw;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_tests::changes::Change;
@@ -86,10 +88,12 @@ pub(crate) fn sample<T>(seed: u64, all: Vec<T>, count: usize) -> Vec<T> {
 }
 
 /// The result of `report --since --fail-on new`.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Week {
     pub(crate) code: u8,
     pub(crate) causes: Vec<Json>,
+    /// The lines of the short answer about the cluster.
+    pub(crate) lines: String,
 }
 
 impl Week {
@@ -109,7 +113,13 @@ impl Week {
         if options.is_empty() {
             files.write(&format!("{input}.json"), &said.out);
         }
-        Some(Week { code: said.code, causes: report["clusters"][0]["causes"].as_array()?.clone() })
+        let row = &report["clusters"][0];
+        let lines = row["lines"].as_array().into_iter().flatten().filter_map(|line| line["text"].as_str());
+        Some(Week {
+            code: said.code,
+            causes: row["causes"].as_array()?.clone(),
+            lines: Vec::from_iter(lines).join("\n"),
+        })
     }
 
     pub(crate) fn texts(&self, state: &str) -> Vec<&str> {
@@ -118,6 +128,11 @@ impl Week {
             .filter(|cause| cause["state"] == state)
             .map(|cause| cause["text"].as_str().unwrap())
             .collect()
+    }
+
+    /// Returns the identity of each cause, with whether it does harm already.
+    pub(crate) fn facts(&self) -> BTreeSet<(String, bool)> {
+        self.causes.iter().map(|cause| (cause["fact"].to_string(), cause["broken_now"] == true)).collect()
     }
 
     /// Returns the numbers of new and of fixed causes.

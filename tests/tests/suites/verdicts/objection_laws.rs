@@ -181,10 +181,17 @@ impl Trial {
             Gravity::Caution if meaning.needs_approval => ("YES", "READY", "No go"),
             Gravity::Caution | Gravity::Irrelevant => ("YES", "READY", "GO"),
         };
+        let is = |kind: FlawKind| meaning.keyword == kind.info().keyword;
+        // The move would leave every other node with an older version, which blocks its plan.
+        let planned = if is(FlawKind::NewerVersion) { "NOT READY" } else { planned };
+        // `gate` takes what an export lacks from the plan, and says so.
+        let goes = gated == "GO" || is(FlawKind::NodeNotRead);
+        let gated =
+            if is(FlawKind::NodeNotRead) { "the export lacks facts that the plan had" } else { gated };
         self.expect(&format!("what-if @faulty.toml {question}"), &[asked]);
         // A desired estate with a role on a node that is down is refused before it is planned.
         let code = self.expect(&format!("plan @faulty.toml {faulty}"), &[planned, "which is down"]);
-        if (code != 0) != (gravity == Gravity::Harm) {
+        if (code != 0) != (planned == "NOT READY") {
             self.wrong.push(format!("{}: the plan exits with {code}", self.title));
         }
         let (said, plan) = self.files.plan(sound);
@@ -196,7 +203,7 @@ impl Trial {
         let is_stale = text.contains("The cluster has changed");
         if is_stale != (self.plan == Stale)
             || !is_stale && !text.contains(gated)
-            || (said.code == 0) != (!is_stale && gated == "GO")
+            || (said.code == 0) != (!is_stale && goes)
         {
             self.wrong.push(format!(
                 "{}\nthe plan should be {:?}, and else {gated}\n{text}",
@@ -295,18 +302,6 @@ fn check_flaws(count: usize) {
         let mut trial =
             Trial::new(fault.layout, fault.setup.each_ref().map(String::as_str), &fault.patch, plan, "N2");
         match trial.find(|one| one.flaw().map(|flaw| flaw.kind) == fault.flaw()) {
-            // The move would leave every other node with an older version, which blocks its plan.
-            Some(objection) if fault.flaw() == Some(FlawKind::NewerVersion) => {
-                trial.expect("what-if @faulty.toml failover SQLG to N2", &["UNKNOWN"]);
-                trial.expect("plan @faulty.toml @faulty-moved.toml", &["NOT READY"]);
-                trial.check_report(objection.meaning());
-            }
-            // `gate` takes what an export lacks from the plan, and lists it as not checked.
-            Some(objection) if fault.flaw() == Some(FlawKind::NodeNotRead) => {
-                trial.expect("what-if @faulty.toml failover SQLG to N2", &["UNKNOWN"]);
-                trial.expect("plan @faulty.toml @faulty-moved.toml", &["UNKNOWN"]);
-                trial.check_report(objection.meaning());
-            }
             Some(objection) => trial.check(&objection),
             // Only a primary has this flaw, so no move from the stated state meets it.
             None if fault.flaw() == Some(FlawKind::DatabaseSuspect) => {
