@@ -40,6 +40,13 @@ pub struct Folder {
     pub location: Option<Located<String>>,
 }
 
+impl Folder {
+    /// Returns the name that users see; empty if it has none.
+    pub(crate) fn title(&self) -> &str {
+        self.name.as_ref().map_or("", |name| name.value.as_str())
+    }
+}
+
 /// The kind of storage that holds the packages of an SSIS folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FolderKind {

@@ -14,6 +14,9 @@ mod typos;
 mod unknown;
 pub mod what_if;
 
+use std::collections::BTreeMap;
+
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::scenario::Scenario;
 use jiff::civil::Date;
@@ -41,6 +44,7 @@ use crate::source::input::FileFormat;
 use crate::source::text;
 use crate::source::{Place, SourceId, Sources};
 use crate::survey::Survey;
+use crate::survey::files::FileLocation;
 use crate::survey::script::Script;
 use crate::syntax::overlay::merge_overrides;
 use crate::syntax::tree::{self, Tree};
@@ -354,7 +358,8 @@ fn run_estate_rules(survey: &Survey, reader: &mut Reader<'_>) {
             match check {
                 Check::Estate(check) => check(survey, &mut findings),
                 Check::Configuration(check) => {
-                    for file in distinct_ssis_configurations(survey) {
+                    for (file, causes) in distinct_ssis_configurations(survey, rule.code) {
+                        findings.causes = causes;
                         check(file, &mut findings);
                     }
                 }
@@ -382,12 +387,22 @@ fn run_initial_state_rules(survey: &Survey, reader: &mut Reader<'_>) {
 }
 
 /// Returns the distinct SSIS configuration files of an estate.
-fn distinct_ssis_configurations(survey: &Survey) -> Vec<&ConfigurationFile> {
-    let mut files: Vec<&ConfigurationFile> =
-        survey.files.iter().filter_map(|file| file.content.as_ref()).collect();
-    files.sort_by_key(|file| file.source);
-    files.dedup_by_key(|file| file.source);
-    files
+fn distinct_ssis_configurations<'a>(
+    survey: &'a Survey,
+    code: &'static str,
+) -> Vec<(&'a ConfigurationFile, Vec<CauseId>)> {
+    let mut files = BTreeMap::new();
+    for file in &survey.files {
+        let Some(content) = &file.content else { continue };
+        let node = match file.at {
+            FileLocation::Local(node) => survey.nodes[node].name.value.as_str(),
+            FileLocation::Disk(_) | FileLocation::Share => "",
+        };
+        // Each copy of a faulty file needs its own repair.
+        let (_, causes) = files.entry(content.source).or_insert((content, Vec::new()));
+        causes.push(CauseId::new(CauseKind::Rule(code)).on(node).about(&file.canonical_path));
+    }
+    files.into_values().collect()
 }
 
 fn run_script_rules(survey: &Survey, script: &Script, reader: &mut Reader<'_>) {

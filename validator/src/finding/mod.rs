@@ -163,7 +163,7 @@ impl Finding {
         }
     }
 
-    /// The folder of a file changes with each export and its generated name with its content, so files are not told apart.
+    /// The folder of a file changes with each export and its generated name with its content, so a rule states where the file lies.
     fn own_cause(&self) -> CauseId {
         let id = CauseId::new(CauseKind::Rule(self.code));
         match self.subject {
@@ -306,6 +306,8 @@ pub struct Findings<'a> {
     current_rule_metadata: FindingRuleMetadata,
     collector: &'a mut FindingCollector,
     skipped_checks: &'a mut Vec<NotChecked>,
+    /// The causes of the next findings, for a check that sees a file but not where it lies.
+    pub(crate) causes: Vec<CauseId>,
 }
 
 impl<'a> Findings<'a> {
@@ -314,7 +316,12 @@ impl<'a> Findings<'a> {
         found: &'a mut FindingCollector,
         not_checked: &'a mut Vec<NotChecked>,
     ) -> Self {
-        Findings { current_rule_metadata: rule, collector: found, skipped_checks: not_checked }
+        Findings {
+            current_rule_metadata: rule,
+            collector: found,
+            skipped_checks: not_checked,
+            causes: Vec::new(),
+        }
     }
 
     /// Reports a finding about `object`, and returns it so that help and labels can be added.
@@ -324,12 +331,14 @@ impl<'a> Findings<'a> {
         place: impl Into<Option<Place>>,
         message: impl Into<String>,
     ) -> &mut Finding {
-        self.collector.push(Finding::with_defaults(
-            self.current_rule_metadata,
-            object.into(),
-            place.into(),
-            message.into(),
-        ))
+        self.collector
+            .push(Finding::with_defaults(
+                self.current_rule_metadata,
+                object.into(),
+                place.into(),
+                message.into(),
+            ))
+            .caused_by(self.causes.iter().cloned())
     }
 
     /// Reports a finding about another kind of thing than the `subject` of its rule.

@@ -24,7 +24,7 @@ fn check_service_startup_type(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in
         survey.resources_of_type(ResourceType::GenericService).filter(|resource| !survey.is_ssis(*resource))
     {
-        for (index, service) in survey.installations_on_owners(resource) {
+        for (index, service) in survey.installations_on_due_owners(resource) {
             let node = index;
             let start_type = &survey.document.node[node].value.service[service].value.start_type;
             let (node, name) = (&survey.nodes[node].name, &survey.nodes[node].services[service].name);

@@ -1,5 +1,7 @@
 //! CLU002: every role must have a node that is a possible owner of all its resources.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use super::wording::AVAILABILITY_GROUP_OWNERS_HELP;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -30,6 +32,11 @@ fn check_common_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {
                 true => AVAILABILITY_GROUP_OWNERS_HELP,
                 false => "give every resource in the role the same possible owners",
             });
+            // The wrong list stays the same fault if its resource changes its role.
+            let members = survey.resources_in(group).map(|one| &survey.resources[one]);
+            let stopped = members.filter(|one| facts.owner.is_some_and(|owner| !one.owners.contains(&owner)));
+            let first = stopped.map(|one| CauseId::new(CauseKind::Rule(RULE.code)).of(&one.name.value)).min();
+            finding.caused_by(first);
             for resource in survey.resources_in(group) {
                 if survey.resources[resource].owners.len() < survey.nodes.len() {
                     finding.add_related(

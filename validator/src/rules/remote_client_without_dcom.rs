@@ -22,8 +22,8 @@ pub(super) static RULE: Rule = rule! {
 
 fn check_dcom_access(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
-        for node in &survey.resources[resource].owners {
-            check_node_dcom_access(survey, resource, *node, findings);
+        for node in survey.due_owners(resource) {
+            check_node_dcom_access(survey, resource, node, findings);
         }
     }
 }

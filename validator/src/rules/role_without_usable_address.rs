@@ -26,7 +26,14 @@ pub(super) static RULE: Rule = rule! {
 
 fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
     for (role, facts) in survey.groups.iter().enumerate() {
-        let hosts = survey.failover_target_nodes(role);
+        let owners = survey.failover_target_nodes(role);
+        let mut hosts = owners.clone();
+        hosts.extend(
+            survey
+                .wrongly_barred_nodes(role)
+                .into_iter()
+                .filter(|node| !is_left_out_on_purpose(survey, role, *node)),
+        );
         let is_address = |one: &usize| survey.resources[*one].kind == ResourceType::IpAddress;
         let fits_all = |address| hosts.iter().all(|node| survey.address_fits_node(address, *node));
         if survey.resources_in(role).filter(is_address).all(fits_all) {
@@ -35,7 +42,8 @@ fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
         let barred: Vec<(usize, usize)> =
             hosts.iter().filter_map(|node| Some((*node, unusable_address(survey, role, *node)?))).collect();
         let Some(&(first, address)) = barred.first() else { continue };
-        let is_nowhere = barred.len() == hosts.len();
+        let is_nowhere =
+            !owners.is_empty() && owners.iter().all(|owner| barred.iter().any(|(node, _)| node == owner));
         let names: Vec<&str> =
             barred.iter().map(|(node, _)| survey.nodes[*node].name.value.as_str()).collect();
         let on = if is_nowhere { "any node".to_owned() } else { names.join(", ") };
@@ -59,6 +67,13 @@ fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
             names.iter().map(|node| CauseId::new(CauseKind::NoAddress).of(&facts.name.value).on(node));
         findings.report(&facts.name.value, place, message).caused_by(causes).severity(severity).help(help);
     }
+}
+
+/// The owners of an address or an instance are how an administrator and Setup keep a role in its subnet.
+fn is_left_out_on_purpose(survey: &Survey, role: usize, node: usize) -> bool {
+    survey.resources_in(role).map(|one| &survey.resources[one]).any(|one| {
+        matches!(one.kind, ResourceType::IpAddress | ResourceType::SqlServer) && !one.owners.contains(&node)
+    })
 }
 
 /// Finds an IP address that a role needs, but that cannot come online on a node.

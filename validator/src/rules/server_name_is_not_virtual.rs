@@ -1,5 +1,7 @@
 //! SSIS015: `ServerName` must be the network name of the SQL Server instance.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::finding::suggestion::Edit;
@@ -144,7 +146,8 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
     }
     for node in survey.ssis_nodes() {
         let Some(file) = survey.stand_alone_configuration(node) else { continue };
-        for name in file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref()) {
+        for folder in file.folders(FolderKind::SqlServer) {
+            let Some(name) = &folder.location else { continue };
             let (host, instance) = split_server_name(&name.value);
             let on = match survey.host(&host) {
                 Host::Here => node,
@@ -176,6 +179,9 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report_about(Subject::File, &file.name, name.place, message)
+                .caused_by([CauseId::new(CauseKind::Rule(RULE.code))
+                    .on(&survey.nodes[node].name.value)
+                    .about(folder.title())])
                 .help(match &wanted {
                     Some(wanted) => format!("set `ServerName` to `{wanted}`, then restart the SSIS service"),
                     None => LIST_INSTANCES_HELP.to_owned(),
@@ -210,6 +216,7 @@ fn check_configuration_file(
     let reaches = |folder: &&Folder| {
         folder.location.as_ref().is_some_and(|name| server_name_matches(&name.value, virtual_name, instance))
     };
+    let cause = CauseId::new(CauseKind::Rule(RULE.code)).of(&survey.resources[ssis].name.value);
     let served = folders.iter().any(reaches);
     for folder in folders.iter().filter(|folder| !reaches(folder)) {
         let Some(name) = &folder.location else { continue };
@@ -221,6 +228,7 @@ fn check_configuration_file(
         let (severity, fact) = describe_server_name_problem(survey, ssis, sql, &name.value, host);
         findings
             .report_about(Subject::File, &file.name, name.place, format!("{fact}; expected `{wanted}`"))
+            .caused_by([cause.clone().about(folder.title())])
             .severity(severity)
             .help(format!("set `ServerName` to `{wanted}`, then restart the SSIS resource"))
             .suggest((!blank).then(|| Edit::element_text(name.place, &wanted)));
@@ -230,6 +238,7 @@ fn check_configuration_file(
             "the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS";
         findings
             .report_about(Subject::File, &file.name, file.place(), message)
+            .caused_by([cause])
             .help(format!("add a folder whose `ServerName` is `{wanted}`"));
     }
 }

@@ -25,7 +25,7 @@ pub(super) static RULE: Rule = rule! {
 
 fn check_ssis_startup_type(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
-        for (index, service) in survey.installations_on_owners(resource) {
+        for (index, service) in survey.installations_on_due_owners(resource) {
             let node = index;
             let start_type = &survey.document.node[node].value.service[service].value.start_type;
             let stated = start_type.text();

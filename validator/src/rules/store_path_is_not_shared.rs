@@ -1,5 +1,7 @@
 //! SSIS016: `StorePath` must be the full path of the package folder on a shared disk.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::finding::suggestion::Edit;
@@ -89,6 +91,7 @@ fn check_configuration_file(
     let has_valid_path =
         located.iter().any(|folder| store_path_problem(survey, ssis, &path(folder)).is_none());
     let usual = survey.usual_packages_folder(ssis);
+    let cause = CauseId::new(CauseKind::Rule(RULE.code)).of(&survey.resources[ssis].name.value);
     for folder in &located {
         let Some(fault) = store_path_problem(survey, ssis, &path(folder)) else { continue };
         let place = folder.location.as_ref().map_or(folder.place, |path| path.place);
@@ -102,6 +105,7 @@ fn check_configuration_file(
         };
         findings
             .report_about(Subject::File, &file.name, place, fault.message)
+            .caused_by([cause.clone().about(folder.title())])
             .severity(severity)
             .help(help)
             .suggest(correct_path.map(|correct_path| Edit::element_text(place, correct_path)));

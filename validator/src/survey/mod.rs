@@ -3,6 +3,7 @@
 //! be invalid.
 
 pub mod after;
+mod barred_nodes;
 pub mod build;
 mod callers;
 pub mod capacity;

@@ -2,8 +2,9 @@
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::Objection;
+use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
@@ -18,6 +19,8 @@ use crate::analysis::findings::{is_problem, role_of_finding};
 const SSIS_OFFLINE_RULE: &str = "SSIS019";
 /// The rule on the startup type of SSIS.
 pub(super) const EARLY_START_RULE: &str = "SSIS035";
+/// The rule on two resources for one service.
+pub(super) const SHARED_SERVICE_RULE: &str = "SSIS023";
 pub(super) const DCOM_RULE: &str = "SSIS020";
 
 /// What the fact of a rule can lead to in a simulation.
@@ -36,7 +39,7 @@ pub(super) enum RuleEffect {
 pub(super) fn effect_of(finding: &Finding) -> Option<RuleEffect> {
     Some(match finding.code {
         "CLU001" | "CLU002" | "CLU016" | "CLU021" | "CLU028" | "CLU031" | "CLU032" | "CLU033" | "CLU034"
-        | "SSIS009" | "SSIS023" => RuleEffect::NoStart,
+        | "SSIS009" | SHARED_SERVICE_RULE => RuleEffect::NoStart,
         "CLU005" => RuleEffect::FailoverThreshold,
         "CLU049" => RuleEffect::OlderRelease,
         "CLU050" => RuleEffect::OutOfReach,
@@ -114,6 +117,22 @@ pub(super) fn identify(estate: &Estate, effect: &Symptom) -> Option<CauseId> {
 
 pub(super) fn wrong_configuration(estate: &Estate, service: ResourceId) -> CauseId {
     CauseId::new(CauseKind::Configuration).of(&estate.resources[service].name)
+}
+
+/// Returns the failover cluster instance that has the primary replica of the group in a role.
+pub(super) fn clustered_primary(estate: &Estate, role: GroupId) -> Option<ResourceId> {
+    match estate.replicas[estate.availability_group_in_role(role)?.initial_primary].instance {
+        ReplicaInstance::Clustered(instance) => Some(instance),
+        ReplicaInstance::StandAlone(_) => None,
+    }
+}
+
+/// Returns the role of the instance that a harmed group waits for, since no other replica takes over from one (`ag:AG-92`).
+pub(super) fn awaited_role(estate: &Estate, harm: &Consequence) -> Option<HarmedObject> {
+    let Damage::Outage(Some(OfflineCause::AvailabilityGroupDown(outage))) = &harm.damage else { return None };
+    let instance = clustered_primary(estate, estate.resources[outage.availability_group].group)?;
+    matches!(outage.cause, GroupOutageCause::NoFailoverTarget(_))
+        .then_some(HarmedObject::Role(estate.resources[instance].group))
 }
 
 /// A symptom that states wrong facts, with what its comparison with many effects needs.
@@ -233,7 +252,9 @@ impl<'a> Suspect<'a> {
             Damage::NotWorking(gaps) => {
                 Fit::possible_if(has_same_victim && self.symptom.gaps().first() == gaps.first())
             }
-            Damage::Outage(cause) if has_same_victim => {
+            Damage::Outage(cause)
+                if has_same_victim || self.victim.is_some() && self.victim == awaited_role(estate, harm) =>
+            {
                 if self.is_named_by(estate, cause.as_ref()) {
                     Fit::Exact
                 } else {
@@ -275,11 +296,17 @@ impl<'a> Suspect<'a> {
                         || self.effect == Some(RuleEffect::NoStart) && finding.object == resource.name
                 })
             }
-            Some(cause) => {
-                matches!(cause, OfflineCause::NoAddressInSubnet(_)) && self.has(CauseKind::NoAddress)
-                    || matches!(cause, OfflineCause::OutOfReach(_))
-                        && self.effect == Some(RuleEffect::OutOfReach)
-            }
+            Some(OfflineCause::NoAddressInSubnet(_)) => self.has(CauseKind::NoAddress),
+            Some(OfflineCause::OutOfReach(_)) => self.effect == Some(RuleEffect::OutOfReach),
+            Some(
+                OfflineCause::NoQuorum
+                | OfflineCause::NoPossibleOwner(_)
+                | OfflineCause::CandidateNodesPaused(_)
+                | OfflineCause::BlockedByAntiAffinity
+                | OfflineCause::ResourceHung(_)
+                | OfflineCause::StoppedByPropertyChange(..)
+                | OfflineCause::DerivedFromFinalState(_),
+            ) => false,
         }
     }
 }

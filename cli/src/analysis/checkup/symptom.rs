@@ -19,7 +19,7 @@ use callboard_validator::rule::Implication;
 
 use super::WrongSetting;
 use super::edit::is_primary;
-use super::effects::reports_effect;
+use super::effects::{awaited_role, reports_effect};
 use crate::analysis::findings::role_of_finding;
 
 /// One sign of a problem. It states wrong facts, which are its `causes`, or else is only an effect of some.
@@ -165,6 +165,11 @@ impl Symptom {
         }
     }
 
+    /// Returns whether it is the outage of a group that waits for its clustered instance.
+    pub(crate) fn awaits_instance(&self, estate: &Estate) -> bool {
+        matches!(self, Symptom::Harm(_, harm) if awaited_role(estate, harm).is_some())
+    }
+
     /// Orders symptoms by how much they matter, and by how well they show a reader what is at stake.
     pub(super) fn rank(&self) -> u8 {
         match self {
@@ -188,7 +193,11 @@ fn victim_of_defect(estate: &Estate, defect: &Defect) -> Option<HarmedObject> {
         Defect::Offline(role, _) => return Some(HarmedObject::Role(*role)),
         Defect::WrongConfiguration(service, _) => *service,
         Defect::BrokenLink(group, _) => *group,
-        _ => estate.replicas[defect.replica()?].availability_group,
+        Defect::ReplicaWithoutData(replica)
+        | Defect::ReplicaBehind(replica)
+        | Defect::ReplicaFarBehind(replica)
+        | Defect::LongRedo(replica) => estate.replicas[*replica].availability_group,
+        Defect::BrokenChains(_) | Defect::NodeDown(_) | Defect::NodePaused(_) => return None,
     };
     Some(HarmedObject::Role(estate.resources[resource].group))
 }

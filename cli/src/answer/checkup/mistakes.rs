@@ -1,5 +1,7 @@
 //! Words a mistake: what it costs, and why.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::cause::CauseKind;
 use callboard_sim::impact::readiness::Objection;
@@ -42,6 +44,7 @@ pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1
                 _ => None,
             });
             described.summary = describe_harm(estate, harm, &join_list(losses, "or"));
+            described.summary += &describe_waiting_groups(estate, problem);
             let simulated = describe_cause(estate, harm);
             is_first_told = simulated.is_none()
                 || !lead.gaps().is_empty()
@@ -80,6 +83,18 @@ pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1
     }
     described.further_causes = clauses.split_off(usize::from(is_first_told).min(clauses.len()));
     described.breaks_promise = others.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_)));
+}
+
+/// Returns the end of a summary that names the groups which are down with their clustered instance.
+fn describe_waiting_groups(estate: &Estate, problem: &Problem) -> String {
+    let own = problem.lead().victim(estate);
+    let waiting =
+        problem.symptoms.iter().filter(|one| one.awaits_instance(estate) && one.victim(estate) != own);
+    let names = BTreeSet::from_iter(waiting.filter_map(|one| {
+        let HarmedObject::Role(role) = one.victim(estate)? else { return None };
+        Some(format_role(estate, role))
+    }));
+    if names.is_empty() { String::new() } else { format!(", and with it {}", join_list(names, "and")) }
 }
 
 /// An error that only a rule knows, such as an invalid address, shows in a simulation as a bare failure.

@@ -65,21 +65,29 @@ fn lost_connection(replica: &Replica) -> Option<Cause> {
 }
 
 fn suspension(replica: &Replica) -> Option<Cause> {
-    let reason = replica.health.suspend_reason.as_ref()?;
-    // SQL Server suspends a database that it cannot use, which has a cause of its own.
-    let unusable = &replica.health.unusable_databases;
-    if !unusable.is_empty()
-        && replica.suspended_databases.iter().all(|name| unusable.iter().any(|(own, _)| own == name))
-    {
+    let reason = replica.health.suspend_reason.as_deref();
+    let databases = &replica.suspended_databases;
+    if reason.is_none() && databases.is_empty() {
         return None;
     }
-    let first = match reason.as_str() {
+    // SQL Server suspends a database that it cannot use, which has a cause of its own.
+    let unusable = &replica.health.unusable_databases;
+    if !unusable.is_empty() && databases.iter().all(|name| unusable.iter().any(|(own, _)| own == name)) {
+        return None;
+    }
+    let first = match reason.unwrap_or_default() {
+        "" => "look in its error log for why it was suspended",
         "SUSPEND_FROM_USER" => "ask why somebody suspended it",
         "SUSPEND_FROM_PARTNER" => "save the changes that the forced failover left behind",
         _ => "correct the cause in its error log, such as a full disk",
     };
+    let mut clause = "data movement is suspended".to_owned();
+    clause.extend(reason.map(|reason| format!(" ({})", printable(reason))));
+    if !databases.is_empty() {
+        clause += &format!(" for {}", join_list(databases.iter().map(|name| display_host(name)), "and"));
+    }
     Some(Cause {
-        clause: format!("data movement is suspended ({})", printable(reason)),
+        clause,
         fix: format!(
             "{first}, then run ALTER DATABASE with SET HADR RESUME on {}",
             display_host(&replica.server_name)

@@ -269,9 +269,15 @@ impl ReplicaState {
 impl SqlState {
     pub(in crate::server) fn new(cluster: &mut LiveCluster) -> SqlState {
         let (mut state, estate) = (SqlState::default(), cluster.estate());
-        for replica in estate.replicas.iter().filter(|replica| !replica.missing_databases.is_empty()) {
+        for replica in estate.replicas.iter() {
+            let is_stalled = replica.synchronization_state == SynchronizationState::NotSynchronizing;
+            let suspended: &[String] = if is_stalled { &replica.suspended_databases } else { &[] };
+            if suspended.is_empty() && replica.missing_databases.is_empty() {
+                continue;
+            }
             let known =
                 state.replica_mut(&estate.resources[replica.availability_group].name, &replica.server_name);
+            suspended.iter().for_each(|name| known.set_copy(name, CopyState::Suspended));
             replica.missing_databases.iter().for_each(|name| known.set_copy(name, CopyState::Missing));
             known.was_suspended = true;
         }

@@ -183,10 +183,13 @@ fn without_early_obstacles(estate: &Estate, row: &Readiness) -> Option<Estate> {
     };
     // A role that has another node to go to is kept from this one on purpose.
     let is_excluded = !is_meant_for(estate, role, node) && possible_owners(estate, role).len() > 1;
-    if is_excluded || !row.objections.iter().any(is_early) {
+    let is_kept_apart =
+        estate.cluster.enforced_anti_affinity && !estate.groups[role].anti_affinity_class_names.is_empty();
+    if is_excluded || !is_kept_apart && !row.objections.iter().any(is_early) {
         return None;
     }
     let mut cleared = estate.clone();
+    cleared.cluster.enforced_anti_affinity = false;
     cleared.cluster.nodes[node].starts_paused = false;
     for id in estate.groups[role].resources.iter().filter(|id| !estate.is_alternative(**id)) {
         let resource = &mut cleared.resources[*id];

@@ -67,6 +67,11 @@ impl Repaired {
         Some(Repaired(Trial::new(defects::repair(estate, &find_defects(estate))?)))
     }
 
+    #[doc(hidden)]
+    pub fn estate(&self) -> &Estate {
+        self.0.estate()
+    }
+
     /// Returns whether a fault does lasting harm in any random outcome.
     pub fn is_harmed_by(&mut self, fault: &Action) -> bool {
         let assessment = losses::assess(&mut self.0, std::slice::from_ref(fault), &[]);

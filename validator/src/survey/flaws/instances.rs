@@ -15,9 +15,6 @@ use crate::syntax::field::Field;
 use crate::words::accounts::same_account;
 use crate::words::names::folded;
 
-/// Whoever acknowledges this rule keeps a role on one node on purpose.
-const ONE_HOST_RULE: &str = "CLU003";
-
 /// The values of the key `certificate`, each with the flaw that it means.
 pub(crate) const CERTIFICATE_STATES: [(&str, Option<FlawKind>); 6] = [
     ("self-signed", None),
@@ -90,8 +87,7 @@ impl<'a> FlawSearch<'a> {
     fn intended_owners(&self, role: usize) -> Vec<usize> {
         let survey = self.survey;
         let owners = survey.possible_owners_of_role(role);
-        let mut accepted = survey.document.acknowledge.iter().filter_map(|one| one.value.rule.text());
-        if owners.len() > 1 || accepted.any(|rule| same_name(rule, ONE_HOST_RULE)) {
+        if !survey.lacks_second_owner(role) {
             return owners.to_vec();
         }
         let sql =

@@ -18,7 +18,13 @@ pub(crate) struct CauseSet {
 impl CauseSet {
     /// Returns whether a cause could be there without showing.
     pub(crate) fn hides(&self, id: &CauseId) -> bool {
-        self.masked.contains(id) || self.hides_server_of(id)
+        self.masks(id) || self.hides_server_of(id)
+    }
+
+    /// The code of a rule alone stands for all that the rule could find.
+    fn masks(&self, id: &CauseId) -> bool {
+        self.masked.contains(id)
+            || matches!(id.kind, CauseKind::Rule(_)) && self.masked.contains(&CauseId::new(id.kind))
     }
 
     /// A node that is down, a replica that is cut off and a service that is missing tell nothing about their details.
@@ -54,8 +60,7 @@ impl<'a> Comparison<'a> {
         let is_broken = self.later.shown.get(id).copied();
         let was_broken = self.earlier.shown.get(id).or(self.earlier.unconfirmed.get(id)).copied();
         // Only a repair uncovers something, and only that of an outage uncovers another.
-        let is_uncovered =
-            self.ended >= is_broken && (self.earlier.masked.contains(id) || self.was_cut_off(id));
+        let is_uncovered = self.ended >= is_broken && (self.earlier.masks(id) || self.was_cut_off(id));
         was_broken < is_broken && !is_uncovered
     }
 

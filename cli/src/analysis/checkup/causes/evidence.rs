@@ -28,6 +28,8 @@ pub(crate) struct Evidence {
     lingering: BTreeSet<CauseId>,
     /// The causes whose own figures were not read.
     unmeasured: BTreeSet<CauseId>,
+    /// The modes that were read and are right, which no doubt about a failover changes.
+    right_modes: BTreeSet<CauseId>,
     /// The checks that were not made, each with the name of a server or group that it was due for, and once with none.
     unread: BTreeSet<(FlawCheck, String)>,
     has_states: bool,
@@ -54,6 +56,7 @@ impl Evidence {
         let has_settings = runs && estate.import_warnings.iter().all(|warning| !warning.could_decide);
         let mut evidence = Evidence {
             lingering: lingering_facts(exam),
+            right_modes: right_modes(estate),
             has_states: runs
                 && diagnosis.unread_states.is_empty()
                 && estate.replicas.iter().all(|replica| !replica.synchronization_state_is_unknown),
@@ -89,10 +92,14 @@ impl Evidence {
             Gap(_) => self.has_objects,
             NodeDown | NodePaused | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag
             | Redo => self.has_states && !self.unmeasured.contains(id),
-            Rule(_) | PackagesUnserved | NoAddress | NotPossibleOwner | ManualFailover | Asynchronous
-            | RequiredSecondaries | NoAutoStart | AntiAffinity | NoWitness | WitnessOnNode | DiskOnly
-            | NoVote | Unsupported | Outage | Takeover | Configuration | Authentication | Refusal
-            | DataLoss | Quorum | Promise => self.has_failovers,
+            ManualFailover | Asynchronous => {
+                self.has_failovers || self.has_settings && self.right_modes.contains(id)
+            }
+            Rule(_) | PackagesUnserved | NoAddress | NotPossibleOwner | RequiredSecondaries | NoAutoStart
+            | AntiAffinity | NoWitness | WitnessOnNode | DiskOnly | NoVote | Unsupported | Outage
+            | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
+                self.has_failovers
+            }
         }
     }
 
@@ -169,6 +176,15 @@ impl Evidence {
             self.add_unread(FlawCheck::Directory, []);
         }
     }
+}
+
+fn right_modes(estate: &Estate) -> BTreeSet<CauseId> {
+    let mut all = BTreeSet::new();
+    for (id, replica) in estate.replicas.pairs() {
+        all.extend(replica.modes.is_automatic().then(|| of_replica(estate, CauseKind::ManualFailover, id)));
+        all.extend(replica.modes.is_synchronous().then(|| of_replica(estate, CauseKind::Asynchronous, id)));
+    }
+    all
 }
 
 fn lingering_facts(Exam { estate, findings, .. }: &Exam) -> BTreeSet<CauseId> {

@@ -31,7 +31,13 @@ pub(super) fn of_symptom(estate: &Estate, symptom: &Symptom, id: &CauseId) -> St
         ),
         Symptom::Setting(_) => of_id(&match symptom.victim(estate) {
             Some(HarmedObject::Role(role)) => CauseId::new(CauseKind::Outage).of(&estate.groups[role].name),
-            _ => CauseId::new(CauseKind::Quorum),
+            Some(
+                HarmedObject::Cluster
+                | HarmedObject::CommittedData(_)
+                | HarmedObject::Client(_)
+                | HarmedObject::FailedCommand,
+            )
+            | None => CauseId::new(CauseKind::Quorum),
         }),
         Symptom::Defect(_) => of_id(&id.clone().about("")),
         Symptom::Finding(_)
@@ -44,10 +50,12 @@ pub(super) fn of_symptom(estate: &Estate, symptom: &Symptom, id: &CauseId) -> St
 }
 
 fn of_id(id: &CauseId) -> String {
-    match id.kind {
-        CauseKind::Gap(kind) => key(GAP_RULE, &[kind.info().name, &id.item, &id.server]),
-        kind if *id == CauseId::new(kind) => key(kind.keyword(), &["cluster"]),
-        kind => key(kind.keyword(), &[&id.object, &id.server, &id.item]),
+    if let CauseKind::Gap(kind) = id.kind {
+        key(GAP_RULE, &[kind.info().name, &id.item, &id.server])
+    } else if id.kind == CauseKind::Authentication || *id == CauseId::new(id.kind) {
+        key(id.kind.keyword(), &["cluster"])
+    } else {
+        key(id.kind.keyword(), &[&id.object, &id.server, &id.item])
     }
 }
 

@@ -10,7 +10,8 @@ use callboard_sim::model::server_object::Cost;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
-use callboard_validator::finding::Severity;
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
 
 use super::states::of_node;
 use crate::analysis::checkup::effects::{
@@ -19,13 +20,25 @@ use crate::analysis::checkup::effects::{
 use crate::analysis::checkup::settings::{barring, of_replica, wrong_modes};
 use crate::analysis::checkup::{Exam, Symptom, WrongSetting};
 
+/// The rule that finds no configuration file of SSIS on the disks of its role.
+const NO_FILE_RULE: &str = "SSIS012";
+/// The rules that check what that file says.
+const CONTENT_RULES: [&str; 5] = ["SSIS007", "SSIS013", "SSIS014", "SSIS015", "SSIS016"];
+
 pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     let estate = &exam.estate;
     let mut all = BTreeSet::new();
     for defect in &exam.diagnosis.defects {
         all.extend(behind_defect(exam, defect));
     }
+    if exam.findings.iter().any(leaves_file_unread) {
+        all.extend(CONTENT_RULES.map(|code| CauseId::new(CauseKind::Rule(code))));
+    }
     for symptom in &exam.symptoms {
+        // The grid shows the same refusal without its client.
+        if matches!(symptom, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::Refusal)) {
+            all.insert(CauseId::new(CauseKind::Authentication));
+        }
         let Some(HarmedObject::Role(role)) = symptom.victim(estate) else { continue };
         match symptom {
             Symptom::Harm(_, harm) if matches!(harm.damage, Damage::Outage(_)) => {
@@ -46,6 +59,11 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
         }
     }
     all
+}
+
+fn leaves_file_unread(finding: &Finding) -> bool {
+    finding.severity == Severity::Error
+        && (finding.code == NO_FILE_RULE || finding.implies(Implication::UnreadableConfiguration))
 }
 
 fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
@@ -108,7 +126,7 @@ fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     let owners = possible_owners(estate, role);
     if owners.len() < 2 && estate.availability_group_in_role(role).is_none() {
         for node in estate.cluster.all_nodes().difference(owners).iter() {
-            // These rules look only at possible owners.
+            // These count only on the node that the role would get first.
             let rules = [EARLY_START_RULE, DCOM_RULE].into_iter().filter(|_| !estate.intended.is_empty());
             all.extend(rules.map(|code| of_node(estate, CauseKind::Rule(code), node)));
             all.extend(barring(estate, role, node).flat_map(|one| one.causes(estate)));

@@ -1,8 +1,9 @@
 //! Lists each wrong fact of a cluster once, however many rules and failures show it.
 //!
-//! `states` has the causes of what is broken now, and `masks` what they would hide. `comparison` decides what is new
-//! and, with `evidence`, what is fixed. `keys` has the keys of stored reports.
+//! `states` has the causes of what is broken now, `calls` those of authentication, and `masks` what they would hide.
+//! `comparison` decides what is new and, with `evidence`, what is fixed. `keys` has the keys of stored reports.
 
+pub(crate) mod calls;
 mod comparison;
 mod evidence;
 pub(crate) mod keys;
@@ -18,6 +19,7 @@ use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::verdict::diagnosis::Defect;
 
+use self::calls::{FailingCall, FailingCalls};
 pub(crate) use self::comparison::{CauseSet, Comparison};
 pub(crate) use self::evidence::Evidence;
 pub(crate) use self::states::failed_beside;
@@ -46,6 +48,7 @@ pub(crate) enum Part<'a> {
     Flaw(&'a Flaw),
     Database(&'a str),
     Resource(ResourceId),
+    Call(FailingCall<'a>),
 }
 
 /// The causes of all problems, the worst first.
@@ -83,9 +86,12 @@ impl Checkup {
         }
         // A defect can explain another that comes before it, so all are listed before any is traced.
         let mut traces = Vec::new();
+        let mut calls = FailingCalls::find(estate);
+        causes.masked.append(&mut calls.masked);
         for &(problem, symptom) in symptoms.iter().filter(|(_, one)| one.is_effect(estate)) {
             let is_broken_now = matches!(symptom, Symptom::Defect(_));
-            for Trace { id, part, origins } in trace(&self.exam, &suspects, symptom) {
+            let found = trace(&self.exam, &suspects, symptom).into_iter();
+            for Trace { id, part, origins } in found.flat_map(|one| one.by_call(&calls, is_broken_now)) {
                 let keys = vec![keys::of_symptom(estate, symptom, &id)];
                 traces.push((Cause { id, problem, symptom, part, is_broken_now, keys }, origins));
             }
@@ -104,6 +110,23 @@ struct Trace<'a> {
     id: CauseId,
     part: Part<'a>,
     origins: Vec<CauseId>,
+}
+
+impl<'a> Trace<'a> {
+    /// Splits a failure of authentication into the calls that fail now, or else after a failover.
+    fn by_call(self, calls: &FailingCalls<'a>, is_broken_now: bool) -> Vec<Trace<'a>> {
+        if self.id.kind != CauseKind::Authentication {
+            return vec![self];
+        }
+        let own = calls.all.iter().filter(|(_, call)| call.node.is_none() == is_broken_now);
+        let parts = Vec::from_iter(own.map(|(id, call)| Trace {
+            id: id.clone(),
+            part: Part::Call(*call),
+            origins: Vec::new(),
+        }));
+        // A client of SSIS makes no call of a chain.
+        if parts.is_empty() { vec![self] } else { parts }
+    }
 }
 
 fn trace<'a>(exam: &'a Exam, suspects: &[Suspect<'_>], effect: &Symptom) -> Vec<Trace<'a>> {

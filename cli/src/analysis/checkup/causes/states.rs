@@ -11,9 +11,12 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Severity, Subject};
+use callboard_validator::words::names::same_name;
 
 use super::{Part, Trace};
-use crate::analysis::checkup::effects::{EARLY_START_RULE, RuleEffect, Suspect, wrong_configuration};
+use crate::analysis::checkup::effects::{
+    EARLY_START_RULE, RuleEffect, SHARED_SERVICE_RULE, Suspect, clustered_primary, wrong_configuration,
+};
 use crate::analysis::checkup::settings::of_replica;
 
 pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &Defect) -> Vec<Trace<'a>> {
@@ -80,23 +83,32 @@ fn of_offline_role<'a>(
         let mut origins = start_blockers(estate, suspects, *resource);
         // A resource that only waits for another is Offline, not Failed.
         if !estate.resources[*resource].starts_failed {
-            for provider in providers(estate, *resource) {
+            let is_down = |one: &ResourceId| down.contains(one) || !estate.resources[*one].starts_online;
+            for provider in providers(estate, *resource).into_iter().filter(is_down) {
                 origins.extend(start_blockers(estate, suspects, provider));
                 origins.extend(down.contains(&provider).then(|| offline(provider)));
             }
         }
-        // Somebody has taken it offline, so no repair brings it back.
-        if !estate.resources[*resource].persistent_state
-            && !down.iter().any(|one| origins.contains(&offline(*one)))
-        {
-            origins.clear();
+        let instance = clustered_primary(estate, role).filter(|one| !estate.resources[*one].starts_online);
+        if let Some(instance) = instance {
+            origins.extend(start_blockers(estate, suspects, instance));
+            origins.push(offline(instance));
         }
-        Trace { id: offline(*resource), part: Part::Resource(*resource), origins }
+        // If somebody has taken it offline, no repair brings it back, so that is a cause beside the others.
+        let is_stopped = !estate.resources[*resource].persistent_state
+            && !down.iter().chain(&instance).any(|one| origins.contains(&offline(*one)));
+        let part = Part::Resource(*resource);
+        let id = offline(*resource);
+        is_stopped.then(Vec::new).into_iter().chain([origins]).map(move |origins| Trace {
+            id: id.clone(),
+            part,
+            origins,
+        })
     };
     // Providers come first, so that they are known when their dependents are traced.
     let mut order = down.clone();
     order.sort_by_cached_key(|resource| providers(estate, *resource).len());
-    order.iter().map(trace).collect()
+    order.iter().flat_map(trace).collect()
 }
 
 /// Lists the resources of a role that have failed, other than those that its defect names.
@@ -134,8 +146,9 @@ fn start_blockers(estate: &Estate, suspects: &[Suspect<'_>], id: ResourceId) -> 
     {
         let is_own = finding.name_of(Subject::Resource) == Some(&resource.name)
             || finding.name_of(Subject::Role) == Some(&role.name);
-        if is_own && finding.severity == Severity::Error {
-            all.extend_from_slice(&finding.causes());
+        if is_own && (finding.severity == Severity::Error || finding.code == SHARED_SERVICE_RULE) {
+            let is_here = |one: &CauseId| one.server.is_empty() || same_name(&one.server, owner);
+            all.extend(finding.causes().into_owned().into_iter().filter(is_here));
         }
     }
     // One that runs is not stopped by what would stop its next start.
