@@ -36,14 +36,14 @@ pub(crate) fn name_few(items: Vec<String>, conjunction: &str) -> String {
 
 /// Puts `Sales2` before `Sales10`, and leaves the order of other texts as it is.
 pub(crate) fn sort_naturally(items: &mut [impl AsRef<str>]) {
-    items.sort_by_cached_key(|item| {
-        let runs = item.as_ref().as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
-        let padding =
-            |run: &[u8]| if run[0].is_ascii_digit() { 20_usize.saturating_sub(run.len()) } else { 0 };
-        Vec::from_iter(
-            runs.flat_map(|run| std::iter::repeat_n(b'0', padding(run)).chain(run.iter().copied())),
-        )
-    });
+    items.sort_by_cached_key(|item| natural_key(item.as_ref()));
+}
+
+/// Returns the key by which [`sort_naturally`] sorts.
+pub(crate) fn natural_key(text: &str) -> Vec<u8> {
+    let runs = text.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
+    let padding = |run: &[u8]| if run[0].is_ascii_digit() { 20_usize.saturating_sub(run.len()) } else { 0 };
+    runs.flat_map(|run| std::iter::repeat_n(b'0', padding(run)).chain(run.iter().copied())).collect()
 }
 
 fn join_at_most(limit: usize, mut items: Vec<String>, conjunction: &str) -> String {

@@ -22,7 +22,7 @@ pub(crate) mod like_faults;
 mod nodes;
 
 #[doc(hidden)]
-pub use availability_groups::like_availability_groups;
+pub use availability_groups::{is_independent_availability_group, like_availability_groups};
 
 /// The nodes and groups that are interchangeable by their configuration alone.
 #[derive(Debug, Clone, Default)]

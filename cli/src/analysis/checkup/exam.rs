@@ -15,7 +15,7 @@ use callboard_validator::rule::Implication;
 
 use super::effects::{EARLY_START_RULE, Fit, RuleEffect, Suspect, best_fit, effect_of};
 use super::settings::{self, WrongSetting};
-use super::symptom::{Symptom, is_about_gap};
+use super::symptom::{Symptom, is_about_gap, victim_of_finding};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
 use crate::shortcuts;
 
@@ -27,6 +27,10 @@ pub(crate) struct Exam {
     pub(crate) diagnosis: Diagnosis,
     /// In the order in which cures are sought: facts before their effects, and errors first.
     pub(super) symptoms: Vec<Symptom>,
+    /// The victim of each symptom.
+    victims: Vec<Option<HarmedObject>>,
+    /// The position and the victim of each warning that is no symptom.
+    lesser_warnings: Vec<(usize, Option<HarmedObject>)>,
 }
 
 impl Exam {
@@ -62,7 +66,23 @@ impl Exam {
         symptoms.sort_by_cached_key(|symptom| symptom.is_effect(&estate));
         // These come last, because the search for the cure of their outage tries more than one node.
         symptoms.extend(settings.into_iter().map(Symptom::Setting));
-        Exam { estate, findings, diagnosis, symptoms }
+        let victims = symptoms.iter().map(|one| one.victim(&estate)).collect();
+        let is_lesser = |(_, one): &(usize, &Finding)| {
+            one.severity == Severity::Warning
+                && !symptoms.iter().filter_map(Symptom::finding).any(|own| own.is_same(one))
+        };
+        let lesser = findings.iter().enumerate().filter(is_lesser);
+        let lesser_warnings = lesser.map(|(at, one)| (at, victim_of_finding(&estate, one))).collect();
+        Exam { estate, findings, diagnosis, symptoms, victims, lesser_warnings }
+    }
+
+    /// Lists the warnings that are no problem by themselves, each with its victim.
+    pub(super) fn lesser_warnings(&self) -> impl Iterator<Item = (&Finding, Option<HarmedObject>)> {
+        self.lesser_warnings.iter().map(|(at, victim)| (&self.findings[*at], *victim))
+    }
+
+    pub(super) fn symptoms_of(&self, victim: Option<HarmedObject>) -> impl Iterator<Item = &Symptom> {
+        self.symptoms.iter().zip(&self.victims).filter(move |(_, own)| **own == victim).map(|(one, _)| one)
     }
 
     /// Returns whether this estate has a symptom of an estate with the same objects.
@@ -77,7 +97,7 @@ impl Exam {
                 || finding.severity == Severity::Warning && finding.implies(Implication::UnsimulatedFailure)
         };
         let is_new =
-            |finding: &Finding| !other.findings.iter().filter(is_serious).any(|old| old.is_same(finding));
+            |finding: &Finding| !other.findings.iter().any(|old| old.is_same(finding) && is_serious(&old));
         let is_simulated =
             |symptom: &&Symptom| matches!(symptom, Symptom::Harm(..) | Symptom::UnfitTarget(_));
         self.diagnosis.is_worse_than(&other.diagnosis)

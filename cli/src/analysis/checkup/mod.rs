@@ -5,6 +5,7 @@
 //! `settings` and `effects` trace outages to wrong facts, and `causes` lists and compares those facts.
 
 pub(crate) mod attribution;
+mod batches;
 mod candidates;
 pub(crate) mod causes;
 mod edit;

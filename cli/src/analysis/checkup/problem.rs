@@ -5,18 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::ids::{Id, NodeSet};
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
-use callboard_validator::finding::{Finding, Severity, Subject};
+use callboard_validator::finding::{Finding, Subject};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::is_runtime_state_rule;
 
 use super::effects::{Fit, Suspect, best_fit};
 use super::settings::of_replica;
-use super::symptom::{is_about_gap, victim_of_finding};
+use super::symptom::is_about_gap;
 use super::{Edit, Exam, Remedy, Symptom};
+use crate::text::phrases::natural_key;
 
 /// Wrong facts of one kind with their effects, or effects that no fact explains. They have one remedy.
 pub(crate) struct Problem {
@@ -61,29 +62,30 @@ impl Problem {
     /// Returns the errors and warnings of `validate` that show the problem.
     pub(crate) fn findings<'a>(&'a self, exam: &'a Exam) -> impl Iterator<Item = &'a Finding> {
         let own = self.symptoms.iter().filter_map(Symptom::finding);
-        let is_other = |one: &&Finding| {
-            one.severity == Severity::Warning
-                && is_evidence(&exam.estate, one, self.lead())
-                && !exam.shows(&Symptom::Finding((*one).clone()))
-        };
-        own.chain(exam.findings.iter().filter(is_other))
+        let lead = self.lead();
+        let causes = lead.causes(&exam.estate);
+        let victim = lead.victim(&exam.estate);
+        let others = exam.lesser_warnings().filter(move |(warning, harmed)| {
+            is_evidence(&exam.estate, warning, lead, &causes, victim.is_some() && *harmed == victim)
+        });
+        own.chain(others.map(|(warning, _)| warning))
     }
 }
 
 /// Returns whether a warning, which is no problem by itself, says what a symptom shows.
-fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
+fn is_evidence(
+    estate: &Estate,
+    warning: &Finding,
+    symptom: &Symptom,
+    causes: &[CauseId],
+    has_same_victim: bool,
+) -> bool {
     if !symptom.gaps().is_empty() {
         return symptom.gaps().iter().any(|gap| is_about_gap(warning, gap));
     }
-    if !warning.stated_causes.is_empty()
-        && symptom.causes(estate).iter().any(|cause| warning.stated_causes.contains(cause))
-    {
+    if causes.iter().any(|cause| warning.stated_causes.contains(cause)) {
         return true;
     }
-    let is_about_failover =
-        warning.implies(Implication::NoFailoverTarget) || warning.implies(Implication::QuorumLoss);
-    let victim = victim_of_finding(estate, warning);
-    let has_same_victim = victim.is_some() && victim == symptom.victim(estate);
     match symptom {
         Symptom::Defect(Defect::NodeDown(node) | Defect::NodePaused(node)) => {
             is_runtime_state_rule(warning.code)
@@ -94,7 +96,9 @@ fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
             warning.causes().contains(&of_replica(estate, CauseKind::NotSynchronizing, *replica))
         }
         Symptom::Defect(_) | Symptom::Harm(..) | Symptom::UnfitTarget(_) | Symptom::Setting(_) => {
-            is_about_failover && has_same_victim
+            has_same_victim
+                && (warning.implies(Implication::NoFailoverTarget)
+                    || warning.implies(Implication::QuorumLoss))
         }
         Symptom::BrokenPromise(_)
         | Symptom::Finding(_)
@@ -104,6 +108,7 @@ fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
 }
 
 /// Symptoms with the edits that have removed them; none if they remain.
+#[derive(Default)]
 pub(super) struct Draft {
     pub(super) symptoms: Vec<Symptom>,
     pub(super) edits: Vec<Edit>,
@@ -234,5 +239,14 @@ pub(super) fn sort(problems: &mut [Problem], estate: &Estate) {
     let victim = |problem: &Problem| -> Option<HarmedObject> {
         if problem.is_broken_now() { None } else { problem.lead().victim(estate) }
     };
-    problems.sort_by_key(|problem| (!problem.is_broken_now(), problem.lead().rank(), victim(problem)));
+    problems.sort_by_cached_key(|problem| {
+        let mut victim = victim(problem);
+        let mut name = Vec::new();
+        // Roles go by their names, not by their ids, so that G2 comes before G10.
+        if let Some(HarmedObject::Role(role) | HarmedObject::CommittedData(role)) = &mut victim {
+            name = natural_key(&estate.groups[*role].name.to_lowercase());
+            *role = Id::from_index(0);
+        }
+        (!problem.is_broken_now(), problem.lead().rank(), victim, name)
+    });
 }

@@ -1,13 +1,16 @@
 //! Tries the candidates for each symptom, and keeps the edits that are needed.
 
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use callboard_sim::impact::cause::CauseKind;
+use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Setting, Value, Witness};
 use serde_json::Value as Json;
 
+use super::batches::{self, Split, agree, role_of};
 use super::candidates::{candidates, corrections};
 use super::effects::{Fit, Suspect};
 use super::problem::{Draft, find_overlaps, join};
@@ -20,6 +23,9 @@ const MAX_EXAMS: usize = 200;
 
 /// An estate with its examination.
 type State = (ClusterDescription, Exam);
+
+/// The edits for each member of a batch, with the estate after all of them.
+type Cures = (Vec<Vec<Edit>>, State);
 
 pub(super) struct Search<'a> {
     stated: State,
@@ -35,7 +41,11 @@ impl<'a> Search<'a> {
     pub(super) fn new(description: ClusterDescription, is_quick: bool, stop: &'a AtomicBool) -> Option<Self> {
         let stated = examine(description, is_quick, stop)?;
         let size = (stated.1.estate.cluster.nodes.len() * stated.1.estate.resources.len()).max(1);
-        let exams_left = (WORK_BUDGET / size).clamp(MIN_EXAMS, MAX_EXAMS);
+        let mut exams_left = (WORK_BUDGET / size).clamp(MIN_EXAMS, MAX_EXAMS);
+        if !stated.1.estate.allows_shortcuts {
+            // The search must get as far as it does with batches.
+            exams_left *= stated.1.estate.availability_groups.len().max(1);
+        }
         Some(Search { current: stated.clone(), stated, cured: Vec::new(), exams_left, is_quick, stop })
     }
 
@@ -43,8 +53,11 @@ impl<'a> Search<'a> {
         // One cure can open the way for another, so the search repeats until it finds nothing.
         loop {
             let before = self.cured.len();
-            for symptom in self.current.1.symptoms.clone() {
-                self.cure(&symptom);
+            let symptoms = self.current.1.symptoms.clone();
+            for wave in batches::waves(&self.current.1.estate, &symptoms) {
+                batches::for_each(wave, self.stated.1.estate.allows_shortcuts, |batch| {
+                    self.cure(&Vec::from_iter(batch.iter().map(|at| &symptoms[*at])))
+                });
             }
             if self.cured.len() == before {
                 break;
@@ -54,36 +67,74 @@ impl<'a> Search<'a> {
         let is_changed = !self.cured.is_empty();
         let drafts = join(&self.stated.1, std::mem::take(&mut self.cured), &self.current.1.symptoms);
         let overlaps = find_overlaps(&self.stated.1.estate, &drafts);
+        let mut decisions = self.find_decisions(&drafts, &overlaps);
         let mut problems = Vec::new();
-        for (Draft { symptoms, edits }, others) in drafts.into_iter().zip(&overlaps) {
-            let remedy = if edits.is_empty() {
-                self.find_decision(&symptoms, others.is_empty())
-            } else {
-                Remedy::Change(Cure::new(edits, &symptoms, &self.current.1))
-            };
+        for (at, Draft { symptoms, edits }) in drafts.into_iter().enumerate() {
+            let remedy = decisions
+                .remove(&at)
+                .unwrap_or_else(|| Remedy::Change(Cure::new(edits, &symptoms, &self.current.1)));
             problems.push(Problem::new(&self.stated.1.estate, symptoms, remedy));
         }
         self.try_together(&mut problems, &overlaps);
         Checkup { exam: self.stated.1, problems, fixed: is_changed.then_some(self.current.0) }
     }
 
-    fn cure(&mut self, symptom: &Symptom) {
-        if !self.current.1.shows(symptom) || self.must_wait(symptom) {
-            return;
+    fn cure(&mut self, batch: &[&Symptom]) -> Result<(), Split> {
+        if agree(batch.iter().map(|one| !self.current.1.shows(one) || self.must_wait(one)))? {
+            return Ok(());
         }
-        let Some((edits, next)) = self.first_cure(symptom, false) else { return };
-        let gone = self.current.1.symptoms.iter().filter(|one| !next.1.shows(one));
-        self.cured.push(Draft { symptoms: gone.cloned().collect(), edits });
+        let Some((edits, next)) = self.first_cure(batch, false)? else { return Ok(()) };
+        let estate = &self.current.1.estate;
+        let group_of = |one: &Symptom| {
+            role_of(one.victim(estate)).filter(|role| estate.availability_group_in_role(*role).is_some())
+        };
+        let members = Vec::from_iter(batch.iter().filter_map(|one| group_of(one)));
+        // An edit of an instance cures its other groups too, and each of them keeps a problem of its own.
+        let mut of_others: BTreeMap<GroupId, Vec<Symptom>> = BTreeMap::new();
+        let mut gone = Vec::new();
+        for symptom in self.current.1.symptoms.iter().filter(|one| !next.1.shows(one)) {
+            match group_of(symptom).filter(|role| !members.is_empty() && !members.contains(role)) {
+                Some(role) => of_others.entry(role).or_default().push(symptom.clone()),
+                None => gone.push(symptom),
+            }
+        }
+        let gone = self.share_out(batch, gone.into_iter())?;
+        let of_others = Vec::from_iter(of_others.into_values().map(|symptoms| {
+            let own = corrections(estate, &symptoms);
+            Draft { edits: if own.is_empty() { edits[0].clone() } else { own }, symptoms }
+        }));
+        self.cured.extend(
+            gone.into_iter().zip(edits).map(|(symptoms, edits)| Draft { symptoms, edits }).chain(of_others),
+        );
         self.current = next;
+        Ok(())
+    }
+
+    /// Gives each member of a batch the symptoms of its role. Only a single member can answer for any others.
+    fn share_out<'s>(
+        &self,
+        batch: &[&Symptom],
+        symptoms: impl Iterator<Item = &'s Symptom>,
+    ) -> Result<Vec<Vec<Symptom>>, Split> {
+        let estate = &self.current.1.estate;
+        let members: BTreeMap<_, usize> =
+            batch.iter().map(|one| role_of(one.victim(estate))).zip(0..).collect();
+        let mut shares = vec![Vec::new(); batch.len()];
+        for symptom in symptoms {
+            let member = members.get(&role_of(symptom.victim(estate))).copied();
+            if member.is_none() {
+                batches::require_single(batch.len())?;
+            }
+            shares[member.unwrap_or_default()].push(symptom.clone());
+        }
+        Ok(shares)
     }
 
     /// Returns whether a planned cure would only work around a fact that remains, or send a role to where it fails.
     fn must_wait(&self, symptom: &Symptom) -> bool {
-        let Exam { estate, symptoms, .. } = &self.current.1;
+        let estate = &self.current.1.estate;
         let victim = symptom.victim(estate);
-        let others = || {
-            symptoms.iter().filter(|one| !matches!(one, Symptom::Setting(_)) && one.victim(estate) == victim)
-        };
+        let others = || self.current.1.symptoms_of(victim).filter(|one| !matches!(one, Symptom::Setting(_)));
         if matches!(symptom, Symptom::Setting(_)) {
             return others().any(|one| matches!(one, Symptom::Harm(..)))
                 || Suspect::among(estate, others()).iter().any(Suspect::spoils_failover);
@@ -94,30 +145,65 @@ impl<'a> Search<'a> {
                 .any(|fact| fact.spoils_failover() && fact.fit(estate, symptom) == Fit::Exact)
     }
 
+    /// Returns the remedy of each draft without edits, by its position.
+    fn find_decisions(&mut self, drafts: &[Draft], overlaps: &[Vec<usize>]) -> BTreeMap<usize, Remedy> {
+        let open = Vec::from_iter((0..drafts.len()).filter(|at| drafts[*at].edits.is_empty()));
+        let mut remedies = BTreeMap::new();
+        for wave in batches::waves(&self.current.1.estate, open.iter().map(|at| &drafts[*at].symptoms[0])) {
+            let wave = wave.into_iter().map(|at| open[at]).collect();
+            batches::for_each(wave, self.stated.1.estate.allows_shortcuts, |batch| {
+                let is_alone = agree(batch.iter().map(|at| overlaps[*at].is_empty()))?;
+                let symptoms = Vec::from_iter(batch.iter().map(|at| &drafts[*at].symptoms[..]));
+                remedies.extend(batch.iter().copied().zip(self.decide(&symptoms, is_alone)?));
+                Ok(())
+            });
+        }
+        remedies
+    }
+
     /// `is_alone` says that no other problem spoils the same failover, so that a cure must end the effects too.
-    fn find_decision(&mut self, symptoms: &[Symptom], is_alone: bool) -> Remedy {
-        let lead = &symptoms[0];
+    fn decide(&mut self, batch: &[&[Symptom]], is_alone: bool) -> Result<Vec<Remedy>, Split> {
+        let leads = Vec::from_iter(batch.iter().map(|symptoms| &symptoms[0]));
         let estate = &self.current.1.estate;
         // A witness is Microsoft's first advice, and costs less than votes in another site.
-        if lead.victim(estate) == Some(HarmedObject::Cluster) && self.does_witness_help() {
-            return Remedy::Witness;
+        if leads[0].victim(estate) == Some(HarmedObject::Cluster) && self.does_witness_help() {
+            return Ok(vec![Remedy::Witness]);
         }
-        let edits = corrections(estate, symptoms);
-        let due = Vec::from_iter(
-            symptoms.iter().filter(|one| !one.is_effect(estate) || is_alone && one.is_same(lead)),
-        );
-        if let Some(first) = due.first().filter(|_| !edits.is_empty() && !self.is_over())
-            && let Some((_, exam)) = self.try_edits(&edits, first)
-            && !due.iter().any(|one| exam.shows(one))
+        let edits = Vec::from_iter(batch.iter().map(|symptoms| corrections(estate, *symptoms)));
+        let has_edits = !agree(edits.iter().map(|own| batches::shape(own)))?.is_empty();
+        let due = Vec::from_iter(batch.iter().map(|symptoms| {
+            Vec::from_iter(
+                symptoms.iter().filter(|one| !one.is_effect(estate) || is_alone && one.is_same(&symptoms[0])),
+            )
+        }));
+        let ends_all = |exam: &Exam| agree(due.iter().map(|own| !own.iter().any(|one| exam.shows(one))));
+        let decisions = |edits: Vec<Vec<Edit>>, exam: &Exam| {
+            Vec::from_iter(
+                edits
+                    .into_iter()
+                    .zip(batch)
+                    .map(|(own, symptoms)| Remedy::Decision(Cure::new(own, symptoms, exam))),
+            )
+        };
+        if has_edits
+            && !self.is_over()
+            && !agree(due.iter().map(Vec::is_empty))?
+            && let Some((_, exam)) = self.try_edits(&edits, &Vec::from_iter(due.iter().map(|own| own[0])))?
+            && ends_all(&exam)?
         {
-            return Remedy::Decision(Cure::new(edits, symptoms, &exam));
+            return Ok(decisions(edits, &exam));
         }
-        let found = if self.must_wait(lead) { None } else { self.first_cure(lead, true) };
-        match found.filter(|(_, (_, exam))| !due.iter().any(|one| exam.shows(one))) {
-            Some((edits, (_, exam))) => Remedy::Decision(Cure::new(edits, symptoms, &exam)),
-            None if self.is_over() && (!edits.is_empty() || lead.finding().is_none()) => Remedy::NotSought,
-            None => Remedy::NotFound,
+        if !agree(leads.iter().map(|lead| self.must_wait(lead)))?
+            && let Some((edits, (_, exam))) = self.first_cure(&leads, true)?
+            && ends_all(&exam)?
+        {
+            return Ok(decisions(edits, &exam));
         }
+        let is_cut_short = |lead: &Symptom| self.is_over() && (has_edits || lead.finding().is_none());
+        Ok(leads
+            .iter()
+            .map(|lead| if is_cut_short(lead) { Remedy::NotSought } else { Remedy::NotFound })
+            .collect())
     }
 
     /// Gives the cures of problems that spoil the same failover the result of all of them.
@@ -142,44 +228,76 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Lists the candidates for a symptom that need a decision, or those that need none.
+    fn fitting_candidates(&self, symptom: &Symptom, may_decide: bool) -> Vec<Vec<Edit>> {
+        let estate = &self.current.1.estate;
+        let mut all = candidates(&self.current.1, symptom);
+        all.retain_mut(|edits| {
+            edits.retain(|edit| may_decide || !edit.is_decision(estate));
+            !edits.is_empty()
+                && may_decide == (!is_plannable(edits) || edits.iter().any(|edit| edit.is_decision(estate)))
+        });
+        all
+    }
+
     /// Returns the needed edits of the first candidate that cures a symptom, with the estate after them.
-    fn first_cure(&mut self, symptom: &Symptom, may_decide: bool) -> Option<(Vec<Edit>, State)> {
-        for mut edits in candidates(&self.current.1, symptom) {
-            let estate = &self.current.1.estate;
-            if !may_decide {
-                edits.retain(|edit| !edit.is_decision(estate));
-            }
-            // No step of a plan sets these owners: they follow when SQL Server changes a replica.
-            let is_by_hand = edits.iter().all(|edit| matches!(edit, Edit::ResetOwners(_)));
-            if edits.is_empty()
-                || may_decide != (is_by_hand || edits.iter().any(|edit| edit.is_decision(estate)))
-            {
-                continue;
-            }
+    fn first_cure(&mut self, batch: &[&Symptom], may_decide: bool) -> Result<Option<Cures>, Split> {
+        let all = Vec::from_iter(batch.iter().map(|one| self.fitting_candidates(one, may_decide)));
+        let shapes =
+            agree(all.iter().map(|own| Vec::from_iter(own.iter().map(|edits| batches::shape(edits)))))?;
+        for number in 0..shapes.len() {
             if self.is_over() {
-                return None;
+                break;
             }
-            let Some(mut best) = self.try_edits(&edits, symptom) else { continue };
-            for at in (0..edits.len()).rev() {
-                let fewer = [&edits[..at], &edits[at + 1..]].concat();
-                let cures_as_much = |next: &State| next.1.symptoms.iter().all(|one| best.1.shows(one));
-                let is_plannable = fewer.iter().any(|edit| !matches!(edit, Edit::ResetOwners(_)));
-                if is_plannable && let Some(next) = self.try_edits(&fewer, symptom).filter(cures_as_much) {
+            let edits = Vec::from_iter(all.iter().map(|own| own[number].clone()));
+            if let Some(cured) = self.try_edits(&edits, batch)? {
+                return self.drop_needless_edits((edits, cured), batch).map(Some);
+            }
+        }
+        Ok(None)
+    }
+
+    fn drop_needless_edits(
+        &mut self,
+        (mut edits, mut best): Cures,
+        batch: &[&Symptom],
+    ) -> Result<Cures, Split> {
+        for at in (0..edits[0].len()).rev() {
+            let fewer = Vec::from_iter(edits.iter().map(|own| [&own[..at], &own[at + 1..]].concat()));
+            if is_plannable(&fewer[0])
+                && let Some(next) = self.try_edits(&fewer, batch)?
+            {
+                let uncured =
+                    self.share_out(batch, next.1.symptoms.iter().filter(|one| !best.1.shows(one)))?;
+                if agree(uncured.iter().map(Vec::is_empty))? {
                     (edits, best) = (fewer, next);
                 }
             }
-            return Some((edits, best));
         }
-        None
+        Ok((edits, best))
     }
 
-    /// Returns the current estate after some edits, if they cure a symptom and make nothing worse.
-    fn try_edits(&mut self, edits: &[Edit], symptom: &Symptom) -> Option<State> {
-        let next = self.edited(&self.current, edits)?;
-        self.exams_left = self.exams_left.saturating_sub(1);
-        // A promise whose search was cut short is not known to be kept.
-        let is_unproven = matches!(symptom, Symptom::BrokenPromise(breach) if next.1.diagnosis.promises.open.contains(&breach.promise));
-        (!next.1.shows(symptom) && !is_unproven && !next.1.is_worse_than(&self.current.1)).then_some(next)
+    /// Returns the current estate after the edits for each symptom, if they cure it and make nothing worse.
+    fn try_edits(&mut self, edits: &[Vec<Edit>], batch: &[&Symptom]) -> Result<Option<State>, Split> {
+        let edits = edits.concat();
+        if !edits.iter().all(batches::is_confined) {
+            // The edit of the first member may cure the others too.
+            agree((0..batch.len()).map(|at| at == 0))?;
+        }
+        if let Some(next) = self.edited(&self.current, &edits) {
+            self.exams_left = self.exams_left.saturating_sub(1);
+            // A promise whose search was cut short is not known to be kept.
+            let open = &next.1.diagnosis.promises.open;
+            let is_unproven = |one: &Symptom| matches!(one, Symptom::BrokenPromise(breach) if open.contains(&breach.promise));
+            if agree(batch.iter().map(|one| next.1.shows(one) || is_unproven(one)))? {
+                return Ok(None);
+            }
+            if !next.1.is_worse_than(&self.current.1) {
+                return Ok(Some(next));
+            }
+        }
+        // Nothing tells whose edit was refused or did harm.
+        batches::require_single(batch.len()).map(|()| None)
     }
 
     fn edited(&self, (description, exam): &State, edits: &[Edit]) -> Option<State> {
@@ -189,30 +307,53 @@ impl<'a> Search<'a> {
 
     /// Drops each cure that a later one for the same object has made needless.
     fn drop_needless_cures(&mut self) {
-        for at in (0..self.cured.len()).rev() {
-            let estate = &self.stated.1.estate;
-            // Nothing but its own correction removes a fact that the takeover grid knows.
-            let mut causes = self.cured[at].symptoms.iter().flat_map(|one| one.causes(estate));
-            if causes.any(|cause| !matches!(cause.kind, CauseKind::Rule(_))) {
-                continue;
-            }
-            let victim = |cure: &Draft| cure.symptoms[0].victim(estate);
-            let Some(later) =
-                (at + 1..self.cured.len()).find(|one| victim(&self.cured[*one]) == victim(&self.cured[at]))
-            else {
-                continue;
-            };
-            let others = self.cured.iter().enumerate().filter(|(other, _)| *other != at);
-            let edits: Vec<Edit> = others.flat_map(|(_, cure)| cure.edits.clone()).collect();
-            if let Some(next) = self.edited(&self.stated, &edits)
-                && !next.1.is_worse_than(&self.current.1)
-                && next.1.symptoms.iter().all(|one| self.current.1.shows(one))
-            {
-                let Draft { symptoms, .. } = self.cured.remove(at);
-                self.cured[later - 1].symptoms.extend(symptoms);
-                self.current = next;
-            }
+        let estate = &self.stated.1.estate;
+        // Nothing but its own correction removes a fact that the takeover grid knows.
+        let is_doubtful = |at: &usize| {
+            let mut causes = self.cured[*at].symptoms.iter().flat_map(|one| one.causes(estate));
+            causes.all(|cause| matches!(cause.kind, CauseKind::Rule(_)))
+        };
+        let doubtful = Vec::from_iter((0..self.cured.len()).rev().filter(is_doubtful));
+        for wave in batches::waves(estate, doubtful.iter().map(|at| &self.cured[*at].symptoms[0])) {
+            let wave = wave.into_iter().map(|at| doubtful[at]).collect();
+            batches::for_each(wave, self.stated.1.estate.allows_shortcuts, |batch| {
+                self.empty_if_needless(batch)
+            });
         }
+        self.cured.retain(|cure| !cure.edits.is_empty());
+    }
+
+    /// Gives the symptoms of the cures at some positions to the next cure for the same object, if that is enough.
+    fn empty_if_needless(&mut self, batch: &[usize]) -> Result<(), Split> {
+        let estate = &self.stated.1.estate;
+        let victims =
+            Vec::from_iter(self.cured.iter().map(|cure| cure.symptoms.first().map(|one| one.victim(estate))));
+        let later = Vec::from_iter(
+            batch.iter().map(|at| (at + 1..victims.len()).find(|one| victims[*one] == victims[*at])),
+        );
+        if agree(later.iter().map(Option::is_none))? {
+            return Ok(());
+        }
+        let others = self.cured.iter().enumerate().filter(|(other, _)| !batch.contains(other));
+        let edits: Vec<Edit> = others.flat_map(|(_, cure)| cure.edits.clone()).collect();
+        let Some(next) = self.edited(&self.stated, &edits) else {
+            return batches::require_single(batch.len());
+        };
+        let leads = Vec::from_iter(batch.iter().map(|at| &self.cured[*at].symptoms[0]));
+        let uncured =
+            self.share_out(&leads, next.1.symptoms.iter().filter(|one| !self.current.1.shows(one)))?;
+        if !agree(uncured.iter().map(Vec::is_empty))? {
+            return Ok(());
+        }
+        if next.1.is_worse_than(&self.current.1) {
+            return batches::require_single(batch.len());
+        }
+        for (at, later) in batch.iter().zip(later.into_iter().flatten()) {
+            let Draft { symptoms, .. } = std::mem::take(&mut self.cured[*at]);
+            self.cured[later].symptoms.extend(symptoms);
+        }
+        self.current = next;
+        Ok(())
     }
 
     /// Returns whether the cluster keeps quorum with a witness that fails with none of its nodes or sites.
@@ -239,6 +380,11 @@ impl<'a> Search<'a> {
     fn is_over(&self) -> bool {
         self.exams_left == 0 || self.stop.load(Ordering::Relaxed)
     }
+}
+
+/// No step of a plan sets the owners of a group: they follow when SQL Server changes a replica.
+fn is_plannable(edits: &[Edit]) -> bool {
+    edits.iter().any(|edit| !matches!(edit, Edit::ResetOwners(_)))
 }
 
 fn examine(description: ClusterDescription, is_quick: bool, stop: &AtomicBool) -> Option<State> {

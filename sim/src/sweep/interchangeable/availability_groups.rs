@@ -4,6 +4,7 @@
 use super::groups::{anonymized_group, anonymized_resource};
 use crate::model::availability_group::{AvailabilityGroup, Replica, ReplicaInstance};
 use crate::model::estate::Estate;
+use crate::model::flaw::FlawEffect;
 use crate::model::ids::{GroupId, Id, IdVec};
 use crate::world::World;
 use crate::world::replicas::AvailabilityGroupWorld;
@@ -24,28 +25,36 @@ pub fn like_availability_groups(estate: &Estate, world: &World) -> IdVec<GroupId
     estate.groups.ids().map(first_like).collect()
 }
 
+/// Returns whether a role is an availability group that no setting and no clustered instance ties to other roles.
+pub fn is_independent_availability_group(estate: &Estate, role: GroupId) -> bool {
+    let info = &estate.groups[role];
+    info.set.is_none()
+        && info.anti_affinity_class_names.is_empty()
+        && !estate.affinity_rules.iter().any(|rule| rule.groups.contains(&role))
+        && estate.availability_group_in_role(role).is_some_and(|group| {
+            group
+                .replicas
+                .iter()
+                .all(|id| matches!(estate.replicas[*id].instance, ReplicaInstance::StandAlone(_)))
+        })
+}
+
 /// Returns all about a role but its names and what the engine never reads; `None` if it is tied to other roles.
 fn describe(estate: &Estate, world: &World, role: GroupId) -> Option<impl PartialEq + use<>> {
     let info = &estate.groups[role];
     let group = estate.availability_group_in_role(role)?;
-    let is_tied = info.set.is_some()
-        || info.failback.is_some()
-        || !info.anti_affinity_class_names.is_empty()
-        || estate.affinity_rules.iter().any(|rule| rule.groups.contains(&role))
-        || group
-            .replicas
-            .iter()
-            .any(|id| matches!(estate.replicas[*id].instance, ReplicaInstance::Clustered(_)));
-    if is_tied {
+    if info.failback.is_some() || !is_independent_availability_group(estate, role) {
         return None;
     }
     let resources = Vec::from_iter(info.resources.iter().map(|id| {
         let state = &world.resources[*id];
-        (anonymized_resource(&estate.resources[*id], info), state.state, state.wanted, state.broken)
+        let mut resource = anonymized_resource(&estate.resources[*id], info);
+        resource.flaws.retain(|flaw| flaw.kind.info().effect != FlawEffect::Warning);
+        (resource, state.state, state.wanted, state.broken)
     }));
     let state = *world.availability_group(group.resource);
     let replicas = Vec::from_iter(group.replicas.iter().map(|id| {
-        let replica = Replica {
+        let mut replica = Replica {
             availability_group: Id::from_index(0),
             estimated_data_loss: None,
             redo_time: None,
@@ -54,6 +63,7 @@ fn describe(estate: &Estate, world: &World, role: GroupId) -> Option<impl Partia
             readers: Vec::new(),
             ..estate.replicas[*id].clone()
         };
+        replica.missing_databases.iter_mut().chain(&mut replica.suspended_databases).for_each(String::clear);
         (replica, *world.replica(*id), *id == state.primary)
     }));
     let settings = AvailabilityGroup {
