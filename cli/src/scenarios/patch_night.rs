@@ -6,6 +6,7 @@ use callboard_validator::files::Files;
 
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::json::plan::{PlanInputsV1, PlanV1};
+use crate::plan::planner::series::GroupOrder;
 use crate::plan::planner::{PlanGoal, build_plan};
 
 /// Plans the patch night that was simulated, so that both commands give one verdict. Returns the plan if it
@@ -13,7 +14,7 @@ use crate::plan::planner::{PlanGoal, build_plan};
 pub(crate) fn plan_patch(files: &dyn Files, name: &str, assessment: &mut Assessment) -> Option<PlanV1> {
     let current = ClusterDescription::read(files, name)?;
     let goal = PlanGoal::PatchNodes { can_be_removed: false, sets_modes_by_node: true };
-    let plan = build_plan(current.clone(), &goal).ok()?;
+    let plan = build_plan(current.clone(), &goal, GroupOrder::for_new_plan(&current)).ok()?;
     if plan.safety_gate.allows_plan_to_run(false) {
         let verdict = plan.verdict(false, true);
         if verdict <= assessment.verdict {

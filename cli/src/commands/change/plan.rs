@@ -30,6 +30,7 @@ use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, SsisChangeV1};
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::outcome::split_by_blocking;
+use crate::plan::planner::series::GroupOrder;
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::PlanFileError;
 use crate::progress::ProgressLine;
@@ -359,6 +360,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         overridden: args.overridden.clone(),
         problems: None,
         sets_modes_by_node: is_patch,
+        orders_groups_by_work: GroupOrder::for_new_plan(&current) == GroupOrder::ByWork,
         has_defaults_of_2022: args.desired.is_some(),
         keeps_unread: args.desired.is_some(),
         ssis: None,

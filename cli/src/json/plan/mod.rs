@@ -281,6 +281,9 @@ pub(crate) struct PlanInputsV1 {
     /// without it keep the order of their estate's replicas.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) sets_modes_by_node: bool,
+    /// Whether availability groups with the same work follow each other, with G2 before G10.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) orders_groups_by_work: bool,
     /// Whether a change to a desired estate was planned with the defaults of Windows Server 2022 as 0.2.2 corrected
     /// them. Plans that were approved without it keep the earlier ones.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -8,6 +8,7 @@ use callboard_validator::import::is_from_answers;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
 use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
+use crate::plan::planner::series::GroupOrder;
 use crate::plan::planner::{self, Plan, PlanGoal};
 
 const UTF_16_MARKER: &str = "\u{feff}";
@@ -74,6 +75,7 @@ impl PlanInputsV1 {
             overridden: None,
             problems: None,
             sets_modes_by_node: true,
+            orders_groups_by_work: GroupOrder::for_new_plan(current) == GroupOrder::ByWork,
             has_defaults_of_2022: false,
             dr_test: None,
             scenarios: Vec::new(),
@@ -108,7 +110,8 @@ impl PlanInputsV1 {
                 sets_modes_by_node: self.sets_modes_by_node,
             },
         };
-        planner::build_plan(self.describe(&self.current)?, &goal)
+        let order = if self.orders_groups_by_work { GroupOrder::ByWork } else { GroupOrder::OneByOne };
+        planner::build_plan(self.describe(&self.current)?, &goal, order)
     }
 
     fn describe(&self, estate: &EmbeddedEstateV1) -> Result<ClusterDescription, Refusal> {

@@ -48,6 +48,7 @@ use self::rehearsal::checks::Checks;
 use self::rehearsal::conditions::StepConditions;
 use self::rehearsal::failures::StepFailures;
 use self::rehearsal::moves::RoleMoveAssessment;
+use self::series::GroupOrder;
 use self::step::PlanStep;
 use self::workloads::{WorkloadIndex, WorkloadOutage};
 use crate::shortcuts;
@@ -122,15 +123,22 @@ impl Plan {
 }
 
 /// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
-pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, Refusal> {
+pub(crate) fn build_plan(
+    current: ClusterDescription,
+    goal: &PlanGoal,
+    group_order: GroupOrder,
+) -> Result<Plan, Refusal> {
     let current = current.with_shortcuts(shortcuts::are_allowed());
     let (start, differences) = match goal {
         PlanGoal::ReachDesiredEstate { desired, renames } => {
             let desired = desired.clone().with_releases_stated_for(&current);
-            let start = LiveCluster::new(current, desired.clone())?;
+            let mut start = LiveCluster::new(current, desired.clone())?;
+            if series::allows_shortcuts(&start) {
+                start.defer_modes();
+            }
             let desired = LiveCluster::new(desired, ClusterDescription::default())?;
             let differences = Differences::between(&start, &desired, renames)?;
-            (start, differences)
+            (start, Differences { group_order, ..differences })
         }
         PlanGoal::PatchNodes { .. } | PlanGoal::TestDr { .. } => {
             let mut start = LiveCluster::new(current.clone(), current)?;
@@ -146,11 +154,11 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
             (PlanKind::Change, tasks::tasks_in_phases(&differences, order::complete_steps)?)
         }
         PlanGoal::PatchNodes { sets_modes_by_node, .. } => {
-            (PlanKind::Patch, tasks::rolling_patch_tasks(&start, *sets_modes_by_node))
+            (PlanKind::Patch, tasks::rolling_patch_tasks(&start, *sets_modes_by_node, group_order))
         }
         PlanGoal::TestDr { to, roles } => {
             let test = DrTest::choose(&start, to.as_deref(), roles)?;
-            let tasks = tasks::dr_test_tasks(&start, &test);
+            let tasks = tasks::dr_test_tasks(&start, &test, group_order);
             (PlanKind::DrTest(test), tasks)
         }
     };

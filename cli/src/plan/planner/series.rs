@@ -1,15 +1,35 @@
 //! Finds the consecutive steps that do the same to one availability group after the other.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use callboard_sim::model::availability_group::ModeChange;
-use callboard_validator::change::{LiveCluster, ReplicaOperation, Setting};
+use callboard_validator::change::{ClusterDescription, Key, LiveCluster, ReplicaOperation, Setting, Value};
 
 use super::services::availability_group_name;
 use super::step::{Lifecycle, PlanStep};
+use crate::text::like_groups::MIN_FOLDED_GROUPS;
 
 /// With fewer groups, each step is simulated in full.
 const MIN_GROUPS_FOR_SHORTCUTS: usize = 6;
+
+/// The order in which a plan takes the availability groups.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum GroupOrder {
+    /// That of the model. Plans that were stored with it must keep it.
+    OneByOne,
+    /// Groups with the same work follow each other, and G2 comes before G10.
+    ByWork,
+}
+
+impl GroupOrder {
+    /// Returns the order of a new plan. Two groups have nothing to gain from another.
+    pub(crate) fn for_new_plan(current: &ClusterDescription) -> GroupOrder {
+        let replicas = current.value("", Key::Replicas).as_array().into_iter().flatten();
+        let groups = BTreeSet::from_iter(replicas.map(|table| table[Key::ReplicaGroup].as_str()));
+        if groups.len() < MIN_FOLDED_GROUPS { GroupOrder::OneByOne } else { GroupOrder::ByWork }
+    }
+}
 
 /// What one step does to a group.
 #[derive(Clone, PartialEq)]
@@ -42,12 +62,18 @@ pub(super) fn work_of(setting: &Setting) -> Option<Work> {
     Some(Work::SetMode { replica: task.replica.clone(), to })
 }
 
+/// Like [`work_of`], and takes a new owner for a failover.
+pub(super) fn work_of_write(setting: &Setting, to: &Value) -> Option<Work> {
+    if matches!(setting, Setting::Owner(_)) {
+        Some(Work::FailOver { node: to.to_string() })
+    } else {
+        work_of(setting)
+    }
+}
+
 fn turn_of(at: usize, step: &PlanStep) -> Option<Turn> {
     let [change] = &step.changes[..] else { return None };
-    let work = match &change.setting {
-        Setting::Owner(_) => Work::FailOver { node: change.to.to_string() },
-        other => work_of(other)?,
-    };
+    let work = work_of_write(&change.setting, &change.to)?;
     let role =
         change.role().filter(|_| change.lifecycle == Lifecycle::Kept && step.point_of_no_return.is_none())?;
     let group = availability_group_name(change.cluster_before.availability_group_in_role(role)?);

@@ -24,6 +24,7 @@ use self::packages::PackageCopy;
 use self::releases::ReleaseObstacle;
 use self::subnets::SubnetMove;
 use super::addresses::subnet_mask;
+use super::series::GroupOrder;
 use super::services::{WindowsServiceKind, is_sql_instance};
 use super::step::{PlanStep, owning_object};
 
@@ -54,6 +55,7 @@ pub(super) struct Differences {
     pub(super) changes: Vec<(Setting, Value)>,
     /// What SQL Server changes for availability groups. It is not in `changes`.
     pub(super) groups: GroupDifferences,
+    pub(super) group_order: GroupOrder,
     /// The manual work that the operator must do before the first step of the plan.
     pub(super) manual_preparations: Vec<String>,
     pub(super) manual_follow_ups: Vec<String>,
@@ -157,6 +159,7 @@ impl Differences {
             not_included.push(format!("Rename the witness {old} to {new}, if you want that name."));
         }
         let mut differences = Differences {
+            group_order: GroupOrder::OneByOne,
             renames,
             current: current.clone(),
             desired,
@@ -207,6 +210,7 @@ impl Differences {
     /// Returns the frame for steps that were planned earlier, and so lists no changes.
     pub(super) fn for_given_steps(start: LiveCluster, renames: Vec<PlanStep>, desired: LiveCluster) -> Self {
         Differences {
+            group_order: GroupOrder::OneByOne,
             current: renames.last().map_or(start, |last| last.cluster_after().clone()),
             renames,
             desired,

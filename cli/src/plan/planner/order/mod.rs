@@ -118,6 +118,10 @@ fn simulate_tasks(
             Err(blocked) => return (steps, Some(blocked)),
         }
     }
+    // The safety checks compare the last model with the desired one, and report it if it could not be built.
+    if let Some(last) = steps.last_mut().and_then(|step| step.changes.last_mut()) {
+        let _ = last.cluster_after.apply_deferred_modes();
+    }
     (steps, None)
 }
 

@@ -12,9 +12,10 @@ use super::replicas::{
 use super::{Task, order_sequentially};
 use crate::plan::planner::differences::replicas::availability_group_name;
 use crate::plan::planner::dr_test::{DrTest, TestMove};
+use crate::plan::planner::series::GroupOrder;
 
 /// Builds the tasks of a test. The failback reverses the earlier steps, last one first.
-pub(crate) fn dr_test_tasks(cluster: &LiveCluster, test: &DrTest) -> Vec<Task> {
+pub(crate) fn dr_test_tasks(cluster: &LiveCluster, test: &DrTest, order: GroupOrder) -> Vec<Task> {
     if test.moves.is_empty() {
         return Vec::new();
     }
@@ -47,16 +48,19 @@ pub(crate) fn dr_test_tasks(cluster: &LiveCluster, test: &DrTest) -> Vec<Task> {
         }
     };
 
-    let mut tasks = Vec::new();
-    tasks.extend(modes.iter().map(|&(group, replica, to)| set_mode_task(group, replica, to)));
-    tasks.extend(moves.iter().map(|one| move_task(one, one.target, false)));
+    let arranged = |is_return: bool| {
+        let modes = modes.iter().map(|&(group, replica, to)| {
+            set_mode_task(group, replica, if is_return { opposite_mode(to) } else { to })
+        });
+        let moves =
+            moves.iter().map(|one| move_task(one, if is_return { one.home } else { one.target }, is_return));
+        order.arrange(cluster, modes.chain(moves).collect())
+    };
+    let mut tasks = arranged(false);
     tasks.push(
         Task::new("Test the applications".to_owned()).with_write(Setting::ApplicationTest, Value::DONE),
     );
-    tasks.extend(moves.iter().rev().map(|one| move_task(one, one.home, true)));
-    tasks.extend(
-        modes.iter().rev().map(|&(group, replica, to)| set_mode_task(group, replica, opposite_mode(to))),
-    );
+    tasks.extend(arranged(true).into_iter().rev());
     order_sequentially("DR test", tasks)
 }
 

@@ -116,7 +116,8 @@ pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<Task> {
         tasks.extend(operation_tasks(group, |one| matches!(one, GroupOperation::RemoveDatabase(_))));
         tasks.extend(listeners::final_removal_task(differences, group));
     }
-    tasks.extend(kept().flat_map(|group| change_tasks(differences, group)));
+    let changes = kept().flat_map(|group| change_tasks(differences, group));
+    tasks.extend(differences.group_order.arrange(&differences.current, changes.collect()));
     tasks
         .extend(all.iter().filter(|group| group.is_new).flat_map(|group| creation_tasks(differences, group)));
     tasks.extend(replicas::account_tasks(differences));

@@ -7,6 +7,7 @@ pub(super) mod disks;
 mod dr_test;
 mod groups;
 mod instances;
+mod like_groups;
 mod listeners;
 mod machines;
 mod patch;

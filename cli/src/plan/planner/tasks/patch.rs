@@ -9,9 +9,14 @@ use callboard_validator::change::{LiveCluster, Setting, Value};
 use super::replicas::{failover_task, set_mode_task};
 use super::{Task, order_sequentially};
 use crate::plan::planner::differences::replicas::availability_groups;
+use crate::plan::planner::series::GroupOrder;
 
 /// Builds the tasks that patch one node after the other.
-pub(crate) fn rolling_patch_tasks(cluster: &LiveCluster, sets_modes_by_node: bool) -> Vec<Task> {
+pub(crate) fn rolling_patch_tasks(
+    cluster: &LiveCluster,
+    sets_modes_by_node: bool,
+    order: GroupOrder,
+) -> Vec<Task> {
     let estate = cluster.estate();
     let mut steps = rolling_upgrade(estate, cluster.simulation().world(), &[]);
     if sets_modes_by_node {
@@ -26,7 +31,7 @@ pub(crate) fn rolling_patch_tasks(cluster: &LiveCluster, sets_modes_by_node: boo
             run.sort_by_key(place);
         }
     }
-    order_sequentially("patch", rolling_upgrade_tasks(cluster, steps))
+    order_sequentially("patch", order.arrange(cluster, rolling_upgrade_tasks(cluster, steps)))
 }
 
 /// Builds the drain, update and resume tasks for one node; none if the node is down.
