@@ -81,6 +81,8 @@ mod workers;
 pub use analysis::{counter_example, difference, lessons, outcome};
 pub use answer::compare::table as comparison;
 pub use commands::options::selection;
+#[doc(hidden)]
+pub use reference::complaints::audit_symptoms;
 pub use reference::{citations, coverage, fidelity, messages, source_page as seed};
 
 /// Monte Carlo sampling of availability, as `callboard sample` does it.

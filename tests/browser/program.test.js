@@ -148,6 +148,14 @@ test("a symptom gets its usual causes, and then those of the cluster that was dr
     assert.match(await page.locator("#result .answer").innerText(), /FOUND.*your files/s);
   }));
 
+test("a vague description gets symptoms to click", () =>
+  usePage(async (page) => {
+    await page.locator("#text").fill("SQL Server failed over to the other node");
+    await press(page, "Read it");
+    await press(page, "Run callboard explain unexpected-failover");
+    assert.match(await page.locator("#result .answer").innerText(), /LIKELY.*nobody asked for/s);
+  }));
+
 test("the page asks for the release that a result lacks", () =>
   usePage(async (page) => {
     await give(page, project("tests/tests/replicas/ssms-grid.txt"));

@@ -2,7 +2,6 @@
 
 use callboard_sim::call_chain::Symptom;
 use callboard_sim::model::service_type::ServiceType;
-use callboard_validator::rules::by_code;
 
 use super::chains::error::common_causes;
 use super::checkup::Facts;
@@ -10,7 +9,8 @@ use super::phrases::known_message::{self, GET_CLUSTER_LOGS, format_title};
 use super::{Answer, Headline, Priority, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
-use crate::reference::complaints::{Cause, causes_of_message};
+use crate::json::symptom::{InquiryV1, JudgedCauseV1};
+use crate::reference::complaints::causes_of_message;
 use crate::reference::messages::Entry;
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 use crate::reference::messages::heading::list_name;
@@ -31,7 +31,7 @@ pub(crate) fn describe(
     lesson: Option<&str>,
     facts: Option<&Facts<'_>>,
     is_verbose: bool,
-) -> AnswerV1 {
+) -> (AnswerV1, InquiryV1) {
     let mut answer = match found.matches.split_first() {
         None => no_match(query, found),
         Some(_) if found.quality == MatchQuality::Topic => topic(query, &found.matches, lesson, is_verbose),
@@ -40,37 +40,32 @@ pub(crate) fn describe(
     let best = found.matches.first().filter(|_| found.quality != MatchQuality::Topic);
     let grade = best.map(|best| format!(" ({})", best.grade.name())).unwrap_or_default();
     answer.basis = format!("Source: the built-in error reference{grade}; {NOTHING_READ}.");
-    if let Some(facts) = facts {
-        let best = best.filter(|best| found.advice_applies(best));
-        let causes = best.map(|best| possible_causes(best)).unwrap_or_default();
-        if let Some(best) = best.filter(|_| causes.iter().any(|cause| facts.confirm(cause))) {
-            let table = answer.table;
-            answer = Answer::new(Headline::new(ToneV1::Bad, "FOUND").quoting(format_title(best, query)));
-            answer.table = table;
-        } else if causes.is_empty() {
-            answer.state(
-                LabelV1::NotChecked,
-                [format!("{}, because no rule can confirm this text", facts.path)],
-            );
-            return answer.finish();
-        } else {
-            answer.state(LabelV1::Note, [format!("{} shows no cause of this message", facts.path)]);
-        }
-        facts.add_causes(&mut answer, &causes);
-    }
-    answer.finish()
+    let best = best.copied().filter(|best| found.advice_applies(best));
+    let causes = facts.map(|facts| apply_facts(&mut answer, query, best, facts)).unwrap_or_default();
+    (answer.finish(), InquiryV1 { causes, ..InquiryV1::default() })
 }
 
-/// Lists the causes of a message. The symptom table says which fault is meant where a rule reports several.
-fn possible_causes(entry: &Entry) -> Vec<Cause> {
-    let mut causes = Vec::from_iter(causes_of_message(entry.id).cloned());
-    for rule in entry.rules.iter().filter_map(|code| by_code(code)) {
-        if !causes.iter().flat_map(|cause| &cause.rules).any(|code| code == rule.code) {
-            let text = format!("something outside your files breaks {} ({})", rule.code, rule.summary);
-            causes.push(Cause { text, rules: vec![rule.code.to_owned()], ..Cause::default() });
-        }
+/// A cause that holds replaces the general advice.
+fn apply_facts(
+    answer: &mut Answer,
+    query: &str,
+    best: Option<&Entry>,
+    facts: &Facts<'_>,
+) -> Vec<JudgedCauseV1> {
+    let causes = best.map(|best| causes_of_message(best.id, best.rules)).unwrap_or_default();
+    let Some(best) = best.filter(|_| !causes.is_empty()) else {
+        answer.state(LabelV1::NotChecked, [format!("{}, because no rule can confirm this text", facts.path)]);
+        return Vec::new();
+    };
+    let judged = Vec::from_iter(causes.iter().map(|cause| (cause, facts.inquiry.judge(cause))));
+    if judged.iter().any(|(_, standing)| standing.holds()) {
+        let table = std::mem::take(&mut answer.table);
+        *answer = Answer::new(Headline::new(ToneV1::Bad, "FOUND").quoting(format_title(best, query)));
+        answer.table = table;
+    } else {
+        answer.state(LabelV1::Note, [format!("{} shows no cause of this message", facts.path)]);
     }
-    causes
+    facts.add_causes(answer, &judged)
 }
 
 fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entry]) -> Answer {

@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::incident::LogAnalysisV1;
 use super::parts::PartsV1;
+use super::symptom::InquiryV1;
 use crate::reference::coverage::Source;
 use crate::reference::messages::explanation::Explanation;
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
@@ -25,7 +26,8 @@ pub struct ExplainV1 {
     /// The known messages and codes in the query, the best match first.
     matches: Vec<KnownMessageV1>,
     /// How well the first match fits: `full`, `close`, `outer-only` (its inner error is unknown), `inner-only` (the
-    /// message around it is unknown), `topic` (the matches only mention the query) or `none`.
+    /// message around it is unknown), `topic` (the matches only mention the query) or `none`. A symptom is `full`, and a
+    /// choice or list of symptoms is `topic`.
     #[serde(skip_serializing_if = "Option::is_none")]
     quality: Option<&'static str>,
     /// The error inside the message, if it has one.
@@ -39,6 +41,9 @@ pub struct ExplainV1 {
     /// The tickets that the input has and lacks, if it is the output of `klist`.
     #[serde(skip_serializing_if = "Option::is_none")]
     tickets: Option<String>,
+    /// The symptom and the causes.
+    #[serde(flatten)]
+    inquiry: InquiryV1,
     /// The incidents in the input, if it has log records.
     #[serde(flatten)]
     logs: Option<LogAnalysisV1>,
@@ -193,6 +198,7 @@ impl ExplainV1 {
             guesses: Vec::new(),
             source: None,
             tickets: None,
+            inquiry: InquiryV1::default(),
             logs: None,
             parts: None,
         }
@@ -222,6 +228,12 @@ impl ExplainV1 {
             guesses: guesses.collect(),
             ..ExplainV1::matches(query, [])
         }
+    }
+
+    pub(crate) fn with_inquiry(self, inquiry: InquiryV1) -> ExplainV1 {
+        let of_symptoms = if inquiry.symptom.is_some() { "full" } else { "topic" };
+        let quality = if inquiry.is_about_symptoms() { Some(of_symptoms) } else { self.quality };
+        ExplainV1 { inquiry, quality, ..self }
     }
 
     /// Adds the sentences about a listing of `klist`.

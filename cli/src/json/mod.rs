@@ -30,6 +30,7 @@ pub mod shard;
 pub mod state;
 pub mod status;
 pub mod sweep;
+pub(crate) mod symptom;
 pub mod verify;
 pub mod what_if;
 mod write;

@@ -1,16 +1,19 @@
 //! Words which of the possible causes of a symptom or message hold in a cluster.
 
 use super::defects::name_replica;
-use super::{MAX_LISTED, describe_problem, statements};
+use super::{MAX_LISTED, describe_cause, describe_problem, statements};
 use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
 use crate::analysis::checkup::{Exam, Problem, Remedy};
+use crate::answer::model::Subject;
 use crate::answer::phrases::links;
 use crate::answer::phrases::validation::{finding_clause, help_clause};
+use crate::answer::phrases::wording::{format_node, format_role};
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::LabelV1;
-use crate::reference::complaints::Cause;
+use crate::json::symptom::JudgedCauseV1;
+use crate::reference::complaints::{Cause, RoleKind};
 use crate::text::like_groups;
-use crate::text::phrases::{display_host, quote_argument};
+use crate::text::phrases::{display_duration, display_host, quote_argument};
 use crate::text::printable;
 
 /// A description proves too little for advice with one of these words.
@@ -24,37 +27,72 @@ pub(crate) struct Facts<'a> {
 }
 
 impl Facts<'_> {
-    pub(crate) fn confirm(&self, cause: &Cause) -> bool {
-        matches!(self.inquiry.judge(cause), Standing::Holds(_))
+    /// Says that the files show the symptom itself, if they do.
+    pub(crate) fn add_confirmation(&self, answer: &mut Answer, symptom: &Cause) {
+        let exam = &self.inquiry.checkup.exam;
+        let standing = self.inquiry.judge(symptom);
+        let facts = standing
+            .proofs()
+            .iter()
+            .map(|proof| vec![confirmation(&describe_fact(exam, symptom, &proof.fact))]);
+        answer.availability_groups = like_groups::names(&exam.estate);
+        answer.add_first(MAX_LISTED, facts.collect());
     }
 
     /// Adds the causes that hold with their fixes, those that are ruled out, and those that are left.
-    pub(crate) fn add_causes<'c>(&self, answer: &mut Answer, causes: impl IntoIterator<Item = &'c Cause>) {
+    pub(crate) fn add_causes(
+        &self,
+        answer: &mut Answer,
+        judged: &[(&Cause, Standing<'_>)],
+    ) -> Vec<JudgedCauseV1> {
         let exam = &self.inquiry.checkup.exam;
-        let mut proofs = Vec::new();
-        for cause in causes {
-            match self.inquiry.judge(cause) {
-                Standing::Holds(found) => proofs.extend(found),
-                Standing::RuledOut => {
-                    answer.state(LabelV1::Note, [format!("it is ruled out that {}", cause.text)]);
-                }
-                Standing::Open => {
-                    let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
-                    answer.state(LabelV1::NotChecked, [format!("whether {}{place}", cause.text)]);
-                }
-            }
-        }
-        answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(&exam.estate));
         let mut groups = Vec::new();
-        for proof in &proofs {
-            let mut group = vec![Statement::new(LabelV1::Cause, describe_fact(exam, &proof.fact))];
-            group.extend(describe_fix(exam, proof));
-            if !groups.contains(&group) {
-                groups.push(group);
+        let mut ruled_out = Vec::new();
+        let mut all = Vec::new();
+        for (cause, standing) in judged {
+            let facts =
+                Vec::from_iter(standing.proofs().iter().map(|proof| describe_fact(exam, cause, &proof.fact)));
+            match standing {
+                Standing::Holds(proofs) | Standing::Restates(proofs) => {
+                    for (proof, fact) in proofs.iter().zip(&facts) {
+                        let lead = if standing.holds() {
+                            Statement::new(LabelV1::Cause, fact)
+                        } else {
+                            confirmation(fact)
+                        };
+                        groups.push((lead, describe_fix(exam, cause, proof)));
+                    }
+                }
+                Standing::RuledOut => ruled_out.extend(cause.label.as_deref()),
+                Standing::NotChecked => self.add_unchecked(answer, cause),
+                Standing::NotApplicable => {}
             }
+            all.push(JudgedCauseV1::new(cause, standing, facts));
         }
+        answer.state(
+            LabelV1::Note,
+            (!ruled_out.is_empty()).then(|| format!("ruled out: {}", ruled_out.join("; "))),
+        );
+        answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(&exam.estate));
         answer.availability_groups = like_groups::names(&exam.estate);
-        answer.add_first(MAX_LISTED, groups);
+        answer.add_first(MAX_LISTED, state_once(groups));
+        self.add_closing(answer, &Vec::from_iter(judged.iter().flat_map(|(_, standing)| standing.proofs())));
+        all
+    }
+
+    /// Nothing is read inside a contained group, and the usual advice does not work there.
+    fn add_unchecked(&self, answer: &mut Answer, cause: &Cause) {
+        let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
+        answer.state(LabelV1::NotChecked, [format!("whether {}{place}", cause.text)]);
+        if cause.concerns == Some(RoleKind::ContainedGroup) && self.inquiry.has_subject() {
+            if !self.inquiry.concerns(RoleKind::PlainGroup) {
+                answer.withdraw(LabelV1::Fix, &Subject::Question);
+            }
+            answer.add_all(own_fix(cause));
+        }
+    }
+
+    fn add_closing(&self, answer: &mut Answer, proofs: &[&Proof<'_>]) {
         if proofs.iter().filter_map(|one| one.problem).any(|one| matches!(one.remedy, Remedy::Change(_))) {
             statements::suggest_fix_plan(answer, Priority::Fix, self.path);
         } else if !proofs.is_empty() {
@@ -64,21 +102,45 @@ impl Facts<'_> {
                 format!("report {}", quote_argument(self.path)),
             );
         } else if !self.inquiry.checkup.problems.is_empty() {
-            answer.state(
+            answer.add(Statement::new(
                 LabelV1::Note,
-                ["the cluster has other problems, which `callboard report` lists".to_owned()],
-            );
+                "the cluster has problems, which `callboard report` lists",
+            ));
         }
-        answer.state(
-            LabelV1::Note,
-            ["your files show the time of collection, not that of the incident".to_owned()],
-        );
+        let caveat = if self.inquiry.has_subject() {
+            "your files show the time of collection, not that of the incident"
+        } else {
+            "your files have no role of the kind that you ask about"
+        };
+        answer.add(Statement::new(LabelV1::Note, caveat));
         answer.basis = format!("Simulated from {}; your cluster was not touched.", self.path);
     }
 }
 
-fn describe_fact(exam: &Exam, fact: &Fact<'_>) -> String {
+fn confirmation(fact: &str) -> Statement {
+    Statement::new(LabelV1::Result, format!("your files confirm the symptom: {fact}"))
+}
+
+/// Makes a group of each fact and its fix. Facts can share a fix, and causes a fact.
+fn state_once(pairs: Vec<(Statement, Option<Statement>)>) -> Vec<Vec<Statement>> {
+    let mut groups: Vec<Vec<Statement>> = Vec::new();
+    for (fact, fix) in pairs {
+        if groups.iter().flatten().any(|known| *known == fact) {
+            continue;
+        }
+        match groups.iter_mut().find(|group| group.len() <= MAX_LISTED && group.last() == fix.as_ref()) {
+            Some(group) => group.insert(group.len() - 1, fact),
+            None => groups.push([fact].into_iter().chain(fix).collect()),
+        }
+    }
+    groups
+}
+
+fn describe_fact(exam: &Exam, cause: &Cause, fact: &Fact<'_>) -> String {
+    let estate = &exam.estate;
     match fact {
+        Fact::Fault(fault) => describe_cause(exam, fault),
+        Fact::ImportWarning(text) => printable(text).replace('`', "\""),
         Fact::Problem(problem) => describe_problem(exam, problem).text,
         Fact::Finding(finding) => finding_clause(finding),
         Fact::Gap(gap) => format!(
@@ -92,23 +154,50 @@ fn describe_fact(exam: &Exam, fact: &Fact<'_>) -> String {
             "database user \"{}\" is orphaned: the login of that name has its SID on no replica",
             printable(name)
         ),
-        Fact::ManualFailover(replica) => {
-            format!("{} is set to manual failover", name_replica(&exam.estate, *replica))
+        Fact::ManualFailover(id) => format!("{} is set to manual failover", name_replica(estate, *id)),
+        Fact::Redo(id) => {
+            let time = display_duration(estate.replicas[*id].redo_time.unwrap_or_default());
+            format!("{} needs about {time} for its redo queue", name_replica(estate, *id))
         }
+        Fact::SendQueue(id) => {
+            let megabytes = estate.replicas[*id].health.send_queue.unwrap_or_default() / 1024;
+            format!("{megabytes} MB of log had not been sent to {}", name_replica(estate, *id))
+        }
+        Fact::LogWait(id, wait) => {
+            format!(
+                "the log of a database on {} waits for {} (log_reuse_wait_desc)",
+                name_replica(estate, *id),
+                printable(wait)
+            )
+        }
+        Fact::Barred(role, node) => {
+            format!(
+                "{} is not a possible owner of every resource of {}",
+                format_node(estate, *node),
+                format_role(estate, *role)
+            )
+        }
+        Fact::Setup(role) => format!("in {}, {}", format_role(estate, *role), cause.text),
     }
 }
 
-fn describe_fix(exam: &Exam, proof: &Proof<'_>) -> Option<Statement> {
+fn own_fix(cause: &Cause) -> Option<Statement> {
+    Some(Statement::new(LabelV1::Fix, cause.fix.as_ref()?).not_simulated())
+}
+
+fn describe_fix(exam: &Exam, cause: &Cause, proof: &Proof<'_>) -> Option<Statement> {
+    const MAP_USER: &str =
+        "if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary";
     // Advice on several like findings would repeat the fix of each under every other.
     let is_shared = |problem: &&Problem| {
         matches!((&proof.fact, &problem.remedy), (Fact::Finding(_), Remedy::NotFound))
             && problem.facts(&exam.estate).len() > 1
     };
     let fix = match (proof.problem.filter(|one| !is_shared(one)), &proof.fact) {
-(_, Fact::OrphanedUser(_)) => Statement::new(LabelV1::Fix, "if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary").not_simulated(),
+        (_, Fact::OrphanedUser(_)) => Statement::new(LabelV1::Fix, MAP_USER).not_simulated(),
         (Some(problem), _) => statements::fix(&describe_problem(exam, problem)),
         (None, Fact::Finding(finding)) => Statement::new(LabelV1::Fix, help_clause(finding)?).not_simulated(),
-        (None, Fact::Problem(_) | Fact::Gap(_) | Fact::ManualFailover(_)) => return None,
+        (None, _) => own_fix(cause)?,
     };
     let sentence = fix.to_sentence().to_lowercase();
     if !sentence.split(|c: char| !c.is_alphanumeric()).any(|word| DESTRUCTIVE_WORDS.contains(&word)) {

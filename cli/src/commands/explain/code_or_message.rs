@@ -11,11 +11,9 @@ use callboard_validator::syntax::nearest::nearest;
 use super::clocks::ClockOptions;
 use super::cluster::{self, Arguments};
 use super::input::{self, ExplainInput};
-use crate::analysis::checkup::inquiry::Inquiry;
-use crate::analysis::lessons;
+use super::text::TextQuery;
 use crate::analysis::replay::Replays;
 use crate::answer;
-use crate::answer::checkup::Facts;
 use crate::answer::incident::lines::{RowLimits, describe_cause, describe_logs};
 use crate::answer::incident::tables::LogTables;
 use crate::commands::Format;
@@ -26,9 +24,9 @@ use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::explain::ExplainV1;
 use crate::json::incident::LogAnalysisV1;
+use crate::json::symptom::InquiryV1;
 use crate::json::write_json;
 use crate::library;
-use crate::reference::complaints;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
 use crate::reference::messages::find::{
@@ -39,7 +37,6 @@ use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use crate::report;
-use crate::text::printable;
 
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
@@ -199,51 +196,37 @@ fn print_messages_and_incidents(
         return Ok(Exit::Ok);
     }
 
-    let examined = cluster.map(|path| cluster::examine(path, io));
-    if let Some(Err(error)) = &examined {
-        writeln!(io.err, "warning: the answer does not use your cluster: {}", printable(&error.to_string()))?;
-    }
-    let checkup = examined.and_then(Result::ok);
-    let facts = cluster
-        .zip(checkup.as_ref())
-        .map(|(path, checkup)| Facts { path, inquiry: Inquiry::new(checkup, &text) });
-    let lesson = lessons::names().find(|name| name.replace('-', " ").eq_ignore_ascii_case(text.trim()));
-    let is_free_text =
-        cause.is_none() && lesson.is_none() && missing_file.is_none() && foreign_file.is_none();
-    let complaints = if is_free_text && found.may_be_description(&text) {
-        complaints::recognize(&text)
-    } else {
-        Vec::new()
+    let is_free_text = missing_file.is_none() && foreign_file.is_none();
+    let (answer, inquiry) = match cause {
+        Some(cause) => (describe_cause(*cause), InquiryV1::default()),
+        None => {
+            TextQuery { text: &text, cluster, is_free_text, is_verbose: args.verbose }.answer(&found, io)?
+        }
     };
-    let found = if complaints.is_empty() || found.quality == MatchQuality::Topic {
-        found
-    } else {
+    let is_description = inquiry.is_about_symptoms();
+    let found = if is_description && found.quality != MatchQuality::Topic {
         MessageSearchResult::default()
+    } else {
+        found
     };
-
-    let is_answered = cause.is_some() || !complaints.is_empty() || !found.matches.is_empty();
+    let is_answered = cause.is_some() || is_description || !found.matches.is_empty();
     let about_file =
         missing_file.or(foreign_file).or_else(|| input::folder_error(&args.words)).filter(|_| !is_answered);
-    let answer = match cause {
-        Some(cause) => describe_cause(*cause),
-        None => answer::complaint::describe(&complaints, facts.as_ref()).unwrap_or_else(|| {
-            answer::message::describe(&text, &found, lesson, facts.as_ref(), args.verbose)
-        }),
-    };
     if is_answered {
         render::parts::announce_verdict(&answer.parts, io)?;
     }
     match args.format.without_page() {
         Format::Json => {
             let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
-            let mut result = ExplainV1::found(&text, &found).with_logs(has_records.then_some(logs));
+            let mut result =
+                ExplainV1::found(&text, &found).with_logs(has_records.then_some(logs)).with_inquiry(inquiry);
             result.parts = about_file.is_none().then_some(answer.parts);
             write_json(&result, io.out)?;
         }
         Format::Text if about_file.is_some() => {}
         Format::Text
             if cause.is_some()
-                || facts.is_some()
+                || cluster.is_some()
                 || matches!(found.quality, MatchQuality::None | MatchQuality::Topic) =>
         {
             let sentences =

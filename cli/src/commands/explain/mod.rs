@@ -8,6 +8,7 @@ mod input;
 pub mod moment;
 pub mod placement;
 pub mod state;
+mod text;
 
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use clap::Subcommand;

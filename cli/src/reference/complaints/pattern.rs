@@ -1,20 +1,19 @@
-//! Patterns over the terms of a description. `messages/symptoms.toml` explains their notation.
+//! Patterns over the terms of a description. `messages/README.md` explains their notation.
 
 use serde::Deserialize;
 
 /// The term for the end of a clause, which no sequence crosses.
 pub(super) const CLAUSE_END: &str = "stop-mark";
 
-#[derive(Deserialize)]
+#[derive(Clone, PartialEq, Deserialize)]
 #[serde(from = "String")]
 pub(super) struct Pattern {
-    pub(super) weight: u8,
-    /// Whether it counts in a text that has no other word about clusters.
-    pub(super) stands_alone: bool,
+    pub(super) text: String,
     required: Vec<Vec<Step>>,
     forbidden: Vec<Vec<Step>>,
 }
 
+#[derive(Clone, PartialEq)]
 struct Step {
     /// The most terms between the previous step and this one.
     gap: usize,
@@ -23,18 +22,20 @@ struct Step {
 
 impl From<String> for Pattern {
     fn from(text: String) -> Pattern {
-        let (head, body) = text.split_once(": ").unwrap_or(("", &text));
-        let parts = body.split(" + ");
+        let parts = text.split(" + ");
         Pattern {
-            weight: head.trim_end_matches('*').parse().unwrap_or_default(),
-            stands_alone: head.ends_with('*'),
             required: parts.clone().filter(|part| !part.starts_with('!')).map(parse_sequence).collect(),
             forbidden: parts.filter_map(|part| part.strip_prefix('!')).map(parse_sequence).collect(),
+            text,
         }
     }
 }
 
 impl Pattern {
+    pub(super) fn terms(&self) -> impl Iterator<Item = &String> {
+        self.required.iter().chain(&self.forbidden).flatten().flat_map(|step| &step.alternatives)
+    }
+
     pub(super) fn matches(&self, terms: &[&str]) -> bool {
         self.required.iter().all(|steps| occurs(steps, terms))
             && !self.forbidden.iter().any(|steps| occurs(steps, terms))
@@ -57,7 +58,8 @@ fn parse_sequence(text: &str) -> Vec<Step> {
 }
 
 fn occurs(steps: &[Step], terms: &[&str]) -> bool {
-    (0..terms.len()).any(|start| begins(steps, &terms[start..]))
+    let is_first = |at: &usize| steps[0].alternatives.iter().any(|one| one == terms[*at]);
+    (0..terms.len()).filter(is_first).any(|at| begins(&steps[1..], &terms[at + 1..]))
 }
 
 fn begins(steps: &[Step], terms: &[&str]) -> bool {

@@ -7,6 +7,11 @@ use serde::Deserialize;
 
 use super::pattern::{CLAUSE_END, Pattern};
 
+/// The term of a word that has none.
+pub(super) const UNKNOWN: &str = "unknown";
+/// The term of a phrase that only looks like one of another term.
+const PLAIN: &str = "plain";
+
 const MAX_PHRASE_WORDS: usize = 5;
 /// A shorter word is one letter away from too many others.
 const MIN_LETTERS_TO_CORRECT: usize = 6;
@@ -24,9 +29,17 @@ pub(super) static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(|| {
 pub(super) struct Vocabulary {
     pub(super) own_subject: Pattern,
     pub(super) other_subject: Vec<Pattern>,
+    pub(super) technical_terms: String,
+    pub(super) everyday_terms: String,
+    pub(super) no_complaint: Pattern,
+    pub(super) message_phrases: String,
+    pub(super) personal_words: String,
     failover_context: Pattern,
+    unstemmed: BTreeSet<String>,
     fillers: String,
     terms: BTreeMap<String, String>,
+    #[serde(skip)]
+    filler_words: BTreeSet<String>,
     #[serde(skip)]
     term_by_stems: BTreeMap<Vec<String>, String>,
     #[serde(skip)]
@@ -37,15 +50,43 @@ pub(super) struct Vocabulary {
 
 impl Vocabulary {
     fn indexed(mut self) -> Vocabulary {
+        self.filler_words = self.fillers.split_whitespace().map(str::to_owned).collect();
+        self.term_by_stems = self.phrases().into_iter().collect();
+        self.spellings = self.terms.values().flat_map(|phrases| self.split(phrases)).collect();
+        self.stems = self.term_by_stems.keys().flatten().cloned().collect();
+        self
+    }
+
+    /// Lists the stems of each phrase, with its term.
+    fn phrases(&self) -> Vec<(Vec<String>, String)> {
+        let mut all = Vec::new();
         for (term, phrases) in &self.terms {
             for phrase in phrases.split(',') {
-                let words = self.split(phrase);
-                self.term_by_stems.insert(words.iter().map(|word| stem(word)).collect(), term.clone());
-                self.spellings.extend(words);
+                all.push((self.split(phrase).iter().map(|word| self.stem(word)).collect(), term.clone()));
             }
         }
-        self.stems = self.spellings.iter().map(|word| stem(word)).collect();
-        self
+        all
+    }
+
+    /// Describes each phrase that another term has taken.
+    pub(super) fn shared_stems(&self) -> Vec<String> {
+        let lost = self.phrases().into_iter().filter(|(stems, term)| self.term_by_stems[stems] != *term);
+        lost.map(|(stems, term)| format!("{term} and {} share {stems:?}", self.term_by_stems[&stems]))
+            .collect()
+    }
+
+    pub(super) fn has_term(&self, term: &str) -> bool {
+        term == UNKNOWN || self.terms.contains_key(term)
+    }
+
+    pub(super) fn has_word(&self, word: &str) -> bool {
+        self.stems.contains(&self.stem(word))
+    }
+
+    /// Returns the stems of the words that are in no phrase, other than numbers and names with digits.
+    pub(super) fn unlisted_stems(&self, text: &str) -> Vec<String> {
+        let words = self.split(text).into_iter().filter(|word| word.chars().all(char::is_alphabetic));
+        words.map(|word| self.corrected_stem(&word)).filter(|stem| !self.stems.contains(stem)).collect()
     }
 
     /// Returns the terms of a text. The longest phrase wins, and any other word is `unknown`.
@@ -58,7 +99,7 @@ impl Vocabulary {
                 let (length, term) = (1..=rest.len().min(MAX_PHRASE_WORDS))
                     .rev()
                     .find_map(|length| Some((length, self.term_by_stems.get(&rest[..length])?.as_str())))
-                    .unwrap_or((1, "unknown"));
+                    .unwrap_or((1, UNKNOWN));
                 terms.push(term);
                 rest = &rest[length..];
             }
@@ -73,34 +114,60 @@ impl Vocabulary {
         terms
     }
 
-    fn split(&self, text: &str) -> Vec<String> {
-        let text = text.to_lowercase().replace(['\'', '’'], "");
-        let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-        let telling = words.filter(|word| !self.fillers.split_whitespace().any(|filler| filler == *word));
-        telling.map(|word| without_number(word).to_owned()).collect()
+    /// Returns the words of a text without the fillers.
+    pub(super) fn split(&self, text: &str) -> Vec<String> {
+        let words = lowercase_words(text).into_iter().filter(|word| !self.filler_words.contains(word));
+        words.map(|word| without_number(&word).to_owned()).collect()
     }
 
     fn corrected_stem(&self, word: &str) -> String {
-        let own = stem(word);
+        let own = self.stem(word);
         if word.len() < MIN_LETTERS_TO_CORRECT || self.stems.contains(&own) {
             return own;
         }
-        let meant = self.spellings.iter().find(|known| is_typo(word, known));
-        let by_stem = || self.stems.iter().find(|known| is_typo(&own, known)).cloned();
-        meant.map(|known| stem(known)).or_else(by_stem).unwrap_or(own)
+        let meant = find_meant(word, &self.spellings).map(|known| self.stem(known));
+        meant.or_else(|| find_meant(&own, &self.stems).cloned()).unwrap_or(own)
     }
+
+    fn stem(&self, word: &str) -> String {
+        const MIN_STEM_BYTES: usize = 3;
+        if self.unstemmed.contains(word) {
+            return word.to_owned();
+        }
+        let mut stem = word;
+        for ending in ["s", "ing", "ed", "e", "i", "y"] {
+            stem = stem.strip_suffix(ending).filter(|rest| rest.len() >= MIN_STEM_BYTES).unwrap_or(stem);
+        }
+        // These endings double the last letter, as in "stopped". "Filled" must not become a form of "file".
+        let may_double = ["ing", "ings", "ed"].into_iter().any(|ending| word.ends_with(ending));
+        let is_doubled = matches!(stem.as_bytes(), [_, _, .., one, last] if one == last && last.is_ascii() && *last != b'l');
+        stem[..stem.len() - usize::from(may_double && is_doubled)].to_owned()
+    }
+}
+
+pub(super) fn lowercase_words(text: &str) -> Vec<String> {
+    let text = text.to_lowercase().replace(['\'', '’'], "");
+    text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}
+
+pub(super) fn is_telling(term: &str) -> bool {
+    ![UNKNOWN, PLAIN, CLAUSE_END].contains(&term)
 }
 
 /// People number their objects: `node2` is a node, and `AG1` a group.
 fn without_number(word: &str) -> &str {
     let name = word.trim_end_matches(|c: char| c.is_ascii_digit());
-    if ["node", "ag", "replica"].contains(&name) { name } else { word }
+    if ["node", "ag", "replica", "msdtsserver"].contains(&name) { name } else { word }
 }
 
-fn is_typo(word: &str, known: &str) -> bool {
-    known.len() >= MIN_LETTERS_TO_CORRECT
-        && word.chars().next() == known.chars().next()
-        && strsim::osa_distance(word, known) == 1
+/// Finds the word with the same first letter that is one typing error away.
+fn find_meant<'a>(word: &str, known: &'a BTreeSet<String>) -> Option<&'a String> {
+    let first = word.chars().next()?;
+    known.range(first.to_string()..).take_while(|one| one.starts_with(first)).find(|one| {
+        one.len() >= MIN_LETTERS_TO_CORRECT
+            && one.len().abs_diff(word.len()) <= 1
+            && strsim::osa_distance(word, one) == 1
+    })
 }
 
 /// In "after the failover, logins fail", the failover is only the time.
@@ -108,21 +175,4 @@ fn announces_time(before: &[&str]) -> bool {
     let near = before.iter().rev().take(MAX_TERMS_OF_TIME);
     near.take_while(|term| ![CLAUSE_END, "not", "fail", "try", "down", "patch"].contains(term))
         .any(|term| *term == "after")
-}
-
-fn stem(word: &str) -> String {
-    const MIN_STEM_BYTES: usize = 3;
-    // These only look like forms of "red" and "not".
-    if ["redis", "note", "notes", "noted"].contains(&word) {
-        return word.to_owned();
-    }
-    let mut stem = word;
-    for ending in ["s", "ing", "ed", "e", "i", "y"] {
-        stem = stem.strip_suffix(ending).filter(|rest| rest.len() >= MIN_STEM_BYTES).unwrap_or(stem);
-    }
-    let mut letters = Vec::from_iter(stem.chars());
-    if letters.len() > MIN_STEM_BYTES {
-        letters.dedup();
-    }
-    String::from_iter(letters)
 }

@@ -44,7 +44,7 @@ impl Candidates {
         for hit in texts.matches {
             let entry = hit.known_message;
             let is_full = hit.is_whole || codes.has_code_number(entry);
-            if !is_full && codes.has_only_unknown_numbers_for(entry) {
+            if !is_full && codes.states_number_like(entry) {
                 all.guesses.push(entry);
             } else {
                 all.add(entry, MatchRank::Text(hit.score), is_full, hit.matched_query_word_indexes);

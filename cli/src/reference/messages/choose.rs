@@ -6,6 +6,7 @@ use callboard_sim::call_chain::Symptom;
 use callboard_sim::model::service_type::ServiceType;
 
 use super::candidate::{Candidate, MatchRank};
+use super::codes::has_phrase_with_codes;
 use super::traits::MessageKind;
 use super::words::{MessageWord, WordSet};
 use super::{Code, Entry, entries};
@@ -108,7 +109,11 @@ fn find_pair(
             None => wanted.is_empty() || is_beside(),
         }
     };
-    let has_context = |pair: &Entry| pair.context.is_empty() || query.has_any(pair.context);
+    let has_context = |pair: &Entry| {
+        pair.context.is_empty()
+            || query.has_any(pair.context)
+            || pair.context.iter().any(|phrase| has_phrase_with_codes(query.words, phrase))
+    };
     entries()
         .filter(|pair| pair.traits.outer.contains(&outer.entry.id) && has_inner(pair) && has_context(pair))
         .min_by_key(|pair| (pair.traits.inner.is_empty(), pair.context.is_empty()))

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use super::words::{MessageWord, hash_word};
-use super::{Code, Entry, entries};
+use super::words::{MessageWord, hash_word, split_words};
+use super::{Code, Entry};
 
 /// Maximum numbers that are taken from one query. Further numbers are ignored.
 const MAX_NUMBERS_PER_QUERY: usize = 200;
@@ -167,19 +167,15 @@ impl ErrorCodeQuery {
         entry.codes.iter().any(|code| self.numbers.iter().any(|number| Some(number.value) == code.number()))
     }
 
-    /// Whether the query gives numbers of SQL Server errors, none of which is known. A text that only resembles
-    /// that of this error is then another one.
-    pub(super) fn has_only_unknown_numbers_for(&self, entry: &Entry) -> bool {
-        let is_known =
-            |number: &NumberInQuery| entries().any(|known| known.codes.contains(&Code::Sql(number.value)));
-        let is_stated = |number: &&NumberInQuery| {
-            number.code_kind_label == CodeKindLabel::SqlServerError
-                && (MIN_BARE_CODE_NUMBER..FIRST_USER_ERROR).contains(&number.value)
+    /// Whether the query states the number of an error of SQL Server, or of an event, where this entry has one. If
+    /// they differ, a text that only resembles that of the entry is another one.
+    pub(super) fn states_number_like(&self, entry: &Entry) -> bool {
+        let is_stated = |one: &NumberInQuery| {
+            matches!(one.code_kind_label, CodeKindLabel::SqlServerError | CodeKindLabel::EventId)
+                && (MIN_BARE_CODE_NUMBER..FIRST_USER_ERROR).contains(&one.value)
         };
-        let mut stated = self.numbers.iter().filter(is_stated).peekable();
-        entry.codes.iter().any(|code| matches!(code, Code::Sql(_)))
-            && stated.peek().is_some()
-            && !stated.any(is_known)
+        self.numbers.iter().any(is_stated)
+            && entry.codes.iter().any(|code| matches!(code, Code::Sql(_) | Code::Event(..)))
     }
 
     /// Drops the query's numbers that already belong to a known message found in it, as part of its text or
@@ -352,6 +348,20 @@ pub(super) fn parse_number(word: &MessageWord<'_>) -> Option<(u32, bool)> {
         if is_status && word.preceding_separator.ends_with('-') { value.wrapping_neg() } else { value },
         is_status,
     ))
+}
+
+/// Whether a query has each part of a phrase, with its codes in any spelling: 1117, 0x45d and 0x8007045D are one.
+pub(super) fn has_phrase_with_codes(query: &[MessageWord<'_>], phrase: &str) -> bool {
+    let is_same = |(own, wanted): (&MessageWord<'_>, &MessageWord<'_>)| match parse_number(wanted) {
+        Some((code, _)) => {
+            parse_number(own).is_some_and(|(value, _)| value == code || value == code | WIN32_HRESULT_PREFIX)
+        }
+        None => own.hash == wanted.hash,
+    };
+    phrase.contains(|c: char| c.is_ascii_digit())
+        && phrase.split(" + ").map(split_words).all(|part| {
+            !part.is_empty() && query.windows(part.len()).any(|window| window.iter().zip(&part).all(is_same))
+        })
 }
 
 /// Whether a number only looks like an error of Windows: the half of an HRESULT of another facility, the exit code

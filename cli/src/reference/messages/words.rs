@@ -121,7 +121,7 @@ pub(super) fn phrase_ends(query: &[MessageWord<'_>], phrase: &str) -> Vec<usize>
 
 /// The words of a query, for looking up many phrases in it.
 pub(super) struct WordSet<'a> {
-    words: &'a [MessageWord<'a>],
+    pub(super) words: &'a [MessageWord<'a>],
     hashes: BTreeSet<u64>,
 }
 

@@ -20,4 +20,5 @@ mod saved_results;
 mod server_objects;
 mod source_pairs;
 mod ssis_sources;
+mod symptom_laws;
 mod weekly;

@@ -1,109 +1,129 @@
-//! Each cause of a symptom that the facts can confirm holds with its fault, and with no other.
+//! A cause is found only by a fact that concerns the question. `symptom_laws` tries the causes on collected clusters.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use std::collections::BTreeSet;
-
 use callboard_tests::pages::{as_estate, examples};
 use callboard_tests::{callboard_on, fresh};
-use callboard_validator::rules::RULES;
-use serde_json::json;
+use callboard_validator::rules::by_code;
+use serde_json::Value as Json;
 use toml::{Table, Value};
 
-use super::symptoms::{DESCRIPTIONS, SOUND, explain_with};
+use super::symptoms::{SOUND, ask_with, explain_with};
 
-/// Returns a description of each symptom, with its causes.
-fn symptoms() -> Vec<(&'static str, Vec<Value>)> {
-    let table: Table = fresh::read("cli/messages/symptoms.toml").parse().unwrap();
-    let causes = table["symptom"].as_array().unwrap().iter().map(|symptom| {
-        let names = symptom["causes"].as_array().unwrap().iter();
-        names.map(|name| table["cause"][name.as_str().unwrap()].clone()).collect()
-    });
-    DESCRIPTIONS.iter().map(|(text, _)| *text).zip(causes).collect()
+const NO_LOGIN: &str =
+    "Login failed for user 'shop_app'. Reason: Could not find a login matching the name provided.";
+
+fn state_of<'a>(answer: &'a Json, id: &str) -> &'a str {
+    let cause = answer["causes"].as_array().into_iter().flatten().find(|one| one["id"] == id);
+    cause.map_or("not listed", |one| one["state"].as_str().unwrap())
 }
 
-/// An answer lists each cause that does not hold as ruled out or as not checked.
-fn holds(cause: &Value, answer: &str) -> bool {
-    let text = json!(cause["text"].as_str()).to_string();
-    let text = text.trim_matches('"');
-    answer.contains("\"FOUND\"")
-        && ["ruled out that", "whether"].iter().all(|lead| !answer.contains(&format!("{lead} {text}")))
-}
-
-fn sign(cause: &Value) -> Option<&str> {
-    cause.get("sign")?.as_str()
-}
-
-/// Estates with one fault, and all the signs that follow from it.
-fn faults() -> Vec<(String, String)> {
-    let stopped = |keys: &str, sign: &str| {
-        let estate = format!("{SOUND}synchronization-state = 'NOT SYNCHRONIZING'\n{keys}");
-        (estate, format!("{sign} no-data partner-not-synchronized"))
-    };
-    let changed = |old: &str, new: &str, signs: &str| (SOUND.replace(old, new), signs.to_owned());
-    let missing = |kind: &str| {
-        let keys = "name = 'x1'\navailability-group = 'Depot AG'\nmissing-on = ['DB2']";
-        (format!("{SOUND}[[server-object]]\nkind = '{kind}'\n{keys}"), kind.to_owned())
-    };
-    vec![
-        stopped("suspended-databases = ['Stock']", "suspended"),
-        stopped("connect-error = 'timeout'", "disconnected"),
-        stopped("missing-databases = ['Stock']", "not-joined"),
-        stopped("reverting-databases = ['Stock']", "reverting"),
-        (
-            format!("{SOUND}synchronization-state = 'SYNCHRONIZING'"),
-            "behind partner-not-synchronized".to_owned(),
-        ),
-        (format!("{SOUND}redo-time = 7200"), "long-redo".to_owned()),
-        changed("AUTOMATIC", "MANUAL", "manual-failover"),
-        changed(", \"VIEW SERVER STATE\"", "", "system-permissions"),
-        changed("quorum = {", "# {", "quorum"),
-        changed("share-path", "state = 'Failed', share-path", "witness-offline"),
-        changed(
-            "\"DB2\" }",
-            "\"DB2\", state = 'Down' }",
-            "node-down replica-down no-data partner-not-synchronized",
-        ),
-        changed("depends-on", "state = 'Offline', depends-on", "name-offline"),
-        missing("login"),
-        missing("job"),
-        missing("linked-server"),
-    ]
+fn strings<'a>(table: &'a Value, key: &str) -> Vec<&'a str> {
+    table.get(key).and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str).collect()
 }
 
 #[test]
-fn a_fault_confirms_its_own_causes_and_no_others() {
-    let (faults, mut wrong) = (faults(), Vec::new());
-    let tried = BTreeSet::from_iter(faults.iter().flat_map(|(_, signs)| signs.split(' ')));
-    for (text, causes) in symptoms() {
-        assert!(causes.iter().filter_map(sign).all(|one| tried.contains(one)), "{text}");
-        for (estate, signs) in &faults {
-            let is_own = |cause: &Value| signs.split(' ').any(|one| sign(cause) == Some(one));
-            if !cfg!(feature = "thorough") && !causes.iter().any(is_own) {
-                continue;
-            }
-            let answer = explain_with(text, estate);
-            let differing = causes.iter().filter(|cause| holds(cause, &answer) != is_own(cause));
-            wrong.extend(differing.map(|cause| format!("{text}, with {signs}: {}", cause["text"])));
+fn the_state_of_a_cause_follows_its_fact_and_the_question() {
+    let with = |keys: &str| format!("{SOUND}{keys}\n");
+    let stopped = |keys: &str| with(&format!("synchronization-state = 'NOT SYNCHRONIZING'\n{keys}"));
+    let missing = |kind: &str| {
+        with(&format!(
+            "[[server-object]]\nkind = '{kind}'\nname = 'x1'\navailability-group = 'Depot AG'\nmissing-on = ['DB2']"
+        ))
+    };
+    let warning = |text: &str| format!("[[import-warning]]\nsource = 'a.txt:4'\ntext = '{text}'");
+    let no_witness = SOUND.replace("share-path", "state = 'Failed', share-path");
+    let down = SOUND.replace("\"DB2\" }", "\"DB2\", state = 'Down' }");
+    let quarantined = format!("{down}{}", warning("node `DB2` is Quarantined (Down in the estate)"));
+    let no_quorum = down.replace("share-path", "state = 'Failed', share-path");
+    let mut wrong = Vec::new();
+    for (estate, text, id, state) in [
+        (with(""), "no-sync", "suspended", "ruled-out"),
+        (with(""), "no-sync", "endpoint", "not-checked"),
+        (with(""), "no-failover", "target-cannot-start", "not-applicable"),
+        (with(""), "listener-unreachable", "multi-subnet", "ruled-out"),
+        (with(""), "slow-commits", "network", "not-checked"),
+        (with(""), "ssis-packages-gone", "ssis-checkpoint", "not-checked"),
+        (with(""), NO_LOGIN, "login-nowhere", "not-checked"),
+        (stopped(""), "no-sync", "suspended", "not-checked"),
+        (stopped("suspended-databases = ['Stock']"), "no-sync", "suspended", "holds"),
+        (
+            stopped(&warning("replica `DB2` of `Depot AG` is DISCONNECTED")),
+            "no-sync",
+            "disconnected",
+            "holds",
+        ),
+        (with("redo-time = 45"), "the secondary is stale", "redo", "holds"),
+        (with("redo-time = 45"), "the redo queue keeps growing", "redo", "symptom"),
+        (missing("job"), "jobs fail following the failover", "job", "holds"),
+        (missing("job"), "linked server fails after the failover", "job", "not-applicable"),
+        (missing("login"), "login shop_app fails after the failover", "login", "not-checked"),
+        (no_witness.clone(), "the whole cluster went down", "witness", "holds"),
+        (no_witness, "the witness is offline", "witness", "symptom"),
+        (no_quorum.clone(), "cluster-down", "voters", "holds"),
+        (no_quorum, "no-failover", "no-quorum", "holds"),
+        (quarantined.clone(), "node DB2 won't rejoin", "quarantine", "holds"),
+        (quarantined, "node DB1 won't rejoin", "quarantine", "not-checked"),
+    ] {
+        let answer = ask_with(text, &estate);
+        if state_of(&answer, id) != state || (answer["parts"]["word"] == "FOUND") != (state == "holds") {
+            wrong.push(format!("{text}: {id} is {}\n{}", state_of(&answer, id), answer["parts"]));
         }
     }
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
-fn the_first_bad_example_of_a_rule_confirms_the_cause_that_names_it() {
+fn the_symptom_itself_is_confirmed_and_is_no_cause() {
+    let answer = explain_with("no-sync", &format!("{SOUND}synchronization-state = 'NOT SYNCHRONIZING'"));
+    assert!(
+        answer.contains("NO CAUSE FOUND") && answer.contains("confirm the symptom: replica DB2"),
+        "{answer}"
+    );
+    assert_eq!(explain_with("no-sync", SOUND).matches("ruled out").count(), 1);
+}
+
+#[test]
+fn a_contained_group_gets_its_own_fix_for_a_missing_login() {
+    let contained = explain_with(NO_LOGIN, &SOUND.replace("databases =", "contained = 1, databases ="));
+    assert!(contained.contains("through its listener") && !contained.contains("same SID"), "{contained}");
+    let plain = explain_with(NO_LOGIN, SOUND);
+    assert!(!plain.contains("through its listener") && plain.contains("same SID"), "{plain}");
+}
+
+#[test]
+fn each_mistake_of_the_ssis_procedure_is_a_cause() {
+    let causes = fresh::read("cli/messages/causes.toml");
+    for code in (2..=26).map(|number| format!("\"SSIS{number:03}\"")) {
+        assert!(causes.contains(&code), "{code}");
+    }
+}
+
+#[test]
+#[ignore = "in .ci/run"]
+fn slow_the_bad_example_of_a_rule_confirms_the_cause_that_names_it() {
+    let symptoms: Table = fresh::read("cli/messages/symptoms.toml").parse().unwrap();
+    let causes: Table = fresh::read("cli/messages/causes.toml").parse().unwrap();
     let mut wrong = Vec::new();
-    for (text, causes) in symptoms() {
-        for cause in causes.iter().filter(|cause| sign(cause).is_none()) {
-            for code in cause.get("rules").and_then(Value::as_array).into_iter().flatten() {
-                let rule = RULES.iter().find(|rule| code.as_str() == Some(rule.code)).unwrap();
-                let examples = examples(rule.page);
-                let example = examples.iter().filter(|one| one[0].has("bad")).find_map(|one| as_estate(one));
-                let said = example
-                    .map(|(name, files)| callboard_on(files, &["explain", text, &name, "--format", "json"]));
-                if !said.as_ref().is_some_and(|said| holds(cause, &said.out)) {
-                    wrong.push(format!("{text}: {code} {:?}", said.map(|said| said.err)));
-                }
+    for (id, cause) in &causes {
+        let mut all = symptoms["symptom"].as_array().unwrap().iter();
+        let Some(symptom) = all.rfind(|one| strings(one, "causes").contains(&id.as_str())) else { continue };
+        let expected = if cause.get("is-precondition").is_some() { "not-checked" } else { "holds" };
+        for rule in strings(cause, "faults").into_iter().filter_map(by_code) {
+            let examples = examples(rule.page);
+            // Some rules have only a scenario or a configuration file as their example.
+            let Some((name, files)) =
+                examples.iter().filter(|one| one[0].has("bad")).find_map(|one| as_estate(one))
+            else {
+                continue;
+            };
+            let said = callboard_on(
+                files,
+                &["explain", symptom["name"].as_str().unwrap(), &name, "--format", "json"],
+            );
+            let answer: Json = said.out.parse().unwrap();
+            if state_of(&answer, id) != expected {
+                wrong.push(format!("{}: {id} is {} {}", rule.code, state_of(&answer, id), said.err));
             }
         }
     }

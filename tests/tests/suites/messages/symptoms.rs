@@ -8,44 +8,81 @@ use callboard_tests::callboard;
 use serde_json::Value;
 
 pub(super) const SOUND: &str = include_str!("sound.toml");
-pub(super) const DESCRIPTIONS: [(&str, &str); 18] = [
-    ("the AG didn't failvoer", "did not fail over"),
-    ("it failed over and I don't know why", "nobody asked for"),
-    ("our failover takes ten minutes", "takes long"),
-    ("the replica stopped syncing", "gets no data"),
-    ("reports on the secondary are ten minutes behind", "is behind"),
-    ("inserts are slow with synchronous commit", "commits are slow"),
-    ("the log keeps growing", "keeps growing"),
-    ("we can't reach the listner", "reach the listener"),
-    ("the app does not reconnect after a failover", "do not come back"),
-    ("logins fail since the failover", "logins fail"),
-    ("jobs are failing on the secondary", "jobs or features"),
-    ("no log backups since the failover", "backups are not taken"),
-    ("reports still hit the primary", "readers reach"),
-    ("CDC stopped after the failover", "capture stops"),
-    ("SQL won't start on node2", "does not start"),
-    ("node2 won't rejoin", "out of the cluster"),
-    ("our cluster name stays offline", "stays offline"),
-    ("the whole cluster went down", "the cluster stops"),
-];
 
-fn explain(arguments: &[&str]) -> String {
-    let said = callboard(&[&["explain", "--format", "json"], arguments].concat());
-    serde_json::from_str::<Value>(&said.out).unwrap()["parts"].to_string()
+fn ask(arguments: &[&str]) -> Value {
+    callboard(&[&["explain", "--format", "json"], arguments].concat()).out.parse().unwrap()
 }
 
-pub(super) fn explain_with(text: &str, estate: &str) -> String {
+fn explain(arguments: &[&str]) -> String {
+    ask(arguments)["parts"].to_string()
+}
+
+pub(super) fn ask_with(text: &str, estate: &str) -> Value {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("estate.toml");
     std::fs::write(&path, estate).unwrap();
-    explain(&[text, path.to_str().unwrap()])
+    ask(&[text, path.to_str().unwrap()])
+}
+
+pub(super) fn explain_with(text: &str, estate: &str) -> String {
+    ask_with(text, estate)["parts"].to_string()
 }
 
 #[test]
-fn each_symptom_is_recognized_and_a_sound_cluster_gets_no_cause() {
-    for (text, title) in DESCRIPTIONS {
-        let answer = explain_with(text, SOUND);
-        assert!(answer.contains(title) && answer.contains("NO CAUSE FOUND"), "{text}: {answer}");
+fn each_example_is_right_without_itself_and_no_pattern_or_stem_is_lost() {
+    let faults = callboard::audit_symptoms();
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn each_listed_name_gets_its_symptom_and_a_sound_cluster_no_cause() {
+    for symptom in ask(&["symptoms"])["symptoms"].as_array().unwrap() {
+        let name = symptom["name"].as_str().unwrap();
+        let answer = ask_with(name, SOUND);
+        assert!(
+            name.contains('-') && answer["symptom"] == *symptom && answer["quality"] == "full",
+            "{answer}"
+        );
+        assert_eq!(answer["parts"]["word"], "NO CAUSE FOUND", "{answer}");
+    }
+    assert!(explain(&["quorum"]).contains("MESSAGES"));
+}
+
+#[test]
+fn a_guess_is_a_choice_whatever_the_files_show() {
+    let text = "dropping the availability group fails";
+    assert_eq!(callboard(&["explain", text]).code, 0);
+    let answer = ask_with(text, &SOUND.replace("AUTOMATIC", "MANUAL"));
+    let shown = answer["parts"].to_string();
+    assert!(answer["parts"]["word"] == "CHOOSE" && !shown.contains("\"fix\""), "{shown}");
+    let offered = answer["offered"].as_array().unwrap();
+    assert_eq!(offered.len(), 3);
+    for name in offered {
+        assert!(shown.contains(&format!("callboard explain {} ", name.as_str().unwrap())), "{shown}");
+    }
+}
+
+#[test]
+fn stated_numbers_beat_similar_words() {
+    let text = "Error: 17806, Severity: 20, State: 2.
+        SSPI handshake failed with error code 0x80090311 while establishing a connection with integrated security; \
+        the connection has been closed. [CLIENT: 192.0.2.7]
+        Error: 18452, Severity: 14, State: 1.
+        Login failed. The login is from an untrusted domain and cannot be used with Windows authentication.";
+    assert_eq!(find(text)[0].id, "SQL error 17806, no domain controller");
+}
+
+#[test]
+fn an_inner_code_counts_in_each_spelling() {
+    for code in ["c00000be", "0xC00000BE", "3221225662", "-1073741634", "STATUS_BAD_NETWORK_PATH"] {
+        let text = format!(
+            "Event 5120: Cluster Shared Volume 'V1' ('D1') has entered a paused state because of '{code}'."
+        );
+        assert_eq!(find(&text)[0].id, "event 5120, path", "{code}");
+    }
+    for code in ["1117", "0x45d", "0x8007045D"] {
+        let text = format!("Write on \"https://a.blob.core.windows.net/b.bak\" failed: {code}");
+        assert_eq!(find(&text)[0].id, "SQL error 3202, blob limit", "{code}");
     }
 }
 
@@ -58,7 +95,10 @@ fn other_subjects_do_not_match() {
         "port 5985 blocked somehow",
     ] {
         let answer = explain(&[text]);
-        assert!(!answer.contains("symptom ·") && !answer.contains("only its name"), "{text}: {answer}");
+        assert!(
+            !answer.contains("symptom ·") && !answer.contains("CHOOSE") && !answer.contains("only its name"),
+            "{text}: {answer}"
+        );
     }
     assert!(explain(&["System error 5065 has occurred"]).contains("already member"));
 }

@@ -1,0 +1,210 @@
+//! Decides whether the facts of a cause were read, so that their absence rules it out.
+
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::impact::readiness::{FlawCheck, meaning_of_flaw};
+use callboard_sim::model::availability_group::{AvailabilityGroup, Replica, SynchronizationState};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::{CheckedNodes, FlawKind};
+use callboard_sim::model::ids::{GroupId, NodeSet};
+use callboard_sim::model::platform::Platform;
+use callboard_sim::model::replica_health::ReplicaCheck;
+use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_sim::placement::possible_owners;
+use callboard_validator::finding::{NotChecked, SkipReason};
+
+use crate::analysis::checkup::Exam;
+use crate::analysis::checkup::causes::Evidence;
+use crate::reference::complaints::{Cause, Need, Sign, all_causes};
+
+pub(super) struct Coverage<'a> {
+    estate: &'a Estate,
+    skipped: &'a [NotChecked],
+    evidence: Evidence,
+    /// Whether the import has left nothing open that could hide a fault.
+    is_whole: bool,
+}
+
+impl<'a> Coverage<'a> {
+    pub(super) fn new(exam: &'a Exam, skipped: &'a [NotChecked]) -> Coverage<'a> {
+        // A warning that states a cause tells what was read, and not what was left out.
+        let mut read = exam.clone();
+        read.estate.import_warnings.retain(|warning| {
+            let mut stated = all_causes().filter_map(|cause| cause.import_warning.as_deref());
+            warning.could_decide && !stated.any(|words| warning.text.contains(words))
+        });
+        Coverage {
+            estate: &exam.estate,
+            skipped,
+            evidence: Evidence::of(&read),
+            is_whole: read.estate.import_warnings.is_empty(),
+        }
+    }
+
+    pub(super) fn has(&self, cause: &Cause, roles: &[GroupId]) -> bool {
+        cause.label.is_some()
+            && cause.keys.iter().all(|key| self.has_key(key, roles))
+            && cause.needs.iter().all(|need| self.meets(*need, roles))
+            && cause.faults.iter().all(|kind| self.has_fault(*kind, roles))
+            && cause.sign.is_none_or(|sign| self.has_sign(sign, roles))
+            && (cause.log_waits.is_empty() || self.primaries(roles, has_health))
+    }
+
+    fn has_key(&self, key: &str, roles: &[GroupId]) -> bool {
+        !self
+            .estate
+            .unknown
+            .iter()
+            .any(|fact| fact.key == key && fact.role(self.estate).is_none_or(|role| roles.contains(&role)))
+    }
+
+    fn has_fault(&self, kind: CauseKind, roles: &[GroupId]) -> bool {
+        match kind {
+            CauseKind::Flaw(kind) => self.has_flaw(kind, roles),
+            CauseKind::Gap(kind) => self.has_compared(kind, roles),
+            CauseKind::Rule(code) => {
+                self.is_whole
+                    && !self.skipped.iter().any(|one| one.code == code && one.why == SkipReason::Unknown)
+            }
+            other => self.evidence.was_read(&CauseId::new(other)),
+        }
+    }
+
+    fn has_flaw(&self, kind: FlawKind, roles: &[GroupId]) -> bool {
+        match meaning_of_flaw(kind).check {
+            FlawCheck::Replica(ReplicaCheck::Transactions) => {
+                self.primaries(roles, |one| one.health.checked.contains(&ReplicaCheck::Transactions))
+            }
+            FlawCheck::Replica(check) => self.replicas(roles, |one| one.health.checked.contains(&check)),
+            FlawCheck::LogBackups => self.replicas(roles, |one| one.log_backups.is_some()),
+            FlawCheck::Cluster => self.is_whole,
+            _ => roles.iter().flat_map(|role| self.nodes_of(*role).iter()).all(|node| {
+                let name = &self.estate.cluster.nodes[node].name;
+                self.evidence.was_read(&CauseId::from_flaw(kind, "", name, name))
+            }),
+        }
+    }
+
+    /// Of an object that differs although nobody was seen to need it, only the user knows whether it matters.
+    fn has_compared(&self, kind: ServerObjectKind, roles: &[GroupId]) -> bool {
+        self.replicas(roles, |one| one.compared.contains(&kind))
+            && self.groups(roles, |group| {
+                group.kinds_left_behind().any(|own| own == kind)
+                    && group.server_objects.iter().all(|one| one.kind != kind || one.is_needed)
+            })
+    }
+
+    fn has_sign(&self, sign: Sign, roles: &[GroupId]) -> bool {
+        let has_states = self.has_key("state", roles);
+        let has_state = |one: &Replica| has_states && !one.synchronization_state_is_unknown;
+        let gets_data = |one: &Replica| one.synchronization_state != SynchronizationState::NotSynchronizing;
+        let is_synchronized = |one: &Replica| one.synchronization_state == SynchronizationState::Synchronized;
+        let is_queried = self.primaries(roles, |one| one.read_at.is_some());
+        match sign {
+            Sign::NamedNodeBarred | Sign::SeveralAddresses => true,
+            Sign::VotersDown => false,
+            Sign::NoTarget | Sign::NoQuorum | Sign::NameOffline | Sign::ReplicaDown => has_states,
+            Sign::FragileQuorum => self.evidence.was_read(&CauseId::new(CauseKind::Quorum)),
+            Sign::ManualFailover | Sign::NoDatabaseFailover | Sign::Synchronous => {
+                self.groups(roles, |_| true)
+            }
+            Sign::PartnerNotSynchronized | Sign::NoData => self.secondaries(roles, has_state),
+            // Only the query says why a replica gets no data.
+            Sign::Suspended | Sign::Disconnected | Sign::NotJoined => {
+                self.secondaries(roles, |one| has_state(one) && (gets_data(one) || is_queried))
+            }
+            Sign::Reverting | Sign::Unusable => {
+                self.secondaries(roles, |one| has_state(one) && (gets_data(one) || has_health(one)))
+            }
+            Sign::OlderRelease => {
+                self.replicas(roles, |one| one.product_version.is_some() || one.release.is_some())
+            }
+            Sign::Behind => self.secondaries(roles, |one| has_state(one) && one.has_measured_lag()),
+            Sign::SendQueue => {
+                self.primaries(roles, has_health)
+                    || self.secondaries(roles, |one| has_state(one) && is_synchronized(one))
+            }
+            Sign::LongRedo => self.secondaries(roles, |one| one.redo_time.is_some() || has_sessions(one)),
+            Sign::CaptureJob => self.has_compared(ServerObjectKind::Job, roles),
+            Sign::NoListener => self.groups(roles, |group| {
+                self.estate.listeners.iter().any(|one| one.availability_group == group.resource)
+            }),
+            Sign::NoRouting => self.groups(roles, |group| {
+                group.replicas.iter().any(|id| !self.estate.replicas[*id].routing_list.is_empty())
+            }),
+        }
+    }
+
+    pub(super) fn meets(&self, need: Need, roles: &[GroupId]) -> bool {
+        let estate = self.estate;
+        match need {
+            Need::Cluster => !estate.has_only_availability_groups,
+            Need::Nodes => estate.cluster.nodes.iter().any(|node| node.read_at.is_some()),
+            Need::AllReplicas => self.groups(roles, |group| group.links.is_empty()),
+            Need::Permissions => self.replicas(roles, |one| {
+                one.missing_permissions.is_some() || one.health.checked.contains(&ReplicaCheck::Permissions)
+            }),
+            Need::Sessions => self.primaries(roles, has_sessions),
+            Need::Accounts => self.replicas(roles, |one| one.account.is_some()),
+            Need::BackupJob => self
+                .groups(roles, |group| group.replicas.iter().any(|id| estate.replicas[*id].has_backup_job)),
+            Need::Folders => self.is_checked(roles, |on| on.folders),
+            Need::Certificate => self.is_checked(roles, |on| on.certificate),
+            Need::Disks => self.is_checked(roles, |on| on.data),
+            Need::Builds => self.is_checked(roles, |on| on.build),
+            Need::Cloud => estate.cluster.platform != Platform::OnPremises,
+            Need::Configuration => !estate.contents.is_empty(),
+            Need::Clients => !estate.clients.is_empty(),
+        }
+    }
+
+    /// Whether something was checked on every node that the roles can move to.
+    fn is_checked(&self, roles: &[GroupId], part: fn(&CheckedNodes) -> NodeSet) -> bool {
+        roles.iter().all(|role| {
+            let group = &self.estate.groups[*role];
+            let checked = group
+                .resources
+                .iter()
+                .fold(NodeSet::EMPTY, |all, one| all.union(part(&self.estate.resources[*one].checked_on)));
+            !checked.is_empty()
+                && self.nodes_of(*role).iter().all(|node| node == group.owner_node || checked.contains(node))
+        })
+    }
+
+    fn nodes_of(&self, role: GroupId) -> NodeSet {
+        match self.estate.availability_group_in_role(role) {
+            Some(group) => {
+                group.replicas.iter().flat_map(|id| self.estate.replica_nodes(*id).iter()).collect()
+            }
+            None => possible_owners(self.estate, role),
+        }
+    }
+
+    /// Whether each role is an availability group with known replicas, of which something holds.
+    fn groups(&self, roles: &[GroupId], holds: impl Fn(&AvailabilityGroup) -> bool) -> bool {
+        roles.iter().all(|role| self.estate.availability_group_in_role(*role).is_some_and(&holds))
+    }
+
+    fn replicas(&self, roles: &[GroupId], holds: impl Fn(&Replica) -> bool) -> bool {
+        self.primaries(roles, &holds) && self.secondaries(roles, &holds)
+    }
+
+    fn primaries(&self, roles: &[GroupId], holds: impl Fn(&Replica) -> bool) -> bool {
+        self.groups(roles, |group| holds(&self.estate.replicas[group.initial_primary]))
+    }
+
+    fn secondaries(&self, roles: &[GroupId], holds: impl Fn(&Replica) -> bool) -> bool {
+        self.groups(roles, |group| {
+            group.replicas.iter().all(|id| *id == group.initial_primary || holds(&self.estate.replicas[*id]))
+        })
+    }
+}
+
+/// One part of the query reads the states of databases, their log reuse waits and the send queues.
+fn has_health(replica: &Replica) -> bool {
+    replica.health.checked.contains(&ReplicaCheck::DatabaseStates)
+}
+
+/// One part of the query reads the sessions and the redo queues. The routing lists come before it.
+pub(super) fn has_sessions(replica: &Replica) -> bool {
+    replica.health.checked.contains(&ReplicaCheck::Redo)
+}

@@ -1,0 +1,173 @@
+//! Judges the possible causes of a symptom or message by a checkup. It has no checks of its own.
+//!
+//! `faults` and `signs` find the facts of a cause, `question` keeps those that concern what the user named, and
+//! `coverage` decides whether their absence was measured.
+
+mod coverage;
+mod faults;
+mod question;
+mod signs;
+
+use callboard_sim::impact::Gap;
+use callboard_sim::impact::readiness::Readiness;
+use callboard_sim::model::availability_group::{AvailabilityGroup, Replica};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use callboard_validator::finding::{Finding, NotChecked};
+
+use self::coverage::Coverage;
+use self::question::Question;
+use super::causes::Cause as Fault;
+use super::{Checkup, Problem};
+use crate::reference::complaints::{Cause, Collection, Complaint, Need, RoleKind};
+
+pub(crate) enum Standing<'a> {
+    Holds(Vec<Proof<'a>>),
+    /// It is true, but the user has said so already.
+    Restates(Vec<Proof<'a>>),
+    RuledOut,
+    NotChecked,
+    /// It concerns another kind of role, or something else than the user named.
+    NotApplicable,
+}
+
+pub(crate) struct Proof<'a> {
+    pub(crate) fact: Fact<'a>,
+    /// The problem whose remedy removes the fact.
+    pub(crate) problem: Option<&'a Problem>,
+    role: Option<GroupId>,
+    /// Empty if it is not confined to some.
+    nodes: NodeSet,
+}
+
+pub(crate) enum Fact<'a> {
+    Problem(&'a Problem),
+    Fault(&'a Fault<'a>),
+    Finding(&'a Finding),
+    ImportWarning(&'a str),
+    Gap(Gap),
+    /// The name of a database user whose SID the login of that name has on no replica.
+    OrphanedUser(&'a str),
+    ManualFailover(ReplicaId),
+    Redo(ReplicaId),
+    SendQueue(ReplicaId),
+    /// A value of `log_reuse_wait_desc` on a primary.
+    LogWait(ReplicaId, &'a str),
+    Barred(GroupId, NodeId),
+    /// The role is set up as the text of the cause says.
+    Setup(GroupId),
+}
+
+pub(crate) struct Inquiry<'a> {
+    pub(crate) checkup: &'a Checkup,
+    estate: &'a Estate,
+    faults: Vec<Fault<'a>>,
+    rows: Vec<Readiness>,
+    question: Question<'a>,
+    coverage: Coverage<'a>,
+}
+
+impl<'a> Inquiry<'a> {
+    /// `skipped` has the rules that validation could not apply. Without a complaint, the text is a message.
+    pub(crate) fn new(
+        checkup: &'a Checkup,
+        skipped: &'a [NotChecked],
+        text: &str,
+        complaint: Option<&'static Complaint>,
+    ) -> Inquiry<'a> {
+        let exam = &checkup.exam;
+        Inquiry {
+            checkup,
+            estate: &exam.estate,
+            faults: checkup.causes().all,
+            rows: exam.readiness(),
+            question: Question::new(&exam.estate, text, complaint),
+            coverage: Coverage::new(exam, skipped),
+        }
+    }
+
+    pub(crate) fn judge(&self, cause: &Cause) -> Standing<'_> {
+        let roles = self.question.roles_of(cause.concerns);
+        let fits_no_role = roles.is_empty() && cause.concerns.is_some() && self.has_subject();
+        if fits_no_role || self.question.is_about_other_feature(cause) {
+            return Standing::NotApplicable;
+        }
+        let mut proofs = self.find_faults(cause);
+        proofs.extend(cause.sign.into_iter().flat_map(|sign| self.find_sign(sign)));
+        proofs.extend(self.find_log_waits(cause));
+        let warnings = self.find_import_warnings(cause, &proofs);
+        proofs.extend(warnings);
+        let is_absent = proofs.is_empty();
+        proofs.retain(|proof| self.question.is_concerned_by(proof, &roles));
+        if proofs.is_empty() {
+            let is_read = !roles.is_empty() && self.coverage.has(cause, &roles);
+            match (is_read, is_absent) {
+                (false, _) => Standing::NotChecked,
+                (true, true) => Standing::RuledOut,
+                (true, false) => Standing::NotApplicable,
+            }
+        } else if cause.is_precondition {
+            Standing::NotChecked
+        } else if self.question.states(cause) {
+            Standing::Restates(proofs)
+        } else {
+            Standing::Holds(proofs)
+        }
+    }
+
+    /// Whether the files have a role of the kind that the question is about.
+    pub(crate) fn has_subject(&self) -> bool {
+        !self.question.roles_of(None).is_empty()
+    }
+
+    /// Whether the files have what a way of collecting would add. The query adds nothing without an availability group.
+    pub(crate) fn has_result_of(&self, collection: Collection) -> bool {
+        match collection {
+            Collection::Query => {
+                self.has_subject()
+                    && self.coverage.meets(Need::Sessions, &self.question.roles_of(Some(RoleKind::Group)))
+            }
+            Collection::Collector => self.coverage.meets(Need::Nodes, &[]),
+            Collection::Logs => false,
+        }
+    }
+
+    /// Whether the question can be about a role of this kind.
+    pub(crate) fn concerns(&self, kind: RoleKind) -> bool {
+        !self.question.roles_of(Some(kind)).is_empty()
+    }
+}
+
+impl<'a> Standing<'a> {
+    pub(crate) fn holds(&self) -> bool {
+        matches!(self, Standing::Holds(_))
+    }
+
+    pub(crate) fn proofs(&self) -> &[Proof<'a>] {
+        match self {
+            Standing::Holds(proofs) | Standing::Restates(proofs) => proofs,
+            Standing::RuledOut | Standing::NotChecked | Standing::NotApplicable => &[],
+        }
+    }
+}
+
+impl<'a> Proof<'a> {
+    fn of_role(fact: Fact<'a>, role: GroupId) -> Proof<'a> {
+        Proof { fact, problem: None, role: Some(role), nodes: NodeSet::EMPTY }
+    }
+
+    fn of_replica(fact: Fact<'a>, estate: &Estate, id: ReplicaId) -> Proof<'a> {
+        Proof {
+            nodes: estate.replica_nodes(id),
+            ..Proof::of_role(fact, role_of_replica(estate, &estate.replicas[id]))
+        }
+    }
+}
+
+fn role_of_replica(estate: &Estate, replica: &Replica) -> GroupId {
+    estate.resources[replica.availability_group].group
+}
+
+fn role_of_group(estate: &Estate, group: &AvailabilityGroup) -> GroupId {
+    estate.resources[group.resource].group
+}

@@ -1,0 +1,212 @@
+//! What the user has named: roles, nodes, server objects and features.
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, NodeSet};
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_sim::model::service::ServiceKind;
+
+use super::{Fact, Proof};
+use crate::reference::complaints::{Cause, Complaint, RoleKind, terms_of};
+
+/// The terms that point to one kind of role.
+const KINDS_BY_TERM: [(&str, RoleKind); 4] = [
+    ("ag", RoleKind::Group),
+    ("listener", RoleKind::Group),
+    ("fci", RoleKind::Service),
+    ("clustername", RoleKind::Core),
+];
+
+pub(super) struct Question<'a> {
+    estate: &'a Estate,
+    complaint: Option<&'static Complaint>,
+    /// In lower case.
+    text: String,
+    /// Empty for a message, and for the name of a symptom.
+    terms: Vec<&'static str>,
+    roles: Vec<GroupId>,
+    pub(super) nodes: NodeSet,
+    /// The kinds of which it names an object.
+    object_kinds: Vec<ServerObjectKind>,
+}
+
+impl<'a> Question<'a> {
+    pub(super) fn new(estate: &'a Estate, text: &str, complaint: Option<&'static Complaint>) -> Question<'a> {
+        let text = if Complaint::named(text).is_some() { String::new() } else { text.to_lowercase() };
+        let terms = if complaint.is_some() { terms_of(&text) } else { Vec::new() };
+        Question {
+            estate,
+            complaint,
+            roles: find_roles(estate, &text, &terms, complaint.and_then(|one| one.concerns)),
+            nodes: find_nodes(estate, &text, &terms),
+            object_kinds: ServerObjectKind::all().filter(|kind| names_object(estate, &text, *kind)).collect(),
+            text,
+            terms,
+        }
+    }
+
+    /// Lists the roles of a kind that it can be about.
+    pub(super) fn roles_of(&self, kind: Option<RoleKind>) -> Vec<GroupId> {
+        self.roles
+            .iter()
+            .copied()
+            .filter(|role| kind.is_none_or(|kind| is_of_kind(self.estate, *role, kind)))
+            .collect()
+    }
+
+    pub(super) fn names(&self, name: &str) -> bool {
+        mentions(&self.text, name)
+    }
+
+    pub(super) fn states(&self, cause: &Cause) -> bool {
+        cause.is_stated_by(&self.terms)
+    }
+
+    /// Whether it names what only other causes break, such as a linked server where this one breaks jobs.
+    pub(super) fn is_about_other_feature(&self, cause: &Cause) -> bool {
+        let is_named =
+            |cause: &Cause| cause.about.iter().any(|term| self.terms.iter().any(|own| *own == term.as_str()));
+        !cause.about.is_empty()
+            && !is_named(cause)
+            && self.complaint.is_some_and(|one| one.causes().any(is_named))
+    }
+
+    pub(super) fn is_concerned_by(&self, proof: &Proof<'_>, roles: &[GroupId]) -> bool {
+        proof.role.is_none_or(|role| roles.contains(&role))
+            && !self.is_about_other_node(proof, roles)
+            && !self.is_about_other_object(&proof.fact)
+    }
+
+    /// A fault of a passive node shows on the owner node, and the other way around.
+    fn is_about_other_node(&self, proof: &Proof<'_>, roles: &[GroupId]) -> bool {
+        let is_local = self.complaint.is_some_and(|one| one.is_local);
+        let own = roles.iter().filter(|role| !is_local && proof.role.is_none_or(|own| own == **role));
+        let groups =
+            own.map(|role| &self.estate.groups[*role]).filter(|one| !one.core && !one.is_available_storage);
+        let owners: NodeSet = groups.map(|one| one.owner_node).collect();
+        !self.nodes.difference(owners).is_empty()
+            && !proof.nodes.is_empty()
+            && proof.nodes.intersection(self.nodes.union(owners)).is_empty()
+    }
+
+    fn is_about_other_object(&self, fact: &Fact<'_>) -> bool {
+        let is_other =
+            |kind: ServerObjectKind, name: &str| self.object_kinds.contains(&kind) && !self.names(name);
+        matches!(fact, Fact::Gap(gap) if is_other(gap.kind, &gap.name))
+            || matches!(fact, Fact::OrphanedUser(name) if is_other(ServerObjectKind::Login, name))
+            || matches!(fact, Fact::Finding(one) if one.flaw.is_some() && self.is_other_service(&one.object))
+    }
+
+    /// SQL Server and SSIS can share a role.
+    fn is_other_service(&self, name: &str) -> bool {
+        let kind = self.complaint.and_then(|one| one.concerns);
+        self.estate.resources.iter().filter(|one| one.name == name).any(|one| {
+            let is_generic = matches!(one.kind, ResourceKind::GenericService { .. });
+            kind == Some(if is_generic { RoleKind::Sql } else { RoleKind::Ssis })
+        })
+    }
+}
+
+fn find_roles(estate: &Estate, text: &str, terms: &[&str], kind: Option<RoleKind>) -> Vec<GroupId> {
+    let all = Vec::from_iter(
+        estate.groups.ids().filter(|role| kind.is_none_or(|kind| is_of_kind(estate, *role, kind))),
+    );
+    let by_name = Vec::from_iter(all.iter().copied().filter(|role| names_role(estate, text, *role)));
+    if !by_name.is_empty() {
+        return by_name;
+    }
+    let is_meant = |role: &GroupId| {
+        KINDS_BY_TERM.iter().any(|(term, kind)| terms.contains(term) && is_of_kind(estate, *role, *kind))
+    };
+    let by_term = Vec::from_iter(all.iter().copied().filter(is_meant));
+    // People call any network name a listener or a cluster name, but nothing else an AG.
+    if by_term.is_empty() && !terms.contains(&"ag") { all } else { by_term }
+}
+
+/// In "from N1", "only on N1" and "on N1, but not on the other node", N1 is the one that works.
+fn find_nodes(estate: &Estate, text: &str, terms: &[&str]) -> NodeSet {
+    if terms.contains(&"only") || terms.contains(&"other") {
+        return NodeSet::EMPTY;
+    }
+    let named =
+        estate.cluster.nodes.pairs().filter(|(_, node)| {
+            mentions(text, &node.name) && !mentions(text, &format!("from {}", node.name))
+        });
+    named.map(|(id, _)| id).collect()
+}
+
+fn is_of_kind(estate: &Estate, role: GroupId, kind: RoleKind) -> bool {
+    let group = &estate.groups[role];
+    let resources = || group.resources.iter().map(|one| &estate.resources[*one]);
+    let is = |kind| is_of_kind(estate, role, kind);
+    match kind {
+        RoleKind::Group => resources().any(|one| one.is_availability_group()),
+        RoleKind::ContainedGroup => {
+            estate.availability_group_in_role(role).is_some_and(|one| one.is_contained)
+        }
+        RoleKind::PlainGroup => is(RoleKind::Group) && !is(RoleKind::ContainedGroup),
+        RoleKind::Sql => resources().any(|one| one.is_sql_instance_or_availability_group()),
+        RoleKind::Service => !group.core && !group.is_available_storage && !is(RoleKind::Group),
+        RoleKind::Core => group.core,
+        RoleKind::Ssis => is(RoleKind::ClusteredSsis) || is(RoleKind::UnclusteredSsis),
+        RoleKind::ClusteredSsis => {
+            estate.intended.iter().any(|ssis| estate.resources[ssis.resource].group == role)
+        }
+        RoleKind::UnclusteredSsis => {
+            estate.intended.is_empty()
+                && estate.services.iter().any(|one| matches!(one.kind, ServiceKind::Ssis(_)))
+        }
+    }
+}
+
+/// A database stands for its group only if the text calls it one, because many have everyday names.
+fn names_role(estate: &Estate, text: &str, role: GroupId) -> bool {
+    const FORMS: [(&str, &str); 8] = [
+        ("database ", ""),
+        ("db ", ""),
+        ("of ", ""),
+        ("", " database"),
+        ("", " db"),
+        ("", " log"),
+        ("'", "'"),
+        ("\"", "\""),
+    ];
+    let group = &estate.groups[role];
+    let databases = estate.availability_group_in_role(role).and_then(|one| one.databases.as_ref());
+    let mut phrases = databases
+        .into_iter()
+        .flatten()
+        .flat_map(|name| FORMS.map(|(before, after)| format!("{before}{name}{after}")));
+    let mut kinds = group.resources.iter().map(|one| &estate.resources[*one].kind);
+    // The name of the cluster stands for all of its roles.
+    !group.core
+        && (mentions(text, &group.name)
+            || kinds.any(
+                |kind| matches!(kind, ResourceKind::NetworkName { dns_name } if mentions(text, dns_name)),
+            )
+            || phrases.any(|phrase| mentions(text, &phrase)))
+}
+
+/// The estate lists only the objects that differ. Any other is known by its quotes or its form, as in "login shop_app".
+fn names_object(estate: &Estate, text: &str, kind: ServerObjectKind) -> bool {
+    let is_name = |word: &str| word.starts_with(['\'', '"', '[']) || word.contains(['_', '\\']);
+    let mut nouns = [kind.info().noun].into_iter().chain(match kind {
+        ServerObjectKind::Login => Some("user"),
+        ServerObjectKind::LinkedServer => Some("server"),
+        ServerObjectKind::Job | ServerObjectKind::Credential | ServerObjectKind::Database => None,
+    });
+    let mut objects = estate.availability_groups.iter().flat_map(|group| group.server_objects.iter());
+    objects.any(|one| one.kind == kind && mentions(text, &one.name))
+        || nouns.any(|noun| {
+            text.split(noun).skip(1).filter_map(|rest| rest.strip_prefix(' ')?.split(' ').next()).any(is_name)
+        })
+}
+
+/// Whether a text in lower case has a name as a whole word.
+pub(super) fn mentions(text: &str, name: &str) -> bool {
+    let is_of_name = |letter: char| letter.is_alphanumeric() || letter == '_';
+    !name.is_empty()
+        && text.match_indices(&name.to_lowercase()).any(|(at, found)| {
+            !text[..at].ends_with(is_of_name) && !text[at + found.len()..].starts_with(is_of_name)
+        })
+}

@@ -1,0 +1,277 @@
+//! Finds the facts that are finer than a fault of the checkup, or are no fault.
+
+use callboard_sim::impact::Gap;
+use callboard_sim::impact::readiness::Objection;
+use callboard_sim::model::availability_group::{AvailabilityGroup, Replica, SynchronizationState};
+use callboard_sim::model::distributed::LinkState;
+use callboard_sim::model::ids::{GroupId, NodeSet, ReplicaId, ResourceId};
+use callboard_sim::model::replica_health::UnusableState;
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::server_object::{Difference, ServerObjectKind};
+use callboard_sim::model::time::Millis;
+use callboard_sim::placement::possible_owners;
+use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::Defect;
+
+use super::coverage::has_sessions;
+use super::{Fact, Inquiry, Proof, role_of_group, role_of_replica};
+use crate::analysis::checkup::effects::{RuleEffect, effect_of};
+use crate::analysis::checkup::{Problem, Symptom, WrongSetting, is_primary};
+use crate::reference::complaints::{Cause, RoleKind, Sign};
+
+/// The queues that people notice, although they may be too short to be a defect (assumed).
+const NOTICEABLE_REDO: Millis = Millis(30_000);
+const NOTICEABLE_SEND_QUEUE_KB: u32 = 10 * 1024;
+
+impl Inquiry<'_> {
+    pub(super) fn find_sign(&self, sign: Sign) -> Vec<Proof<'_>> {
+        let estate = self.estate;
+        match sign {
+            Sign::ManualFailover => self.manual_replicas(),
+            Sign::NoTarget => self.unavailable_targets(),
+            Sign::NamedNodeBarred => self.barred_nodes(),
+            Sign::NoQuorum => self.defects(|one| *one == Defect::NoQuorum),
+            Sign::VotersDown => {
+                let is_stopped = self.checkup.exam.diagnosis.defects.contains(&Defect::NoQuorum);
+                self.defects(|one| is_stopped && matches!(one, Defect::NodeDown(_)))
+            }
+            Sign::FragileQuorum => {
+                let own = self
+                    .checkup
+                    .mistakes()
+                    .filter(|one| one.lead().victim(estate) == Some(HarmedObject::Cluster));
+                own.map(|one| self.prove_by_problem(one)).collect()
+            }
+            Sign::NameOffline => self.defects(
+                |one| matches!(one, Defect::Offline(role, down) if self.has_offline_name(*role, down)),
+            ),
+            Sign::PartnerNotSynchronized => self.replica_defects(|replica, defect| {
+                replica.modes.is_automatic()
+                    && (stops_data(defect) || matches!(defect, Defect::ReplicaBehind(_)))
+            }),
+            Sign::ReplicaDown => self.replica_defects(|_, defect| matches!(defect, Defect::NodeDown(_))),
+            Sign::NoData => {
+                let mut all = self.replica_defects(|_, defect| stops_data(defect));
+                all.extend(self.defects(|one| matches!(one, Defect::BrokenLink(..))));
+                all
+            }
+            Sign::Disconnected => {
+                let mut all = self.find_sign(Sign::ReplicaDown);
+                all.extend(self.without_data(|one| {
+                    one.health.is_endpoint_stopped || one.health.connect_error.is_some()
+                }));
+                all.extend(self.defects(
+                    |one| matches!(one, Defect::BrokenLink(_, link) if link.state == LinkState::Disconnected),
+                ));
+                all
+            }
+            Sign::Suspended => self.without_data(|one| {
+                !one.suspended_databases.is_empty() || one.health.suspend_reason.is_some()
+            }),
+            Sign::NotJoined => self.without_data(|one| !one.missing_databases.is_empty()),
+            Sign::Reverting => self.without_data(|one| {
+                one.health.unusable_databases.iter().any(|it| it.1 == UnusableState::Reverting)
+            }),
+            Sign::Unusable => self.without_data(|one| {
+                one.health.unusable_databases.iter().any(|it| it.1 != UnusableState::Reverting)
+            }),
+            Sign::OlderRelease => self.older_secondaries(),
+            Sign::Behind => self.replica_defects(|_, defect| {
+                matches!(defect, Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_))
+            }),
+            Sign::SendQueue => self.receiving_secondaries(Fact::SendQueue, |one| {
+                one.health.send_queue >= Some(NOTICEABLE_SEND_QUEUE_KB)
+            }),
+            Sign::LongRedo => {
+                self.receiving_secondaries(Fact::Redo, |one| one.redo_time >= Some(NOTICEABLE_REDO))
+            }
+            Sign::CaptureJob => {
+                let mut all = self.find_gaps(ServerObjectKind::Job);
+                all.retain(|one| matches!(&one.fact, Fact::Gap(gap) if is_capture_job(gap)));
+                all
+            }
+            Sign::NoListener => self.groups(|group| group.lacks_listener),
+            Sign::NoRouting => self.groups(|group| {
+                has_sessions(&estate.replicas[group.initial_primary])
+                    && group.replicas.iter().all(|id| estate.replicas[*id].routing_list.is_empty())
+            }),
+            Sign::NoDatabaseFailover => self.groups(|group| !group.db_failover),
+            Sign::Synchronous => self.groups(|group| {
+                group.replicas.iter().filter(|id| estate.replicas[**id].modes.is_synchronous()).count() > 1
+            }),
+            Sign::SeveralAddresses => self.roles_with_several_addresses(),
+        }
+    }
+
+    pub(super) fn find_log_waits(&self, cause: &Cause) -> Vec<Proof<'_>> {
+        let mut proofs = Vec::new();
+        for (id, replica) in self.estate.replicas.pairs() {
+            let waits = replica
+                .health
+                .log_reuse_waits
+                .iter()
+                .filter(|wait| cause.log_waits.contains(&wait.to_uppercase()));
+            proofs.extend(waits.map(|wait| Proof::of_replica(Fact::LogWait(id, wait), self.estate, id)));
+        }
+        proofs
+    }
+
+    fn prove_by_problem<'s>(&'s self, problem: &'s Problem) -> Proof<'s> {
+        Proof {
+            fact: Fact::Problem(problem),
+            problem: Some(problem),
+            role: self.role_of(problem.lead()),
+            nodes: NodeSet::EMPTY,
+        }
+    }
+
+    fn defects(&self, is_wanted: impl Fn(&Defect) -> bool) -> Vec<Proof<'_>> {
+        let own = self
+            .checkup
+            .problems
+            .iter()
+            .filter(|one| matches!(one.lead(), Symptom::Defect(defect) if is_wanted(defect)));
+        own.map(|one| self.prove_by_problem(one)).collect()
+    }
+
+    /// Those of a replica's only node count too.
+    fn replica_defects(&self, is_wanted: impl Fn(&Replica, &Defect) -> bool) -> Vec<Proof<'_>> {
+        let mut proofs = Vec::new();
+        for (id, replica) in self.estate.replicas.pairs() {
+            let nodes = self.estate.replica_nodes(id);
+            let own = self.defects(|one| {
+                let is_own = one.replica() == Some(id)
+                    || matches!(one, Defect::NodeDown(node) if nodes == NodeSet::of(*node));
+                is_own && is_wanted(replica, one)
+            });
+            let role = Some(role_of_replica(self.estate, replica));
+            proofs.extend(own.into_iter().map(|proof| Proof { role, nodes, ..proof }));
+        }
+        proofs
+    }
+
+    fn without_data(&self, is_wanted: impl Fn(&Replica) -> bool) -> Vec<Proof<'_>> {
+        self.replica_defects(|replica, defect| {
+            matches!(defect, Defect::ReplicaWithoutData(_)) && is_wanted(replica)
+        })
+    }
+
+    /// The queues of a secondary that gets no data are only an effect of that.
+    fn receiving_secondaries<'s>(
+        &'s self,
+        fact: impl Fn(ReplicaId) -> Fact<'s>,
+        is_wanted: impl Fn(&Replica) -> bool,
+    ) -> Vec<Proof<'s>> {
+        let own = self.estate.replicas.pairs().filter(|&(id, one)| {
+            !is_primary(self.estate, id)
+                && one.synchronization_state != SynchronizationState::NotSynchronizing
+                && is_wanted(one)
+        });
+        own.map(|(id, _)| Proof::of_replica(fact(id), self.estate, id)).collect()
+    }
+
+    fn groups(&self, is_wanted: impl Fn(&AvailabilityGroup) -> bool) -> Vec<Proof<'_>> {
+        let own = self.estate.availability_groups.iter().filter(|group| is_wanted(group));
+        own.map(|group| role_of_group(self.estate, group))
+            .map(|role| Proof::of_role(Fact::Setup(role), role))
+            .collect()
+    }
+
+    fn roles_with_several_addresses(&self) -> Vec<Proof<'_>> {
+        let is_address =
+            |one: &&ResourceId| matches!(self.estate.resources[**one].kind, ResourceKind::IpAddress { .. });
+        let own = self
+            .estate
+            .groups
+            .pairs()
+            .filter(|(_, group)| group.resources.iter().filter(is_address).count() > 1);
+        own.map(|(role, _)| Proof::of_role(Fact::Setup(role), role)).collect()
+    }
+
+    /// A manual replica is no cause while its group has an automatic partner, unless the user names only manual ones.
+    fn manual_replicas(&self) -> Vec<Proof<'_>> {
+        let mut proofs = Vec::new();
+        for (id, replica) in self.estate.replicas.pairs().filter(|(_, one)| !one.modes.is_automatic()) {
+            let role = role_of_replica(self.estate, replica);
+            let mut targets = Vec::from_iter(self.rows.iter().filter(|row| row.role == role));
+            if targets.iter().any(|row| self.question.nodes.contains(row.node)) {
+                targets.retain(|row| self.question.nodes.contains(row.node));
+            }
+            if targets.iter().all(|row| row.objections.contains(&Objection::ManualFailover)) {
+                let problem = self.checkup.mistakes().find(|one| {
+                    self.role_of(one.lead()) == Some(role)
+                        && one
+                            .symptoms
+                            .iter()
+                            .any(|it| matches!(it, Symptom::Setting(WrongSetting::ManualFailover(_))))
+                });
+                proofs
+                    .push(Proof { problem, ..Proof::of_replica(Fact::ManualFailover(id), self.estate, id) });
+            }
+        }
+        proofs
+    }
+
+    fn unavailable_targets(&self) -> Vec<Proof<'_>> {
+        let mut proofs = Vec::new();
+        for role in self.estate.groups.ids() {
+            let is_by_design =
+                |one: &Objection| matches!(one, Objection::ManualFailover | Objection::NotPossibleOwner);
+            let rows =
+                self.rows.iter().filter(|row| row.role == role && !row.objections.iter().any(is_by_design));
+            let targets: NodeSet = rows.map(|row| row.node).collect();
+            let own = self.defects(|one| matches!(one, Defect::NodeDown(node) | Defect::NodePaused(node) if targets.contains(*node)));
+            if own.len() == targets.iter().count() {
+                proofs.extend(own.into_iter().map(|proof| Proof { role: Some(role), ..proof }));
+            }
+        }
+        proofs
+    }
+
+    /// Few roles are meant to run on every node, so this is a cause only on a node that the user names. SQL Server
+    /// sets the owners of an availability group by itself.
+    fn barred_nodes(&self) -> Vec<Proof<'_>> {
+        let roles = self.question.roles_of(Some(RoleKind::Service));
+        let owners =
+            roles.iter().fold(NodeSet::EMPTY, |all, role| all.union(possible_owners(self.estate, *role)));
+        let barred = self.question.nodes.difference(owners);
+        roles
+            .into_iter()
+            .flat_map(|role| barred.iter().map(move |node| Proof::of_role(Fact::Barred(role, node), role)))
+            .collect()
+    }
+
+    /// The rule also reports a primary that is older, which does send its data.
+    fn older_secondaries(&self) -> Vec<Proof<'_>> {
+        let findings =
+            self.checkup.exam.findings.iter().filter(|one| effect_of(one) == Some(RuleEffect::OlderRelease));
+        let proofs = findings.map(|one| self.prove_by_finding(one));
+        proofs
+            .filter(|one| {
+                one.role.is_some_and(|role| !one.nodes.contains(self.estate.groups[role].owner_node))
+            })
+            .collect()
+    }
+
+    /// The defect names only the services, if they are down with their name.
+    fn has_offline_name(&self, role: GroupId, down: &[ResourceId]) -> bool {
+        let estate = self.estate;
+        let stopped = estate.groups[role]
+            .resources
+            .iter()
+            .filter(|one| !estate.resources[**one].starts_online && !estate.is_alternative(**one));
+        let mut kinds = down.iter().chain(stopped).map(|one| &estate.resources[*one].kind);
+        kinds.any(|kind| matches!(kind, ResourceKind::NetworkName { .. } | ResourceKind::IpAddress { .. }))
+    }
+}
+
+fn stops_data(defect: &Defect) -> bool {
+    matches!(defect, Defect::NodeDown(_) | Defect::ReplicaWithoutData(_))
+}
+
+/// One that is only disabled captures nothing either.
+fn is_capture_job(gap: &Gap) -> bool {
+    Gap { difference: Difference::Missing, ..gap.clone() }
+        .cdc_job()
+        .is_some_and(|job| job.job_type == "capture")
+}

@@ -1,0 +1,96 @@
+//! `explain` with a text: decides whether it is a symptom or a message, and judges its causes by the user's cluster.
+
+use callboard_sim::verdict::diagnosis::Known;
+use callboard_validator::change::ClusterDescription;
+use callboard_validator::check;
+use callboard_validator::finding::NotChecked;
+
+use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::inquiry::Inquiry;
+use crate::analysis::lessons;
+use crate::answer;
+use crate::answer::checkup::Facts;
+use crate::error::Error;
+use crate::inputs;
+use crate::io::Io;
+use crate::json::answer::AnswerV1;
+use crate::json::symptom::InquiryV1;
+use crate::reference::complaints::{self, Complaint, Recognition};
+use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
+use crate::text::printable;
+
+const LIST_OF_SYMPTOMS: &str = "symptoms";
+/// A longer text is a description, even if some messages have all of its words.
+const MAX_WORDS_OF_TOPIC: usize = 3;
+
+pub(super) struct TextQuery<'a> {
+    pub(super) text: &'a str,
+    pub(super) cluster: Option<&'a str>,
+    /// False for the name of a missing file, and for the content of one that another command takes.
+    pub(super) is_free_text: bool,
+    pub(super) is_verbose: bool,
+}
+
+impl TextQuery<'_> {
+    pub(super) fn answer(
+        &self,
+        found: &MessageSearchResult,
+        io: &mut Io<'_>,
+    ) -> Result<(AnswerV1, InquiryV1), Error> {
+        let text = self.text;
+        if text.trim().eq_ignore_ascii_case(LIST_OF_SYMPTOMS) {
+            return Ok(answer::complaint::list(self.cluster));
+        }
+        let lesson = lessons::names().find(|name| name.replace('-', " ").eq_ignore_ascii_case(text.trim()));
+        let complaint = match self.recognize(found).filter(|_| lesson.is_none()) {
+            Some(Recognition::Choice(offered)) => {
+                return Ok(answer::complaint::offer(&offered, self.cluster));
+            }
+            Some(Recognition::Sure(complaint)) => Some(complaint),
+            None => None,
+        };
+        let examined = self.cluster.map(|path| examine(path, io));
+        if let Some(Err(error)) = &examined {
+            writeln!(
+                io.err,
+                "warning: the answer does not use your cluster: {}",
+                printable(&error.to_string())
+            )?;
+        }
+        let examined = examined.and_then(Result::ok);
+        let facts = self.cluster.zip(examined.as_ref()).map(|(path, (checkup, skipped))| Facts {
+            path,
+            inquiry: Inquiry::new(checkup, skipped, text, complaint),
+        });
+        Ok(match complaint {
+            Some(complaint) => answer::complaint::describe(complaint, facts.as_ref()),
+            None => answer::message::describe(text, found, lesson, facts.as_ref(), self.is_verbose),
+        })
+    }
+
+    fn recognize(&self, found: &MessageSearchResult) -> Option<Recognition> {
+        if let Some(complaint) = Complaint::named(self.text) {
+            return Some(Recognition::Sure(complaint));
+        }
+        if !self.is_free_text || !found.may_be_description(self.text) {
+            return None;
+        }
+        let is_topic = found.quality == MatchQuality::Topic
+            && self.text.split_whitespace().count() <= MAX_WORDS_OF_TOPIC;
+        complaints::recognize(self.text).filter(|one| !is_topic || matches!(one, Recognition::Sure(_)))
+    }
+}
+
+/// Examines the cluster as `report` does. It comes with the rules that could not be applied.
+fn examine(path: &str, io: &mut Io<'_>) -> Result<(Checkup, Vec<NotChecked>), Error> {
+    let name = inputs::resolve_estate(path.as_ref(), io)?;
+    let files = io.files.as_ref();
+    let report = check::estate(files, &name);
+    let estate = report.estate.as_deref().ok_or_else(|| Error::Unreadable {
+        name: path.to_owned(),
+        why: "it is missing, has errors or describes no cluster; `callboard validate` says which".to_owned(),
+    })?;
+    let describe = || ClusterDescription::read(files, &name);
+    let checkup = Checkup::new(estate, &report.findings, Known::default(), describe, &io.stop);
+    Ok((checkup, report.not_checked))
+}

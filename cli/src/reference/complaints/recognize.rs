@@ -1,0 +1,114 @@
+//! Decides whether a text is sure to mean one symptom, may mean a few, or is about something else.
+
+use std::collections::BTreeMap;
+
+use super::pattern::Pattern;
+use super::similarity::{Class, INDEX};
+use super::vocabulary::{UNKNOWN, VOCABULARY};
+use super::{Complaint, pasted};
+
+/// A longer text is a document, in which almost any pattern occurs.
+const MAX_DESCRIPTION_BYTES: usize = 4_000;
+const MAX_OFFERED: usize = 3;
+/// The share of a score from which another one is about as good.
+const NEARLY: f64 = 0.8;
+/// The share of a score below which another one is clearly worse.
+const CLEARLY_LESS: f64 = 0.65;
+/// A phrase this short has no room for another meaning than that of its pattern.
+const MAX_WORDS_OF_PHRASE: usize = 4;
+const MIN_WORDS_PER_STRANGE_WORD: usize = 4;
+
+pub(crate) enum Recognition {
+    Sure(&'static Complaint),
+    /// The likeliest first.
+    Choice(Vec<&'static Complaint>),
+}
+
+/// Returns `None` for a text on another subject, and for the message of a program.
+pub(crate) fn recognize(text: &str) -> Option<Recognition> {
+    Some(Description::read(text, None)?.decide(None))
+}
+
+/// A text about clusters.
+pub(super) struct Description {
+    pub(super) terms: Vec<&'static str>,
+    word_count: usize,
+    scores: BTreeMap<Class, f64>,
+}
+
+impl Description {
+    /// `left_out` is the position of an example that must not be used.
+    pub(super) fn read(text: &str, left_out: Option<usize>) -> Option<Description> {
+        if text.len() > MAX_DESCRIPTION_BYTES || pasted::is_message(text) {
+            return None;
+        }
+        let terms = VOCABULARY.read(text);
+        if VOCABULARY.other_subject.iter().any(|pattern| pattern.matches(&terms)) {
+            return None;
+        }
+        let scores = INDEX.score(text, &terms, left_out);
+        let description = Description { terms, word_count: VOCABULARY.split(text).len(), scores };
+        description.is_about_clusters(count_strange_words(text, left_out)).then_some(description)
+    }
+
+    fn is_about_clusters(&self, strange_words: usize) -> bool {
+        let count = |list: &str| {
+            list.split_whitespace().filter(|term| self.terms.iter().any(|own| own == term)).count()
+        };
+        let other = self.scores[&Class::OtherSubject];
+        let has_enough_terms = match (count(&VOCABULARY.technical_terms), count(&VOCABULARY.everyday_terms)) {
+            (0, 0) => false,
+            (0, 1) => strange_words == 0 && other < CLEARLY_LESS * self.best_score(),
+            (1, 0) | (0, _) => strange_words * MIN_WORDS_PER_STRANGE_WORD <= self.word_count,
+            (_, _) => true,
+        };
+        VOCABULARY.own_subject.matches(&self.terms) || has_enough_terms && other < self.best_score()
+    }
+
+    fn best_score(&self) -> f64 {
+        let own = self.scores.iter().filter(|(class, _)| **class != Class::OtherSubject);
+        own.map(|(_, score)| *score).fold(0.0, f64::max)
+    }
+
+    /// It is sure only where a pattern and the examples agree. `left_out` is a pattern that must not be used.
+    pub(super) fn decide(&self, left_out: Option<&Pattern>) -> Recognition {
+        let mut ranked =
+            Vec::from_iter(Complaint::all().iter().enumerate().map(|(at, complaint)| Candidate {
+                complaint,
+                has_phrase:
+                    complaint.patterns.iter().any(|one| Some(one) != left_out && one.matches(&self.terms)),
+                score: self.scores[&Class::Symptom(at)],
+            }));
+        ranked.sort_by(|one, other| {
+            other.has_phrase.cmp(&one.has_phrase).then(other.score.total_cmp(&one.score))
+        });
+        let best = &ranked[0];
+        let has_rival = ranked[1].has_phrase && ranked[1].score >= NEARLY * best.score;
+        let is_only_phrase = self.word_count <= MAX_WORDS_OF_PHRASE && !self.terms.contains(&UNKNOWN);
+        let is_like_examples =
+            best.score >= NEARLY * self.best_score() && best.score > self.scores[&Class::Unlisted];
+        let is_complaint = !VOCABULARY.no_complaint.matches(&self.terms);
+        if best.has_phrase && !has_rival && is_complaint && (is_only_phrase || is_like_examples) {
+            return Recognition::Sure(best.complaint);
+        }
+        Recognition::Choice(ranked.iter().take(MAX_OFFERED).map(|one| one.complaint).collect())
+    }
+}
+
+struct Candidate {
+    complaint: &'static Complaint,
+    has_phrase: bool,
+    score: f64,
+}
+
+/// Counts the words that neither the vocabulary nor an example has. One with a capital letter may be a name.
+fn count_strange_words(text: &str, left_out: Option<usize>) -> usize {
+    let words = text
+        .split_whitespace()
+        .enumerate()
+        .filter(|(at, word)| *at == 0 || !word.starts_with(char::is_uppercase));
+    words
+        .flat_map(|(_, word)| VOCABULARY.unlisted_stems(word))
+        .filter(|stem| !INDEX.has_stem(stem, left_out))
+        .count()
+}
