@@ -17,6 +17,7 @@ use crate::disk::{
 use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, BuiltInFileOrFolder};
+use crate::notices::NoticeKind;
 use crate::text::phrases::quote_argument;
 use crate::text::{count_with_noun, printable};
 
@@ -71,10 +72,10 @@ impl ResolvedPath {
             None => Ok(ResolvedPath::File(name)),
             Some(found) => {
                 let instead = match &found {
-                    ResolvedPath::File(name) => format!("`{}`", printable(name)),
+                    ResolvedPath::File(name) => format!("`{name}`"),
                     ResolvedPath::Folder(files) => count_with_noun(files.len(), "shipped file"),
                 };
-                writeln!(io.err, "note: `{}` is not there; reading {instead} instead", printable(&name))?;
+                io.notify(NoticeKind::Note, format!("`{name}` is not there; reading {instead} instead"))?;
                 Ok(found)
             }
         }
@@ -253,7 +254,7 @@ pub(crate) fn keep_supported_files(files: Vec<String>, io: &mut Io<'_>) -> Resul
     }
     if let Some(first) = others.first() {
         let count = count_with_noun(others.len(), "file");
-        writeln!(io.err, "note: skipped {count} of other programs, such as `{}`", printable(first))?;
+        io.notify(NoticeKind::Note, format!("skipped {count} of other programs, such as `{first}`"))?;
     }
     Ok(supported)
 }

@@ -8,6 +8,7 @@ use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::files::Files;
 
 use crate::disk::{CachedInput, DiskFiles};
+use crate::notices::{Notice, NoticeKind, PendingNotices};
 
 /// All input and output that a command may use, so that tests can substitute it.
 pub struct Io<'a> {
@@ -42,6 +43,9 @@ pub struct Io<'a> {
     pub shown: Arc<OnceLock<serde_json::Value>>,
     /// The file that gets that answer as a piece of HTML, for `callboard.html` (`CALLBOARD_ANSWER_HTML`).
     pub answer_file: Option<std::path::PathBuf>,
+    /// The notices that wait for the answer. With `None`, each goes to standard error at once.
+    #[doc(hidden)]
+    pub notices: Option<PendingNotices>,
 }
 
 impl<'a> Io<'a> {
@@ -70,6 +74,7 @@ impl<'a> Io<'a> {
             is_redirected: false,
             shown: Arc::default(),
             answer_file: std::env::var_os("CALLBOARD_ANSWER_HTML").map(Into::into),
+            notices: None,
         }
     }
 
@@ -93,7 +98,25 @@ impl<'a> Io<'a> {
             is_redirected: false,
             shown: Arc::default(),
             answer_file: None,
+            notices: None,
         }
+    }
+
+    pub(crate) fn notify(&mut self, kind: NoticeKind, text: impl Into<String>) -> io::Result<()> {
+        self.add_notice(Notice::new(kind, text))
+    }
+
+    pub(crate) fn add_notice(&mut self, notice: Notice) -> io::Result<()> {
+        match &mut self.notices {
+            Some(pending) => pending.all.push(notice),
+            None => writeln!(self.err, "{notice}")?,
+        }
+        Ok(())
+    }
+
+    /// Prints the waiting notices to standard error. Later ones do not wait.
+    pub(crate) fn flush_notices(&mut self) -> io::Result<()> {
+        self.notices.take().unwrap_or_default().all.into_iter().try_for_each(|notice| self.add_notice(notice))
     }
 
     /// Installs a handler so that Ctrl-C, SIGTERM and SIGHUP set [`Io::stop`]. A second signal ends the

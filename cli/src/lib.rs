@@ -12,7 +12,7 @@
 //! ```
 //! use callboard::{exit::Exit, io::Io};
 //!
-//! let arguments = ["callboard", "what-if", "shipped:k2", "lose", "N1", "--format", "brief"];
+//! let arguments = ["callboard", "what-if", "shipped:ssis-same-role", "lose", "N1", "--format", "brief"];
 //! let (mut out, mut err) = (Vec::new(), Vec::new());
 //! let exit = callboard::run(arguments.map(Into::into), &mut Io::captured(&mut out, &mut err));
 //! assert_eq!(exit, Exit::Ok);
@@ -70,6 +70,8 @@ pub mod exit;
 mod inputs;
 pub mod io;
 pub mod library;
+#[doc(hidden)]
+pub mod notices;
 mod progress;
 mod quotes;
 mod saved_answer;
@@ -99,10 +101,9 @@ use error::Error;
 use exit::Exit;
 use io::Io;
 use library::BuiltInOverlayReader;
+use notices::PendingNotices;
 
-/// Simulates a Windows failover cluster from files, without touching it
-///
-/// It shows what fails over, for how long, and whether it works. An estate file describes a cluster.
+/// Validates and simulates a Windows failover cluster from its export, or from an estate file
 #[derive(Debug, Parser)]
 #[command(
     name = "callboard",
@@ -182,6 +183,19 @@ impl Command {
         commands::report::save_shown_answer(io)
     }
 
+    /// Runs the command. The notices that its answer has not taken follow on standard error.
+    fn run_with_notices(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
+        use Command::{Apply, Diff, Gate, Plan, Report, Serve, WhatIf};
+        // These act on their input, so a warning afterwards would come too late.
+        let cannot_wait = matches!(self, Serve(_)) || matches!(self, Apply(args) if args.starts_script());
+        let is_condition_answered =
+            matches!(self, Report(_) | WhatIf(_) | Diff(_) | Plan(_) | Apply(_) | Gate(_));
+        io.notices = (!cannot_wait).then(|| PendingNotices { all: Vec::new(), is_condition_answered });
+        let done = self.run(io);
+        io.flush_notices()?;
+        done
+    }
+
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
         match self {
             Command::Example(args) => commands::example::run(args, io),
@@ -213,7 +227,7 @@ impl Command {
     }
 }
 
-/// Returns the file reader that the commands use: the disk, plus built-in files such as `shipped:k2d`. It can
+/// Returns the file reader that the commands use: the disk, plus built-in files such as `shipped:contoso`. It can
 /// be passed to [`callboard_validator::check::check`] and related functions.
 pub fn files() -> impl Files {
     BuiltInOverlayReader(Box::new(DiskFiles))
@@ -229,13 +243,13 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
     let cli = match parse(&program, &arguments) {
         Ok(cli) => cli,
         Err(mut usage) => {
-            hints::suggest_command(&mut usage, &overview::command_names(&program));
-            hints::suggest_option(&mut usage, &arguments);
+            hints::suggest_command(&mut usage, &program, &arguments);
+            hints::suggest_option(&mut usage, &program, &arguments);
             return print_usage(&usage, &arguments, io);
         }
     };
     let files = if cli.command.handles_output_option() { cli.files.without_output() } else { cli.files };
-    let done = files.run_command(&|io| cli.command.run(io), io);
+    let done = files.run_command(&|io| cli.command.run_with_notices(io), io);
     done.and_then(|exit| cli.command.finish(io).map(|()| exit)).unwrap_or_else(|error| {
         match error {
             Error::ClosedPipe => Exit::CouldNot,

@@ -33,11 +33,27 @@ const RENAMED_FOLDERS: [(&str, &str); 6] = [
 ];
 
 /// The SSIS layouts, each with the name under which it is listed, its file and its summary.
-const SSIS_LAYOUTS: [(&str, &str, &str); 4] = [
+const SSIS_LAYOUTS: [(&str, &str, &str); 5] = [
     ("ssis-before", "estates/k2-before.toml", "A failover cluster instance, before SSIS is clustered."),
     ("ssis-same-role", "estates/k2.toml", "SSIS is clustered in the role of SQL Server."),
     ("ssis-own-role", "estates/k2d.toml", "SSIS is clustered in its own role, with its own disk and name."),
     ("ssis-not-clustered", "estates/stand-alone.toml", "SSIS runs on each node, as Microsoft recommends."),
+    ("ssis-with-rates", "estates/k2d-rates.toml", "SSIS in its own role, with failure rates for `sample`."),
+];
+
+/// The exports of the collector, in the same form.
+pub(crate) const EXPORTS: [(&str, &str, &str); 3] = [
+    (
+        "tutorial/before.json",
+        "tutorial/before.json",
+        "An availability group that was left on manual failover.",
+    ),
+    ("tutorial/after.json", "tutorial/after.json", "The same cluster after the fix."),
+    (
+        "erp.json",
+        "exports/erp.json",
+        "A failover cluster instance with a spare disk, and SSIS as Setup leaves it.",
+    ),
 ];
 
 /// Returns the name under which a file is listed, if it is one of the SSIS layouts.
@@ -46,9 +62,14 @@ pub(crate) fn listed_name(path: &str) -> Option<&'static str> {
     SSIS_LAYOUTS.iter().find(|(_, file, _)| *file == path).map(|(name, ..)| *name)
 }
 
-/// Replaces the files of the SSIS layouts in a text by the names under which people know them.
+/// Replaces the paths of the examples in a text by the names under which they are listed.
 pub(crate) fn with_listed_names(text: String) -> String {
-    SSIS_LAYOUTS.iter().fold(text, |text, (name, path, _)| {
+    if !text.contains(BUILT_IN_FILE_PREFIX) {
+        return text;
+    }
+    let estates = examples().into_iter().map(|example| (example.name, example.path));
+    let exports = EXPORTS.into_iter().map(|(name, path, _)| (name, path));
+    estates.chain(exports).fold(text, |text, (name, path)| {
         text.replace(&format!("{BUILT_IN_FILE_PREFIX}{path}"), &format!("{BUILT_IN_FILE_PREFIX}{name}"))
     })
 }
@@ -225,7 +246,18 @@ pub(crate) fn relocatable_built_in_copy(name: &str) -> Result<Vec<u8>, String> {
             parts.map(|(at, part)| if at % 2 == 1 { rewrite_reference(part) } else { part.to_owned() });
         parts.collect::<Vec<_>>().join("\"")
     };
-    Ok(text.split('\n').map(line).collect::<Vec<_>>().join("\n").into_bytes())
+    Ok(with_listed_heading(&path, text).split('\n').map(line).collect::<Vec<_>>().join("\n").into_bytes())
+}
+
+/// Replaces the comment and the name with which an SSIS layout starts by those of the list. The shipped file keeps its
+/// own, because stored samples and states of `serve` are tied to its content.
+fn with_listed_heading(path: &str, text: &str) -> String {
+    let layout = SSIS_LAYOUTS.iter().find(|(_, file, _)| *file == path);
+    let body = text.split_once("\nname = ").and_then(|(_, rest)| rest.split_once('\n'));
+    match layout.zip(body) {
+        Some(((name, _, summary), (_, body))) => format!("# {summary}\nname = \"{name}\"\n{body}"),
+        None => text.to_owned(),
+    }
 }
 
 /// Finds a built-in file or folder by its exact path below `scenarios/`, or by the path that it had before it
@@ -311,14 +343,18 @@ fn containing_folders(files: &[String]) -> BTreeSet<String> {
 fn suggest_similar_name(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {
     let names =
         files.iter().filter(|file| !file.starts_with(LESSONS_FOLDER)).map(|file| short_file_name(file));
-    let known = names.chain(folders.iter().map(|folder| short_file_name(folder)));
+    let listed = SSIS_LAYOUTS.iter().map(|(name, ..)| *name);
+    let known = listed.chain(names).chain(folders.iter().map(|folder| short_file_name(folder)));
     match nearest(short_file_name(wanted), known) {
         Some(near) => format!("did you mean `{BUILT_IN_FILE_PREFIX}{near}`?"),
         None => {
             let top = folders.iter().filter(|folder| folder.matches('/').count() == 1);
             let top: Vec<String> =
                 top.map(|folder| format!("{BUILT_IN_FILE_PREFIX}{}", short_file_name(folder))).collect();
-            format!("these folders ship with callboard: {}", join_names(top.iter().map(String::as_str)))
+            format!(
+                "`callboard example` lists the examples, and these folders ship with callboard: {}",
+                join_names(top.iter().map(String::as_str))
+            )
         }
     }
 }
@@ -369,6 +405,7 @@ impl Topic {
 #[derive(Debug)]
 pub(crate) struct Example {
     pub(crate) name: &'static str,
+    path: &'static str,
     pub(crate) topic: Topic,
     /// The first sentence of the comment with which its file starts.
     pub(crate) summary: String,
@@ -401,13 +438,15 @@ pub(crate) fn examples() -> Vec<Example> {
         let comment = text.lines().map_while(|line| line.strip_prefix("# ")).collect::<Vec<_>>().join(" ");
         let sentence = comment.split(". ").next()?.trim_end_matches('.');
         let named = sentence.split_once(": ").filter(|(start, _)| start.eq_ignore_ascii_case(name));
-        Some(Example { name, topic, summary: to_sentence(named.map_or(sentence, |(_, rest)| rest)) })
+        Some(Example { name, path, topic, summary: to_sentence(named.map_or(sentence, |(_, rest)| rest)) })
     };
     let mut all: Vec<Example> = built_in_file_paths().iter().filter_map(example).collect();
+    all.retain(|example| SSIS_LAYOUTS.iter().all(|(_, path, _)| *path != example.path));
     let rank = |name| FEATURED_CLUSTERS.iter().position(|one| *one == name).unwrap_or(usize::MAX);
     all.sort_by_key(|example| (rank(example.name), example.name));
-    all.extend(SSIS_LAYOUTS.map(|(name, _, summary)| Example {
+    all.extend(SSIS_LAYOUTS.map(|(name, path, summary)| Example {
         name,
+        path,
         topic: Topic::Ssis,
         summary: summary.to_owned(),
     }));

@@ -1,5 +1,6 @@
 //! The answers of `apply` and `gate`.
 
+use super::phrases::plan_reasons::describe_outages;
 use super::{Answer, Headline, Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1, PartsV1, ToneV1};
 use crate::json::plan::PlanV1;
@@ -19,6 +20,8 @@ pub(crate) enum Applied {
     ScriptWritten,
     /// `gate` lets it run.
     Allowed,
+    /// `gate` finds that every step has been made.
+    Completed,
     GateClosed,
     /// The cluster or callboard has changed since the plan was made.
     Stale,
@@ -42,9 +45,7 @@ impl ApplyAnswer {
         let write = CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
         ApplyAnswer::new(Applied::Rehearsed, format!("rehearsed again, and nothing blocks the plan: {steps}"))
             .with([Statement::verbatim(LabelV1::Change, &plan.title)])
-            .with(
-                plan.interruption_lines().into_iter().map(|line| Statement::verbatim(LabelV1::Outage, line)),
-            )
+            .with(describe_outages(plan).into_iter().map(|clause| Statement::new(LabelV1::Outage, clause)))
             .with([Statement::next(Priority::Proceed, "write the script and the checklist")
                 .with_commands([write])])
     }
@@ -81,12 +82,12 @@ impl ApplyAnswer {
             Applied::Empty => Headline::new(ToneV1::Good, "NO STEPS"),
             Applied::Rehearsed => Headline::new(ToneV1::Good, "READY"),
             Applied::ScriptWritten => Headline::new(ToneV1::Good, "WRITTEN"),
-            Applied::Allowed => Headline::new(ToneV1::Good, "GO"),
+            Applied::Allowed | Applied::Completed => Headline::new(ToneV1::Good, "GO"),
             Applied::GateClosed => Headline::new(ToneV1::Bad, "REFUSED"),
             Applied::Stale => Headline::new(ToneV1::Bad, "STALE"),
         };
         let usual_next_step = match self.applied {
-            Applied::Empty | Applied::Rehearsed | Applied::ScriptWritten => None,
+            Applied::Empty | Applied::Rehearsed | Applied::ScriptWritten | Applied::Completed => None,
             Applied::Allowed => Some("run the plan's script"),
             Applied::GateClosed => Some("fix the problem, and make a new plan"),
             Applied::Stale => Some("do not run it; review the differences, and make a new plan"),

@@ -282,6 +282,13 @@ fn describe_cases(diff: &DiffV1, summary: &ComparisonSummary) -> String {
         ),
         (better, 0) => format!("{b} is better than {a} in {better} of {compared}, and worse in none"),
         (0, worse) => format!("{b} is worse than {a} in {worse} of {compared}, and better in none"),
+        (better, worse) if summary.mixed_case_count > 0 => {
+            let mixed = summary.mixed_case_count;
+            let [better, worse] = [better, worse].map(|count| count - mixed);
+            format!(
+                "{b} is better than {a} in {better} of {compared}, worse in {worse}, and mixed in {mixed}"
+            )
+        }
         (better, worse) => format!("{b} is better than {a} in {better} of {compared}, and worse in {worse}"),
     }
 }

@@ -7,8 +7,8 @@ use callboard_validator::import::{Denial, Right};
 use super::failures::{ConnectionFailure, MAX_EXPLAINED, is_anonymous};
 use crate::error::Error;
 use crate::io::Io;
+use crate::notices::NoticeKind;
 use crate::text::phrases::join_list;
-use crate::text::printable;
 use crate::text::tsql::quote_identifier;
 
 /// The placeholder for an account that the results do not name.
@@ -137,7 +137,7 @@ pub(crate) fn print_advice(denials: &[Denial], io: &mut Io<'_>) -> Result<(), Er
     }
     for (advice, servers) in servers {
         for line in advice.to_lines(&Vec::from_iter(servers).join(", ")) {
-            writeln!(io.err, "{}", printable(&line))?;
+            io.notify(NoticeKind::Status, line)?;
         }
     }
     Ok(())

@@ -203,6 +203,12 @@ fn describe(error: &ScriptError, diagnosis: &Diagnosis) -> Option<String> {
     }
 }
 
+const PROBABLY_OURS: &str = "this is probably a bug of ours";
+
+pub(super) fn is_bug(finding: &Note) -> bool {
+    finding.text.starts_with(PROBABLY_OURS)
+}
+
 /// Leaves the message out, because that may have names.
 fn describe_bug(error: &ScriptError) -> String {
     let place = match &error.source {
@@ -214,7 +220,7 @@ fn describe_bug(error: &ScriptError) -> String {
         ErrorSource::Collector { part, exception } => format!("collector, part {part}, {exception}"),
     };
     format!(
-        "this is probably a bug of ours; please send in these words, which have no names: \"callboard {}, {place}{}\"",
+        "{PROBABLY_OURS}; please send in these words, which have no names: \"callboard {}, {place}{}\"",
         env!("CARGO_PKG_VERSION"),
         error.line.map(|line| format!(", line {line}")).unwrap_or_default()
     )

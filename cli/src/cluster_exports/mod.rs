@@ -20,8 +20,8 @@ use crate::disk::{DiskFiles, files_below, path_from_portable_name, portable_file
 use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, BuiltInFileOrFolder};
+use crate::notices::{Notice, NoticeKind};
 use crate::text::phrases::quote_argument;
-use crate::text::printable;
 use crate::workers;
 
 /// The suffix of the virtual file name of an estate that was imported in memory. It tells the estate apart
@@ -188,14 +188,16 @@ pub(crate) fn import_as_virtual_estate(path: &Path, io: &mut Io<'_>) -> Result<O
     mount_with_warnings(&name, imported, io).map(Some)
 }
 
-/// Like [`add_estate_to_file_reader`], but prints the first warnings of the import.
+/// Like [`add_estate_to_file_reader`], but passes on the first warnings of the import.
 pub(crate) fn mount_with_warnings(name: &str, imported: Imported, io: &mut Io<'_>) -> Result<String, Error> {
     let (estate, notes) = add_estate_to_file_reader(name, imported, io)?;
     for finding in notes.findings.iter().take(MAX_PRINTED_IMPORT_WARNINGS) {
-        writeln!(io.err, "warning: {}", printable(&format!("{}: {}", finding.place, finding.text)))?;
+        // The request to report a bug says nothing about the cluster.
+        let kind = if failures::is_bug(finding) { NoticeKind::Warning } else { NoticeKind::Condition };
+        io.add_notice(Notice { kind, place: Some(finding.place.clone()), text: finding.text.clone() })?;
     }
     if let more @ 1.. = notes.findings.len().saturating_sub(MAX_PRINTED_IMPORT_WARNINGS) {
-        writeln!(io.err, "warning: {more} more: callboard import {}", printable(&quote_argument(name)))?;
+        io.notify(NoticeKind::Condition, format!("{more} more: callboard import {}", quote_argument(name)))?;
     }
     Ok(estate)
 }
@@ -223,7 +225,7 @@ pub(crate) fn add_estate_to_file_reader(
         );
     }
     for assumption in &imported.notes.assumptions {
-        writeln!(io.err, "note: assumed: {}", printable(assumption))?;
+        io.notify(NoticeKind::Assumption, assumption)?;
     }
     let name = format!("{}/{IMPORTED_ESTATE_SUFFIX}", name.trim_end_matches('/'));
     let mounted_name =

@@ -8,8 +8,8 @@ use super::list_possible_export_files;
 use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::io::Io;
+use crate::notices::NoticeKind;
 use crate::text::phrases::{join_list, quote_argument};
-use crate::text::printable;
 
 /// Lists the exports in an import folder, unless importing them would leave its estate as it is.
 pub(crate) fn list(folder: &Path, io: &Io<'_>) -> Vec<String> {
@@ -38,7 +38,7 @@ pub(super) fn warn(folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
             join_list(exports, "and"),
             quote_argument(&name)
         );
-        writeln!(io.err, "warning: {}", printable(&text))?;
+        io.notify(NoticeKind::Warning, text)?;
     }
     Ok(())
 }

@@ -26,13 +26,18 @@ use crate::render;
 /// and while SSIS moves.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::comparison::SECTION_NAMES)))]
+#[command(after_help = "Examples:
+  callboard compare shipped:erp.json
+  callboard compare shipped:ssis-same-role shipped:ssis-own-role shipped:ssis-not-clustered")]
 pub struct Args {
     /// Your cluster, as an export or estate; or, of several estates, the one with SSIS in the SQL Server role
+    #[arg(value_name = "ESTATE")]
     same: PathBuf,
-    /// The estate with SSIS in a separate role
-    #[arg(conflicts_with = "SsisOptions")]
+    /// The estate with SSIS in its own role
+    #[arg(value_name = "OWN-ROLE", conflicts_with = "SsisOptions")]
     different: Option<PathBuf>,
     /// The estate with SSIS outside the cluster; it adds a third column to the comparison
+    #[arg(value_name = "NOT-CLUSTERED")]
     standalone: Option<PathBuf>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]

@@ -44,7 +44,7 @@ const OUTPUT_SECTIONS: &[&str] = &["settings", "differences"];
 /// is 0 whatever differs.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
-  callboard diff shipped:k2 shipped:k2d
+  callboard diff shipped:ssis-same-role shipped:ssis-own-role
   callboard diff prod exports --show settings    # what has drifted")]
 #[command(mut_arg("show", set_show_values(OUTPUT_SECTIONS)))]
 pub struct Args {

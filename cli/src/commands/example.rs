@@ -13,6 +13,7 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::TableV1;
 use crate::library::{self, Topic};
+use crate::notices::NoticeKind;
 use crate::render::layout::LayoutWriter;
 
 /// List the estates that ship with callboard, or copy one to start your own from
@@ -56,7 +57,13 @@ fn list(lists_all: bool, io: &mut Io<'_>) -> Result<(), Error> {
         LayoutWriter::for_standard_output(io).print_table(&table)?;
         writeln!(io.out)?;
     }
-    writeln!(io.out, "Try one: callboard report shipped:NAME\nCopy one: callboard example NAME")?;
+    let exports = library::EXPORTS.map(|(name, _, summary)| vec![name.to_owned(), summary.to_owned()]);
+    LayoutWriter::for_standard_output(io).print_table(&TableV1::of(
+        &["EXPORTS", ""],
+        exports.into(),
+        usize::MAX,
+    ))?;
+    writeln!(io.out, "\nTry one: callboard report shipped:NAME\nCopy one: callboard example NAME")?;
     if !others.is_empty() {
         writeln!(io.out, "List {} more: callboard example --all", others.len())?;
     }
@@ -88,9 +95,10 @@ fn copy(name: &str, output: Option<&Path>, io: &mut Io<'_>) -> Result<(), Error>
     let has_shipped_configuration = path != Path::new(STANDARD_INPUT) && library::is_ssis_layout(name);
     write_new_file(path, bytes, io)?;
     if has_shipped_configuration {
-        writeln!(
-            io.err,
-            "note: the copy reads shipped XML and registry files. Copy one with `callboard example shipped:PATH`,\n      or let `callboard new cluster` write all of them with your own names."
+        io.notify(
+            NoticeKind::Note,
+            "the copy reads shipped XML and registry files. Copy one with `callboard example shipped:PATH`, or let \
+             `callboard new cluster` write all of them with your own names.",
         )?;
     }
     Ok(())

@@ -31,9 +31,12 @@ const LESSON_STOPPED_NOTICE: &str = "Lesson stopped. ";
 ///
 /// On a terminal, the lesson waits for each prediction. Otherwise it prints all its steps and questions.
 /// Every answer comes from a simulation.
-///
-/// Example: callboard lesson double-hop --format html -o lab.html
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard lesson                           # list the lessons
+  callboard lesson quorum
+  callboard lesson double-hop --from ssis
+  callboard lesson double-hop -o lab.html    # a lab for the browser")]
 pub struct Args {
     /// Name of the lesson (default: list the lessons)
     name: Option<String>,
@@ -123,7 +126,9 @@ fn print_lesson_list(format: LessonFormat, io: &mut Io<'_>) -> Result<Exit, Erro
     let lessons = lessons.iter().map(|(name, lesson)| (*name, lesson));
     match format {
         LessonFormat::Json => write_json(&LessonV1::list(lessons), io.out)?,
-        LessonFormat::Text => render::lesson::list(lessons, io.out)?,
+        LessonFormat::Text => {
+            render::lesson::list(lessons.map(|(name, lesson)| (lessons::listed_name(name), lesson)), io.out)?
+        }
         LessonFormat::Html => return Err(no_interactive_page_error()),
     }
     Ok(Exit::Ok)
@@ -150,7 +155,11 @@ fn no_interactive_page_error() -> Error {
 fn load_lesson(name: &str) -> Result<Lesson, Error> {
     match lessons::load_lesson(name) {
         Some(read) => read.map_err(|unreadable| defective_lesson_error(name, &unreadable.to_string())),
-        None => Err(Error::unknown_name("lesson", name, &lessons::names().collect::<Vec<_>>())),
+        None => Err(Error::unknown_name(
+            "lesson",
+            name,
+            &lessons::names().map(lessons::listed_name).collect::<Vec<_>>(),
+        )),
     }
 }
 

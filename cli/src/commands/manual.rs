@@ -9,6 +9,8 @@ use crate::io::Io;
 
 /// Print the script for tab completion in a shell
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard completions powershell -o completions.ps1")]
 pub(crate) struct CompletionsArgs {
     /// The shell to generate the script for
     shell: Shell,
@@ -16,6 +18,8 @@ pub(crate) struct CompletionsArgs {
 
 /// Print the man page
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard man what-if -o callboard-what-if.1")]
 pub(crate) struct ManArgs {
     /// The page of this command (default: the overview)
     command: Option<String>,

@@ -23,6 +23,10 @@ use crate::render;
 /// Combine the parts of a sample that ran on several computers
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::sample::SECTION_NAMES)))]
+#[command(after_help = "Examples:
+  callboard sample shipped:ssis-with-rates --runs 20 --shard 0/2 -o part0.json
+  callboard sample shipped:ssis-with-rates --runs 20 --shard 1/2 -o part1.json
+  callboard merge part0.json part1.json")]
 pub struct Args {
     /// Files with the lines that `sample --shard` has written; `-` for standard input
     #[arg(required = true)]

@@ -42,9 +42,9 @@ use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
+use crate::notices::NoticeKind;
 use crate::render;
 use crate::shortcuts;
-use crate::text::printable;
 
 pub use options::{FailOn, Format};
 pub use validate::{show_harm, suggest};
@@ -113,10 +113,10 @@ fn warn_about_unrecognized_input(report: &Report, estate: &Estate, io: &mut Io<'
     });
     let mut warnings = doubtful.chain(unknown);
     for warning in warnings.by_ref().take(MAX_WARNINGS) {
-        writeln!(io.err, "warning: {}", printable(&warning))?;
+        io.notify(NoticeKind::Warning, warning)?;
     }
     if let more @ 1.. = warnings.count() {
-        writeln!(io.err, "warning: {more} more; `callboard validate` shows them")?;
+        io.notify(NoticeKind::Warning, format!("{more} more; `callboard validate` shows them"))?;
     }
     Ok(())
 }

@@ -6,11 +6,13 @@ use clap::Command;
 
 /// The headings of the list, each with its commands. A command that is not named here is listed under
 /// [`OTHER_COMMANDS_HEADING`].
-const COMMAND_GROUPS: [(&str, &[&str]); 4] = [
-    ("Everyday commands", &["example", "new", "import", "report", "what-if", "validate", "hop", "explain"]),
-    ("Commands for changes", &["diff", "run", "plan", "apply", "gate"]),
-    ("Commands for testing", &["sweep", "serve"]),
-    ("Commands for teaching", &["lesson", "compare"]),
+const COMMAND_GROUPS: [(&str, &[&str]); 3] = [
+    (
+        "Everyday commands",
+        &["example", "new", "import", "report", "what-if", "validate", "hop", "explain", "lesson"],
+    ),
+    ("Commands for changes", &["compare", "diff", "run", "plan", "apply", "gate"]),
+    ("Commands for testing", &["sweep", "sample", "serve"]),
 ];
 const OTHER_COMMANDS_HEADING: &str = "More commands";
 

@@ -16,6 +16,9 @@ use crate::render;
 
 /// List every rule
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard rules
+  callboard explain SSIS010    # read about one rule")]
 pub struct Args {
     /// Output format
     #[arg(long, value_enum, default_value_t)]

@@ -39,6 +39,8 @@ const MAX_TRACE_RECORDS: usize = 200_000;
 /// The same seed gives the same result on any number of threads.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::sample::SECTION_NAMES)))]
+#[command(after_help = "Examples:
+  callboard sample shipped:ssis-with-rates --runs 20 --years 10")]
 pub struct Args {
     /// The estate file
     estate: PathBuf,

@@ -34,6 +34,8 @@ use crate::report::ReportV1;
 
 /// Print the JSON Schema of a file format or an output
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard schema estate -o estate.schema.json")]
 pub struct Args {
     /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify,
     /// comparison, diff, plan, apply, import, redact, report, lesson, sample, rare, `life`, shard or sweep

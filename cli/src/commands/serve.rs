@@ -26,8 +26,8 @@ const MAX_REQUEST_BYTES: u64 = 16 << 20;
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example, in PowerShell 7 on Linux or macOS:
   callboard serve --module modules
-  $env:CALLBOARD_CLUSTER = 'shipped:k2'; Import-Module ./modules/FailoverClusters
-  Move-ClusterGroup SQLG")]
+  $env:CALLBOARD_CLUSTER = 'shipped:contoso'; Import-Module ./modules/FailoverClusters
+  Move-ClusterGroup Finance")]
 pub(crate) struct Args {
     /// An estate, or the exports of a cluster (for the module: CALLBOARD_CLUSTER)
     #[arg(required_unless_present = "module")]

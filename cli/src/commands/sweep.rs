@@ -40,6 +40,9 @@ const DEFAULT_MAX_STATES: usize = 1_000_000;
 /// missed objective (`[[promise]]`) comes with the shortest sequence that violates it.
 #[derive(Debug, Default, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::sweep::SECTION_NAMES)))]
+#[command(after_help = "Examples:
+  callboard sweep shipped:replica-pair
+  callboard sweep shipped:replica-pair --faults 2 --only nodes,witness")]
 pub struct Args {
     /// The estate; `-` for standard input
     estate: PathBuf,
@@ -117,7 +120,8 @@ enum NextFaultTiming {
     /// After the recovery from the previous fault.
     Settled,
     /// At every step of the recovery from the previous fault.
-    Stormy,
+    #[value(alias = "stormy")]
+    During,
     /// During and after the recovery from the previous fault.
     #[default]
     Both,
@@ -127,7 +131,7 @@ impl From<NextFaultTiming> for Mode {
     fn from(mode: NextFaultTiming) -> Mode {
         match mode {
             NextFaultTiming::Settled => Mode::Settled,
-            NextFaultTiming::Stormy => Mode::Stormy,
+            NextFaultTiming::During => Mode::Stormy,
             NextFaultTiming::Both => Mode::Both,
         }
     }

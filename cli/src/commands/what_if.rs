@@ -117,7 +117,7 @@ enum FailCondition {
 const EXAMPLES: &str = "Examples:
   callboard what-if shipped:contoso patch SQL2
   callboard what-if shipped:contoso lose SQL1 -o lose.html
-  callboard what-if shipped:k2 lose witness then lose N2";
+  callboard what-if shipped:replica-pair lose witness then lose N2";
 
 const EVERYDAY_VERBS: &str = "Everyday verbs:
   patch [NODE]...       drain, restart and resume each node in turn

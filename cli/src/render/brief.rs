@@ -17,13 +17,17 @@ const MAX_REASONS: usize = 2;
 
 /// Prints an answer in `--format brief`.
 pub(crate) fn print_brief(answer: &AnswerV1, io: &mut Io<'_>) -> io::Result<()> {
-    let text = if io.prefers_sentences { in_sentences(answer)? } else { in_lines(answer)? };
+    io.out.write_all(to_text(answer, io.prefers_sentences)?.as_bytes())
+}
+
+pub(crate) fn to_text(answer: &AnswerV1, prefers_sentences: bool) -> io::Result<String> {
+    let text = if prefers_sentences { in_sentences(answer)? } else { in_lines(answer)? };
     let mut longest = MAX_CHARACTERS;
     loop {
         let lines = text.lines().take(MAX_LINES);
         let short: String = lines.map(|line| truncate_chars(line, longest) + "\n").collect();
         if fits(&short) {
-            return io.out.write_all(short.as_bytes());
+            return Ok(short);
         }
         longest -= longest / 4;
     }

@@ -13,6 +13,7 @@ pub(crate) mod incident;
 pub(crate) mod layout;
 pub mod lesson;
 pub mod message;
+mod notices;
 pub mod page;
 pub(crate) mod parts;
 pub mod placement;

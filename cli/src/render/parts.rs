@@ -46,6 +46,10 @@ pub(crate) fn print_answer(
     if io.prefers_sentences {
         return sentences(&mut LayoutWriter::for_standard_output(io));
     }
+    let mut parts = parts.clone();
+    if let Some(pending) = &mut io.notices {
+        super::notices::add_to(&mut parts, &pending.take_for_answer());
+    }
     let parts = &with_typed_names(parts);
     io.shown.get_or_init(|| serde_json::json!(parts));
     let layout = &mut LayoutWriter::for_standard_output(io);
@@ -58,8 +62,7 @@ pub(crate) fn print_answer(
 }
 
 /// JSON has the file name of an estate that was imported in memory, or is built in. A person gets the name to type.
-fn with_typed_names(parts: &PartsV1) -> PartsV1 {
-    let mut parts = parts.clone();
+fn with_typed_names(mut parts: PartsV1) -> PartsV1 {
     let lines = parts.blocks.iter_mut().flat_map(|block| match block {
         BlockV1::Lines { lines } => &mut lines[..],
         BlockV1::Table { .. } => &mut [],
@@ -104,7 +107,7 @@ pub(crate) fn print_parts(parts: &PartsV1, detail: Detail, layout: &mut LayoutWr
 /// Says the verdict on standard error, if the result goes to a file.
 pub(crate) fn announce_verdict(parts: &PartsV1, io: &mut Io<'_>) -> io::Result<()> {
     if io.is_redirected && !io.prefers_sentences {
-        print_headline(parts, &mut LayoutWriter::without_wrapping(io.err))
+        print_headline(&with_typed_names(parts.clone()), &mut LayoutWriter::without_wrapping(io.err))
     } else {
         Ok(())
     }

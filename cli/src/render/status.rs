@@ -13,11 +13,11 @@ use callboard_sim::{record_text, ssis};
 use crate::answer::phrases::wording::spell_out_states;
 use crate::text::printable;
 
-/// Prints the estate's name and software releases, and the configuration that each SSIS service is meant to
+/// Prints the estate's software releases, and the configuration that each SSIS service is meant to
 /// run with.
 pub(super) fn print_estate_summary(estate: &Estate, out: &mut dyn Write) -> io::Result<()> {
     let sql = estate.sql_server.map_or(String::new(), |version| format!(", SQL Server {version}"));
-    writeln!(out, "estate {}: Windows Server {}{sql}", printable(&estate.name), estate.cluster.windows)?;
+    writeln!(out, "Windows Server {}{sql}", estate.cluster.windows)?;
     for intended in &estate.intended {
         let resource = printable(&estate.resources[intended.resource].name);
         writeln!(out, "intended configuration of {resource}: {}", printable(&intended.derivation))?;

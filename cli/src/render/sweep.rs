@@ -49,7 +49,7 @@ pub(crate) fn print_section(
             let lines = availability::downtime_detail_lines(sweep);
             lines.iter().try_for_each(|line| writeln!(out, "{line}"))
         }
-        "search" => print_search_statistics(sweep, result, out),
+        "search" => print_search_statistics(result, out),
         _ => {
             print_assumptions(sweep, result, out)?;
             super::print_not_simulated(&result.not_modelled, out)
@@ -73,15 +73,14 @@ fn print_availability_promises(sweep: &SweepResult, answer: &SweepV1, out: &mut 
     Ok(())
 }
 
-fn print_search_statistics(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_search_statistics(answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     let when = match answer.mode {
         "settled" => "after each recovery",
         "stormy" => "during each recovery",
         _ => "during each recovery and after it",
     };
     let chance = if answer.textbook { "typical times and choices" } else { "every random outcome" };
-    let name = printable(&sweep.vocabulary.estate.name);
-    writeln!(out, "estate {name}: every sequence of up to {}", count_with_noun(answer.faults, "fault"))?;
+    writeln!(out, "every sequence of up to {}", count_with_noun(answer.faults, "fault"))?;
     writeln!(out, "  timing    {when}, with {chance}")?;
     writeln!(out, "  faults    {}, of {}", answer.vocabulary, answer.classes.join(", "))?;
     writeln!(out, "  tried     {} sequences, {} runs", answer.sequences, answer.courses)?;

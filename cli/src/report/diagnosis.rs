@@ -118,7 +118,11 @@ impl DiagnosisV1 {
                 }
             }
             StatusV1::BrokenNow => {
-                format!("{name} has {}", count_with_noun(self.problems.broken_now.len(), "active problem"))
+                let active = count_with_noun(self.problems.broken_now.len(), "active problem");
+                match self.problems.mistakes.len() {
+                    0 => format!("{name} has {active}"),
+                    more => format!("{name} has {active}, and {more} more in its configuration"),
+                }
             }
             StatusV1::Mistakes => {
                 format!("{name} has {}", count_with_noun(self.problems.mistakes.len(), "problem"))

@@ -201,10 +201,13 @@ pub(crate) fn render_answer(parts: &serde_json::Value) -> String {
     TEMPLATE.render(&serde_json::json!({ "parts": parts }))
 }
 
-/// Returns the name of an estate for a heading. An estate with the default name is named after its file.
+/// Returns the name of an estate for a heading: the one in the list of examples, its own, its cluster's, or its file's.
 fn estate_display_name(estate: &Estate, path: &str) -> String {
-    let stem = Path::new(path).file_stem().filter(|_| estate.name == DEFAULT_ESTATE_NAME);
-    stem.map_or_else(|| estate.name.clone(), |stem| stem.to_string_lossy().into_owned())
+    let stem = Path::new(path).file_stem().and_then(|stem| stem.to_str());
+    let names =
+        [crate::library::listed_name(path), Some(&estate.name[..]), Some(&estate.cluster.name[..]), stem];
+    let stated = names.into_iter().flatten().find(|name| !name.is_empty() && *name != DEFAULT_ESTATE_NAME);
+    stated.unwrap_or(DEFAULT_ESTATE_NAME).to_owned()
 }
 
 /// Renders the timeline of a `what-if` simulation as an HTML page. `seed` must be the seed that it was

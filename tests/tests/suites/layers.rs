@@ -116,6 +116,7 @@ const CLI: &[&str] = &[
     "workers",
     "progress",
     "io",
+    "notices",
     "library",
     "disk",
     "error",

@@ -40,7 +40,10 @@ fn estate_records_unhealthy_state(
 ) -> bool {
     match (object.kind, key, state) {
         (ObjectKind::Node, "State", "Down" | "Paused") => true,
-        (ObjectKind::Interface, ..) => has_adapter_failed(inventory, object.parent_name(), object.name()),
+        (ObjectKind::Interface, ..) => {
+            is_node_down(inventory, object.parent_name())
+                || has_adapter_failed(inventory, object.parent_name(), object.name())
+        }
         (ObjectKind::Network, ..) => inventory
             .objects_of_kind(ObjectKind::Node)
             .iter()
@@ -123,5 +126,9 @@ pub(super) fn has_adapter_failed(inventory: &Inventory, node: &str, network: &st
     let is_cut = state == "Failed"
         || state == "Unreachable" && matches!(role, Some(0 | 1))
         || state_of(ObjectKind::Network, &[network]) == Some("Down");
-    is_cut && state_of(ObjectKind::Node, &[node]) != Some("Down")
+    is_cut && !is_node_down(inventory, node)
+}
+
+pub(super) fn is_node_down(inventory: &Inventory, node: &str) -> bool {
+    inventory.get(ObjectKind::Node, &[node]).and_then(|one| one.text_fact("State")) == Some("Down")
 }

@@ -4,6 +4,7 @@
 use callboard_sim::model::availability_group::SynchronizationState;
 
 use super::databases::WARNING_PROPERTIES;
+use super::health::is_node_down;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
 use super::record::ObjectKind;
@@ -27,15 +28,32 @@ pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
     for replica in inventory.objects_of_kind_mut(ObjectKind::Replica) {
         apply_readiness(replica);
         apply_progress(replica);
-        for key in WARNING_PROPERTIES {
-            if let Some(text) = replica.text_fact(key) {
-                notes.push_finding(&replica.facts[key].at, text.to_owned());
-            }
-        }
+    }
+    for replica in inventory.objects_of_kind(ObjectKind::Replica) {
+        report_troubles(replica, inventory, notes);
     }
     for group in inventory.objects_of_kind(ObjectKind::AvailabilityGroup) {
         if group.has_fact(QUERIED_PROPERTY) {
             report_unread_lag(group, inventory, notes);
+        }
+    }
+}
+
+/// Reports why a replica gets no data. What the estate records of a secondary needs no import warning beside it.
+fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut Notes) {
+    let [not_joined, _, suspended, _, disconnected] = WARNING_PROPERTIES;
+    let group = inventory.get(ObjectKind::AvailabilityGroup, &[replica.parent_name()]);
+    let primary = group.and_then(|group| group.text_fact(PRIMARY_REPLICA_PROPERTY));
+    let is_secondary = primary.is_some_and(|primary| !same_name(primary, replica.name()));
+    let host = replica.name().split('\\').next().unwrap_or_default();
+    for key in WARNING_PROPERTIES {
+        let Some(text) = replica.text_fact(key) else { continue };
+        let is_recorded =
+            key == not_joined || key == suspended || key == disconnected && is_node_down(inventory, host);
+        if is_secondary && is_recorded {
+            notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
+        } else {
+            notes.push_finding(&replica.facts[key].at, text.to_owned());
         }
     }
 }

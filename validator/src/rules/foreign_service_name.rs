@@ -44,8 +44,8 @@ fn check_ssis_service_name(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "the SSIS resource has the service name `{}`, but profile {} expects `{}`",
-            name.value, profile.name, profile.service_name
+            "the SSIS resource has the service name `{}`, but the service of this version is `{}`",
+            name.value, profile.service_name
         );
         let of_other = ssis_versions_of_service(name.value).next();
         let whose = of_other.map_or(String::new(), |version| {

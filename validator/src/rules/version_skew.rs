@@ -6,7 +6,7 @@ use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
-use crate::survey::{SsisNameProfile, Survey, keys, same_name, ssis_profile_for_release};
+use crate::survey::{SsisNameProfile, Survey, keys, same_name};
 
 pub(super) static RULE: Rule = rule! {
     code: "SSIS022",
@@ -92,14 +92,11 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
 /// SQL Server release.
 fn describe_expected_release(survey: &Survey, profile: SsisNameProfile, sql: SqlVersion) -> String {
     match survey.document.profile.value() {
-        Some(_) => format!("the estate uses profile {}", profile.name),
+        Some(_) => format!("the estate sets `profile = \"{}\"`", profile.name),
         None => format!("the estate has {sql}"),
     }
 }
 
 fn help_for_other_release(expected: &str, other: SqlVersion) -> String {
-    format!(
-        "change it to `{expected}`; the current value fits profile {}",
-        ssis_profile_for_release(other).name
-    )
+    format!("change it to `{expected}`; the current value fits SQL Server {other}")
 }

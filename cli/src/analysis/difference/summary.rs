@@ -85,6 +85,8 @@ pub(crate) struct ComparisonSummary {
     pub(crate) better_case_count: usize,
     /// The number of compared faults or runs in which the second input has a worse result for some object.
     pub(crate) worse_case_count: usize,
+    /// The number of those that count as both.
+    pub(crate) mixed_case_count: usize,
     pub(crate) rows: Vec<ChangeRow>,
     /// Whether some worse result was not counted, because a repair has only uncovered it.
     pub(crate) has_uncovered_effects: bool,
@@ -123,6 +125,7 @@ impl ComparisonSummary {
                 |direction| cases.len() * usize::from(changes.iter().any(|row| row.direction() == direction));
             summary.better_case_count += count(ChangeDirection::Better);
             summary.worse_case_count += count(ChangeDirection::Worse);
+            summary.mixed_case_count += count(ChangeDirection::Better).min(count(ChangeDirection::Worse));
             for row in changes {
                 let key = (row.kind, row.object_name.clone());
                 let merged = match rows.remove(&key) {

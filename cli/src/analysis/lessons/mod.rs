@@ -41,7 +41,13 @@ pub(crate) fn parse_lesson_name(written: &str) -> &str {
     let name = written
         .strip_prefix(BUILT_IN_FILE_PREFIX)
         .map_or(written, |path| path.trim_start_matches("lessons/"));
-    name.strip_suffix(".toml").unwrap_or(name)
+    let name = name.strip_suffix(".toml").unwrap_or(name);
+    names().find(|known| listed_name(known) == name).unwrap_or(name)
+}
+
+/// Returns the name under which people find a lesson. Its file and JSON keep the name that was released.
+pub(crate) fn listed_name(name: &str) -> &str {
+    if name == "budget" { "failover-threshold" } else { name }
 }
 
 /// Loads the built-in lesson with this name; `None` if there is no such lesson.

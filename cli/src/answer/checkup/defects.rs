@@ -17,6 +17,7 @@ use crate::answer::phrases::wording::{
 };
 use crate::json::checkup::ProblemV1;
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
+use crate::text::powershell::string_literal_for_console as literal;
 
 /// Fills in `summary`, `fix` and `command`.
 pub(super) fn describe(estate: &Estate, defect: &Defect, problem: &mut ProblemV1) {
@@ -45,7 +46,9 @@ pub(super) fn describe(estate: &Estate, defect: &Defect, problem: &mut ProblemV1
     }
     problem.command = match defect {
         Defect::Offline(..) => Some("Get-ClusterLog -TimeSpan 60".to_owned()),
-        Defect::NodePaused(_) => Some("Resume-ClusterNode".to_owned()),
+        Defect::NodePaused(node) => {
+            Some(format!("Resume-ClusterNode -Name {}", literal(&estate.cluster.nodes[*node].name)))
+        }
         _ => None,
     };
 }

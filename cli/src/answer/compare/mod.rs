@@ -3,9 +3,12 @@
 pub(crate) mod own_cluster;
 pub mod table;
 
+use std::collections::BTreeSet;
+
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::TradeOffMeasurements;
+use callboard_sim::trade_off::subject::Ssis;
 
 use self::table::Column;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer};
@@ -21,14 +24,15 @@ const MOVE_ROW: usize = 4;
 const DOES_NOT_MOVE: &str = "does not move";
 
 /// The labels for each row of the `compare` table: its heading, and a phrase that states the advantage of the
-/// best way of hosting SSIS in that row. The last row is not in the JSON result.
-const COMPARISON_ROW_LABELS: [(&str, &str); 6] = [
+/// best way of hosting SSIS in that row. The last two rows are not in the JSON result.
+const COMPARISON_ROW_LABELS: [(&str, &str); 7] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Node overload in normal operation", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
     ("SSIS can't reach msdb during a SQL Server restart", "SSIS reconnects to msdb sooner after a restart"),
     ("SSIS is offline when it moves", "SSIS fails over faster"),
     ("SQL Server is offline when SSIS moves", "SQL Server has less downtime when SSIS moves"),
+    ("Cluster resources that SSIS needs", "fewer cluster resources can stop SSIS"),
 ];
 
 /// The text of a table cell, and its score if it can be ranked. A lower score is better.
@@ -51,6 +55,7 @@ pub(crate) fn comparison_answer(
         }
     }
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
+    rows.push(columns.named().map(|(_, column)| needed_resources_cell(&column.measured)).collect());
     let mut answer = problems;
     answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("each SSIS layout has its advantages"));
     let line = |(cells, (heading, _)): (&Vec<TableCellWithScore>, (&str, _))| {
@@ -140,4 +145,17 @@ fn sql_outage_cell(measured: &TradeOffMeasurements) -> TableCellWithScore {
         .map(|assessed_move| assessed_move.sql_down)
         .max()
         .map_or((DOES_NOT_MOVE.to_owned(), None), |time| (display_duration(time), Some(time.0)))
+}
+
+/// Counts the resource of SSIS and all that it depends on, directly or not.
+fn needed_resources_cell(measured: &TradeOffMeasurements) -> TableCellWithScore {
+    let Ssis::Clustered(ssis) = measured.subject.ssis else { return ("none".to_owned(), Some(0)) };
+    let mut needed = BTreeSet::from([ssis]);
+    let mut open = vec![ssis];
+    while let Some(dependent) = open.pop() {
+        let providers =
+            measured.estate().resources.pairs().filter(|(_, one)| one.dependents.contains(&dependent));
+        open.extend(providers.map(|(id, _)| id).filter(|id| needed.insert(*id)));
+    }
+    (needed.len().to_string(), Some(needed.len() as u64))
 }

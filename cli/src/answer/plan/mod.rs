@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
-use super::phrases::plan_reasons::summarize_scenarios;
+use super::phrases::plan_reasons::{describe_outages, summarize_scenarios};
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Statement, Weight, checkup};
@@ -26,7 +26,7 @@ use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TI
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
 use crate::text::like_groups::fold_with_positions;
-use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name, rough_duration};
+use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
 
 /// The most reasons, outages or tasks that get a line. The rest are counted.
 const MAX_LISTED: usize = 3;
@@ -140,6 +140,10 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
         // A line without a sentence: the hash covers the sentences, and must not depend on `-o`.
         let purpose = "put this hash into the change request; `callboard gate` checks it";
         answer.add(Statement::new(LabelV1::Approve, purpose).weighing(Weight::Count));
+        if document.scenarios.is_empty() {
+            let hint = "no scenario guards this plan; --scenarios FOLDER adds your tests";
+            answer.add(Statement::new(LabelV1::Note, hint).weighing(Weight::Count));
+        }
     }
 
     let apply = |file| CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
@@ -149,7 +153,9 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
             .claiming_next(Priority::Proceed),
         PlanPlace::Screen(arguments) => {
             let save = CommandV1::callboard(format!("{arguments} -o {DEFAULT_PLAN_FILE}"));
-            Statement::next(Priority::Proceed, "save the plan, and write its script")
+            let guard =
+                if document.scenarios.is_empty() { " (--scenarios FOLDER adds your tests)" } else { "" };
+            Statement::next(Priority::Proceed, format!("save the plan{guard}, and write its script"))
                 .with_commands([save, apply(DEFAULT_PLAN_FILE)])
         }
     });
@@ -157,10 +163,7 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
 
 fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let outages = &document.interruptions;
-    let clauses = outages
-        .iter()
-        .map(|one| format!("{} is {}", quoted_name(&one.of), one.describe_duration(rough_duration)));
-    answer.state_first(MAX_LISTED, LabelV1::Outage, document.fold(clauses));
+    answer.state_first(MAX_LISTED, LabelV1::Outage, describe_outages(document));
     let redo = plan.longest_redo().map(display_duration);
     answer.state(
         LabelV1::Outage,

@@ -166,7 +166,7 @@ fn headline(
 ) -> Headline {
     let has = |effect| faults.count_faults(effect) > 0;
     if result.promises.iter().any(|promise| promise.held == Some(false)) {
-        Headline::new(ToneV1::Bad, "PROMISE BROKEN")
+        Headline::new(ToneV1::Bad, "OBJECTIVE MISSED")
     } else if lacks_facts {
         Headline::new(ToneV1::Unknown, "UNKNOWN")
     } else if !result.complete {

@@ -65,6 +65,10 @@ enum ApplyBackend {
 }
 
 impl Args {
+    pub(crate) fn starts_script(&self) -> bool {
+        self.backend == ApplyBackend::Powershell
+    }
+
     pub(crate) fn has_output_folder(&self) -> bool {
         self.backend != ApplyBackend::Rehearse
     }

@@ -17,6 +17,8 @@ use crate::text::{printable, printable_lines};
 /// The remaining steps are rehearsed from the export, and the plan's scenarios run again. A new problem stops the
 /// plan. The exit code is 0 for go. Anything else is 2, with the reason on standard error.
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard gate plan.json --approved HASH --current exports    # HASH: the line Approve of `plan`")]
 pub(crate) struct Args {
     /// The file that `callboard plan` wrote
     plan: PathBuf,
@@ -39,7 +41,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     match verdict {
         Ok(Progress { done, remarks }) => {
-            let answer = ApplyAnswer::new(Applied::Allowed, stored.describe_progress(done))
+            let has_steps_left = done < stored.regenerated_json.steps.len();
+            let applied = if has_steps_left { Applied::Allowed } else { Applied::Completed };
+            let answer = ApplyAnswer::new(applied, stored.describe_progress(done))
                 .with(remarks)
                 .with(stored.describe_new_risks());
             let parts = answer.to_parts(&stored.regenerated_json);

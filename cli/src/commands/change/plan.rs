@@ -48,8 +48,8 @@ const SSIS_HEADING: &str = "With --change ssis, unless the export shows it";
 #[derive(Debug, Clone, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::plan::SECTION_NAMES)))]
 #[command(after_help = "Examples:
-  callboard plan shipped:k2-before shipped:k2 -o plan.json
-  callboard plan shipped:k2d --change patch
+  callboard plan shipped:ssis-before shipped:ssis-same-role -o plan.json
+  callboard plan shipped:replica-pair --change patch
   callboard plan shipped:contoso --change fix
   callboard plan shipped:contoso --change dr-test
   callboard plan shipped:erp.json --change ssis --ssis same-role --ssis-drive E

@@ -18,6 +18,8 @@ use crate::render;
 /// NAME is a role, or one of its resources. `--then` simulates faults and actions first, as `what-if` does.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", set_show_values(&["rules"])))]
+#[command(after_help = "Examples:
+  callboard explain placement shipped:contoso Finance")]
 pub struct Args {
     #[command(flatten)]
     moment: moment::Args,

@@ -18,6 +18,8 @@ use crate::render;
 /// `--then` simulates faults and actions first, as `what-if` does.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", set_show_values(&["rules"])))]
+#[command(after_help = "Examples:
+  callboard explain state shipped:ssis-same-role SSIS --then lose N1")]
 pub struct Args {
     #[command(flatten)]
     moment: moment::Args,

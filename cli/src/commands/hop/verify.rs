@@ -20,6 +20,8 @@ use crate::render;
 /// A case says how the directory is set up, what is tried, what KDCs answered, and what the published rules
 /// say that Windows does. Parts that a case lacks are not compared.
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard hop verify tests/kdc-lab/truth.json")]
 pub struct Args {
     /// The table of recorded delegation cases, as JSON; `-` for standard input
     file: PathBuf,

@@ -47,7 +47,8 @@ pub(crate) struct ClusterAnswers {
     #[arg(long, value_name = "SQL3")]
     no_vote: Option<String>,
     /// Which version of Windows Server do the servers run?
-    #[arg(long, value_parser = WindowsVersion::ALL.map(|(_, name)| name))]
+    // The help shows `--windows-server`, which every command has.
+    #[arg(long, hide = true, value_parser = WindowsVersion::ALL.map(|(_, name)| name))]
     release: Option<String>,
     /// Do you want to cluster Integration Services (SSIS) with the FCI?
     #[arg(long, value_enum)]

@@ -54,9 +54,13 @@ pub(crate) struct Args {
 enum Subject {
     /// A failover cluster with one role; writes cluster.toml
     #[command(mut_args = with_default_in_help::<ClusterAnswers>)]
+    #[command(after_help = "Examples:
+  callboard new cluster --servers SQL1,SQL2 --witness file-share --windows-server 2019")]
     Cluster(ClusterAnswers),
     /// A user who calls a server, directly or through another; writes chain.toml
     #[command(mut_args = with_default_in_help::<ChainAnswers>)]
+    #[command(after_help = "Examples:
+  callboard new chain --domain corp.example --via iis --via-server WEB1 --server DB1")]
     Chain(ChainAnswers),
 }
 

@@ -33,7 +33,7 @@ pub(crate) struct FileOptions {
     /// people's files
     #[arg(long, global = true, value_name = "FOLDER")]
     confine_to: Option<PathBuf>,
-    /// The Windows Server version, such as 2019, for exports that don't name it
+    /// The Windows Server version, such as 2019, for `new` and for exports that don't name it
     #[arg(long, global = true, value_name = "VERSION", value_parser = parse_windows_release)]
     windows_server: Option<WindowsVersion>,
 }
@@ -81,6 +81,7 @@ impl FileOptions {
             is_redirected: file.is_some(),
             shown: Arc::clone(&io.shown),
             answer_file: None,
+            notices: None,
             windows: self.windows_server.or(io.windows),
             asked: io.asked.as_mut().filter(|_| file.is_none()).map(|input| Box::new(input) as _),
         };

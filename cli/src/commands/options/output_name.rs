@@ -7,8 +7,9 @@ use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
 use crate::inputs::has_extension;
 use crate::io::Io;
+use crate::notices::NoticeKind;
+use crate::text::count_with_noun;
 use crate::text::phrases::join_list;
-use crate::text::{count_with_noun, printable};
 
 /// A kind of file that other programs open by its extension.
 struct FileType {
@@ -60,9 +61,10 @@ pub(crate) fn save_result(file: &PendingWrite, io: &mut Io<'_>) -> Result<(), Er
     let line = start.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or_default();
     let promised = file_type(&file.path);
     let is_page = promised.is_some_and(|kind| kind.chooses == Some("html") && (kind.starts)(line));
-    writeln!(io.err, "Wrote {}{}.", printable(&name), if is_page { "; open it in a browser" } else { "" })?;
+    let advice = if is_page { "; open it in a browser" } else { "" };
+    io.notify(NoticeKind::Status, format!("Wrote {name}{advice}."))?;
     if let Some(kind) = promised.filter(|kind| !line.is_empty() && !(kind.starts)(line)) {
-        writeln!(io.err, "warning: `{}` is not {}; {}", printable(&name), kind.name, kind.advice)?;
+        io.notify(NoticeKind::Warning, format!("`{name}` is not {}; {}", kind.name, kind.advice))?;
     }
     Ok(())
 }
@@ -71,10 +73,10 @@ pub(crate) fn save_result(file: &PendingWrite, io: &mut Io<'_>) -> Result<(), Er
 pub(crate) fn note_written(paths: &[PathBuf], io: &mut Io<'_>) -> Result<(), Error> {
     const MAX_NAMED: usize = 3;
     let named = if paths.len() > MAX_NAMED { 1 } else { paths.len() };
-    let names = paths[..named].iter().map(|path| printable(&portable_file_name(path)).into_owned());
+    let names = paths[..named].iter().map(|path| portable_file_name(path));
     let more = (named < paths.len()).then(|| count_with_noun(paths.len() - named, "more file"));
     if !paths.is_empty() {
-        writeln!(io.err, "Wrote {}.", join_list(names.chain(more), "and"))?;
+        io.notify(NoticeKind::Status, format!("Wrote {}.", join_list(names.chain(more), "and")))?;
     }
     Ok(())
 }

@@ -8,6 +8,7 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::write_json;
+use crate::reference::citations::strip_source_ids;
 use crate::render::parts::{self, Detail, SentencePrinter};
 use crate::render::{self, SectionPrinter};
 
@@ -126,6 +127,9 @@ impl VerbosityOptions {
             names.iter().copied().filter(|name| self.is_section_requested(name)).collect();
         let mut text = Vec::new();
         render::print_sections(&wanted, section, &mut text)?;
+        if !self.verbose {
+            text = strip_source_ids(&String::from_utf8_lossy(&text)).into_bytes();
+        }
         if text.is_empty() && !self.show.is_empty() {
             text = format!("This result has no {}.\n", self.show.join(" or ")).into_bytes();
         }

@@ -15,12 +15,12 @@ use crate::commands::{read_estate_cluster_optional, sweep};
 use crate::disk::{path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::io::Io;
+use crate::notices::{Notice, NoticeKind, PendingNotices};
 use crate::progress::ProgressLine;
 use crate::report::FullReport;
 use crate::report::calls::ServiceCallsReportV1;
 use crate::report::estate::EstateReportV1;
 use crate::report::fleet::row::Row;
-use crate::text::printable;
 use crate::workers::{self, BorrowedFiles};
 use crate::{cluster_exports, inputs};
 
@@ -48,6 +48,7 @@ struct Outcome {
     skipped: Vec<String>,
     /// What a report of this target alone would print to standard error.
     messages: Vec<u8>,
+    notices: Vec<Notice>,
 }
 
 /// With `is_tolerant`, a target that cannot be read gets a row, as long as another one can.
@@ -69,6 +70,7 @@ pub(super) fn examine_all(
             assumptions.extend(outcome.assumptions);
         } else {
             io.err.write_all(&outcome.messages)?;
+            outcome.notices.into_iter().try_for_each(|notice| io.add_notice(notice))?;
             outcome.error.map_or(Ok(()), Err)?;
         }
         examined.skipped.extend(outcome.skipped);
@@ -78,7 +80,7 @@ pub(super) fn examine_all(
         examined.is_dated_by_files |= outcome.is_dated_by_files;
     }
     for assumption in assumptions {
-        writeln!(io.err, "note: assumed: {}", printable(&assumption))?;
+        io.notify(NoticeKind::Assumption, assumption)?;
     }
     Ok(examined)
 }
@@ -93,9 +95,11 @@ fn examine_side_by_side(targets: &[Target], threads: usize, io: &Io<'_>) -> BTre
         own.files = Box::new(BorrowedFiles(files));
         own.windows = windows;
         own.colour = colour;
+        own.notices = Some(PendingNotices::default());
         let outcome = examine(target, threads.div_ceil(targets.len()), &mut own);
+        let notices = own.notices.take().unwrap_or_default().all;
         drop(own);
-        Outcome { messages, ..outcome }
+        Outcome { messages, notices, ..outcome }
     };
     let mut outcomes: BTreeMap<usize, Outcome> = BTreeMap::new();
     let mut kept = BTreeSet::new();

@@ -33,6 +33,7 @@ use crate::json::checkup::StatusV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::plan::PlanV1;
 use crate::json::write_json;
+use crate::notices::NoticeKind;
 use crate::plan::planner::Plan;
 use crate::render;
 use crate::render::parts::Detail;
@@ -41,10 +42,9 @@ use crate::report::fleet::since;
 use crate::report::plan::PlanReportV1;
 use crate::report::{ReportV1, html};
 use crate::text::phrases::join_list;
-use crate::text::printable;
 use crate::workers;
 
-/// Write one HTML page: would we survive, what is wrong, what if each thing fails
+/// Check whether a cluster survives each failure and what to fix, and write an HTML page
 ///
 /// The page needs no network. Without `--output` it is written to the current folder: `prod.html` for
 /// `prod.toml`. A folder with several clusters gets a row for each, and a JSON file for the next `--since`.
@@ -87,6 +87,8 @@ enum ReportFormat {
     Html,
     /// The data of the report as JSON, for programs.
     Json,
+    /// Only the verdict, its reason and the next step; no page is written.
+    Brief,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -202,11 +204,8 @@ fn report_clusters(
     let lacks_files = seemed_sound && report.clusters.iter().any(|row| row.status == StatusV1::Unknown);
     let shown = (has_several || earlier.is_some() || lacks_files).then_some(&fleet);
     if shown.is_none() && !skipped.is_empty() {
-        writeln!(
-            io.err,
-            "note: skipped, as of no known type: {}",
-            printable(&join_list(skipped.clone(), "and"))
-        )?;
+        let files = join_list(skipped.clone(), "and");
+        io.notify(NoticeKind::Note, format!("skipped, as of no known type: {files}"))?;
     }
     write_report(args, &report, shown, Outputs { main: file, json }, io)?;
     let fails = |cluster| args.fail_on.iter().any(|condition| condition.applies_to(cluster));
@@ -228,12 +227,7 @@ fn prepare_json_file(
         Err(Error::Unwritable { why, .. }) => why,
         Err(other) => return Err(other),
     };
-    writeln!(
-        io.err,
-        "warning: `{}` is not written: {}",
-        printable(&portable_file_name(path)),
-        printable(&why)
-    )?;
+    io.notify(NoticeKind::Warning, format!("`{}` is not written: {why}", portable_file_name(path)))?;
     Ok(None)
 }
 
@@ -254,6 +248,7 @@ fn write_report(
         (ReportFormat::Html, Some(fleet)) => report.to_fleet_html(fleet, &answer.parts).into_bytes(),
         (ReportFormat::Html, None) => report.to_html().into_bytes(),
         (ReportFormat::Json, _) => to_json()?,
+        (ReportFormat::Brief, _) => render::brief::to_text(&answer, io.prefers_sentences)?.into_bytes(),
     };
     let Some(file) = outputs.main else { return Ok(io.out.write_all(&bytes)?) };
     let detail = Detail::of(args.verbose);

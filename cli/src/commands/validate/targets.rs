@@ -10,8 +10,8 @@ use crate::disk::{files_below, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::inputs::{self, ResolvedPath};
 use crate::io::Io;
+use crate::notices::NoticeKind;
 use crate::scenarios::files::EstateResolver;
-use crate::text::printable;
 use crate::workers;
 
 /// The files and imported clusters that `validate` checks.
@@ -86,7 +86,7 @@ impl ValidationTargets {
             let text = format!("`{name}` is not checked as a cluster: {why}");
             match is_cluster {
                 true => self.import_notes.push((name.clone(), vec![Note { place: name, text }])),
-                false => writeln!(io.err, "note: {}", printable(&text))?,
+                false => io.notify(NoticeKind::Note, text)?,
             }
         }
         Ok(())

@@ -282,9 +282,32 @@ fn plan_title(plan: &Plan) -> String {
     match &plan.steps[..] {
         [] => "Change nothing".to_owned(),
         [only] => only.step.title.clone(),
-        _ if roles.len() > 4 => format!("Change {}", count_with_noun(plan.changed_settings.len(), "setting")),
-        _ => format!("Change {}", join_with_and(roles)),
+        _ if roles.len() > 4 => format!("Change the cluster{}", count_changes(plan)),
+        _ => format!("Change {}{}", join_with_and(roles), count_changes(plan)),
     }
+}
+
+/// Names the nodes, roles and resources that a plan adds or removes, and counts the other settings that it changes.
+fn count_changes(plan: &Plan) -> String {
+    let lasting = BTreeSet::from_iter(plan.changed_settings.iter().map(Setting::to_string));
+    let mut added = BTreeSet::new();
+    let mut removed = BTreeSet::new();
+    let mut changed = BTreeSet::new();
+    for change in setting_changes(plan) {
+        if let Setting::Node(name) | Setting::Role(name) | Setting::Resource(name) = &change.setting {
+            added.extend((change.from == Value::None).then(|| name.clone()));
+            removed.extend((change.to == Value::None).then(|| name.clone()));
+        } else if change.lifecycle == Lifecycle::Kept && lasting.contains(&change.setting.to_string()) {
+            changed.insert(change.setting.to_string());
+        }
+    }
+    let objects = [("adds", added), ("removes", removed)].into_iter().filter(|(_, names)| !names.is_empty());
+    let mut parts =
+        Vec::from_iter(objects.map(|(verb, names)| format!("{verb} {}", join_list(names, "and"))));
+    parts.extend(
+        (!changed.is_empty()).then(|| format!("changes {}", count_with_noun(changed.len(), "setting"))),
+    );
+    if parts.is_empty() { String::new() } else { format!(" ({})", parts.join("; ")) }
 }
 
 fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<PlanInterruptionV1> {

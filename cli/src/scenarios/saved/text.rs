@@ -2,6 +2,7 @@
 
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::{Request, RequestAction, StoreName};
+use callboard_validator::rules;
 use callboard_validator::syntax::to_toml_string as quote;
 use callboard_validator::syntax::tree::{Node, Table};
 
@@ -82,12 +83,16 @@ fn expectation_lines(expected: &SavedExpectations) -> Vec<String> {
     lines.extend(names("works", &expected.works, "These must work at the end, wherever they run."));
     lines.extend(expected.loses_no_data.then(|| r#"data-loss = "none""#.to_owned()));
     lines.extend(entries("client", expected.clients.iter().map(client_entry).collect()));
-    lines.extend(names(
-        "tolerate",
-        &expected.tolerated,
-        "The findings of today. The test also passes once they are repaired.",
-    ));
+    let tolerated = entries("tolerate", expected.tolerated.iter().map(|one| tolerated_entry(one)).collect());
+    lines.extend(tolerated.map(|list| {
+        format!("# The rules that the cluster breaks today; see `callboard explain CODE`. A repair passes too.\n{list}")
+    }));
     lines
+}
+
+fn tolerated_entry(entry: &str) -> String {
+    let rule = entry.split(':').next().and_then(rules::by_code);
+    format!("{},{}", quote(entry), rule.map(|rule| format!("  # {}", rule.summary)).unwrap_or_default())
 }
 
 fn downtime_entry(DowntimeLimit { object, simulated, at_most }: &DowntimeLimit) -> String {

@@ -64,7 +64,11 @@ fn the_lessons_are_those_of_the_folder() {
     assert_eq!(lessons.collect::<BTreeSet<_>>(), lessons::names().collect());
     let said = callboard(&["lesson"]);
     assert_eq!(said.code, 0);
-    assert!(lessons::names().all(|name| said.out.contains(name)), "{}", said.out);
+    assert!(
+        lessons::names().all(|name| said.out.contains(&name.replace("budget", "failover-threshold"))),
+        "{}",
+        said.out
+    );
 }
 
 #[test]
@@ -279,7 +283,11 @@ fn a_lesson_that_does_not_exist_is_exit_2_and_the_nearest_is_named() {
     assert!(said.err.contains("did you mean double-hop?"), "{}", said.err);
     let said = callboard(&["lesson", "zzzzzzzz"]);
     assert_eq!(said.code, 2);
-    assert!(lessons::names().all(|name| said.err.contains(name)), "{}", said.err);
+    assert!(
+        lessons::names().all(|name| said.err.contains(&name.replace("budget", "failover-threshold"))),
+        "{}",
+        said.err
+    );
     assert_eq!(callboard(&["lesson", "--answers"]).code, 2);
     assert_eq!(callboard(&["lesson", "../lessons/quorum"]).code, 2);
 }

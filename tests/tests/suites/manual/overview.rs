@@ -9,13 +9,7 @@ fn the_help_lists_every_command_of_the_man_page_once() {
     let headings: Vec<&str> = commands.lines().filter(|line| line.ends_with(':')).collect();
     assert_eq!(
         headings,
-        [
-            "Everyday commands:",
-            "Commands for changes:",
-            "Commands for testing:",
-            "Commands for teaching:",
-            "More commands:"
-        ]
+        ["Everyday commands:", "Commands for changes:", "Commands for testing:", "More commands:"]
     );
     let mut listed: Vec<&str> =
         commands.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).collect();

@@ -136,6 +136,16 @@ pub(super) fn normalize_action_words(requested: &RequestedAction, survey: &Surve
             rest = following;
         }
     }
+    // Move-ClusterGroup takes its node by position too.
+    if let [verb, role, node] = &mut words[..]
+        && keywords::find_keyword(verb, &["move", "failover"]).is_some()
+        && !role.contains('=')
+        && survey.node(role).is_none()
+        && survey.node(node).is_some()
+        && survey.group(node).is_none()
+    {
+        node.insert_str(0, "to=");
+    }
     RequestedAction { words, at: requested.at.clone() }
 }
 

@@ -84,7 +84,7 @@ fn estate_to_json(column: &Column) -> EstateV1 {
     };
     EstateV1 {
         path: path.clone(),
-        name: estate.name.clone(),
+        name: crate::library::listed_name(path).map_or_else(|| estate.name.clone(), str::to_owned),
         placement: ssis_placement_name(measured),
         measured: format!("{ssis}; {sql}"),
     }

@@ -127,7 +127,7 @@ fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
 fn describe_dns_wait(wait: DnsWait) -> String {
     match wait {
         DnsWait::AllRegistered => format!(
-            "DNS already has it, but clients without MultiSubnetFailover=True can wait {} or time out.",
+            "With RegisterAllProvidersIP 1, the default of a listener, clients without MultiSubnetFailover=True can wait {} or time out.",
             display_duration(OFFLINE_ADDRESS_TIMEOUT)
         ),
         DnsWait::Cached(time) => format!(
