@@ -1,6 +1,10 @@
 //! The help lists the commands in groups, with examples that work.
 
-use callboard_tests::callboard;
+use std::sync::LazyLock;
+
+use callboard_tests::fresh::read;
+use callboard_tests::manual::hand_written_pages;
+use callboard_tests::{callboard, workspace};
 
 #[test]
 fn the_help_lists_every_command_of_the_man_page_once() {
@@ -50,13 +54,48 @@ fn every_everyday_command_has_examples() {
 }
 
 #[test]
+fn the_help_of_every_command_has_an_example() {
+    let help = callboard(&["help"]).out;
+    let (commands, _) = help.split_once("\nOptions:").expect("the options follow the commands");
+    let names = commands.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
+    for command in
+        names.chain(["new cluster", "new chain", "hop verify", "explain state", "explain placement"])
+    {
+        let help = callboard(&Vec::from_iter(command.split(' ').chain(["--help"]))).out;
+        let (_, examples) = help.split_once("\nExample").expect(command);
+        assert!(examples.contains(&format!("  callboard {command}")), "{examples}");
+        assert_eq!(unlisted_examples(&help), [""; 0], "{command}");
+    }
+}
+
+/// Finds the shipped estates that a text names, and `callboard example` does not list.
+fn unlisted_examples(text: &str) -> Vec<&str> {
+    static LIST: LazyLock<String> = LazyLock::new(|| callboard(&["example"]).out);
+    let names = text.split("shipped:").skip(1);
+    names
+        .filter_map(|rest| rest.split(|c: char| !c.is_alphanumeric() && c != '-').next())
+        .filter(|name| workspace().join(format!("scenarios/estates/{name}.toml")).exists())
+        .filter(|name| !LIST.contains(&format!("\n{name} ")))
+        .collect()
+}
+
+#[test]
+fn the_manual_calls_examples_by_their_listed_names() {
+    assert_eq!(unlisted_examples("shipped:k2d, shipped:contoso"), ["k2d"]);
+    for page in hand_written_pages().into_iter().chain(["README.md".to_owned()]) {
+        assert_eq!(unlisted_examples(&read(&page)), [""; 0], "{page}");
+    }
+}
+
+#[test]
 fn every_listed_example_can_be_copied_and_read() {
     assert!(!callboard(&["example"]).out.contains("m4w"));
     let list = callboard(&["example", "--all"]).out;
     let names = list.lines().filter_map(|line| line.split_once("  ")).map(|(name, _)| name);
     let folder = tempfile::tempdir().unwrap();
     let copies = names.map(|name| {
-        let copy = folder.path().join(format!("{name}.toml")).display().to_string();
+        let file = if name.ends_with(".json") { name.replace('/', "-") } else { format!("{name}.toml") };
+        let copy = folder.path().join(file).display().to_string();
         assert_eq!(callboard(&["example", name, "-o", &copy]).out, "");
         let findings = callboard(&["validate", &copy, "--only", "SYN"]).out;
         assert!(findings.starts_with("NO ERRORS"), "{findings}");

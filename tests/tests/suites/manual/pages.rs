@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_tests::fresh::read;
 use callboard_tests::manual::{Manual, all_pages, hand_written_pages};
-use callboard_tests::workspace;
+use callboard_tests::{callboard, workspace};
 
 const MAX_PAGE_BYTES: usize = 25_000;
 const INDEX: &str = "docs/README.md";
@@ -99,4 +99,21 @@ fn no_hand_written_page_is_too_long() {
         let bytes = read(&page).len();
         assert!(bytes <= MAX_PAGE_BYTES, "{page} has {bytes} bytes: split it by topic");
     }
+}
+
+#[test]
+fn the_changelog_begins_with_the_version_of_the_program() {
+    let changelog = read("CHANGELOG.md");
+    let versions = Vec::from_iter(changelog.lines().filter_map(|line| line.strip_prefix("## ")));
+    assert_eq!(callboard(&["--version"]).out, format!("callboard {}\n", versions[0]));
+    assert_eq!(BTreeSet::from_iter(&versions).len(), versions.len(), "{versions:?}");
+}
+
+#[test]
+fn the_changelog_and_the_manual_stay_short() {
+    let words = |page: &str| read(page).split_whitespace().count();
+    assert!(words("CHANGELOG.md") <= 1_500, "shorten the earlier versions");
+    let guides = hand_written_pages().into_iter().filter(|page| page.matches('/').count() == 1);
+    let total: usize = guides.map(|page| words(&page)).sum();
+    assert!(total <= 30_000, "docs/*.md has {total} words: move details to docs/reference/");
 }
