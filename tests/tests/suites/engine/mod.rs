@@ -17,3 +17,4 @@ mod replay;
 mod settings;
 mod stated_states;
 mod versions;
+mod witness_networks;
