@@ -64,7 +64,10 @@ impl Candidates<'_> {
             Some(view) => {
                 let mut replicas = view.group.replicas.clone();
                 replicas.retain(|one| allows_loss || view.has_all_commits(*one));
-                replicas.sort_by_key(|one| view.risk_of_going_on_with(*one));
+                // A partner that has all the data is a better bet than the primary that has just failed.
+                replicas.sort_by_key(|&one| {
+                    (!view.has_all_commits(one), one == view.primary(), view.risk_of_going_on_with(one))
+                });
                 replicas.into_iter().map(|one| view.replica_node(one)).collect()
             }
             None => Vec::from_iter(members.iter()),

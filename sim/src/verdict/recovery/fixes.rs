@@ -3,7 +3,7 @@
 
 use crate::decisions::availability::fitness::Unfitness;
 use crate::impact::readiness::Objection;
-use crate::model::availability_group::SystemPermission;
+use crate::model::availability_group::{ReplicaInstance, SystemPermission};
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
 use crate::model::flaw::{Flaw, FlawKind};
@@ -92,6 +92,14 @@ impl TargetFix {
             }
             TargetFix::AllowOwner(resource, node) => {
                 estate.resources[*resource].possible_owners.insert(*node);
+                // SQL Server lets a group follow its failover cluster instance.
+                let hosted = estate.replicas.pairs().filter(|(id, replica)| {
+                    matches!(replica.instance, ReplicaInstance::Clustered(_))
+                        && estate.replica_nodes(*id).contains(*node)
+                });
+                for group in Vec::from_iter(hosted.map(|(_, replica)| replica.availability_group)) {
+                    estate.resources[group].possible_owners.insert(*node);
+                }
             }
             TargetFix::EnableService(id) => {
                 let service = &mut estate.services[*id];

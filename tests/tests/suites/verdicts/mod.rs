@@ -12,6 +12,7 @@ mod implied_facts;
 mod objection_laws;
 mod one_verdict;
 mod other_side;
+mod recovery_fixes;
 mod recovery_laws;
 mod takeover;
 mod takeover_laws;
