@@ -8,10 +8,11 @@ use super::chains::wording::format_chain_path;
 use super::chains::{cause_statements, describe_owner_nodes, result};
 use super::phrases::actions::describe_action;
 use super::{Answer, Priority, Statement, Weight};
+use crate::analysis::checkup::causes::calls::FailingCall;
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, quote_argument, quoted_name, singular_or_plural};
+use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
 
 const MAX_LISTED_CHAINS: usize = 2;
 
@@ -21,6 +22,18 @@ pub(crate) fn describe_chain_change(estate: &Estate, change: &ChainRegression) -
     let chain = result::from_regression(estate, change);
     let owners = describe_owner_nodes(&chain).unwrap_or_default();
     format!("with {owners}, {}", chain.clauses.summary)
+}
+
+pub(crate) fn describe_call(estate: &Estate, call: FailingCall<'_>) -> String {
+    let when = call
+        .node
+        .map(|node| format!(" after a failover to {}", display_host(&estate.cluster.nodes[node].name)));
+    format!(
+        "authentication fails at the hop from {} to {}{}",
+        display_host(call.caller),
+        display_host(call.service),
+        when.unwrap_or_default()
+    )
 }
 
 fn describe_break(estate: &Estate, change: &ChainRegression) -> String {

@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use crate::analysis::difference::causes::CauseChanges;
+use crate::analysis::difference::comparison::Comparison;
 use crate::analysis::difference::knowledge::Exclusive;
 use crate::analysis::difference::partners::AfterFailover;
+use crate::analysis::difference::states::summarize_beyond_states;
 use crate::analysis::findings::FindingChanges;
 use crate::analysis::outcome::SimulationResult;
 use crate::analysis::outcome::{Outcome, RunOptions};
@@ -99,9 +101,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 let moved = AfterFailover::of(&input_a, &input_b);
                 let earlier = moved.as_ref().map_or(&*input_a, |moved| &moved.estate);
                 exclusive = [Exclusive::to(earlier, &input_b), Exclusive::to(&input_b, earlier)];
-                causes = CauseChanges::between((&input_a, &findings_a), (&input_b, &findings_b), &io.stop);
+                // A what-if leaves out the rules that need a run, whose findings `report` counts.
+                let [all_a, all_b] = [&a, &b].map(|name| check::estate(io.files.as_ref(), name).findings);
+                causes = CauseChanges::between((&input_a, &all_a), (&input_b, &all_b), &io.stop);
                 if let Some(causes) = &causes {
                     causes.drop_remaining(&mut exclusive[1].objections, &mut finding_changes);
+                    causes.drop_masked(&mut exclusive[0].objections, &mut finding_changes);
                 }
                 if let Some(AfterFailover { estate, roles }) = moved {
                     let groups = roles.iter().map(|role| &estate.groups[*role]);
@@ -134,10 +139,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let judged = beyond_failovers.as_ref().unwrap_or(&comparison);
     let is_uncovered =
         |name: &str| causes.as_ref().is_some_and(|causes| causes.uncovered.contains(&folded(name)));
-    let summary = ComparisonSummary {
-        failovers,
-        ..ComparisonSummary::from_comparison(judged, &|name| services.contains(name), &is_uncovered)
+    let summarize = |one: &Comparison| {
+        ComparisonSummary::from_comparison(one, &|name| services.contains(name), &is_uncovered)
     };
+    let mut summary = match &causes {
+        Some(causes) => {
+            summarize_beyond_states(judged, causes, &finding_changes.excluded_resources, summarize)
+        }
+        None => summarize(judged),
+    };
+    summary.failovers = failovers;
     let result = DiffV1 {
         settings: changed.into_iter().map(Into::into).collect(),
         chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),

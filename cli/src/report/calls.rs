@@ -34,8 +34,8 @@ impl ServiceCallsReportV1 {
         }
     }
 
-    pub(crate) fn to_row(&self) -> Row {
-        Row::of_calls(&self.name, &self.to_answer().finish().parts)
+    pub(crate) fn to_row(&self, estate: &Estate) -> Row {
+        Row::of_calls(&self.name, estate, &self.to_answer().finish().parts)
     }
 
     /// Returns the worst connection path as an answer, with its reason and its first fix.

@@ -46,10 +46,10 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
     let primary = group.and_then(|group| group.text_fact(PRIMARY_REPLICA_PROPERTY));
     let is_secondary = primary.is_some_and(|primary| !same_name(primary, replica.name()));
     let host = replica.name().split('\\').next().unwrap_or_default();
+    let has_reason = is_node_down(inventory, host) || replica.text_fact("connect-error").is_some();
     for key in WARNING_PROPERTIES {
         let Some(text) = replica.text_fact(key) else { continue };
-        let is_recorded =
-            key == not_joined || key == suspended || key == disconnected && is_node_down(inventory, host);
+        let is_recorded = key == not_joined || key == suspended || key == disconnected && has_reason;
         if is_secondary && is_recorded {
             notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
         } else {

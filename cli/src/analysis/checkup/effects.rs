@@ -21,6 +21,8 @@ const SSIS_OFFLINE_RULE: &str = "SSIS019";
 pub(super) const EARLY_START_RULE: &str = "SSIS035";
 /// The rule on two resources for one service.
 pub(super) const SHARED_SERVICE_RULE: &str = "SSIS023";
+/// The rule on a resource for SSIS that is no Generic Service, and so runs no service in a simulation.
+pub(super) const WRONG_TYPE_RULE: &str = "SSIS004";
 pub(super) const DCOM_RULE: &str = "SSIS020";
 
 /// What the fact of a rule can lead to in a simulation.

@@ -5,7 +5,7 @@ use std::sync::atomic::AtomicBool;
 
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeSet};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
@@ -13,7 +13,9 @@ use callboard_sim::verdict::diagnosis::{Diagnosis, IncompleteReplica, Intent, Kn
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 
-use super::effects::{EARLY_START_RULE, Fit, RuleEffect, Suspect, best_fit, effect_of};
+use super::effects::{
+    EARLY_START_RULE, Fit, RuleEffect, SHARED_SERVICE_RULE, Suspect, WRONG_TYPE_RULE, best_fit, effect_of,
+};
 use super::settings::{self, WrongSetting};
 use super::symptom::{Symptom, is_about_gap, victim_of_finding};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
@@ -46,8 +48,9 @@ impl Exam {
         let settings = settings::find(&estate, &diagnosis, &intent, &findings);
         let serious = findings.iter().filter(|finding| {
             is_symptom(&estate, &diagnosis, finding)
+                || spoils_start_of_ssis(&estate, &diagnosis, &findings, finding)
                 || is_behind_owners(&estate, &settings, finding)
-                || !intent.accepts_refusals && refuses_on_some_nodes(&estate, &findings, finding)
+                || !intent.accepts_refusals && refuses_on_some_nodes(&estate, &settings, &findings, finding)
         });
         let (errors, warnings): (Vec<_>, Vec<_>) =
             serious.cloned().partition(|finding| finding.severity == Severity::Error);
@@ -125,16 +128,23 @@ fn is_symptom(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool
     if finding.implies(Implication::QuorumLoss) && diagnosis.exposed().next().is_some() {
         return false;
     }
-    is_problem(finding)
-        || is_unrefuted(estate, diagnosis, finding)
-        || starts_ssis_too_early(estate, diagnosis, finding)
+    is_problem(finding) || is_unrefuted(estate, diagnosis, finding)
 }
 
-/// Returns whether a warning says that SSIS starts without its configuration, and a failover shows a wrong one or does
-/// not get that far.
-fn starts_ssis_too_early(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool {
-    if finding.code != EARLY_START_RULE || finding.severity != Severity::Warning {
+/// Returns whether a warning says that SSIS starts too early or twice, and a failover shows harm or does not get that far.
+fn spoils_start_of_ssis(
+    estate: &Estate,
+    diagnosis: &Diagnosis,
+    findings: &[Finding],
+    finding: &Finding,
+) -> bool {
+    if ![EARLY_START_RULE, SHARED_SERVICE_RULE].contains(&finding.code)
+        || finding.severity != Severity::Warning
+    {
         return false;
+    }
+    if findings.iter().any(|one| one.code == WRONG_TYPE_RULE) {
+        return true;
     }
     estate.intended.iter().map(|ssis| estate.resources[ssis.resource].group).any(|role| {
         diagnosis
@@ -165,17 +175,25 @@ fn is_unrefuted(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bo
 
 /// Returns whether a warning says that one node refuses the clients of SSIS whom another lets in. A failover shows that
 /// only while nothing else keeps SSIS or its clients from the node.
-fn refuses_on_some_nodes(estate: &Estate, findings: &[Finding], finding: &Finding) -> bool {
+fn refuses_on_some_nodes(
+    estate: &Estate,
+    settings: &[WrongSetting],
+    findings: &[Finding],
+    finding: &Finding,
+) -> bool {
     if finding.severity != Severity::Warning || effect_of(finding) != Some(RuleEffect::Refusal) {
         return false;
     }
     let is_about = |one: &Finding, node| {
         one.code == finding.code && one.name_of(Subject::Node) == Some(&estate.cluster.nodes[node].name)
     };
-    estate.intended.iter().map(|ssis| &estate.resources[ssis.resource]).any(|ssis| {
+    estate.intended.iter().map(|ssis| ssis.resource).any(|id| {
+        let ssis = &estate.resources[id];
         let owners = Some(possible_owners(estate, ssis.group))
             .filter(|all| all.len() > 1)
             .unwrap_or(ssis.possible_owners.union(NodeSet::of(estate.groups[ssis.group].owner_node)));
+        let is_barred = |node: &NodeId| settings.contains(&WrongSetting::NotPossibleOwner(id, *node));
+        let owners = owners.union(estate.cluster.nodes.ids().filter(is_barred).collect());
         owners.iter().any(|node| is_about(finding, node))
             && owners.iter().any(|node| !findings.iter().any(|one| is_about(one, node)))
     })

@@ -13,7 +13,7 @@ use callboard_validator::finding::{Finding, Subject};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::is_runtime_state_rule;
 
-use super::effects::{Fit, Suspect, best_fit};
+use super::effects::{Fit, RuleEffect, Suspect, best_fit};
 use super::settings::of_replica;
 use super::symptom::is_about_gap;
 use super::{Edit, Exam, Remedy, Symptom};
@@ -119,9 +119,7 @@ type Likeness = (Option<HarmedObject>, Option<CauseId>);
 
 /// One mistake on several nodes or in several files is one problem. In several roles it is not.
 fn likeness(estate: &Estate, symptom: &Symptom) -> Likeness {
-    use CauseKind::{
-        Asynchronous, DiskOnly, Gap, ManualFailover, NoService, NoVote, NoWitness, Quorum, WitnessOnNode,
-    };
+    use CauseKind::*;
     let common = |cause: CauseId| match cause.kind {
         // All that one replica lacks has one cure.
         Gap(_) => CauseId::new(Gap(ServerObjectKind::Login)).on(&cause.server),
@@ -129,12 +127,19 @@ fn likeness(estate: &Estate, symptom: &Symptom) -> Likeness {
         DiskOnly | NoVote | NoWitness | WitnessOnNode => CauseId::new(Quorum),
         NoService => CauseId::new(NoService).about(&cause.item),
         // The checkpoint that SSIS lacks would also make the registries of its nodes agree.
-        CauseKind::Rule("SSIS018") => CauseId::new(CauseKind::Rule("SSIS010")),
+        Rule("SSIS018") => CauseId::new(Rule("SSIS010")),
         // Each instance gets a GRANT of its own.
-        CauseKind::NoPermissions => CauseId::new(cause.kind).on(&cause.server),
-        kind => CauseId::new(kind),
+        NoPermissions => CauseId::new(cause.kind).on(&cause.server),
+        Flaw(_) | Rule(_) | PackagesUnserved | NoAddress | NotPossibleOwner | ManualFailover
+        | RequiredSecondaries | NoAutoStart | AntiAffinity | Unsupported | NodeDown | NodePaused
+        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | BrokenLink | Outage
+        | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
+            CauseId::new(cause.kind)
+        }
     };
-    (symptom.victim(estate), symptom.causes(estate).into_iter().next().map(common))
+    let cause = symptom.causes(estate).into_iter().next().map(common);
+    // One setting of the cluster enforces anti-affinity for all roles.
+    (symptom.victim(estate).filter(|_| cause != Some(CauseId::new(AntiAffinity))), cause)
 }
 
 pub(super) fn are_alike(estate: &Estate, one: &Symptom, other: &Symptom) -> bool {
@@ -161,7 +166,9 @@ pub(super) fn join(stated: &Exam, cured: Vec<Draft>, left: &[Symptom]) -> Vec<Dr
         &mut drafts,
         explained.into_iter().map(|one| [as_stated(one), one.clone()]).collect(),
     );
-    drafts.iter_mut().for_each(|draft| draft.symptoms.sort_by_key(Symptom::rank));
+    drafts
+        .iter_mut()
+        .for_each(|draft| draft.symptoms.sort_by_key(|one| (one.rank(), one.awaits_instance(estate))));
     drafts
 }
 
@@ -217,19 +224,24 @@ fn place_effects(estate: &Estate, drafts: &mut [Draft], loose: Vec<[Symptom; 2]>
 pub(super) fn find_overlaps(estate: &Estate, drafts: &[Draft]) -> Vec<Vec<usize>> {
     let reach = |draft: &Draft| {
         let lead = &draft.symptoms[0];
+        let facts = Suspect::among(estate, &draft.symptoms);
+        // These are in the way of another problem's result, and have none of their own to share.
+        let harms_later = facts
+            .iter()
+            .any(|one| matches!(one.effect, Some(RuleEffect::WrongConfiguration | RuleEffect::Refusal)));
         let spoils =
             draft.symptoms.iter().any(|one| matches!(one, Symptom::Harm(..) | Symptom::UnfitTarget(_)))
-                || Suspect::among(estate, &draft.symptoms).iter().any(Suspect::spoils_failover);
+                || facts.iter().any(Suspect::spoils_failover);
         let nodes = draft.symptoms.iter().fold(NodeSet::EMPTY, |all, one| all.union(one.nodes(estate)));
         let nodes = if nodes.is_empty() { estate.cluster.all_nodes() } else { nodes };
-        Some((lead.victim(estate).filter(|_| spoils)?, nodes))
+        Some((lead.victim(estate).filter(|_| spoils || harms_later)?, nodes, spoils))
     };
     let all = Vec::from_iter(drafts.iter().map(reach));
     let overlap = |one: usize, other: usize| {
         one != other
-            && all[one]
-                .zip(all[other])
-                .is_some_and(|((a, on_a), (b, on_b))| a == b && !on_a.intersection(on_b).is_empty())
+            && all[one].zip(all[other]).is_some_and(|((a, on_a, spoils), (b, on_b, _))| {
+                spoils && a == b && !on_a.intersection(on_b).is_empty()
+            })
     };
     (0..all.len()).map(|one| (0..all.len()).filter(|other| overlap(one, *other)).collect()).collect()
 }

@@ -26,6 +26,10 @@ pub(crate) struct CauseChanges {
     pub(crate) new: ExclusiveCauses,
     /// The facts that the later estate has and that are not new.
     remaining: BTreeSet<CauseId>,
+    /// The facts of the earlier estate that the later one has too, or would hide.
+    unrepaired: BTreeSet<CauseId>,
+    /// The folded names of the roles in which some fault is new and none was repaired.
+    worsened: BTreeSet<String>,
     /// The folded names of the roles in which some faults were repaired, others remain and none is new, and of their
     /// resources. Where they do worse, a failover now gets far enough to meet a fault that was there before.
     pub(crate) uncovered: BTreeSet<String>,
@@ -38,16 +42,20 @@ impl CauseChanges {
         objections: &mut Vec<ExclusiveObjection>,
         findings: &mut FindingChanges,
     ) {
-        let estate = &self.new.checkup.exam.estate;
-        let remain = |causes: &[CauseId]| causes.iter().all(|id| self.remaining.contains(id));
-        objections.retain(|one| match &one.objection.causes(estate, one.role, one.node)[..] {
-            [] => {
-                !matches!(one.objection, Objection::WrongConfiguration(_) | Objection::ClientsRefused)
-                    || !self.uncovered.contains(&folded(&estate.groups[one.role].name))
-            }
-            causes => !remain(causes),
-        });
-        findings.new_errors.retain(|error| !remain(&error.causes()));
+        drop_objections(&self.new.checkup.exam.estate, objections, &self.remaining, &self.uncovered);
+        findings.new_errors.retain(|error| !error.causes().iter().all(|id| self.remaining.contains(id)));
+    }
+
+    /// Drops what the earlier estate shows, and the later one only hides.
+    pub(crate) fn drop_masked(
+        &self,
+        objections: &mut Vec<ExclusiveObjection>,
+        findings: &mut FindingChanges,
+    ) {
+        drop_objections(&self.fixed.checkup.exam.estate, objections, &self.unrepaired, &self.worsened);
+        findings
+            .first_corrected_finding
+            .take_if(|one| one.causes().iter().all(|id| self.unrepaired.contains(id)));
     }
 
     /// `None` if a cluster is too large to be examined unasked.
@@ -64,8 +72,8 @@ impl CauseChanges {
         let [read_before, read_after] = [&before, &after].map(|one| Evidence::of(&one.exam));
         let (mut new, remaining): (BTreeSet<_>, BTreeSet<_>) =
             later.shown.keys().cloned().partition(|id| comparison.is_new(id));
-        let mut fixed =
-            BTreeSet::from_iter(earlier.shown.keys().filter(|id| comparison.is_gone(id)).cloned());
+        let (mut fixed, unrepaired): (BTreeSet<_>, BTreeSet<_>) =
+            earlier.shown.keys().cloned().partition(|id| comparison.is_gone(id));
         let roles = |side: usize, estate: &Estate, ids: &BTreeSet<CauseId>| -> BTreeSet<String> {
             let own = causes[side]
                 .all
@@ -80,6 +88,7 @@ impl CauseChanges {
                 estate.groups.pairs().filter(|(role, _)| victims.iter().any(|victim| harms(*victim, *role)));
             harmed.map(|(_, group)| folded(&group.name)).collect()
         };
+        let worsened = &roles(1, b.0, &new) - &roles(0, a.0, &fixed);
         let mut uncovered = &(&roles(0, a.0, &fixed) & &roles(1, b.0, &remaining)) - &roles(1, b.0, &new);
         let resources =
             b.0.resources.iter().filter(|one| uncovered.contains(&folded(&b.0.groups[one.group].name)));
@@ -94,7 +103,25 @@ impl CauseChanges {
             fixed: ExclusiveCauses { checkup: before, ids: fixed },
             new: ExclusiveCauses { checkup: after, ids: new },
             remaining,
+            unrepaired,
+            worsened,
             uncovered,
         })
     }
+}
+
+/// Drops the objections that state only some facts, and those to some roles that a move shows only if it gets that far.
+fn drop_objections(
+    estate: &Estate,
+    objections: &mut Vec<ExclusiveObjection>,
+    facts: &BTreeSet<CauseId>,
+    roles: &BTreeSet<String>,
+) {
+    objections.retain(|one| match &one.objection.causes(estate, one.role, one.node)[..] {
+        [] => {
+            !matches!(one.objection, Objection::WrongConfiguration(_) | Objection::ClientsRefused)
+                || !roles.contains(&folded(&estate.groups[one.role].name))
+        }
+        causes => !causes.iter().all(|id| facts.contains(id)),
+    });
 }

@@ -12,6 +12,7 @@ mod lasting_changes;
 mod outcomes;
 pub(crate) mod partners;
 pub mod runs;
+pub(crate) mod states;
 pub(crate) mod summary;
 pub(crate) mod takeover;
 

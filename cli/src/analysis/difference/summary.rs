@@ -98,6 +98,24 @@ pub(crate) struct ComparisonSummary {
 }
 
 impl ComparisonSummary {
+    pub(super) fn has(&self, direction: ChangeDirection) -> bool {
+        self.rows.iter().any(|row| row.direction() == direction)
+    }
+
+    /// Makes all rows of one direction mere differences.
+    pub(super) fn discount(&mut self, direction: ChangeDirection) {
+        for row in self.rows.iter_mut().filter(|row| row.direction() == direction) {
+            row.kind = DifferenceKind::OtherChange;
+        }
+        self.rows.sort_by_key(|row| row.kind);
+        match direction {
+            ChangeDirection::Worse => self.worse_case_count = 0,
+            ChangeDirection::Better => self.better_case_count = 0,
+            ChangeDirection::Neither => return,
+        }
+        self.mixed_case_count = 0;
+    }
+
     /// Summarizes a comparison as table rows. `is_service` selects the resources that users care about, as
     /// opposed to supporting disks and addresses. `is_uncovered` selects those whose worse results are those of an old fault.
     pub(crate) fn from_comparison(

@@ -6,9 +6,9 @@ use callboard_sim::verdict::diagnosis::Defect;
 
 use super::defects::name_replica;
 use super::describe_problem;
-use crate::analysis::checkup::causes::calls::FailingCall;
 use crate::analysis::checkup::causes::{Cause, Part};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
+use crate::answer::broken_chains::describe_call;
 use crate::answer::model::unquote;
 use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
@@ -62,18 +62,6 @@ pub(crate) fn describe_cause(exam: &Exam, cause: &Cause<'_>) -> String {
             described.cause.unwrap_or(described.summary)
         }
     }
-}
-
-pub(crate) fn describe_call(estate: &Estate, call: FailingCall<'_>) -> String {
-    let when = call
-        .node
-        .map(|node| format!(" after a failover to {}", display_host(&estate.cluster.nodes[node].name)));
-    format!(
-        "authentication fails at the hop from {} to {}{}",
-        display_host(call.caller),
-        display_host(call.service),
-        when.unwrap_or_default()
-    )
 }
 
 fn describe_database(estate: &Estate, id: ReplicaId, name: &str) -> String {

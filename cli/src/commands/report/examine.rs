@@ -185,7 +185,7 @@ fn report_on(name: String, threads: usize, io: &mut Io<'_>) -> Result<(Row, Full
     let (estate, report) = read_estate_cluster_optional(&name, io)?;
     if estate.cluster.nodes.is_empty() {
         let report = ServiceCallsReportV1::new(name, &estate, &report);
-        return Ok((report.to_row(), FullReport::Calls(Box::new(report))));
+        return Ok((report.to_row(&estate), FullReport::Calls(Box::new(report))));
     }
     let examined = sweep::sweep_with_defaults(name, &estate, report, None, Some(threads), io)?;
     let _progress = ProgressLine::start("simulating the replays", io);

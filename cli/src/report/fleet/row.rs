@@ -15,8 +15,10 @@ use jiff::Timestamp;
 
 use super::older_reports::Signs;
 use crate::analysis::checkup::causes::Evidence;
+use crate::analysis::checkup::causes::calls::FailingCalls;
 use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::Statement;
+use crate::answer::broken_chains::describe_call;
 use crate::answer::checkup;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
 use crate::answer::phrases::unknown::describe_other_roles;
@@ -121,14 +123,13 @@ impl Row {
     }
 
     /// Sums up an estate that has services and calls, but no cluster.
-    pub(in crate::report) fn of_calls(name: &str, parts: &PartsV1) -> Row {
+    pub(in crate::report) fn of_calls(name: &str, estate: &Estate, parts: &PartsV1) -> Row {
         let mut row = Row::unread(name.to_owned());
         row.servers = Some(BTreeSet::new());
         row.json.lines = parts.lines().cloned().collect();
         match parts.tone {
             ToneV1::Bad => {
-                let cause = ClusterCauseV1::new("authentication/services".to_owned(), parts.clause.clone());
-                row.json.causes.push(ClusterCauseV1 { broken_now: true, ..cause });
+                row.add_failing_calls(estate, &parts.clause);
                 row.json.status = StatusV1::BrokenNow;
             }
             ToneV1::Unknown => {}
@@ -138,6 +139,23 @@ impl Row {
             }
         }
         row
+    }
+
+    /// `worst` words the worst path.
+    fn add_failing_calls(&mut self, estate: &Estate, worst: &str) {
+        let FailingCalls { all, masked } = FailingCalls::find(estate);
+        let cause = |text, id: Option<&CauseId>| ClusterCauseV1 {
+            broken_now: true,
+            fact: id.map(Into::into),
+            ..ClusterCauseV1::new("authentication/services".to_owned(), text)
+        };
+        self.json.causes = if all.len() > 1 {
+            all.iter().map(|(id, call)| cause(describe_call(estate, *call), Some(id))).collect()
+        } else {
+            vec![cause(worst.to_owned(), all.keys().next())]
+        };
+        self.json.masked = Some(masked.iter().map(Into::into).collect());
+        self.evidence = Evidence::complete();
     }
 
     fn add_readings_of(&mut self, estate: &Estate) {

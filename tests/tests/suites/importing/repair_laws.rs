@@ -63,7 +63,8 @@ fn slow_two_collected_faults_can_be_repaired_in_any_order() {
 
 #[test]
 #[ignore = "long: in .ci/full"]
-fn four_collected_faults_can_be_repaired_in_any_order() {
-    let wrong = [check(1, Layout::Group, 4), check(1, Layout::Instance, 4)].concat();
+fn three_or_four_collected_faults_can_be_repaired_in_any_order() {
+    let wrong =
+        [check(1, Layout::Group, 4), check(1, Layout::Instance, 4), check(2, Layout::Group, 3)].concat();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -91,3 +91,63 @@ callboard report k2-before.toml | labelled Verdict Problem Cause Fix
 #>              ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
 #> Fix          set ServerName to SQLV1, then restart the SSIS service
 #>              this resolves it (simulated)
+
+## Wrong possible owners hide neither the startup type of SSIS nor its DCOM access
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Manual"/"Automatic"/; s/^dcom-access.*/dcom-access = []/ }' k2.toml
+callboard report k2.toml | labelled Problem Cause Fix
+#>
+
+## A group that waits for its clustered instance has the problem of that instance
+take scenarios/estates/clustered-replica.toml
+sed -i '0,/^possible-owners.*/s//possible-owners = ["N1"]/' clustered-replica.toml
+callboard report clustered-replica.toml | labelled Problem Cause Fix
+callboard what-if clustered-replica.toml lose N1 | labelled Cause
+#>
+
+## A second wrong folder in the file of SSIS is new, and a malformed file fixes neither
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed 's/<\/TopLevelFolders>/<Folder xsi:type="SqlServerFolder"><Name>Old<\/Name><ServerName>N1<\/ServerName><\/Folder>&/' k2/server-is-dot.ini.xml > k2/two.ini.xml
+for name in server-is-dot two unclosed; do sed "s/k2\/MsDtsSrvr/k2\/$name/" k2.toml > $name.toml; done
+changes server-is-dot.toml two.toml
+changes two.toml unclosed.toml
+changes unclosed.toml two.toml
+#>
+
+## A restart policy is no fix for two resources of one service
+take scenarios/estates/k2.toml scenarios/estates/k2
+printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> k2.toml
+callboard report k2.toml | labelled Problem Cause Fix | grep -A 1 SSIS023
+#>
+
+## A second hop that fails is new, with a cluster or without one
+cat > calls.toml <<'END'
+client = [{ name = "Anna", computer = "WS1", user = 'CONTOSO\anna' }]
+service = [
+    { name = "Front", kind = "sql-server", computer = "SQL1" },
+    { name = "Stock", kind = "sql-server", computer = "SQL2" },
+    { name = "Billing", kind = "sql-server", computer = "SQL3" },
+]
+call = [
+    { from = "Anna", to = "Front" },
+    { from = "Front", to = "Stock" },
+    { from = "Front", to = "Billing" },
+]
+END
+pair
+cat calls.toml >> e.toml
+for two in calls.toml e.toml; do grep -v Billing $two > one.toml; changes one.toml $two; changes $two one.toml; done
+#>
+
+## A node that is back is only better, unless a setting has become worse too
+pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }, { name = "N3" }/'
+sed 's/, state = "Down"//' e.toml > up.toml
+sed 's/name = "Disk",/& online-time = "90s",/' up.toml > slow.toml
+for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard diff $files | labelled Verdict; done
+#>
+
+## A failover threshold of 0 is worse in diff, although the group did not fail over before
+pair 's/AUTOMATIC/MANUAL/'
+sed 's/name = "Sales",/& failover-threshold = 0,/' e.toml > both.toml
+callboard diff e.toml both.toml | labelled Verdict
+#>

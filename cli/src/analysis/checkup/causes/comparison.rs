@@ -59,8 +59,11 @@ impl<'a> Comparison<'a> {
     pub(crate) fn is_new(&self, id: &CauseId) -> bool {
         let is_broken = self.later.shown.get(id).copied();
         let was_broken = self.earlier.shown.get(id).or(self.earlier.unconfirmed.get(id)).copied();
-        // Only a repair uncovers something, and only that of an outage uncovers another.
-        let is_uncovered = self.ended >= is_broken && (self.earlier.masks(id) || self.was_cut_off(id));
+        // Only a repair uncovers something, and only that of an outage uncovers another. But any can let a service
+        // start, which then meets the errors that were known.
+        let is_known_error = was_broken.is_some() && matches!(id.kind, CauseKind::Rule(_));
+        let is_repaired = self.ended >= is_broken || is_known_error && self.ended.is_some();
+        let is_uncovered = is_repaired && (self.earlier.masks(id) || self.was_cut_off(id));
         was_broken < is_broken && !is_uncovered
     }
 

@@ -10,20 +10,30 @@ use callboard_sim::model::server_object::Cost;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
-use callboard_validator::finding::{Finding, Severity};
-use callboard_validator::rule::Implication;
+use callboard_validator::finding::Severity;
 
 use super::states::of_node;
 use crate::analysis::checkup::effects::{
-    DCOM_RULE, EARLY_START_RULE, RuleEffect, effect_of, wrong_configuration,
+    DCOM_RULE, EARLY_START_RULE, RuleEffect, SHARED_SERVICE_RULE, WRONG_TYPE_RULE, effect_of,
+    wrong_configuration,
 };
 use crate::analysis::checkup::settings::{barring, of_replica, wrong_modes};
 use crate::analysis::checkup::{Exam, Symptom, WrongSetting};
 
-/// The rule that finds no configuration file of SSIS on the disks of its role.
-const NO_FILE_RULE: &str = "SSIS012";
-/// The rules that check what that file says.
-const CONTENT_RULES: [&str; 5] = ["SSIS007", "SSIS013", "SSIS014", "SSIS015", "SSIS016"];
+/// The rules that check what the configuration file of SSIS says.
+const CONTENT_RULES: &[&str] = &["SSIS007", "SSIS013", "SSIS014", "SSIS015", "SSIS016"];
+/// The rules whose error leaves others with nothing to check.
+const HIDDEN_RULES: [(&str, &[&str]); 6] = [
+    // No service is named, or none of that name is installed.
+    (WRONG_TYPE_RULE, &["SSIS009"]),
+    ("SSIS009", &[SHARED_SERVICE_RULE, EARLY_START_RULE]),
+    // The file is missing or malformed.
+    ("SSIS012", CONTENT_RULES),
+    ("SSIS021", CONTENT_RULES),
+    // The package folder is missing, or the file names another.
+    ("SSIS013", &["SSIS014"]),
+    ("SSIS016", &["SSIS007", "SSIS013", "SSIS014"]),
+];
 
 pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     let estate = &exam.estate;
@@ -31,8 +41,13 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     for defect in &exam.diagnosis.defects {
         all.extend(behind_defect(exam, defect));
     }
-    if exam.findings.iter().any(leaves_file_unread) {
-        all.extend(CONTENT_RULES.map(|code| CauseId::new(CauseKind::Rule(code))));
+    let has_error =
+        |code: &str| exam.findings.iter().any(|one| one.code == code && one.severity == Severity::Error);
+    for (_, hidden) in HIDDEN_RULES.into_iter().filter(|(code, _)| has_error(code)) {
+        all.extend(hidden.iter().copied().map(CauseKind::Rule).map(CauseId::new));
+    }
+    if has_error(WRONG_TYPE_RULE) {
+        all.extend(dormant_errors(exam));
     }
     for symptom in &exam.symptoms {
         // The grid shows the same refusal without its client.
@@ -61,24 +76,19 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     all
 }
 
-fn leaves_file_unread(finding: &Finding) -> bool {
-    finding.severity == Severity::Error
-        && (finding.code == NO_FILE_RULE || finding.implies(Implication::UnreadableConfiguration))
+/// These are known, but do their harm only once a service runs.
+fn dormant_errors(exam: &Exam) -> Vec<CauseId> {
+    let errors = exam.findings.iter().filter(|one| {
+        matches!(effect_of(one), Some(RuleEffect::WrongConfiguration | RuleEffect::NoStart))
+            && one.severity == Severity::Error
+    });
+    errors.flat_map(|one| one.causes().into_owned()).collect()
 }
 
 fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
     let estate = &exam.estate;
     match *defect {
-        Defect::Offline(role, _) => {
-            let mut all = behind_outage(estate, role);
-            // These are known, but do their harm only once the service runs.
-            let errors = exam.findings.iter().filter(|one| {
-                matches!(effect_of(one), Some(RuleEffect::WrongConfiguration | RuleEffect::NoStart))
-                    && one.severity == Severity::Error
-            });
-            all.extend(errors.flat_map(|one| one.causes().into_owned()));
-            all
-        }
+        Defect::Offline(role, _) => [behind_outage(estate, role), dormant_errors(exam)].concat(),
         Defect::NodeDown(node) => {
             let hosted = estate.replicas.ids().filter(|id| estate.replica_nodes(*id).contains(node));
             hosted

@@ -19,24 +19,17 @@ use crate::analysis::checkup::effects::{
 };
 use crate::analysis::checkup::settings::of_replica;
 
+/// The rules on a dependency or a checkpoint of SSIS, whose lack shows at a failover.
+const FAILOVER_RULES: [&str; 4] = ["SSIS007", "SSIS010", "SSIS011", "SSIS022"];
+
 pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &Defect) -> Vec<Trace<'a>> {
     let (id, origins) = match *defect {
         Defect::Offline(role, ref resources) => return of_offline_role(estate, suspects, role, resources),
         Defect::ReplicaWithoutData(replica) => return of_replica_without_data(estate, suspects, replica),
-        Defect::WrongConfiguration(service, _) => {
-            let errors =
-                causing(estate, suspects, estate.resources[service].group, RuleEffect::WrongConfiguration);
-            // What another node does at its start has no effect yet.
-            let owner = of_node(
-                estate,
-                CauseKind::Rule(EARLY_START_RULE),
-                estate.groups[estate.resources[service].group].owner_node,
-            );
-            (
-                wrong_configuration(estate, service),
-                errors.into_iter().filter(|one| one.kind != owner.kind || *one == owner).collect(),
-            )
-        }
+        Defect::WrongConfiguration(service, _) => (
+            wrong_configuration(estate, service),
+            misconfiguring(estate, suspects, estate.resources[service].group),
+        ),
         // The same nodes can be down with and without quorum, so they do not explain its loss.
         Defect::NoQuorum => (CauseId::new(CauseKind::Quorum), Vec::new()),
         Defect::ForcedQuorum => (CauseId::new(CauseKind::ForcedQuorum), Vec::new()),
@@ -68,6 +61,17 @@ fn causing(estate: &Estate, suspects: &[Suspect<'_>], role: GroupId, effect: Rul
     own.flat_map(|one| one.symptom.causes(estate)).collect()
 }
 
+/// Lists the facts that best explain why SSIS runs with a wrong configuration now.
+fn misconfiguring(estate: &Estate, suspects: &[Suspect<'_>], role: GroupId) -> Vec<CauseId> {
+    let mut errors = causing(estate, suspects, role, RuleEffect::WrongConfiguration);
+    // What another node does at its start has no effect yet.
+    let owner = of_node(estate, CauseKind::Rule(EARLY_START_RULE), estate.groups[role].owner_node);
+    errors.retain(|one| one.kind != owner.kind || *one == owner);
+    let (indirect, direct): (Vec<_>, Vec<_>) =
+        errors.into_iter().partition(|one| FAILOVER_RULES.contains(&one.kind.keyword()));
+    if direct.is_empty() { indirect } else { direct }
+}
+
 /// The defect names the services that clients miss. Each resource that has failed is a state too.
 fn of_offline_role<'a>(
     estate: &'a Estate,
@@ -93,6 +97,10 @@ fn of_offline_role<'a>(
         if let Some(instance) = instance {
             origins.extend(start_blockers(estate, suspects, instance));
             origins.push(offline(instance));
+        }
+        // A group that is Online serves nobody while it lacks the secondaries for a commit.
+        if origins.is_empty() && estate.resources[*resource].starts_online {
+            origins.push(CauseId { kind: CauseKind::RequiredSecondaries, ..offline(*resource) });
         }
         // If somebody has taken it offline, no repair brings it back, so that is a cause beside the others.
         let is_stopped = !estate.resources[*resource].persistent_state

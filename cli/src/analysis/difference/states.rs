@@ -1,0 +1,53 @@
+//! Discounts results that differ only because what is down already cannot fail.
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::verdict::diagnosis::Repaired;
+
+use super::causes::{CauseChanges, ExclusiveCauses};
+use super::comparison::Comparison;
+use super::estates::compare_ignoring;
+use super::partners::AfterFailover;
+use super::summary::{ChangeDirection, ComparisonSummary};
+use crate::analysis::checkup::Symptom;
+
+/// Summarizes a comparison so that a repair is not for the worse, nor an outage for the better, unless the two estates
+/// differ in that direction with everything running too.
+pub(crate) fn summarize_beyond_states(
+    comparison: &Comparison,
+    CauseChanges { fixed, new, .. }: &CauseChanges,
+    ignored: &[String],
+    summarize: impl Fn(&Comparison) -> ComparisonSummary,
+) -> ComparisonSummary {
+    let mut summary = summarize(comparison);
+    let (changed, direction) = match (fixed.ids.is_empty(), new.ids.is_empty()) {
+        (false, true) => (fixed, ChangeDirection::Worse),
+        (true, false) => (new, ChangeDirection::Better),
+        (true, true) | (false, false) => return summary,
+    };
+    if summary.has(direction) && has_state(changed) {
+        let [earlier, later] = [fixed, new].map(|side| with_everything_running(&side.checkup.exam.estate));
+        let earlier = AfterFailover::of(&earlier, &later).map_or(earlier, |moved| moved.estate);
+        if compare_ignoring(earlier, later, ignored).is_ok_and(|running| !summarize(&running).has(direction))
+        {
+            summary.discount(direction);
+        }
+    }
+    summary
+}
+
+fn has_state(causes: &ExclusiveCauses) -> bool {
+    let all = causes.checkup.causes().all;
+    all.iter().any(|one| matches!(one.symptom, Symptom::Defect(_)) && causes.ids.contains(&one.id))
+}
+
+fn with_everything_running(estate: &Estate) -> Estate {
+    let mut running = Repaired::of(estate).as_ref().map_or(estate, Repaired::estate).clone();
+    for id in estate.resources.ids().filter(|id| !estate.is_alternative(*id)) {
+        let resource = &mut running.resources[id];
+        resource.starts_online = true;
+        resource.starts_failed = false;
+        resource.persistent_state = true;
+    }
+    running.groups.iter_mut().for_each(|group| group.persistent_state = true);
+    running
+}
