@@ -49,6 +49,12 @@ pub enum Statement {
     Other(String),
     /// A statement that steers a batch. In a saved script it counts as [`Statement::Other`].
     Control(Control),
+    /// `ALTER LOGIN ... ENABLE` or `DISABLE`.
+    #[doc(hidden)]
+    AlterLogin { login: String, is_enabled: bool },
+    /// `IF` with one statement, which runs if the query has a row. In a saved script it counts as [`Statement::Other`].
+    #[doc(hidden)]
+    If(Box<Query>, Box<Statement>),
 }
 
 /// A statement that steers a batch. Variables are named in capitals, with their `@`.

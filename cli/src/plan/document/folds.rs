@@ -177,16 +177,13 @@ impl<'a> ShownStep<'a> {
         work.sort_by_key(|(server, ..)| *server);
         let block = |work: &[(&str, &str, &str)]| {
             let server = work[0].0;
-            let groups: BTreeSet<&str> = work.iter().map(|(_, group, _)| *group).collect();
-            let check = if fold.kind == FoldKind::Failovers {
-                tsql_blocks::require_failover_target(server, &groups, MAX_REDO_TIME)
+            let statements = Vec::from_iter(work.iter().map(|(_, group, statement)| (*group, *statement)));
+            let text = if fold.kind == FoldKind::Failovers {
+                tsql_blocks::failovers(server, &statements, MAX_REDO_TIME)
             } else {
-                tsql_blocks::require_primary(server, &groups)
+                tsql_blocks::on_primary(server, &statements)
             };
-            SqlActionV1::run(
-                server,
-                tsql_blocks::run_until_error(&check, work.iter().map(|(.., statement)| *statement)),
-            )
+            SqlActionV1::run(server, text)
         };
         work.chunk_by(|one, next| one.0 == next.0).map(block).collect()
     }

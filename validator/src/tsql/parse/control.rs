@@ -2,7 +2,7 @@
 
 use super::{Parsed, Parser};
 use crate::tsql::query::{Output, Query, Select};
-use crate::tsql::statement::Control;
+use crate::tsql::statement::{Control, Statement};
 use crate::tsql::tokens::Kind;
 
 const BLOCKS: [(&str, Control); 4] = [
@@ -50,6 +50,24 @@ impl Parser<'_> {
             }
             _ => Ok(None),
         }
+    }
+
+    /// Reads `IF condition` before one ALTER or CREATE, and nothing of any other IF.
+    pub(super) fn conditional_statement(&mut self) -> Parsed<Option<Statement>> {
+        let start = self.rest;
+        self.skip(1);
+        if let Ok(filter) = self.condition()
+            && (self.sees("ALTER") || self.sees("CREATE"))
+            && let Some(then) = self.statement()?
+        {
+            let query = Query {
+                selects: vec![Select { filter: Some(filter), ..Select::default() }],
+                order: Vec::new(),
+            };
+            return Ok(Some(Statement::If(Box::new(query), Box::new(then))));
+        }
+        self.rest = start;
+        Ok(None)
     }
 
     /// Reads `[IF condition] THROW [number, text, state]`, and nothing of any other IF.

@@ -84,6 +84,9 @@ impl<'a> Parser<'a> {
         {
             return Ok(Some(Statement::Control(control)));
         }
+        if self.origin != Origin::File && self.sees("IF") {
+            return self.conditional_statement();
+        }
         if self.sees("SELECT") {
             return Ok(Some(Statement::Select(Box::new(self.query()?))));
         }

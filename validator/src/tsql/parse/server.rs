@@ -39,6 +39,10 @@ impl<'a> Parser<'a> {
         } else if self.eat("CREATE LOGIN") {
             let login = self.identifier()?;
             return Ok(has(self.clauses(), "WINDOWS").then_some(Statement::CreateLogin(login)));
+        } else if self.eat("ALTER LOGIN") {
+            let login = self.identifier()?;
+            let switch = self.next_if(|token| token.is_any("ENABLE DISABLE"));
+            return Ok(switch.map(|word| Statement::AlterLogin { login, is_enabled: word.is("ENABLE") }));
         } else if self.sees("GRANT") || self.sees("REVOKE") {
             return self.permit();
         } else if self.eat("USE") {
