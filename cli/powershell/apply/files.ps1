@@ -65,6 +65,12 @@ function Read-Right([string]$Node, [string]$Path, [string]$Account, [string[]]$P
     Get-Letters $(if ($inherited -band -bnot $first) { $own } else { $own -bor $inherited })
 }
 
+function Read-Access([string]$Node, [string]$Path, [string]$Account) {
+    if (-not (Read-Folder $Node $Path)) { return }
+    $own = (Get-RightBits $Node $Path $Account)[0]
+    if ((Get-Letters $own) -in 'F', 'M') { 'present' }
+}
+
 function Set-Right([string]$Node, [string]$Path, [string]$Account, [string]$Letters) {
     if ("$Path$Account" -match '["*?]') { throw 'icacls cannot take a name with a quotation mark or a wildcard.' }
     $who = if (Get-BuiltInSid $Account) { "*$(Get-BuiltInSid $Account)" } else { $Account }

@@ -38,7 +38,7 @@ function Compare-Point($Changes, $Settings, [int]$Point, [switch]$AllowHalfDone,
         # Before an object is made and after it is removed, any value fits except the planned one.
         $fits = if ($should) { Test-Same $setting.Now $should } else { -not (Test-Same $setting.Now $not) }
         if ($fits -or (Test-Tolerated $Changes $setting $last $next $Point -AllowHalfDone:$AllowHalfDone)) { continue }
-        $isAtDrain = ($last.Number -eq $Point -and $last.To -eq 'Paused') -or ($next.Number -eq $Point + 1 -and $next.To -eq 'Paused')
+        $isAtDrain = ($last.Number -eq $Point -and $last.To -eq 'Paused') -or ($next.Number -eq $Point + 1 -and $next.To -eq 'Paused') -or (-not $last -and $next.From -eq 'Paused')
         if ($AllowFailedDrain -and $isAtDrain -and (Test-DrainFailed $setting.Now)) { continue }
         if (-not $should) { $should = "anything but $not" }
         [ordered]@{ setting = $setting.What; expected = $should; found = $setting.Now }

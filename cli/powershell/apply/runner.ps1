@@ -81,6 +81,7 @@ function Invoke-Plan {
     $settings = @((New-SettingTable $Changes).Values)
     if ($Plan.HasWork) { Read-Mark $Changes }
     if ($Plan.IsDrTest) { Open-Test }
+    if ($Plan.IsFix) { Skip-Repaired $settings; $settings = @((New-SettingTable $Changes).Values) }
     $made = $Run.Position = Find-Position $settings
     if ($Plan.IsDrTest) { Register-Test $made }
     $Run.IsWithin = Test-Partly $Changes[$made]
@@ -100,11 +101,12 @@ function Invoke-Plan {
     foreach ($s in $order) {
         if ($Undo) { $due = @($s.Changes | Where-Object { $_.Number -le $made } | Sort-Object -Property { $_.Number } -Descending) }
         else { $due = @($s.Changes | Where-Object { $_.Number -gt $made }) }
-        if ($due.Count -gt 0) {
+        if ($due | Where-Object { -not $_.IsRepaired }) {
             Invoke-Step $s $due
             if ($Step) { break }
         }
-        elseif (-not $Undo) { $Result.steps[$s.Id - 1].outcome = 'already' }
+        elseif (-not $Undo) { $Result.steps[$s.Id - 1].outcome = 'already'
+            if ($due -and -not $Preview) { $Run.Position = $due[-1].Number } }
     }
     if ($Preview) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan $settings }
 }
@@ -112,9 +114,10 @@ function Invoke-Plan {
 function Assert-Ready($Settings, [int]$Made) {
     $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql -and $_.Course[-1].Number -gt $Made })
     if ($unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
-    if ($Plan.HasWork -and $Made -lt $Changes.Count) { Assert-SqlAccess -IsStart:($Made -eq 0) }
+    $isStart = -not ($Changes | Where-Object { $_.Number -le $Made -and -not $_.IsRepaired })
+    if ($Plan.HasWork -and $Made -lt $Changes.Count) { Assert-SqlAccess -IsStart:$isStart }
     if ($Plan.HasWork) { Assert-Signoff $Made; Assert-Confirmed $Changes $Made }
-    $needs = @($Plan.Needs | Where-Object { -not $_.OnlyAtStart -or ($Made -eq 0 -and -not $Run.IsWithin) })
+    $needs = @($Plan.Needs | Where-Object { -not $_.OnlyAtStart -or ($isStart -and -not $Run.IsWithin) })
     if ($Made -lt $Changes.Count) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' 'start' -IsStart }
     if ($Made -gt 0) { Resume-Change $Changes[$Made - 1] }
     # The last run may have been killed between the last change of a step and the check of its results.
@@ -144,7 +147,7 @@ function Invoke-Step($s, $Due) {
     if ($Undo -and $s.NoWayBack) { Stop-Run 1 "This step cannot be rolled back: $($s.NoWayBack)." }
     if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
     # A step that has begun no longer meets its conditions. A preview makes none of the changes that later ones rely on.
-    $isBegun = $Due.Count -lt $s.Changes.Count -or (Test-Doubtful $Due[0])
+    $isBegun = ($s.Changes | Where-Object { -not $_.IsRepaired -and $Due -notcontains $_ }) -or (Test-Doubtful $Due[0])
     if (-not $isBegun -and -not ($Preview -and $Result.changed)) {
         $facts = if ($Undo) { $s.UndoRequires } else { $s.Requires }
         Assert-Fact $facts 3 "The cluster does not meet the conditions for step $($s.Id)." "for step $($s.Id)"
@@ -177,8 +180,10 @@ function Invoke-Change($Change, $Way, $Report) {
         Say "          $how"
     }
     elseif (-not (Confirm-Change $text $how 'Make this change?')) { throw "You answered No to this change: $text" }
-    elseif ($Way.Work) { Invoke-Work $Change $Way }
-    else { Set-Setting $Change $Way }
+    else {
+        if ($Plan.IsFix -and -not $Undo) { Register-Own $Change }
+        if ($Way.Work) { Invoke-Work $Change $Way } else { Set-Setting $Change $Way }
+    }
     $Result.changed = $true         # with -WhatIf: would change
     $Report.before += "$($Change.What): $($Way.From)"
     $Report.after += "$($Change.What): $($Way.To)"
@@ -282,6 +287,7 @@ function Find-Position($Settings) {
     $best = @(Select-Position $Changes $fitting)
     $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql })
     if ($best.Count -gt 1 -and $unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
+    if ($Plan.IsFix) { $best = @(Select-PastRepair $best) }
     # If several still fit, as after a failed drain, the changes in doubt are made again, or rolled back.
     $made = if ($Undo) { $best[-1] } else { $best[0] }
     if ($Plan.HasWork) { Update-Position $Changes $made $fitting } else { $made }
@@ -290,6 +296,7 @@ function Find-Position($Settings) {
 function Compare-Fact($Facts) {
     foreach ($fact in $Facts | Where-Object { $_ -and -not $_.Ask }) {
         $now = Read-Setting $fact
+        if ($now -eq 'Up' -and $Plan.MayBeUp -ccontains $fact.What) { continue }
         if ($fact.Is -eq 'Up' -and (Test-DrainFailed $now) -and $Changes.What -ccontains $fact.What) { continue }
         if (-not (Test-Same $now $fact.Is)) { [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now } }
     }
@@ -324,7 +331,9 @@ function Complete-Plan($Settings) {
     if ($standing -eq 0) {
         Assert-Fact $Plan.UndoProofs 1 'All steps are rolled back, but the cluster is not in its original state.' 'at the end'
         $lost = @($Steps | ForEach-Object { $_.NotRestored } | Where-Object { $_ } | ForEach-Object { "Not restored, if its step ran: $_." })
-        return Write-End (@('UNDONE. Every setting of the plan has its original value.') + (Get-Summary) + $lost + $unchecked)
+        if ($Plan.IsFix) { Clear-Own }
+        $which = if ($Plan.IsFix) { 'that this plan changed' } else { 'of the plan' }
+        return Write-End (@("UNDONE. Every setting $which has its original value.") + (Get-Summary) + $lost + $unchecked)
     }
     if ($standing -lt $Steps.Count) {
         $next = if ($Undo) { $Steps[$standing - 1] } else { $Steps[$standing] }
@@ -351,14 +360,26 @@ function Request-Person([string]$Task) {
     Stop-Run 3010 $Task
 }
 
+function Test-OldFault($Difference) {
+    # True if the expected value is a fault that the cluster had when it was planned. Nobody should put that back.
+    $first = @($Changes) + @($Changes.Effects) | Where-Object { $_.What -ceq $Difference.setting } | Select-Object -First 1
+    $isFault = $Difference.expected -in 'Paused', 'Down' -or ($Plan.IsFix -and $first)
+    $Result.exit -eq 3 -and $isFault -and (-not $first -or $first.From -eq $Difference.expected)
+}
+
 function Write-Stop([string]$Why) {
     $lines = @($Why) + @($Run.Details | Where-Object { $_ })
-    foreach ($d in $Result.differences) { $lines += "  $($d.setting): should be '$($d.expected)', is '$($d.found)'" }
+    $advice = 'Correct this and run the same command again, or make a new plan.'
+    foreach ($d in $Result.differences) {
+        $expected = "should be '$($d.expected)'"
+        if (Test-OldFault $d) { $expected = "was '$($d.expected)' when the plan was made"; $advice = 'Make a new plan.' }
+        $lines += "  $($d.setting): $expected, is '$($d.found)'"
+    }
     $state = @(Get-Summary) + "Now:              $(Get-Standing)"
     if (($Run.Began -or $Run.Position) -and ($Result.exit -ne 3010 -or $Plan.IsDrTest)) { $state += Get-Placement }
     if ($Result.exit -in 2, 3) {
         if (-not $Undo) { $state += Get-Rollback }
-        if ($Result.differences.Count -gt 0) { $lines += 'Correct this and run the same command again, or make a new plan.' }
+        if ($Result.differences.Count -gt 0) { $lines += $advice }
         $lines = if ($Run.Began -or $Run.Position) { @("STOPPED. $(Get-Title)") + $lines + $state } else { @('NOT STARTED. Nothing was changed in this run.') + $lines }
         return Write-End ($lines + 'checklist.md has the same steps as a manual procedure.')
     }

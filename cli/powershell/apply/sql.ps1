@@ -113,7 +113,7 @@ function Assert-SqlAccess([switch]$IsStart) {
 # ---- Statements --------------------------------------------------------------
 
 function Get-Statement($Action) {
-    # A plan names a built-in login in English. The instance knows it in the language of its Windows.
+    # A plan names a built-in login in English, and an endpoint as Management Studio does. The instance may not.
     $name = if ($Action.Login) { Read-IfPossible $Action.Login }
     if (-not $name -or $name -eq 'none') { return $Action.Statement }
     $Action.Statement.Replace("[$($Action.Login.Is)]", "[$($name.Replace(']', ']]'))]")

@@ -212,7 +212,7 @@ function Request-Work($Change, $Work, $Open, [string]$Remark) {
             $one
         })
     $task = $Work.Task
-    $isList = $all.Count -gt 1 -or $all.Login
+    $isList = $all.Count -gt 1 -or $all.Login -or $Work.IsShortened
     if ($isList -and $next -and ($canCheck -or $next.Count -eq $Open.Count)) {
         $how = if ($next.Count -eq 1) { 'Run this statement in master.' } else { 'Run each of these statements by itself, in master, in this order.' }
         $task = "$($Work.Notes) $how".Trim()

@@ -13,3 +13,5 @@ pub(crate) mod outcome;
 pub(crate) mod planner;
 pub(crate) mod script;
 pub(crate) mod stored;
+
+pub(crate) use self::commands::repairs::repair_command;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::commands::SET_SHARE_WITNESS_COMMAND;
 use super::commands::sql::read_call;
 use crate::json::plan::{
-    ManualInstructionsV1, PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1,
+    Leeway, ManualInstructionsV1, PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1,
     SimulatedPlanStepV1, SqlActionV1, SqlFactV1,
 };
 use crate::text::powershell::{escape_comment, string_literal_for_script};
@@ -17,6 +17,7 @@ const SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps
 /// The functions for work that no cmdlet does or shows.
 const WORK_FUNCTIONS: [&str; 2] =
     [include_str!("../../powershell/apply/work.ps1"), include_str!("../../powershell/apply/sql.ps1")];
+const FIX_FUNCTIONS: &str = include_str!("../../powershell/apply/repairs.ps1");
 const DR_TEST_FUNCTIONS: &str = include_str!("../../powershell/apply/dr-test.ps1");
 /// Groups of functions that only a plan calls.
 const OPTIONAL_FUNCTIONS: [&str; 4] = [
@@ -38,6 +39,7 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
                     lines.extend(WORK_FUNCTIONS.map(str::to_owned));
                 }
                 lines.extend(plan.origin.dr_test.is_some().then(|| DR_TEST_FUNCTIONS.to_owned()));
+                lines.extend(plan.origin.problems.is_some().then(|| FIX_FUNCTIONS.to_owned()));
                 let called = OPTIONAL_FUNCTIONS.into_iter().filter(|part| is_called(part, &data));
                 lines.extend(called.map(str::to_owned));
             }
@@ -73,6 +75,7 @@ fn is_called(part: &str, plan: &str) -> bool {
 
 fn has_work(plan: &PlanV1) -> bool {
     plan.sql.is_some()
+        || plan.origin.problems.is_some()
         || plan.steps.iter().any(|step| signoff(step).is_some() || step.changes.iter().any(is_work))
 }
 
@@ -123,6 +126,8 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
             r"  .\apply.ps1            makes all changes. -Step: one step. -Confirm: asks each time.",
             if plan.steps.iter().any(|step| step.no_way_back.is_some()) {
                 r"  .\apply.ps1 -Undo      rolls back the last steps, until it reaches one that has no rollback."
+            } else if plan.origin.makes_repairs {
+                r"  .\apply.ps1 -Undo      rolls back what this script did or asked for, by its progress-*.txt."
             } else {
                 r"  .\apply.ps1 -Undo      rolls everything back, from any point."
             },
@@ -192,6 +197,13 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
     lines.extend(has_work(plan).then(|| "    HasWork   = $true".to_owned()));
     let is_dr_test = plan.origin.dr_test.is_some();
     lines.extend(is_dr_test.then(|| "    IsDrTest  = $true".to_owned()));
+    if plan.origin.problems.is_some() {
+        // The script of an earlier version may have run such a plan, and did not record its own changes.
+        lines.push(format!("    IsFix     = $true; MayLackRecord = ${}", !plan.origin.makes_repairs));
+    }
+    if !plan.may_be_up.is_empty() {
+        lines.push(format!("    MayBeUp   = {}", list_literal(&plan.may_be_up)));
+    }
     lines.extend(plan.sql.iter().flat_map(sql_to_powershell));
     let undo_proofs = (!plan.undo_proofs.is_empty()).then_some(("UndoProofs", &plan.undo_proofs));
     for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)].into_iter().chain(undo_proofs) {
@@ -318,6 +330,10 @@ fn change_to_powershell(change: &PlanChangeV1) -> String {
     if change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND) {
         lines.push("Resumable = $true".to_owned());
     }
+    lines.extend(change.leeway.map(|leeway| match leeway {
+        Leeway::AtLeast(least) => format!("AtLeast = {least}"),
+        Leeway::MoreNames => "MoreNames = $true".to_owned(),
+    }));
     let also = change.also.iter().map(|one| {
         text_entries([("What", Some(&one.what)), ("From", Some(&one.from)), ("To", Some(&one.to))])
     });

@@ -4,7 +4,7 @@
 use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::{engine_service_name, instance_of_engine_service};
-use callboard_validator::change::{Key, LiveCluster};
+use callboard_validator::change::{Key, Kind, LiveCluster, Repair};
 use callboard_validator::words::names::{folded, same_name};
 use serde_json::{Value as Json, json};
 
@@ -103,6 +103,18 @@ impl<'a> Installation<'a> {
             all.push(DEFAULT_FOLDER);
         }
         all
+    }
+
+    /// Returns the repair that the creation of a folder is, if that is a local one of tempdb.
+    pub(super) fn repair_of_folder(self, path: &str) -> Option<Repair> {
+        self.cluster.volume_of(self.host(), path).ok().filter(|volume| volume.kind() == Kind::Node)?;
+        let path =
+            self.tempdb_folders().into_iter().find(|own| same_name(own.trim_end_matches('\\'), path))?;
+        Some(Repair::CreateFolder {
+            node: self.host().to_owned(),
+            service: engine_service_name(self.instance),
+            path: path.to_owned(),
+        })
     }
 
     /// Returns the tempdb folders that the node sees. Those on a clustered disk go with its owner.

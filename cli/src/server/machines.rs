@@ -10,7 +10,8 @@ use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::model::service::instance_of_engine_service;
 use callboard_sim::world::{ClusterService, ResourceState};
 use callboard_validator::change::{
-    Key, Kind, LiveCluster, Refusal, RegistryData, Setting, TextFile, Value, Volume, format_icacls_rights,
+    Key, Kind, LiveCluster, Refusal, RegistryData, Repair, Setting, TextFile, Value, Volume,
+    format_icacls_rights,
 };
 use callboard_validator::words::accounts::built_in_sid;
 use callboard_validator::words::accounts::normalize_account;
@@ -37,10 +38,17 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
         .map(|disk| Volume::Disk(disk.name.clone()))
         .chain([Volume::Local(name.clone())])
         .flat_map(|volume| described.file_and_folder_settings(&volume));
+    let installations = Installation::all(cluster, id);
+    let has_tempdb = |letter: char| {
+        installations
+            .iter()
+            .flat_map(|one| one.tempdb_folders())
+            .any(|path| path.to_uppercase().starts_with(letter))
+    };
     let drives = ('C'..='Z').filter(|letter| {
         cluster
             .volume_of(name, &format!("{letter}:"))
-            .is_ok_and(|volume| *letter == 'C' || volume.kind() == Kind::Resource)
+            .is_ok_and(|volume| *letter == 'C' || has_tempdb(*letter) || volume.kind() == Kind::Resource)
     });
     let processes =
         running().filter(|one| estate.resources[*one].type_name == ResourceType::GenericApplication.name());
@@ -51,7 +59,7 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let entries = registry.into_iter().flat_map(|all| all.values()).map(
         |(key, name, data)| json!({ "Key": key, "Name": name, "Type": data.type_name(), "Text": data.text }),
     );
-    let installations = Installation::all(cluster, id);
+
     let mut of_instances: Vec<Json> = installations.iter().flat_map(|one| one.registry_values()).collect();
     if registry.is_none() {
         of_instances.extend(ssis::default_entries(cluster, id));
@@ -61,8 +69,7 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let contents = contents
         .flat_map(|setting| file_system_entries(cluster, &setting))
         .chain(ssis::folders_of_setup(cluster, id));
-    let is_restart_stated = extras.last_restart_time.is_none()
-        && Key::RestartPending.to_windows_number(described.value(name, Key::RestartPending)) == Some(1);
+    let is_restart_stated = extras.last_restart_time.is_none() && described.has_restart_pending(name);
     let mut machine = json!({
         "Name": name,
         "IsOn": cluster.require_powered_on(name).is_ok(),
@@ -246,5 +253,24 @@ pub(super) fn execute_machine_request(
         }
         other => return Err(Refusal(format!("there is no request `{other}`"))),
     };
-    cluster.write(&setting, &to)
+    cluster.write(&setting, &to)?;
+    let is_repaired = to != Value::None;
+    repairs_by(cluster, &setting).iter().try_for_each(|repair| cluster.set_repaired(repair, is_repaired))
+}
+
+/// Returns the repairs whose keys in the estate a command on a folder or service outdates.
+fn repairs_by(cluster: &LiveCluster, setting: &Setting) -> Vec<Repair> {
+    match setting {
+        Setting::Folder(Volume::Local(node), path) => {
+            let installations = cluster.node(node).into_iter().flat_map(|id| Installation::all(cluster, id));
+            installations.filter_map(|one| one.repair_of_folder(path)).collect()
+        }
+        Setting::Service { node, service } => {
+            let stated =
+                find_table(cluster.description().value(node, Key::Services), Key::InstalledService, service);
+            let start = Repair::StartService { node: node.clone(), service: service.clone() };
+            Vec::from_iter((!stated[Key::Stopped].is_null()).then_some(start))
+        }
+        _ => Vec::new(),
+    }
 }

@@ -7,6 +7,7 @@ pub(crate) mod powershell;
 mod printable;
 pub mod prose;
 mod quoted;
+pub(crate) mod repairs;
 pub(crate) mod side_effects;
 pub(crate) mod takeover;
 pub(crate) mod transactions;

@@ -8,6 +8,10 @@ pub(crate) use callboard_validator::tsql::{LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID}
 
 use super::printable;
 
+/// The sentence that goes with a statement about an endpoint.
+pub(crate) const ENDPOINT_NAME_NOTICE: &str =
+    "If the endpoint has another name, use that of sys.database_mirroring_endpoints.";
+
 /// Quotes a name as a bracket-delimited identifier.
 pub(crate) fn quote_identifier(name: &str) -> String {
     format!("[{}]", printable(name).replace(']', "]]"))

@@ -3,12 +3,13 @@
 use callboard_sim::model::flaw::{Flaw, FlawKind};
 use serde_json::{Value as Json, json};
 
-use super::object::{find_or_insert_table, list_items_mut, text_or_empty};
+use super::object::{find_or_insert_table, set_listed, text_or_empty};
 use super::{ClusterDescription, Key, Kind};
 use crate::survey::same_name;
 
 impl ClusterDescription {
-    /// Returns a copy without a flaw of `resource` on `node`; `None` if its kind has no simulated fix.
+    /// Returns a copy without a flaw of `resource` on `node`; `None` if its kind has no simulated fix, or has
+    /// a [`super::Repair`].
     #[doc(hidden)]
     pub fn with_flaw_fixed(&self, resource: &str, node: &str, flaw: &Flaw) -> Option<ClusterDescription> {
         let mut next = self.clone();
@@ -18,8 +19,10 @@ impl ClusterDescription {
             FlawKind::ServiceMissing | FlawKind::ServiceDisabled => {
                 next.service_table(node, service)[Key::StartType] = json!("Manual");
             }
-            FlawKind::TempdbFolderMissing => {
-                remove_item(&mut next.service_table(node, service)[Key::MissingFolders], subject);
+            FlawKind::AgentDisabled => {
+                let agent = next.service_table(node, subject);
+                agent[Key::StartType] = json!("Automatic");
+                agent[Key::Stopped] = Json::Null;
             }
             FlawKind::CertificateMissing | FlawKind::PrivateKeyMissing => {
                 next.service_table(node, service)[Key::Certificate] = json!("present");
@@ -32,7 +35,11 @@ impl ClusterDescription {
                 next.account_table(subject)[Key::AccountExists] = json!(true);
             }
             FlawKind::AccountDisabled => {
-                remove_item(&mut next.account_table(subject)[Key::UserAccountControl], "ACCOUNTDISABLE");
+                set_listed(
+                    &mut next.account_table(subject)[Key::UserAccountControl],
+                    "ACCOUNTDISABLE",
+                    false,
+                );
             }
             FlawKind::AccountLockedOut => next.account_table(subject)[Key::LockedOut] = json!(false),
             FlawKind::AccountExpired => next.account_table(subject)[Key::AccountExpired] = json!(false),
@@ -47,9 +54,8 @@ impl ClusterDescription {
                 next.set_value(resource, Key::DependsOn, json!(dependencies));
             }
             FlawKind::AdapterFailed => {
-                remove_item(&mut next.table_mut(Kind::Network, subject)[Key::FailedAdapters], node);
+                set_listed(&mut next.table_mut(Kind::Network, subject)[Key::FailedAdapters], node, false);
             }
-            FlawKind::EndpointStopped => next.set_on_instance(subject, Key::EndpointStopped, &json!(false)),
             FlawKind::EndpointCertificateExpired => {
                 next.set_on_instance(subject, Key::EndpointCertificate, &json!("valid"));
             }
@@ -58,16 +64,25 @@ impl ClusterDescription {
         Some(next)
     }
 
-    /// Sets a key for the replicas of all groups on an instance, which share its endpoint.
-    fn set_on_instance(&mut self, server: &str, key: Key, value: &Json) {
-        for table in list_items_mut(&mut self.table_mut(Kind::Estate, "")[Key::Replicas]) {
-            if same_name(text_or_empty(&table[Key::ReplicaServerName]), server) {
-                table[key] = value.clone();
-            }
+    /// Returns whether a node was waiting for a restart.
+    #[doc(hidden)]
+    pub fn has_restart_pending(&self, node: &str) -> bool {
+        Key::RestartPending.to_windows_number(self.value(node, Key::RestartPending)) == Some(1)
+    }
+
+    /// Sets a key for the replicas of all groups on an instance, which share its endpoint and its logins.
+    pub(super) fn set_on_instance(&mut self, server: &str, key: Key, value: &Json) {
+        for table in self.tables_on_instance(server) {
+            table[key] = value.clone();
         }
     }
 
-    fn service_table(&mut self, node: &str, service: &str) -> &mut Json {
+    pub(super) fn tables_on_instance(&mut self, server: &str) -> Vec<&mut Json> {
+        let all = self.replicas_mut().iter_mut();
+        all.filter(|table| same_name(text_or_empty(&table[Key::ReplicaServerName]), server)).collect()
+    }
+
+    pub(super) fn service_table(&mut self, node: &str, service: &str) -> &mut Json {
         find_or_insert_table(
             &mut self.table_mut(Kind::Node, node)[Key::Services],
             Key::InstalledService,
@@ -79,8 +94,4 @@ impl ClusterDescription {
         let directory = &mut self.table_mut(Kind::Estate, "")[Key::Directory];
         find_or_insert_table(&mut directory[Key::Accounts], Key::AccountName, name)
     }
-}
-
-fn remove_item(list: &mut Json, name: &str) {
-    list_items_mut(list).retain(|item| !same_name(text_or_empty(item), name));
 }

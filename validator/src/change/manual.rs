@@ -35,6 +35,7 @@ impl ManualTaskStatuses {
                 {
                     Value::PRESENT
                 }
+                Setting::Repair(repair) => repair.values()[0].clone(),
                 _ => Value::None,
             }
         })

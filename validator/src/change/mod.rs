@@ -30,6 +30,7 @@ mod read;
 mod registry;
 mod releases;
 mod rename;
+mod repair;
 mod replicas;
 mod routing;
 mod server_objects;
@@ -58,6 +59,8 @@ pub use options::SqlOption;
 pub use properties::{PROPERTIES, Property};
 pub use registry::{Registry, RegistryData};
 pub use releases::Software;
+#[doc(hidden)]
+pub use repair::{Repair, SUSPENDED_BY_USER};
 pub use replicas::{ReplicaOperation, ReplicaTask};
 pub use routing::{NO_ROUTING, RoutingList};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};

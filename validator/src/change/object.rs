@@ -124,6 +124,13 @@ pub(super) fn list_items_mut(json: &mut Json) -> &mut Vec<Json> {
     json.as_array_mut().expect("it has just become a list")
 }
 
+/// Adds a name to a list, or takes it off.
+pub(super) fn set_listed(list: &mut Json, name: &str, is_listed: bool) {
+    let items = list_items_mut(list);
+    items.retain(|item| !same_name(text_or_empty(item), name));
+    items.extend(is_listed.then(|| json!(name)));
+}
+
 pub(super) fn list_as_strings(json: &Json) -> Vec<String> {
     list_items(json).iter().map(|item| text_or_empty(item).to_owned()).collect()
 }

@@ -168,6 +168,7 @@ impl LiveCluster {
             | Setting::CloudTaskDone(_)
             | Setting::ApplicationTest
             | Setting::GroupTaskDone(_)
+            | Setting::Repair(_)
             | Setting::ReplicaTaskDone(_) => self.manual_work.task_status(setting),
             Setting::Adapter(adapter) => self.read_adapter(adapter)?,
             Setting::Release(software) => self.read_release(software)?,
@@ -319,6 +320,7 @@ impl LiveCluster {
             Setting::Rights { volume, path, .. } => description.are_folder_rights_known(volume, path),
             Setting::Update(_)
             | Setting::CloudTaskDone(_)
+            | Setting::Repair(_)
             | Setting::ApplicationTest
             | Setting::GroupTaskDone(_)
             | Setting::ReplicaTaskDone(_)

@@ -9,7 +9,7 @@ use serde_json::Value as Json;
 
 use super::cluster::LiveCluster;
 use super::description::{ClusterDescription, Kind};
-use super::object::{list_items, list_items_mut, text_or_empty};
+use super::object::{list_items, set_listed, text_or_empty};
 use super::replicas::{ReplicaOperation, ReplicaTask};
 use super::routing::RoutingList;
 use crate::document::keys::Key;
@@ -35,6 +35,28 @@ fn is_table_of(object: &Json, group: &str, gap: &Gap) -> bool {
     has_name(object, Key::ServerObjectName, &gap.name)
         && has_name(object, Key::ServerObjectKind, gap.kind.info().name)
         && has_name(object, Key::ServerObjectGroup, group)
+}
+
+fn is_listed(object: &Json, key: Key, replica: &str) -> bool {
+    list_items(&object[key]).iter().any(|name| same_name(text_or_empty(name), replica))
+}
+
+/// Returns whether the table of another group, for an object of the same name, has the same gap on that instance.
+fn shares_gap(object: &Json, gap: &Gap) -> bool {
+    has_name(object, Key::ServerObjectKind, gap.kind.info().name)
+        && is_listed(object, DIFFERENCE_KEYS[gap.difference as usize], &gap.replica)
+}
+
+fn close_gap(object: &mut Json, gap: &Gap) {
+    clear_differences(object, &gap.replica);
+    if gap.difference == Difference::Disabled || gap.cdc_job().is_some() {
+        return;
+    }
+    if gap.source.as_ref().is_some_and(|source| is_listed(object, Key::DiffersOn, source)) {
+        set_listed(&mut object[Key::DiffersOn], &gap.replica, true);
+    } else if gap.kind == ServerObjectKind::Job {
+        set_listed(&mut object[Key::DisabledOn], &gap.replica, true);
+    }
 }
 
 /// The logins that were supplied since the model was built. The engine reads no login, so a series of them
@@ -102,13 +124,8 @@ impl ClusterDescription {
         self.retain_tables(Key::ServerObjects, |object| {
             let name = folded(text_or_empty(&object[Key::ServerObjectName]));
             for gap in by_name.get(&name).into_iter().flatten() {
-                if !is_table_of(object, group, gap) {
-                    continue;
-                }
-                clear_differences(object, &gap.replica);
-                let is_copied = gap.difference != Difference::Disabled && gap.cdc_job().is_none();
-                if gap.kind == ServerObjectKind::Job && is_copied {
-                    list_items_mut(&mut object[Key::DisabledOn]).push(gap.replica.as_str().into());
+                if is_table_of(object, group, gap) || shares_gap(object, gap) {
+                    close_gap(object, gap);
                 }
             }
             true

@@ -94,6 +94,9 @@ pub enum Setting {
     /// Whether a person has copied the SSIS packages to their new folder.
     #[doc(hidden)]
     PackagesCopied(Box<super::ssis::stores::StoreMove>),
+    /// Whether a fix plan has made a repair.
+    #[doc(hidden)]
+    Repair(Box<super::Repair>),
 }
 
 /// Names a [`Setting::Other`], without an article.
@@ -199,6 +202,7 @@ impl fmt::Display for Setting {
             Setting::Release(software) => write!(f, "{software}"),
             Setting::GroupTaskDone(work) => write!(f, "{work}"),
             Setting::CloudTaskDone(work) => write!(f, "{work}"),
+            Setting::Repair(repair) => write!(f, "{repair}"),
             Setting::ApplicationTest => f.write_str("Test of the applications"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key } => write!(f, "The {}", name_other(*kind, name, key)),

@@ -59,6 +59,9 @@ impl LiveCluster {
             Setting::GroupTaskDone(work) => self
                 .change_group(&work.availability_group, &work.directed(*to == Value::None))
                 .map(|()| self.manual_work.set_task_status(setting, to)),
+            Setting::Repair(repair) => self
+                .set_repaired(repair, *to == repair.values()[1])
+                .map(|()| self.manual_work.set_task_status(setting, to)),
             Setting::Witness => self.set_witness(to),
             Setting::Owner(role) => self.start_action(&Action::Move {
                 group: self.role(role)?,

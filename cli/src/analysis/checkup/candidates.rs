@@ -1,7 +1,6 @@
 //! The table of the edits that may cure a symptom. A candidate may hold more edits than it needs.
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
-use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance};
@@ -10,7 +9,6 @@ use callboard_sim::model::flaw::{Flaw, FlawEffect, FlawKind};
 use callboard_sim::model::group::Priority;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::resource::{ResourceKind, RestartAction};
-use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::GroupOutageCause;
@@ -24,6 +22,7 @@ use super::problem::are_alike;
 use super::symptom::victim_of_finding;
 use super::{Exam, Symptom};
 use crate::analysis::findings::{flaws_of_finding, role_of_finding};
+use crate::analysis::shared_objects::Gaps;
 
 /// The most nodes that are tried as the new owner of a role.
 const MAX_TARGETS: usize = 3;
@@ -70,7 +69,7 @@ pub(super) fn corrections<'a>(estate: &Estate, symptoms: impl IntoIterator<Item 
         let edits = match symptom {
             Symptom::Finding(finding) => for_finding(estate, finding),
             Symptom::UnfitTarget(target) => for_unfit_target(estate, target),
-            Symptom::Incomplete(incomplete) => vec![Edit::Supply(incomplete.replica)],
+            Symptom::Incomplete(incomplete) => for_gaps(estate, incomplete.replica),
             Symptom::Setting(setting) => setting.edits(estate),
             Symptom::Harm(..) | Symptom::BrokenPromise(_) | Symptom::Defect(_) | Symptom::Unsupported(..) => {
                 Vec::new()
@@ -139,7 +138,7 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
                 estate.availability_group_in_role(role).into_iter().flat_map(|group| &group.replicas);
             let has_gap =
                 |id: &&ReplicaId| gaps.iter().any(|gap| gap.replica == estate.replicas[**id].server_name);
-            vec![replicas.filter(has_gap).copied().map(Edit::Supply).collect()]
+            vec![replicas.filter(has_gap).flat_map(|id| for_gaps(estate, *id)).collect()]
         }
         (HarmedObject::Role(role), Damage::Outage(cause)) => {
             let lost =
@@ -157,6 +156,12 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
         }
         _ => Vec::new(),
     }
+}
+
+fn for_gaps(estate: &Estate, replica: ReplicaId) -> Vec<Edit> {
+    let Gaps { harmless, shared } = Gaps::of(estate, replica);
+    let edits = [(harmless, Edit::Supply(replica)), (shared, Edit::Replace(replica))];
+    edits.into_iter().filter(|(gaps, _)| !gaps.is_empty()).map(|(_, edit)| edit).collect()
 }
 
 fn for_unfit_target(estate: &Estate, target: &UnfitTarget) -> Vec<Edit> {
@@ -222,12 +227,14 @@ fn raise_threshold(estate: &Estate, role: GroupId, limit: u32) -> Edit {
     Edit::FailoverThreshold(role, (limit + 1).max(estate.cluster.all_nodes().len() - 1))
 }
 
-/// A simulation cannot show what the fix of a mere warning gains.
+/// A simulation cannot show what the fix of a mere warning gains. An Agent that does not run is a problem.
 fn for_flaw(resource: ResourceId, flaw: &Flaw) -> Option<Edit> {
     if flaw.kind == FlawKind::ServiceDisabled {
         return Some(Edit::StartType(flaw.node, flaw.subject.clone(), "Manual"));
     }
-    (flaw.kind.info().effect != FlawEffect::Warning).then(|| Edit::FixFlaw(resource, flaw.clone()))
+    let is_of_agent = matches!(flaw.kind, FlawKind::AgentStopped | FlawKind::AgentDisabled);
+    (is_of_agent || flaw.kind.info().effect != FlawEffect::Warning)
+        .then(|| Edit::FixFlaw(resource, flaw.clone()))
 }
 
 fn for_service(estate: &Estate, resource: ResourceId, node: NodeId) -> Option<Edit> {
@@ -278,9 +285,7 @@ fn for_replica(estate: &Estate, group: &AvailabilityGroup, node: NodeId) -> Opti
             replica.missing_permissions.as_ref().is_some_and(|missing| !missing.is_empty());
         edits.extend(lacks_permissions.then_some(Edit::GrantPermissions(id)));
     }
-    if !Gap::find(estate, partner, Cost::NotWorking).is_empty() {
-        edits.push(Edit::Supply(partner));
-    }
+    edits.extend(for_gaps(estate, partner));
     let instance = &estate.services[instance];
     if instance.start_type != StartType::Automatic {
         edits.push(Edit::StartType(node, instance.name.clone(), "Automatic"));

@@ -1,16 +1,14 @@
 //! The changes of an estate that cures are made of.
 
-use callboard_sim::impact::Gap;
-use callboard_sim::model::availability_group::{
-    AvailabilityMode, FailoverMode, SynchronizationState, SystemPermission,
-};
+use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, SynchronizationState};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::Flaw;
+use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
-use callboard_sim::model::server_object::Cost;
-use callboard_validator::change::{ClusterDescription, Key};
+use callboard_validator::change::{ClusterDescription, Key, Repair};
 use callboard_validator::finding::Finding;
 use serde_json::{Value as Json, json};
+
+use crate::analysis::shared_objects::Gaps;
 
 /// The `RestartAction` that restarts a resource, and then fails its role over.
 const RESTART_AND_FAIL_OVER: u8 = 2;
@@ -39,10 +37,14 @@ pub(crate) enum Edit {
     DynamicQuorum,
     /// Lets the nodes vote beside the witness disk.
     NodeAndDiskMajority,
-    /// Gives a replica the objects that its group needs.
+    /// Gives the instance of a replica the objects that its group needs, and that harm no other group.
     Supply(ReplicaId),
-    /// The fix of a flaw that no step of a plan can make.
+    /// Replaces those that another group may use as they are. A person must then adapt that group.
+    Replace(ReplicaId),
     FixFlaw(ResourceId, Flaw),
+    /// The repair of something that is broken now.
+    Repair(Repair),
+    BringOnline(ResourceId),
 }
 
 impl Edit {
@@ -76,10 +78,6 @@ impl Edit {
             Edit::Automatic(id) => {
                 Some(set_replica(to, id, Key::FailoverMode, json!(FailoverMode::Automatic.name())))
             }
-            Edit::GrantPermissions(id) => {
-                let all = SystemPermission::NAMED.iter().map(|(name, _)| json!(name)).collect();
-                Some(set_replica(to, id, Key::GrantedToSystem, all))
-            }
             Edit::RequiredSecondaries(id, count) => {
                 to.with_value(resource(id), Key::RequiredSynchronizedSecondaries, json!(count))
             }
@@ -99,12 +97,39 @@ impl Edit {
             Edit::RelaxAntiAffinity => to.with_value("", Key::EnforcedAntiAffinity, json!(0)),
             Edit::Supply(id) => {
                 let group = resource(&estate.replicas[*id].availability_group);
-                Some(to.with_supplied(group, &Gap::find(estate, *id, Cost::NotWorking)))
+                Some(to.with_supplied(group, &Gaps::of(estate, *id).harmless))
             }
-            Edit::FixFlaw(id, flaw) => to.with_flaw_fixed(resource(id), node(&flaw.node), flaw),
+            Edit::Replace(id) => {
+                let group = resource(&estate.replicas[*id].availability_group);
+                Some(to.with_supplied(group, &Gaps::of(estate, *id).shared))
+            }
+            Edit::BringOnline(id) => to.with_value(resource(id), Key::ResourceState, Json::Null)?.with_value(
+                resource(id),
+                Key::ResourcePersistentState,
+                Json::Null,
+            ),
+            Edit::FixFlaw(id, flaw) if self.repair(estate).is_none() => {
+                to.with_flaw_fixed(resource(id), node(&flaw.node), flaw)
+            }
+            Edit::FixFlaw(..) | Edit::GrantPermissions(_) | Edit::Repair(_) => {
+                Some(to.with_repair(estate, &self.repair(estate)?))
+            }
             Edit::Vote(id) => to.with_value(node(id), Key::NodeWeight, json!(1)),
             Edit::DynamicQuorum => to.with_value("", Key::DynamicQuorum, json!(1)),
             Edit::NodeAndDiskMajority => to.with_value("", Key::QuorumType, json!("NodeAndDiskMajority")),
+        }
+    }
+
+    /// Returns the repair that the edit is, if any.
+    pub(crate) fn repair(&self, estate: &Estate) -> Option<Repair> {
+        if let Edit::FixFlaw(resource, flaw) = self {
+            Repair::of_flaw(estate, *resource, flaw)
+        } else if let Edit::GrantPermissions(replica) = self {
+            Repair::of_system(estate, *replica)
+        } else if let Edit::Repair(repair) = self {
+            Some(repair.clone())
+        } else {
+            None
         }
     }
 
@@ -134,13 +159,42 @@ impl Edit {
             Edit::Vote(node) => {
                 !estate.cluster.weighted_nodes().iter().any(|voter| are_near(estate, voter, node))
             }
-            Edit::FixFlaw(..)
+            Edit::FixFlaw(_, ref flaw) => match self.repair(estate) {
+                Some(repair) => !repair.is_reachable(estate),
+                None => !is_fixed_by_settings(estate, flaw),
+            },
+            Edit::Replace(_)
             | Edit::Install(..)
             | Edit::RequiredSecondaries(..)
             | Edit::RelaxAntiAffinity => true,
-            _ => false,
+            Edit::Suggestion(_)
+            | Edit::ResetOwners(_)
+            | Edit::Automatic(_)
+            | Edit::GrantPermissions(_)
+            | Edit::StartType(..)
+            | Edit::FailoverThreshold(..)
+            | Edit::RestartAndFailOver(_)
+            | Edit::AutoStart(_)
+            | Edit::DynamicQuorum
+            | Edit::NodeAndDiskMajority
+            | Edit::Supply(_)
+            | Edit::Repair(_)
+            | Edit::BringOnline(_) => false,
         }
     }
+}
+
+/// Returns whether a start type or a dependency fixes a flaw. The disk of another role may be in use there.
+fn is_fixed_by_settings(estate: &Estate, flaw: &Flaw) -> bool {
+    let is_unassigned = || {
+        estate
+            .resources
+            .iter()
+            .any(|disk| disk.name == flaw.subject && estate.groups[disk.group].is_available_storage)
+    };
+    matches!(flaw.kind, FlawKind::AgentDisabled | FlawKind::SystemDiskNotRequired)
+        || matches!(flaw.kind, FlawKind::SystemDiskStaysBehind | FlawKind::DataDiskStaysBehind)
+            && is_unassigned()
 }
 
 /// Returns whether two nodes are in one site and one subnet.

@@ -2,6 +2,7 @@
 //!
 //! `exam` lists the `symptom`s of one estate, `candidates` is the table of the `edit`s that may cure a
 //! symptom, `search` keeps those that do in a simulation, and `problem` joins the symptoms of one problem.
+//! `repairs` adds the edits for what is broken now.
 //! `settings` and `effects` trace outages to wrong facts, and `causes` lists and compares those facts.
 
 pub(crate) mod attribution;
@@ -13,6 +14,7 @@ mod effects;
 mod exam;
 pub(crate) mod inquiry;
 mod problem;
+mod repairs;
 mod search;
 mod settings;
 mod symptom;
@@ -58,7 +60,7 @@ pub(crate) enum Remedy {
     Decision(Cure),
     /// A witness that fails with no node keeps quorum, but somebody must choose it.
     Witness,
-    /// No candidate cures it. That holds for all that is broken now: somebody must find the cause.
+    /// No candidate cures it. Somebody must find the cause, or decide.
     NotFound,
     /// The search ended before its turn.
     NotSought,
@@ -95,23 +97,27 @@ impl Checkup {
         stop: &AtomicBool,
     ) -> Checkup {
         let exam = Exam::new(estate.clone(), findings.to_vec(), known, stop);
-        let search = if exam.symptoms.is_empty() { None } else { describe() };
-        let mut checkup = match search.and_then(|description| Search::new(description, known.is_quick, stop))
-        {
-            Some(search) => {
-                let mut checkup = search.run();
-                checkup.add_lost_findings(&exam);
-                checkup
-            }
-            None => {
-                let joined = problem::join(&exam, Vec::new(), &exam.symptoms);
-                let problems =
-                    joined.into_iter().map(|draft| Problem::new(estate, draft.symptoms, Remedy::NotFound));
-                Checkup { problems: problems.collect(), exam, fixed: None }
-            }
-        };
-        let defects = checkup.exam.diagnosis.defects.iter().cloned().map(Symptom::Defect);
-        checkup.problems.extend(defects.map(|defect| Problem::new(estate, vec![defect], Remedy::NotFound)));
+        let has_repair = exam.diagnosis.defects.iter().any(|defect| repairs::may_be_repaired(estate, defect));
+        let stated = if exam.symptoms.is_empty() && !has_repair { None } else { describe() };
+        let mut checkup =
+            match stated.clone().and_then(|description| Search::new(description, known.is_quick, stop)) {
+                Some(search) => {
+                    let mut checkup = search.run();
+                    checkup.add_lost_findings(&exam);
+                    checkup
+                }
+                None => {
+                    let joined = problem::join(&exam, Vec::new(), &exam.symptoms);
+                    let problems = joined
+                        .into_iter()
+                        .map(|draft| Problem::new(estate, draft.symptoms, Remedy::NotFound));
+                    Checkup { problems: problems.collect(), exam, fixed: None }
+                }
+            };
+        if let Some(stated) = &stated {
+            checkup.plan_harmless_copies(stated);
+        }
+        checkup.add_defects(stated.as_ref(), known.is_quick, stop);
         problem::sort(&mut checkup.problems, &checkup.exam.estate);
         checkup
     }

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::ids::{NodeId, ReplicaId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::Defect;
@@ -150,6 +151,9 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         Defect::BrokenLink(_, link) => links::advise(link),
         Defect::BrokenChains(_) => "choose one of the fixes that `callboard hop` simulates".to_owned(),
         Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
+        Defect::NodePaused(node) if awaits_restart(estate, *node) => {
+            format!("restart {}, which has a restart pending, and then resume it", format_node(estate, *node))
+        }
         Defect::NodePaused(node) => format!("resume {} when its maintenance is done", format_node(estate, *node)),
         Defect::WitnessOffline(_) => "check that every node reaches the witness, and bring it online".to_owned(),
         Defect::ReplicaWithoutData(replica) => match list_missing_databases(estate, *replica) {
@@ -173,6 +177,11 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
             server(replica)
         ),
     }
+}
+
+fn awaits_restart(estate: &Estate, node: NodeId) -> bool {
+    let mut flaws = estate.resources.iter().flat_map(|resource| &resource.flaws);
+    flaws.any(|flaw| flaw.node == node && flaw.kind == FlawKind::RestartPending)
 }
 
 pub(super) fn name_replica(estate: &Estate, replica: ReplicaId) -> String {

@@ -97,7 +97,13 @@ fn describe_problem(exam: &Exam, problem: &Problem) -> ProblemV1 {
     let estate = &exam.estate;
     let mut described = ProblemV1::default();
     match problem.lead() {
-        Symptom::Defect(defect) => defects::describe(estate, defect, &mut described),
+        Symptom::Defect(defect) => {
+            defects::describe(estate, defect, &mut described);
+            if matches!(problem.remedy, Remedy::Change(_)) {
+                described.fix.clear();
+                remedies::describe(estate, problem, &mut described);
+            }
+        }
         _ => {
             mistakes::describe(exam, problem, &mut described);
             remedies::describe(estate, problem, &mut described);

@@ -5,15 +5,16 @@ use std::collections::BTreeSet;
 use callboard_sim::impact::Gap;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
-use callboard_sim::model::server_object::{Cost, ServerObjectKind};
+use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::verdict::diagnosis::IncompleteReplica;
 use callboard_validator::finding::Finding;
 
 use crate::analysis::checkup::{Edit, is_primary};
+use crate::analysis::shared_objects::{Gaps, other_users};
 use crate::answer::Statement;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::validation::finding_clause;
-use crate::answer::phrases::wording::format_role;
+use crate::answer::phrases::wording::{format_resources, format_role};
 use crate::json::checkup::ProblemV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_host, join_list, to_sentence};
@@ -39,12 +40,47 @@ pub(super) fn name_replica(gaps: &[Gap]) -> String {
     gaps.first().map(|gap| display_host(&gap.replica)).unwrap_or_default()
 }
 
-pub(super) fn describe_supply(estate: &Estate, replica: ReplicaId) -> String {
-    let gaps = Gap::find(estate, replica, Cost::NotWorking);
+/// Words the fix of all that a replica lacks.
+pub(super) fn advise(estate: &Estate, replica: ReplicaId) -> String {
+    let Gaps { harmless, shared } = Gaps::of(estate, replica);
+    let supply = (!harmless.is_empty()).then(|| describe_supply(&harmless));
+    let replacement = (!shared.is_empty()).then(|| describe_replacement(estate, replica));
+    Vec::from_iter(supply.into_iter().chain(replacement)).join("; ")
+}
+
+fn name_other_users(estate: &Estate, gaps: &[Gap]) -> String {
+    let groups =
+        BTreeSet::from_iter(gaps.iter().flat_map(|gap| other_users(estate, gap)).map(|user| user.group));
+    format_resources(estate, &groups)
+}
+
+pub(super) fn describe_replacement(estate: &Estate, replica: ReplicaId) -> String {
+    let gaps = Gaps::of(estate, replica).shared;
+    let users = name_other_users(estate, &gaps);
+    let step = describe_supply(&gaps);
+    if gaps.iter().any(|gap| gap.kind == ServerObjectKind::Login) {
+        format!(
+            "choose one SID for all servers, for example: {step}; then map its users in the databases of {users} again, with ALTER USER ... WITH LOGIN"
+        )
+    } else {
+        format!("choose one definition that also suits {users}, for example: {step}")
+    }
+}
+
+pub(super) fn describe_interruption(estate: &Estate, replica: ReplicaId) -> String {
+    let gaps = Gaps::of(estate, replica).shared;
+    format!(
+        "this interrupts whatever uses it for {} on {}",
+        name_other_users(estate, &gaps),
+        name_replica(&gaps)
+    )
+}
+
+pub(super) fn describe_supply(gaps: &[Gap]) -> String {
     if gaps.len() > MAX_STEPS {
         return format!(
             "on {}, create or correct these {}",
-            name_replica(&gaps),
+            name_replica(gaps),
             count_with_noun(gaps.len(), "object")
         );
     }
@@ -56,7 +92,7 @@ pub(super) fn add_command_and_price(estate: &Estate, edits: &[Edit], described: 
     let mut gaps = Vec::new();
     for edit in edits {
         if let Edit::Supply(replica) = edit {
-            gaps.extend(Gap::find(estate, *replica, Cost::NotWorking));
+            gaps.extend(Gaps::of(estate, *replica).harmless);
         }
     }
     if let ([only], [_]) = (&gaps[..], edits) {

@@ -13,11 +13,14 @@ use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
 use super::defects::name_replica;
 use super::other_side;
 use crate::analysis::checkup::{Cure, Edit, Problem, Reach, Remedy, Symptom};
+use crate::analysis::shared_objects::Gaps;
 use crate::answer::phrases::packages::ssis_layout;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::{format_node, format_resource, format_resources, format_role};
 use crate::json::checkup::{ProblemV1, RemedyV1};
+use crate::plan::repair_command;
 use crate::text::phrases::{display_host, quoted_name, rough_duration};
+use crate::text::repairs::RepairWords;
 use crate::text::takeover::describe_fix;
 use crate::text::tsql;
 
@@ -41,12 +44,7 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
             described.result = Some(describe_result(estate, problem.lead(), cure));
             described.price = cure.edits.iter().filter_map(|edit| describe_price(estate, edit)).collect();
             described.price.dedup();
-            if let [Edit::GrantPermissions(replica)] = cure.edits[..] {
-                let missing = estate.replicas[replica].missing_permissions.as_ref();
-                described.command = missing.map(|missing| {
-                    tsql::admit_local_system_statements(&estate.replicas[replica], missing.iter().copied())
-                });
-            }
+            described.command = only_command(estate, &cure.edits);
             other_side::add_command_and_price(estate, &cure.edits, described);
         }
         Remedy::Witness => {
@@ -75,6 +73,19 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
                 vec!["fix the others and run this again: the search for fixes reached its limit".to_owned()];
         }
     }
+}
+
+/// Returns the command of a cure that is one repair. A plan has those of the others.
+fn only_command(estate: &Estate, edits: &[Edit]) -> Option<String> {
+    if let [Edit::GrantPermissions(replica)] = edits {
+        let replica = &estate.replicas[*replica];
+        return Some(tsql::admit_local_system_statements(
+            replica,
+            replica.missing_permissions.as_ref()?.iter().copied(),
+        ));
+    }
+    let repair = edits.first()?.repair(estate)?;
+    edits.iter().all(|edit| edit.repair(estate).as_ref() == Some(&repair)).then(|| repair_command(&repair))
 }
 
 fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
@@ -179,7 +190,15 @@ fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
         }
         Edit::RelaxAntiAffinity => "stop enforcing anti-affinity".to_owned(),
         Edit::Vote(voter) => format!("give {} a vote", node(voter)),
-        Edit::Supply(replica) => other_side::describe_supply(estate, *replica),
+        Edit::Supply(replica) => other_side::describe_supply(&Gaps::of(estate, *replica).harmless),
+        Edit::Replace(replica) => other_side::describe_replacement(estate, *replica),
+        Edit::Repair(repair) => RepairWords::of(repair).step,
+        Edit::BringOnline(_) => {
+            let resources = all
+                .iter()
+                .filter_map(|edit| if let Edit::BringOnline(one) = edit { Some(one) } else { None });
+            format!("bring {} online", format_resources(estate, resources))
+        }
         Edit::FixFlaw(_, flaw) => describe_fix(estate, flaw),
         Edit::DynamicQuorum => "turn dynamic quorum on".to_owned(),
         Edit::NodeAndDiskMajority => "change the quorum to node and disk majority".to_owned(),
@@ -192,6 +211,7 @@ fn describe_price(estate: &Estate, edit: &Edit) -> Option<String> {
         Edit::AllowOwner(disk, node) if is_disk(disk) => {
             format!("the storage must be attached to {}", format_node(estate, *node))
         }
+        Edit::Replace(replica) => other_side::describe_interruption(estate, *replica),
         Edit::Synchronous(_) => "commit latency rises, because commits wait for the secondary".to_owned(),
         Edit::RequiredSecondaries(..) => "commits are guaranteed on fewer replicas".to_owned(),
         Edit::RestartAndFailOver(_) => "its failure can then interrupt the whole role".to_owned(),
@@ -261,7 +281,7 @@ fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
                 )),
             };
         }
-        Symptom::Incomplete(incomplete) => return other_side::describe_supply(estate, incomplete.replica),
+        Symptom::Incomplete(incomplete) => return other_side::advise(estate, incomplete.replica),
         Symptom::Unsupported(..) => return "upgrade SQL Server or Windows to a supported pair".to_owned(),
         Symptom::Finding(_) | Symptom::Defect(_) | Symptom::Setting(_) => None,
     };

@@ -363,6 +363,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         orders_groups_by_work: GroupOrder::for_new_plan(&current) == GroupOrder::ByWork,
         has_defaults_of_2022: args.desired.is_some(),
         keeps_unread: args.desired.is_some(),
+        makes_repairs: false,
         ssis: None,
         scenarios: Vec::new(),
         dr_test: (args.change == Some(PredefinedChange::DrTest))
@@ -382,6 +383,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     Ok(PlanInputsV1 {
         overridden: args.overridden.clone(),
         problems: Some(answer::checkup::describe_problems(&checkup)),
+        makes_repairs: true,
         ..PlanInputsV1::for_change(&current, desired)
     })
 }

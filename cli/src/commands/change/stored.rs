@@ -20,8 +20,9 @@ use crate::json::plan::{PlanScenarioV1, PlanV1};
 use crate::plan::document::RecheckTexts;
 use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
-use crate::plan::planner::position::{self, SettingMismatch};
+use crate::plan::planner::position;
 use crate::plan::planner::recheck::Recheck;
+use crate::plan::planner::repaired::SettingMismatch;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
 use crate::scenarios::guard;
@@ -344,10 +345,12 @@ impl LoadedPlan {
         };
         let mut lines = Vec::new();
         let mut differences = Vec::new();
-        for SettingMismatch { setting, expected, actual: found } in all {
+        for SettingMismatch { setting, expected, actual: found, expects_fault, .. } in all {
             let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
             lines.push(if is_secret {
                 format!("{setting}: differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
+            } else if *expects_fault {
+                format!("{setting}: was {expected} when the plan was made, and is now {found}")
             } else {
                 format!("{setting}: should be {expected}, is {found}")
             });
@@ -356,7 +359,11 @@ impl LoadedPlan {
             differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
         }
         let problems = lines.into_iter().map(|line| Statement::verbatim(LabelV1::Problem, line));
-        Refusal { answer: answer.with(problems), differences }
+        let replan = all
+            .iter()
+            .any(|one| one.expects_fault && one.actual != Value::Unknown)
+            .then(|| Statement::next(Priority::Proceed, "make a new plan from this export"));
+        Refusal { answer: answer.with(problems).with(replan), differences }
     }
 }
 

@@ -14,7 +14,7 @@ pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
 pub(crate) use self::scenario::{EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
 pub(crate) use self::step::{
-    DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,
+    DocumentationLinkV1, Leeway, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,
 };
 
 /// A change plan whose steps have been simulated.
@@ -75,6 +75,9 @@ pub(crate) struct PlanV1 {
     /// Whether it sets up SSIS in any layout, which a person has to finish.
     #[serde(skip)]
     pub(crate) sets_up_ssis: bool,
+    /// The names of the settings of the nodes that were paused or down, and may be up when the plan runs.
+    #[serde(skip)]
+    pub(crate) may_be_up: Vec<String>,
     /// The steps that people are shown as one.
     #[serde(skip)]
     pub(crate) folds: Vec<Fold>,
@@ -298,6 +301,10 @@ pub(crate) struct PlanInputsV1 {
     /// their store moves. Plans that were approved without it keep their steps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) keeps_unread: bool,
+    /// Whether a fix plan has steps for states and permissions, one for each instance. Plans that were approved
+    /// without it keep their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) makes_repairs: bool,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ssis: Option<SsisChangeV1>,

@@ -70,7 +70,8 @@ pub(crate) struct SqlActionV1 {
     /// The group whose automatic seeding to `server` the statement allows.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) starts_seeding: Option<String>,
-    /// The built-in login that the statement names in English (`is`), with the query for its name on `server`.
+    /// The built-in login or the endpoint that the statement calls by its usual name (`is`), with the query for its
+    /// name on `server`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) login: Option<SqlFactV1>,
 }

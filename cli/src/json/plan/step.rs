@@ -102,6 +102,8 @@ pub(crate) struct PlanChangeV1 {
     pub(crate) also: Vec<SideEffectV1>,
     /// Whether the value may contain a password, and so is never displayed.
     pub(crate) sensitive: bool,
+    #[serde(skip)]
+    pub(crate) leeway: Option<Leeway>,
     pub(crate) by_hand: Option<ManualInstructionsV1>,
     pub(crate) undo_by_hand: Option<ManualInstructionsV1>,
 }
@@ -181,4 +183,12 @@ impl SimulatedPlanStepV1 {
         };
         self.no_way_back.as_deref().or(self.stays_done.then_some(useless))
     }
+}
+
+/// The values that repair a fault as well as the planned one does.
+#[derive(Clone, Copy)]
+pub(crate) enum Leeway {
+    AtLeast(i64),
+    /// Any list that has the planned names.
+    MoreNames,
 }

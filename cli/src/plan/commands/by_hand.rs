@@ -6,6 +6,7 @@ use callboard_validator::change::{
 use callboard_validator::words::accounts::built_in_sid;
 
 use super::SettingTransition;
+use super::repairs::Commands;
 use crate::json::plan::PowerShellCall;
 use crate::plan::planner::addresses;
 use crate::plan::planner::step::owning_object;
@@ -69,6 +70,11 @@ pub(in crate::plan) fn console_write_command(
     }: &SettingTransition<'_>,
     call: &PowerShellCall,
 ) -> String {
+    if let Setting::Repair(repair) = setting
+        && let Commands::Windows { by_hand, .. } = Commands::of(repair, transition.is_undo)
+    {
+        return by_hand;
+    }
     if let Some(address) = super::groups::address_for_cmdlet(transition) {
         return call.to_console_text(&object_lookup_command(Kind::Resource, &address));
     }

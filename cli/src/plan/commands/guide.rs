@@ -11,6 +11,7 @@ use super::by_hand::{invoke_on_owning_node, object_lookup_command, registry_path
 use super::{SettingTransition, has_availability_group, releases};
 use crate::plan::planner::step::owning_object;
 use crate::text::powershell::string_literal_for_console as literal;
+use crate::text::repairs::RepairWords;
 
 pub(crate) const REPLICA_QUERY: &str = "the query of `callboard import --query`";
 const COLLECTOR: &str = "the script of `callboard import --collector`";
@@ -151,6 +152,7 @@ impl Subject<'_> {
                 "the portal of the cloud",
                 "an address is in use, or a rule lacks floating IP. Only a client shows that.",
             ),
+            Setting::Repair(repair) => Guide::new(COLLECTOR, RepairWords::of(repair).risk),
             Setting::ApplicationTest => Guide::new(
                 "the applications",
                 "a client still has the old address, or a firewall, login or job is missing on the new node.",

@@ -9,12 +9,14 @@ mod manual;
 mod packages;
 mod reads;
 mod releases;
+pub(super) mod repairs;
 mod replicas;
 pub(super) mod rights;
 mod server_objects;
 pub(super) mod sql;
 mod statements;
 mod subnets;
+mod system_login;
 mod work;
 
 use std::mem::discriminant;
@@ -28,6 +30,7 @@ use callboard_validator::settings;
 use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
 
+use self::repairs::Commands;
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall};
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::Lifecycle;
@@ -175,6 +178,10 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
         Setting::Rights { volume, path, account } => {
             with_planned(file_system_call("Read-Right", volume, path).with_text("Account", account))
         }
+        Setting::Repair(repair) => match Commands::of(repair, false) {
+            Commands::Windows { read, .. } => read,
+            Commands::Sql(_) => operator_confirmation_call("Read-Confirmation", setting),
+        },
         Setting::Adapter(adapter) => subnets::read_call(adapter),
         Setting::Release(software) => releases::read_call(software, &plan.initial_cluster),
         Setting::Update(node) => match &origin.update {
@@ -210,6 +217,9 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
 
 /// Returns true if the script cannot read a setting, so that a person must confirm the change.
 pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
+    if let Setting::Repair(repair) = setting {
+        return repair.is_in_sql_server();
+    }
     matches!(
         setting,
         Setting::Other { .. }
@@ -363,6 +373,12 @@ pub(super) fn write_setting_call(
         Setting::Rights { volume, path, account } => file_system_call("Set-Right", volume, path)
             .with_text("Account", account)
             .with_text("Letters", if is_removed { "" } else { &text }),
+        Setting::Repair(repair) => match Commands::of(repair, is_undo) {
+            Commands::Windows { write, .. } => write,
+            Commands::Sql(work) => {
+                operator_confirmation_call("Request-Confirmation", setting).with_text("Task", &work.task())
+            }
+        },
         Setting::Adapter(adapter) => subnets::write_call(adapter, transition),
         Setting::Release(software) => releases::write_call(software, transition),
         Setting::Update(node) => manual_task_call(&format!(

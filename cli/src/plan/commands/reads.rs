@@ -1,13 +1,18 @@
 //! The queries with which the change script sees whether a statement about a group has had its effect.
 
 use callboard_sim::model::availability_group::SystemPermission;
-use callboard_validator::change::{Key, LiveCluster, NO_ROUTING, RoutingList, SqlOption, Value};
+use callboard_validator::change::{
+    Key, LiveCluster, NO_ROUTING, RoutingList, SUSPENDED_BY_USER, SqlOption, Value,
+};
 use serde_json::Value as Json;
 
 use super::SettingTransition;
 use super::sql::replica_servers;
 use crate::json::plan::SqlFactV1;
 use crate::text::tsql::{self, LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID, quote_literal};
+
+/// The name that Management Studio gives an endpoint.
+pub(super) const USUAL_ENDPOINT: &str = "Hadr_endpoint";
 
 /// The facts about one group, around one change.
 pub(super) struct Reads<'a> {
@@ -78,7 +83,7 @@ pub(super) fn system_account(server: &str) -> SqlFactV1 {
     SqlFactV1::new(format!("Name of SYSTEM on {server}"), vec![server.to_owned()], query, LOCAL_SYSTEM_LOGIN)
 }
 
-pub(super) fn system_login_is_enabled(server: &str) -> SqlFactV1 {
+pub(super) fn system_login_is_enabled(server: &str, is_enabled: bool) -> SqlFactV1 {
     let query = format!(
         "SELECT type_desc FROM sys.server_principals WHERE sid = {LOCAL_SYSTEM_SID} AND is_disabled = 0"
     );
@@ -86,7 +91,7 @@ pub(super) fn system_login_is_enabled(server: &str) -> SqlFactV1 {
         format!("Enabled login of SYSTEM on {server}"),
         vec![server.to_owned()],
         query,
-        "WINDOWS_LOGIN",
+        name_if(is_enabled, "WINDOWS_LOGIN"),
     )
 }
 
@@ -94,11 +99,71 @@ pub(super) fn system_login_is_enabled(server: &str) -> SqlFactV1 {
 pub(super) fn system_permission(server: &str, permission: SystemPermission, is_granted: bool) -> SqlFactV1 {
     let name = permission.name();
     let query = format!(
-        "SELECT p.state_desc FROM sys.server_permissions p JOIN sys.server_principals l ON l.principal_id = \
-         p.grantee_principal_id WHERE l.sid = {LOCAL_SYSTEM_SID} AND p.permission_name = N'{name}'"
+        "SELECT N'GRANT' FROM sys.server_permissions p JOIN sys.server_principals l ON l.principal_id = \
+         p.grantee_principal_id WHERE l.sid = {LOCAL_SYSTEM_SID} AND p.permission_name = N'{name}' AND p.state <> 'D'"
     );
     let what = format!("{name} for NT AUTHORITY\\SYSTEM on {server}");
     SqlFactV1::new(what, vec![server.to_owned()], query, name_if(is_granted, "GRANT"))
+}
+
+fn instance_fact(what: &str, server: &str, query: &str, is: &str) -> SqlFactV1 {
+    SqlFactV1::new(format!("{what} on {server}"), vec![server.to_owned()], query.to_owned(), is)
+}
+
+pub(super) fn login_exists(server: &str, login: &str) -> SqlFactV1 {
+    let query = format!("SELECT name FROM sys.server_principals WHERE name = {}", quote_literal(login));
+    instance_fact(&format!("Login of the service account {login}"), server, &query, login)
+}
+
+pub(super) fn login_is_disabled(server: &str, login: &str, is_disabled: bool) -> SqlFactV1 {
+    let query =
+        format!("SELECT is_disabled FROM sys.server_principals WHERE name = {}", quote_literal(login));
+    instance_fact(
+        &format!("is_disabled of the login {login}"),
+        server,
+        &query,
+        if is_disabled { "1" } else { "0" },
+    )
+}
+
+pub(super) fn endpoint_name(server: &str) -> SqlFactV1 {
+    instance_fact(
+        "Name of the endpoint",
+        server,
+        "SELECT name FROM sys.database_mirroring_endpoints",
+        USUAL_ENDPOINT,
+    )
+}
+
+pub(super) fn endpoint_is_started(server: &str, is_started: bool) -> SqlFactV1 {
+    let query = "SELECT REPLACE(state_desc, N'DISABLED', N'STOPPED') FROM sys.database_mirroring_endpoints";
+    instance_fact("State of the endpoint", server, query, if is_started { "STARTED" } else { "STOPPED" })
+}
+
+pub(super) fn may_connect(server: &str, login: &str, is_granted: bool) -> SqlFactV1 {
+    let query = format!(
+        "SELECT N'GRANT' FROM sys.server_permissions p JOIN sys.server_principals l ON l.principal_id = \
+         p.grantee_principal_id JOIN sys.database_mirroring_endpoints e ON e.endpoint_id = p.major_id WHERE \
+         p.class = 105 AND p.permission_name = N'CONNECT' AND p.state <> 'D' AND l.name = {}",
+        quote_literal(login)
+    );
+    instance_fact(&format!("CONNECT for {login}"), server, &query, name_if(is_granted, "GRANT"))
+}
+
+/// Reads the reason, so that the script never resumes a database that SQL Server has suspended since.
+pub(super) fn suspension_by_user(server: &str, database: &str, is_suspended: bool) -> SqlFactV1 {
+    let query = format!(
+        "SELECT d.suspend_reason_desc FROM sys.availability_databases_cluster a JOIN \
+         sys.dm_hadr_database_replica_states d ON d.group_database_id = a.group_database_id WHERE d.is_local = 1 \
+         AND d.is_suspended = 1 AND a.database_name = {}",
+        quote_literal(database)
+    );
+    instance_fact(
+        &format!("Suspension of {database}"),
+        server,
+        &query,
+        name_if(is_suspended, SUSPENDED_BY_USER),
+    )
 }
 
 impl<'a> Reads<'a> {

@@ -6,8 +6,7 @@ use callboard_validator::words::keywords::same_word;
 use serde_json::{Value as Json, json};
 
 use super::work::{GroupWork, SqlWork};
-use super::{SettingTransition, reads, statements};
-use crate::json::plan::SqlActionV1;
+use super::{SettingTransition, statements};
 use crate::text::tsql;
 
 /// Returns the work for a planned failover; `None` if the estate does not list the role's replicas.
@@ -115,38 +114,21 @@ impl GroupWork<'_> {
         }
     }
 
-    /// A GRANT needs the login. An undo leaves it, without any permission.
-    fn repair_system_login(&mut self, replica: &str) {
-        let Ok((view, id)) = self.before.find_replica(self.group, replica) else { return };
-        if let Some(fault) = view.estate.replicas[id].system_login_fault() {
-            self.work.push(SqlActionV1 {
-                effect: Some(reads::system_login_is_enabled(replica)),
-                login: Some(reads::system_account(replica)),
-                ..SqlActionV1::run(replica, tsql::repair_local_system_login_statement(fault))
-            });
-        }
-    }
-
     fn set_permissions(&mut self, replica: &str) {
-        self.repair_system_login(replica);
+        let found = self.before.find_replica(self.group, replica).ok();
+        if let Some(fault) = found.and_then(|(view, id)| view.estate.replicas[id].system_login_fault()) {
+            self.work.repair_system_login(replica, fault);
+        }
         let is_granted = |cluster: &LiveCluster, permission: SystemPermission| {
             cluster.find_replica(self.group, replica).is_ok_and(|(view, id)| {
                 !view.estate.replicas[id].missing_permissions.iter().flatten().any(|one| *one == permission)
             })
         };
-        for &(name, permission) in SystemPermission::NAMED {
-            let statement = match [self.before, self.after].map(|cluster| is_granted(cluster, permission)) {
-                [false, true] => tsql::grant_to_local_system_statement([permission].into_iter()),
-                [true, false] => format!("REVOKE {name} FROM [{}]", tsql::LOCAL_SYSTEM_LOGIN),
-                _ => continue,
-            };
-            let effect = reads::system_permission(replica, permission, is_granted(self.after, permission));
-            self.work.note(tsql::local_system_name_notice());
-            self.work.push(SqlActionV1 {
-                effect: Some(effect),
-                login: Some(reads::system_login(replica)),
-                ..SqlActionV1::run(replica, statement)
-            });
+        for &(_, permission) in SystemPermission::NAMED {
+            let [had, has] = [self.before, self.after].map(|cluster| is_granted(cluster, permission));
+            if had != has {
+                self.work.permit_system(replica, permission, has);
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 
 use callboard_validator::change::{LiveCluster, Setting};
 
+use super::repairs::Commands;
 use super::work::SqlWork;
 use super::{SettingTransition, groups, replicas};
 use crate::json::plan::{PowerShellArgument, PowerShellCall, SqlActionV1, SqlFactV1};
@@ -17,6 +18,10 @@ pub(in crate::plan) fn work_of(transition: &SettingTransition<'_>) -> Option<Sql
         Setting::Owner(role) => replicas::failover_work(role, transition),
         Setting::ReplicaTaskDone(task) => Some(replicas::replica_work(task, transition)),
         Setting::GroupTaskDone(task) => Some(groups::group_work(task, transition)),
+        Setting::Repair(repair) => match Commands::of(repair, transition.is_undo) {
+            Commands::Sql(work) => Some(work),
+            Commands::Windows { .. } => None,
+        },
         _ => None,
     }
 }

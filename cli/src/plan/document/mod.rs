@@ -10,6 +10,7 @@ mod procedure;
 mod reasons;
 mod recheck;
 mod releases;
+mod repairs;
 mod rollback;
 mod side_effects;
 mod sources;
@@ -78,6 +79,7 @@ impl PlanV1 {
             warnings,
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
             preparations: [
+                repairs::preparations(plan),
                 plan.manual_preparations.clone(),
                 rollback::preparations(plan),
                 groups::preparations(plan),
@@ -108,7 +110,8 @@ impl PlanV1 {
             groups: availability_groups(&plan.initial_cluster)
                 .map(|group| availability_group_name(group).to_owned())
                 .collect(),
-            undo_proofs: sql::health_conditions(plan, &plan.initial_cluster),
+            undo_proofs: sql::undo_proofs(plan),
+            may_be_up: repairs::nodes_that_may_be_up(plan),
             steps,
             proofs: facts::postconditions(plan, &origin),
             scenarios: gate.scenarios.clone(),

@@ -80,6 +80,7 @@ impl PlanInputsV1 {
             dr_test: None,
             scenarios: Vec::new(),
             keeps_unread: false,
+            makes_repairs: false,
             ssis: None,
         }
     }
@@ -104,6 +105,8 @@ impl PlanInputsV1 {
             (Some(desired), _) => PlanGoal::ReachDesiredEstate {
                 desired: self.describe(desired)?,
                 renames: self.renames.clone(),
+                is_fix: self.problems.is_some(),
+                makes_repairs: self.makes_repairs,
             },
             (None, None) => PlanGoal::PatchNodes {
                 can_be_removed: self.update.is_some(),

@@ -15,6 +15,7 @@ use super::{join_with_and, setting_changes};
 use crate::plan::commands::sql::replica_servers;
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{Lifecycle, SettingChange};
+use crate::text::repairs::RepairWords;
 
 const SCRIPT_GROUP: &str = "In Management Studio, Script Availability Group as CREATE shows most of it.";
 const SCRIPT_OBJECT: &str = "Script the object in Management Studio, or export it with dbatools.";
@@ -81,6 +82,7 @@ impl Rollback {
             Setting::PackagesCopied(_) => complete("copy them back"),
             Setting::DiskFilesMoved { .. } => complete("move them back"),
             Setting::SqlFilePathsUpdated(_) => complete("the old paths"),
+            Setting::Repair(repair) => complete(RepairWords::of(repair).rollback),
             Setting::ApplicationTest => complete("none needed"),
             Setting::CloudTaskDone(_) => complete("change it back"),
             Setting::File(..) => unless_added_or_removed(complete("the old content")),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::LiveCluster;
+use callboard_validator::change::{LiveCluster, Repair, Setting};
 use callboard_validator::words::names::{folded, same_name};
 
 use super::seconds_rounded_up;
@@ -127,6 +127,16 @@ pub(super) fn health_conditions(plan: &Plan, cluster: &LiveCluster) -> Vec<Scrip
         .filter(|one| groups.contains(&*one.group))
         .map(health_condition)
         .collect()
+}
+
+/// Returns what must hold after a rollback. An endpoint that stops again ends the connections that it still had.
+pub(super) fn undo_proofs(plan: &Plan) -> Vec<ScriptConditionV1> {
+    let starts_endpoint = |setting: &Setting| matches!(setting, Setting::Repair(repair) if matches!(**repair, Repair::StartEndpoint { .. }));
+    if plan.changed_settings.iter().any(starts_endpoint) {
+        Vec::new()
+    } else {
+        health_conditions(plan, &plan.initial_cluster)
+    }
 }
 
 pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptConditionV1 {

@@ -360,6 +360,7 @@ fn change_to_json(
             })
             .collect(),
         sensitive: matches!(setting, Setting::Property(_, property) if property.may_hold_password()),
+        leeway: plan.leeway(change),
         sql: if make.is_some() { sql } else { Vec::new() },
         undo_sql: if undo.is_some() { undo_sql } else { Vec::new() },
         make,

@@ -10,7 +10,8 @@
 //! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
 //! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding`,
-//! `cloud`, `protection` and `dr_test`. `verdict`, `position` and `recheck` read the finished [`Plan`].
+//! `cloud`, `protection` and `dr_test`. `verdict`, `position` (with `repaired` and `open_work`) and `recheck` read
+//! the finished [`Plan`].
 
 pub(crate) mod addresses;
 mod changed;
@@ -20,12 +21,14 @@ pub(crate) mod differences;
 pub(crate) mod dr_test;
 pub(crate) mod gate;
 pub(crate) mod health;
+mod open_work;
 pub(crate) mod order;
 pub(crate) mod other_source;
 pub(crate) mod position;
 pub(crate) mod protection;
 pub(crate) mod recheck;
 pub(crate) mod rehearsal;
+pub(crate) mod repaired;
 pub(crate) mod seeding;
 pub(crate) mod series;
 pub(crate) mod services;
@@ -56,7 +59,13 @@ use crate::shortcuts;
 /// The purpose of a change plan: to reach a desired estate, to patch every node, or to test a failover.
 pub(crate) enum PlanGoal {
     /// Make the cluster match `desired`. `renames` has the pairs of old and new name from `--rename`.
-    ReachDesiredEstate { desired: ClusterDescription, renames: Vec<[String; 2]> },
+    ReachDesiredEstate {
+        desired: ClusterDescription,
+        renames: Vec<[String; 2]>,
+        is_fix: bool,
+        /// False for the stored fix plans of earlier versions.
+        makes_repairs: bool,
+    },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
     PatchNodes { can_be_removed: bool, sets_modes_by_node: bool },
     /// Fail some roles over and back. The options are those of [`DrTest::choose`].
@@ -97,6 +106,8 @@ pub(crate) struct Plan {
     pub(crate) missing_copies: Vec<String>,
     pub(crate) safety_gate: SafetyGate,
     pub(crate) kind: PlanKind,
+    /// Whether each change cures a fault, which somebody may cure by hand first.
+    pub(crate) is_fix: bool,
 }
 
 impl Plan {
@@ -130,14 +141,17 @@ pub(crate) fn build_plan(
 ) -> Result<Plan, Refusal> {
     let current = current.with_shortcuts(shortcuts::are_allowed());
     let (start, differences) = match goal {
-        PlanGoal::ReachDesiredEstate { desired, renames } => {
+        PlanGoal::ReachDesiredEstate { desired, renames, makes_repairs, .. } => {
             let desired = desired.clone().with_releases_stated_for(&current);
             let mut start = LiveCluster::new(current, desired.clone())?;
             if series::allows_shortcuts(&start) {
                 start.defer_modes();
             }
             let desired = LiveCluster::new(desired, ClusterDescription::default())?;
-            let differences = Differences::between(&start, &desired, renames)?;
+            let mut differences = Differences::between(&start, &desired, renames)?;
+            if !makes_repairs {
+                differences.leave_repairs_to_operator();
+            }
             (start, Differences { group_order, ..differences })
         }
         PlanGoal::PatchNodes { .. } | PlanGoal::TestDr { .. } => {
@@ -150,8 +164,8 @@ pub(crate) fn build_plan(
         }
     };
     let (kind, tasks) = match goal {
-        PlanGoal::ReachDesiredEstate { .. } => {
-            (PlanKind::Change, tasks::tasks_in_phases(&differences, order::complete_steps)?)
+        PlanGoal::ReachDesiredEstate { makes_repairs, .. } => {
+            (PlanKind::Change, tasks::tasks_in_phases(&differences, order::complete_steps, *makes_repairs)?)
         }
         PlanGoal::PatchNodes { sets_modes_by_node, .. } => {
             (PlanKind::Patch, tasks::rolling_patch_tasks(&start, *sets_modes_by_node, group_order))
@@ -197,6 +211,7 @@ pub(crate) fn build_plan(
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,
         kind,
+        is_fix: matches!(goal, PlanGoal::ReachDesiredEstate { is_fix: true, .. }),
     })
 }
 

@@ -9,23 +9,23 @@ use callboard_validator::change::ssis::stores::is_made_by_setup;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
-use super::Plan;
 use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
 use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
 use super::other_source::{cannot_show, is_from_query};
 use super::rehearsal::conditions::{StepCondition, roles_owned_by};
+use super::repaired::{RepairJudge, SettingMismatch};
 use super::step::owning_object;
-
-/// A setting whose value in an export of the real cluster is not the one that the plan expects.
-pub(crate) struct SettingMismatch {
-    pub(crate) setting: Setting,
-    pub(crate) expected: Value,
-    pub(crate) actual: Value,
-}
+use super::{Plan, open_work};
 
 /// Returns how many plan steps the real cluster has completed. If it matches no point of the plan, returns
 /// the settings that differ from the closest point.
 pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
+    let done = count_by_settings(plan, export)?;
+    if plan.is_fix { open_work::count_done(plan, export, done) } else { Ok(done) }
+}
+
+fn count_by_settings(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
+    let judge = RepairJudge::new(plan, export);
     let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
         rehearsed.step.changes.iter().map(move |change| (done, &change.cluster_before))
     });
@@ -46,6 +46,7 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
                     | Setting::GroupTaskDone(_)
                     | Setting::CloudTaskDone(_)
                     | Setting::ApplicationTest
+                    | Setting::Repair(_)
             )
         })
         .collect();
@@ -74,7 +75,7 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
             {
                 plan.initial_cluster.read(setting)
             }
-            _ if export.is_known(setting) => export.read(setting),
+            _ if export.is_known(setting) => judge.as_planned(setting, export.read(setting)),
             _ => Value::Unknown,
         })
         .collect();
@@ -86,15 +87,19 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
                 export_reliably_shows_setting(export, setting) && !is_hidden_state(point, export, setting)
             })
             .filter_map(|(setting, found)| find_setting_mismatch(point, setting, found.clone()));
-        (done, point, all.chain(find_replica_drift(point, export)).collect::<Vec<_>>())
+        let mut differences = Vec::from_iter(all.chain(find_replica_drift(point, export)));
+        let repairs = judge.drop_repairs(point, &mut differences);
+        ((differences.len(), repairs), done, point, differences)
     });
     let compared: Vec<_> = compared.collect();
-    let fewest = compared.iter().map(|(.., differences)| differences.len()).min();
+    let fewest = compared.iter().map(|(distance, ..)| *distance).min();
     // Some states have the same planned settings, such as the start and end of a patch plan. The other
     // settings tell them apart.
-    let mut nearest = compared.into_iter().filter(|(.., differences)| Some(differences.len()) == fewest).map(
-        |(done, point, mut differences)| {
-            differences.extend(find_drift(plan, point, export));
+    let mut nearest = compared.into_iter().filter(|(distance, ..)| Some(*distance) == fewest).map(
+        |(_, done, point, mut differences)| {
+            let mut drift = find_drift(plan, point, export);
+            judge.drop_repairs(point, &mut drift);
+            differences.extend(drift);
             for misplaced in find_misplaced_roles(plan, done, point, export) {
                 if differences.iter().all(|known| known.setting.identity() != misplaced.setting.identity()) {
                     differences.push(misplaced);
@@ -104,7 +109,11 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
         },
     );
     let first = nearest.next().expect("a plan has an end");
-    if fewest == Some(0) { first.or_else(|stale| nearest.find_map(Result::ok).ok_or(stale)) } else { first }
+    if matches!(fewest, Some((0, _))) {
+        first.or_else(|stale| nearest.find_map(Result::ok).ok_or(stale))
+    } else {
+        first
+    }
 }
 
 /// Returns a node that is waiting for a restart although a remaining plan step relies on that node. Nodes
@@ -191,11 +200,8 @@ fn find_setting_mismatch(
     let expected = planned_state.read(setting);
     // A new disk may have any free letter while files are copied to it.
     let allows_any = setting.key() == Some(Key::Volumes) && expected.is_equivalent_to(&Value::None);
-    (!allows_any && !expected.is_equivalent_to(&found)).then(|| SettingMismatch {
-        setting: setting.clone(),
-        expected,
-        actual: found,
-    })
+    (!allows_any && !expected.is_equivalent_to(&found))
+        .then(|| SettingMismatch::new(setting.clone(), expected, found))
 }
 
 /// Finds the settings that no step changes, but whose value on the real cluster differs from the planned
@@ -357,11 +363,14 @@ fn find_replica_drift(planned_state: &LiveCluster, export: &LiveCluster) -> Vec<
         for (one, other) in known.chain(added.map(|id| (None, Some(*id)))) {
             let (expected, found) = (describe(planned, one), describe(exported, other));
             if !expected.is_equivalent_to(&found) {
-                mismatches.push(SettingMismatch {
-                    setting: Setting::from_key("", Key::Replicas),
-                    expected,
-                    actual: found,
-                });
+                let names = |id: ReplicaId| {
+                    [
+                        availability_group_name(planned).to_owned(),
+                        planned.estate.replicas[id].server_name.clone(),
+                    ]
+                };
+                let mismatch = SettingMismatch::new(Setting::from_key("", Key::Replicas), expected, found);
+                mismatches.push(SettingMismatch { replica: one.map(names), ..mismatch });
             }
         }
     }

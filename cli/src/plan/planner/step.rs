@@ -81,6 +81,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         Setting::Property(name, property) => (property.of, name),
         Setting::Adapter(adapter) => (Kind::Node, &adapter.node),
         Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
+        Setting::Repair(repair) => repair.owner(),
         Setting::Witness => (Kind::Quorum, ""),
         Setting::PackagesCopied(moved) => {
             moved.to.volume.as_ref().map_or((Kind::Estate, ""), |at| (at.kind(), at.name()))
@@ -93,7 +94,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
 /// Returns whether a setting is a task on a replica, such as the copy of a login. A plan with hundreds of them need
 /// not read each after every step.
 pub(super) fn is_set_only_by_its_step(setting: &Setting) -> bool {
-    matches!(setting, Setting::ReplicaTaskDone(_))
+    matches!(setting, Setting::ReplicaTaskDone(_) | Setting::Repair(_))
 }
 
 pub(super) fn run_until_stable(cluster: &mut LiveCluster) {

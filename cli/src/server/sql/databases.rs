@@ -4,12 +4,12 @@
 //! exist, unless a statement has shown otherwise.
 
 use callboard_sim::model::availability_group::ReplicaRole;
-use callboard_validator::change::{GroupOperation, Key, contained_database_names};
+use callboard_validator::change::{GroupOperation, Key, Repair, contained_database_names};
 use callboard_validator::tsql::{GroupDefinition, HadrAction, OptionName, ServerError, errors};
 use callboard_validator::words::names::{folded, same_name};
 
 use super::state::{CopyState, Database, Member};
-use super::{Answer, Session, refuse};
+use super::{Answer, Session, numbered, refuse};
 
 /// The system databases, in the order of their ids.
 pub(super) const SYSTEM_DATABASES: [&str; 4] = ["master", "tempdb", "model", "msdb"];
@@ -216,7 +216,11 @@ impl Session<'_> {
             _ if is_primary => {
                 self.state.group_mut(&group).suspended.remove(&folded(database));
             }
-            _ => self.state.replica_mut(&group, &server).set_copy(database, CopyState::Joined),
+            _ => {
+                self.state.replica_mut(&group, &server).set_copy(database, CopyState::Joined);
+                let resume = Repair::ResumeDatabases { group, server, databases: vec![database.to_owned()] };
+                self.cluster.set_repaired(&resume, true).map_err(numbered(errors::NO_QUORUM))?;
+            }
         }
         Ok(())
     }

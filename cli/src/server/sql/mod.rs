@@ -189,6 +189,10 @@ impl Session<'_> {
             Statement::Select(query) => query.run(&self.viewer()).map(|table| tables.push(table)),
             Statement::Use(name) => self.use_database(name, errors::NO_SUCH_DATABASE),
             Statement::Control(control) => self.control(control, tables),
+            Statement::If(condition, then) => {
+                let holds = !condition.run(&self.viewer())?.rows.is_empty();
+                if holds { self.change(then) } else { Ok(()) }
+            }
             _ if only_reads(statement) => Ok(()),
             _ => self.change(statement),
         }
@@ -257,6 +261,7 @@ impl Session<'_> {
             CreateEndpoint { name, port, is_started } => self.create_endpoint(name, *port, *is_started),
             AlterEndpoint { name, is_started } => self.alter_endpoint(name, *is_started),
             CreateLogin(login) => self.create_login(login),
+            AlterLogin { login, is_enabled } => self.alter_login(login, *is_enabled),
             Permit { permissions, endpoint, login, is_granted } => {
                 self.permit(permissions, endpoint.as_deref(), login, *is_granted)
             }

@@ -1,15 +1,15 @@
-//! Endpoints, logins and permissions. Only the permissions of the cluster's account have an effect.
+//! Endpoints, logins and permissions. Only the permissions of the cluster's account and of the replicas have an effect.
 
 use callboard_sim::model::availability_group::SystemPermission;
 use callboard_sim::model::replica_health::LoginFault;
+use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::service::NetworkIdentity;
-use callboard_validator::change::Key;
+use callboard_validator::change::{Key, Repair};
 use callboard_validator::tsql::{LOCAL_SYSTEM_LOGIN, ServerError, errors};
 use callboard_validator::words::accounts::{Account, built_in_sid};
 use callboard_validator::words::names::{folded, same_name};
-use serde_json::json;
 
-use super::state::{Endpoint, Login, Member, change_replica, set_key};
+use super::state::{Endpoint, Login, Member};
 use super::views::Viewer;
 use super::{Answer, Session, numbered, refuse};
 use crate::server::installations::texts;
@@ -119,11 +119,51 @@ impl Session<'_> {
 
     pub(super) fn alter_endpoint(&mut self, name: &str, is_started: bool) -> Answer {
         let endpoint = self.endpoint(name)?;
-        if !is_started && self.viewer().locals().next().is_some() {
-            return Err(ServerError::not_simulated("stopping an endpoint that a replica uses"));
-        }
+        self.repair_instance(|server| Repair::StartEndpoint { server }, is_started)?;
         self.state.instance_mut(&self.instance).endpoint = Some(Endpoint { is_started, ..endpoint });
         Ok(())
+    }
+
+    /// Makes a repair of this instance in the estate, or takes it back. An instance without a replica has no keys there.
+    fn repair_instance(&mut self, repair: impl FnOnce(String) -> Repair, is_repaired: bool) -> Answer {
+        let Some(server) = self.viewer().locals().next().map(|local| local.server().to_owned()) else {
+            return Ok(());
+        };
+        self.cluster.set_repaired(&repair(server), is_repaired).map_err(numbered(errors::NO_QUORUM))
+    }
+
+    pub(super) fn alter_login(&mut self, name: &str, is_enabled: bool) -> Answer {
+        match self.login(name) {
+            Some(login) if login.name == self.viewer().system_login() => {
+                self.store_system_login(login, is_enabled)
+            }
+            _ if self
+                .viewer()
+                .objects(ServerObjectKind::Login)
+                .iter()
+                .any(|one| same_name(one.name, name)) =>
+            {
+                self.repair_instance(
+                    |server| Repair::EnableLogin { server, login: name.to_owned() },
+                    is_enabled,
+                )
+            }
+            Some(_) => {
+                Err(ServerError::not_simulated("ALTER LOGIN for a login that the estate does not list"))
+            }
+            None => refuse(errors::NOT_FOUND_OR_DENIED, format!("the login {name} does not exist")),
+        }
+    }
+
+    /// A disabled login keeps its permissions, but they are of no use to the cluster.
+    fn store_system_login(&mut self, login: Login, is_enabled: bool) -> Answer {
+        let lacking = SystemPermission::NAMED
+            .iter()
+            .filter(|(name, _)| !is_enabled || !login.permissions.contains(*name));
+        let missing = lacking.map(|(_, permission)| *permission).collect();
+        let fault = (!is_enabled).then_some(LoginFault::Disabled);
+        self.state.instance_mut(&self.instance).logins.insert(folded(&login.name), login);
+        self.repair_instance(|server| Repair::GrantSystem { server, missing, login: fault }, false)
     }
 
     fn login(&self, name: &str) -> Option<Login> {
@@ -171,15 +211,19 @@ impl Session<'_> {
         login.permissions.retain(|known| !permissions.contains(known));
         login.permissions.extend(permissions.iter().filter(|_| grants).cloned());
         if login.name == self.viewer().system_login() {
-            let needed = SystemPermission::NAMED.iter().map(|(name, _)| *name);
-            let granted: Vec<&str> = needed.filter(|name| login.permissions.contains(*name)).collect();
-            let replicas: Vec<_> =
-                self.viewer().locals().map(|it| (it.group().to_owned(), it.server().to_owned())).collect();
-            for (group, server) in replicas {
-                let operation = set_key(Key::GrantedToSystem, json!(granted));
-                change_replica(self.cluster, &group, &server, operation)
-                    .map_err(numbered(errors::NO_QUORUM))?;
-            }
+            let is_enabled = self.viewer().system_login_fault() != Some(LoginFault::Disabled);
+            return self.store_system_login(login, is_enabled);
+        }
+        if endpoint.is_some() {
+            let others = self.state.members(self.cluster).filter(|one| !one.is_on(&self.instance));
+            let partners = others
+                .filter(|one| same_name(&network_login(*one), name))
+                .map(|one| one.server().to_owned())
+                .collect();
+            self.repair_instance(
+                |server| Repair::GrantConnect { server, login: name.to_owned(), partners },
+                grants,
+            )?;
         }
         self.state.instance_mut(&self.instance).logins.insert(folded(&login.name), login);
         Ok(())

@@ -182,9 +182,16 @@ impl<'a> Member<'a> {
         }
     }
 
+    fn is_cut_off(self) -> bool {
+        self.view.world.replica(self.id).is_suspended
+            && self.cluster.description().is_cut_off(self.view.estate, self.id)
+    }
+
     /// Whether it is the running primary, or has a session with it, as the primary sees it.
     pub(super) fn is_connected(self) -> bool {
-        if self.stated(Key::ConnectError).is_string() && self.view.world.replica(self.id).is_suspended {
+        if self.is_cut_off()
+            || self.stated(Key::ConnectError).is_string() && self.view.world.replica(self.id).is_suspended
+        {
             return false;
         }
 
@@ -420,7 +427,9 @@ impl SqlState {
         let is_in_the_way = |name: &str| self.database(&instance, name).is_some_and(|old| !old.is_restoring);
         let next = |name: &str| match member.state.copies.get(&folded(name)).copied() {
             _ if member.is_primary() => CopyState::Joined,
-            None if engine.is_suspended && !member.state.was_suspended => CopyState::Suspended,
+            None if engine.is_suspended && !member.state.was_suspended && !member.is_cut_off() => {
+                CopyState::Suspended
+            }
             Some(CopyState::Missing) if seeds && member.is_connected() && !is_in_the_way(name) => {
                 if member.state.fails_to_seed { CopyState::SeedingFailed } else { CopyState::Seeding }
             }
@@ -482,8 +491,10 @@ impl SqlState {
     fn tell_engine(&mut self, cluster: &mut LiveCluster, group: &str, server: &str) {
         let Some(member) = self.member(cluster, group, server) else { return };
         let is_stalled = |name: &&str| !matches!(member.copy(name), CopyState::Joined | CopyState::Seeding);
-        let suspends =
-            !member.is_primary() && (member.state.is_joining() || member.databases().iter().any(is_stalled));
+        let suspends = !member.is_primary()
+            && (member.state.is_joining()
+                || member.is_cut_off()
+                || member.databases().iter().any(is_stalled));
         let (id, is_suspended) = (member.id, member.view.world.replica(member.id).is_suspended);
         if suspends != is_suspended || suspends != member.state.was_suspended {
             let stated = suspends.then_some(SynchronizationState::NotSynchronizing.name());

@@ -3,6 +3,7 @@
 mod change_script;
 mod dr_test;
 mod fix;
+mod fix_laws;
 mod gate;
 mod key_laws;
 mod many_groups;

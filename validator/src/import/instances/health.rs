@@ -9,6 +9,7 @@ use super::fact::{InstanceFact, Subject};
 use super::part::Part;
 use super::permissions::{SystemAccess, may_connect};
 use super::{Group, Replica, settings};
+use crate::change::SUSPENDED_BY_USER;
 use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::keys::parse_number;
 use crate::import::notes::Notes;
@@ -131,12 +132,11 @@ impl<'a> Writer<'a> {
     /// Returns what the replica says about itself, or else what the primary says about it.
     fn cause(&self, subject: Subject) -> Option<&'a str> {
         let instances = self.replica.instance.into_iter().chain(self.primary().and_then(|one| one.instance));
-        let mut rows = instances.flat_map(|one| one.rows(subject));
-        Some(
-            &rows
-                .find(|row| self.group.has_id(&row.detail) && same_name(&row.state, &self.replica.name))?
-                .name,
-        )
+        let rows = instances.flat_map(|one| one.rows(subject));
+        let own =
+            rows.filter(|row| self.group.has_id(&row.detail) && same_name(&row.state, &self.replica.name));
+        // One database that a person has suspended must not hide another that SQL Server has.
+        own.map(|row| row.name.as_str()).min_by_key(|name| *name == SUSPENDED_BY_USER)
     }
 
     fn add_causes(&mut self) {

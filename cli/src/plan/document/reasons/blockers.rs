@@ -235,6 +235,17 @@ pub(super) fn describe_overridable_blocker(
                  Give {group} `basic = true`, unless the edition has been upgraded."
             ),
         ),
+        OverridableBlocker::ObjectInUse { gap, group } => plan_wide_safety_problem(
+            "object-in-use",
+            &[&gap.name, &gap.replica, group],
+            format!(
+                "The plan drops the {} {} on {}, which {group} uses as it is. With the copy, {group} would not \
+                 work there.",
+                gap.kind.info().noun,
+                gap.name,
+                gap.replica
+            ),
+        ),
         OverridableBlocker::EndpointNotMoved { replica, port } => plan_wide_safety_problem(
             "endpoint-not-moved",
             &[replica],

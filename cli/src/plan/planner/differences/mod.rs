@@ -5,6 +5,7 @@ pub(crate) mod groups;
 pub(crate) mod packages;
 pub(crate) mod releases;
 mod renames;
+mod repairs;
 pub(super) mod replicas;
 pub(super) mod server_objects;
 pub(crate) mod subnets;

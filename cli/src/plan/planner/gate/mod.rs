@@ -12,6 +12,7 @@ pub(crate) mod reasons;
 pub(crate) mod releases;
 mod replicas;
 mod script;
+mod server_objects;
 mod takeover;
 mod updates;
 
@@ -113,6 +114,7 @@ impl SafetyGate {
         gate.add_move_warnings(&rehearsal.moves);
         gate.check_replicas(differences, steps, order.blocked.is_none().then_some(end));
         gate.check_side_effects(&rehearsal.side_effects);
+        gate.check_replaced_objects(steps);
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);
         gate.check_cloud_steps(steps);

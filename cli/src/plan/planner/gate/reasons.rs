@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
+use callboard_sim::impact::Gap;
 use callboard_sim::impact::LostCoordinator;
 use callboard_sim::impact::readiness::MetObjection;
 use callboard_sim::model::time::Millis;
@@ -147,6 +148,11 @@ pub(crate) enum OverridableBlocker {
     PortInUse {
         port: u16,
         uses: [PortUse; 2],
+    },
+    /// A step replaces a login or another object that this group uses as it is.
+    ObjectInUse {
+        gap: Gap,
+        group: String,
     },
     /// The URL of a replica gets another port, and no step moves the endpoint there.
     EndpointNotMoved {

@@ -35,7 +35,7 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
                     |(view, id)| matches!(view.estate.replicas[id].instance, ReplicaInstance::StandAlone(_)),
                 )
         }
-        Setting::GroupTaskDone(_) | Setting::ApplicationTest => true,
+        Setting::GroupTaskDone(_) | Setting::ApplicationTest | Setting::Repair(_) => true,
         Setting::CloudTaskDone(_) => false,
         Setting::Node(_)
         | Setting::Role(_)

@@ -65,6 +65,7 @@ fn of_blocker(blocker: &mut OverridableBlocker) -> Novelty<'_> {
         | ReplicaCannotTakeOver { .. }
         | StandardEdition { .. }
         | PortInUse { .. }
+        | ObjectInUse { .. }
         | EndpointNotMoved { .. } => Vec::new(),
     })
 }

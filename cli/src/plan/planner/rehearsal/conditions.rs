@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Software, Value};
+use callboard_validator::change::{
+    AVAILABLE_STORAGE, Key, Kind, LiveCluster, Repair, Setting, Software, Value,
+};
 use callboard_validator::words::names::same_name;
 
 use super::versions::{self, TargetVersion};
@@ -145,6 +147,11 @@ impl EarlierStepEffects {
                     .preconditions
                     .push(StepCondition::SettingHasValue(target.clone(), before.read(&target)));
                 conditions.preconditions.push(StepCondition::NoPendingRestart(to.to_string()));
+            }
+            Setting::Repair(repair) => {
+                if let Repair::ResumeNode { node } = &**repair {
+                    conditions.preconditions.push(StepCondition::NoPendingRestart(node.clone()));
+                }
             }
             Setting::Witness => {
                 conditions.preconditions.extend(node_state_conditions(before, None));

@@ -14,6 +14,7 @@ mod patch;
 mod phases;
 mod regrouping;
 mod releases;
+mod repairs;
 mod replicas;
 mod resources;
 mod routing;

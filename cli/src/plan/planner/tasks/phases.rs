@@ -11,7 +11,7 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::PhaseDone;
-use super::{Task, build_tasks, cloud, order_sequentially, releases, subnets};
+use super::{Task, build_tasks, cloud, order_sequentially, releases, repairs, subnets};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_groups, group_role_name};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
@@ -150,19 +150,30 @@ impl Sequence {
     }
 }
 
-/// Builds the tasks of all phases.
-pub(crate) fn tasks_in_phases(differences: &Differences, order: OrderTasks) -> Result<Vec<Task>, Refusal> {
+/// Builds the tasks of all phases. The repairs of a fix plan come before all else.
+pub(crate) fn tasks_in_phases(
+    differences: &Differences,
+    order: OrderTasks,
+    makes_repairs: bool,
+) -> Result<Vec<Task>, Refusal> {
     let mut first = Sequence { cluster: differences.current.clone(), tasks: Vec::new(), order };
+    if makes_repairs {
+        differences.repairs().into_iter().for_each(|repair| first.push(repairs::repair_task(repair)));
+    }
     subnets::move_nodes(&mut first, differences);
     releases::upgrade_nodes(&mut first, differences);
-    let rest = match first.tasks.is_empty() {
+    let mut rest = match first.tasks.is_empty() {
         true => build_tasks(differences),
         false => {
             let left = Differences::between(&first.cluster, &destination(differences)?, &[])?;
+            let left = Differences { group_order: differences.group_order, ..left };
             first.append(&left.renames);
             build_tasks(&left)
         }
     };
+    if makes_repairs {
+        repairs::supply_once(&mut rest);
+    }
     let first =
         order_sequentially("nodes", first.tasks).into_iter().map(|task| task.provides(PhaseDone, "nodes"));
     let rest = releases::with_functional_level(rest, differences)

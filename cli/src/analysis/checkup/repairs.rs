@@ -1,0 +1,231 @@
+//! Adds to the cures of the search the repairs of what is broken now, and the harmless part of a decision.
+
+use std::sync::atomic::AtomicBool;
+
+use callboard_sim::live::SETTLE_TIMEOUT;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use callboard_sim::verdict::diagnosis::{Damage, Defect, IncompleteReplica, Known, find_defects};
+use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
+
+use super::{Checkup, Cure, Edit, Exam, Problem, Reach, Remedy, Symptom};
+use crate::analysis::shared_objects::Gaps;
+
+/// Returns whether a defect can have a repair that needs no other cure first.
+pub(super) fn may_be_repaired(estate: &Estate, defect: &Defect) -> bool {
+    !candidate(estate, defect).is_empty()
+}
+
+/// The table of repairs. What has failed by itself has none, because somebody must find the cause.
+fn candidate(estate: &Estate, defect: &Defect) -> Vec<Edit> {
+    match defect {
+        Defect::NodePaused(node) => Vec::from_iter(for_paused_node(estate, *node)),
+        Defect::ReplicaWithoutData(replica) => for_replica(estate, *replica),
+        Defect::WitnessOffline(witness) => {
+            Vec::from_iter(was_taken_offline(estate, *witness).then_some(Edit::BringOnline(*witness)))
+        }
+        Defect::Offline(role, resources) => for_role(estate, *role, resources),
+        Defect::NoQuorum
+        | Defect::ForcedQuorum
+        | Defect::NodeDown(_)
+        | Defect::WrongConfiguration(..)
+        | Defect::BrokenChains(_)
+        | Defect::BrokenLink(..)
+        | Defect::ReplicaBehind(_)
+        | Defect::ReplicaFarBehind(_)
+        | Defect::LongRedo(_) => Vec::new(),
+    }
+}
+
+/// A node with another major version is in the middle of an upgrade, and a failover to it could not be reversed.
+fn for_paused_node(estate: &Estate, node: NodeId) -> Option<Edit> {
+    let mut flaws = estate.resources.iter().flat_map(|resource| &resource.flaws);
+    let is_upgraded = flaws.any(|flaw| flaw.node == node && flaw.kind == FlawKind::NewerVersion)
+        || estate.availability_groups.iter().any(|group| {
+            let own = estate.replica_able_to_run_on(group, node).and_then(|id| estate.replicas[id].release);
+            own.zip(estate.replicas[group.initial_primary].release)
+                .is_some_and(|(own, primary)| own > primary)
+        });
+    (!is_upgraded).then(|| Edit::Repair(Repair::ResumeNode { node: estate.cluster.nodes[node].name.clone() }))
+}
+
+fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Edit> {
+    let Some(group) = estate.availability_group(estate.replicas[replica].availability_group) else {
+        return Vec::new();
+    };
+    let pair = [group.initial_primary, replica];
+    let of_endpoints =
+        estate.resources[group.resource].flaws.iter().filter(|flaw| flaw.kind.stops_reconnect());
+    let repairs = of_endpoints
+        .filter_map(|flaw| Repair::of_flaw(estate, group.resource, flaw))
+        .filter(|repair| pair.iter().any(|id| estate.replicas[*id].server_name == repair.place()))
+        .chain(pair.into_iter().filter_map(|id| Repair::of_suspension(estate, id)));
+    repairs.filter(|repair| repair.is_reachable(estate)).map(Edit::Repair).collect()
+}
+
+fn was_taken_offline(estate: &Estate, resource: ResourceId) -> bool {
+    let resource = &estate.resources[resource];
+    !resource.starts_failed && !resource.persistent_state && !resource.is_availability_group()
+}
+
+/// A role that is offline as a whole may be retired, and its address in use elsewhere.
+fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Edit> {
+    let group = &estate.groups[role];
+    let members = || group.resources.iter().map(|id| &estate.resources[*id]);
+    let mut failed = members().filter(|one| one.starts_failed).peekable();
+    let is_explained = if failed.peek().is_some() {
+        failed.all(|one| one.start_blocker(group.owner_node).is_some())
+    } else {
+        members().any(|one| one.starts_online) && offline.iter().all(|id| was_taken_offline(estate, *id))
+    };
+    let is_due = |id: &ResourceId| {
+        let resource = &estate.resources[*id];
+        let is_wanted = resource.persistent_state
+            || resource.starts_failed
+            || resource.dependents.iter().any(|one| offline.contains(one));
+        !resource.starts_online && (offline.contains(id) || is_wanted && !estate.is_alternative(*id))
+    };
+    group.resources.iter().copied().filter(|id| is_explained && is_due(id)).map(Edit::BringOnline).collect()
+}
+
+/// Returns whether a plan could bring a resource online where it is.
+fn can_start(cluster: &LiveCluster, name: &str) -> bool {
+    let state = Setting::State(name.to_owned());
+    let mut started = cluster.clone();
+    let is_accepted = started.write(&state, &Value::ONLINE).is_ok();
+    started.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
+    let role = cluster.description().role_of(name);
+    is_accepted
+        && cluster.is_known(&Setting::Dependencies(name.to_owned()))
+        && started.read(&state) == Value::ONLINE
+        && started.owner(role) == cluster.owner(role)
+}
+
+/// Returns the description after the repair of a defect; `None` if that would not be enough, or is a decision.
+fn repaired(
+    estate: &Estate,
+    cured: &LiveCluster,
+    from: &ClusterDescription,
+    defect: &Defect,
+) -> Option<ClusterDescription> {
+    let edits = candidate(estate, defect);
+    let is_barred = |edit: &Edit| {
+        matches!(edit, Edit::BringOnline(id) if !can_start(cured, &estate.resources[*id].name))
+            || matches!(edit, Edit::Repair(Repair::ResumeNode { node }) if from.has_restart_pending(node))
+    };
+    if edits.is_empty() || edits.iter().any(is_barred) {
+        return None;
+    }
+    let next = edits.iter().try_fold(from.clone(), |next, edit| edit.apply(estate, &next))?;
+    defect.replica().is_none_or(|id| !next.gets_no_data(estate, id)).then_some(next)
+}
+
+fn is_same_fault(one: &Defect, other: &Defect) -> bool {
+    match (one, other) {
+        (Defect::Offline(a, _), Defect::Offline(b, _)) => a == b,
+        (Defect::WrongConfiguration(a, _), Defect::WrongConfiguration(b, _)) => a == b,
+        (Defect::BrokenChains(_), Defect::BrokenChains(_)) => true,
+        _ => one == other,
+    }
+}
+
+fn planned(edits: Vec<Edit>, reach: Reach) -> Remedy {
+    Remedy::Change(Cure { edits, outage: None, is_in_doubt: false, reach })
+}
+
+impl Checkup {
+    /// Lists the defects as problems. With the `stated` description, it repairs those that it can.
+    pub(super) fn add_defects(
+        &mut self,
+        stated: Option<&ClusterDescription>,
+        is_quick: bool,
+        stop: &AtomicBool,
+    ) {
+        let defects = self.exam.diagnosis.defects.clone();
+        let can_repair = !defects.is_empty() && !defects.contains(&Defect::NoQuorum);
+        let left = stated.filter(|_| can_repair).and_then(|stated| self.repair(stated, is_quick, stop));
+        for defect in defects {
+            let is_gone =
+                left.as_ref().is_some_and(|left| !left.iter().any(|one| is_same_fault(one, &defect)));
+            let edits = if is_gone { self.edits_against(&defect) } else { Vec::new() };
+            let remedy = if edits.is_empty() { Remedy::NotFound } else { planned(edits, Reach::Alone) };
+            self.problems.push(Problem::new(&self.exam.estate, vec![Symptom::Defect(defect)], remedy));
+        }
+    }
+
+    /// Adds the repairs to the fixed estate, and returns the defects that are left. Those of one kind are examined
+    /// together.
+    fn repair(
+        &mut self,
+        stated: &ClusterDescription,
+        is_quick: bool,
+        stop: &AtomicBool,
+    ) -> Option<Vec<Defect>> {
+        let cured =
+            LiveCluster::new(self.fixed.as_ref().unwrap_or(stated).clone(), ClusterDescription::default())
+                .ok()?;
+        let mut left = find_defects(cured.estate());
+        let mut due = self.exam.diagnosis.defects.clone();
+        due.retain(|defect| left.iter().any(|one| is_same_fault(one, defect)));
+        for kind in due.chunk_by(|one, next| std::mem::discriminant(one) == std::mem::discriminant(next)) {
+            let current = self.fixed.as_ref().unwrap_or(stated);
+            let mut next: Option<ClusterDescription> = None;
+            for defect in kind {
+                next = repaired(&self.exam.estate, &cured, next.as_ref().unwrap_or(current), defect).or(next);
+            }
+            let Some(report) = next.as_ref().map(ClusterDescription::report) else { continue };
+            let Some(estate) = report.estate else { continue };
+            let exam = Exam::new(*estate, report.findings, Known { is_quick, ..Known::default() }, stop);
+            if !exam.is_worse_than(&self.exam) {
+                self.fixed = next;
+                left = exam.diagnosis.defects.clone();
+            }
+        }
+        Some(left)
+    }
+
+    /// Returns the edits that have removed a defect: its own, or else the cures for its role.
+    fn edits_against(&self, defect: &Defect) -> Vec<Edit> {
+        let estate = &self.exam.estate;
+        let own = candidate(estate, defect);
+        if !own.is_empty() {
+            return own;
+        }
+        let victim = Symptom::Defect(defect.clone()).victim(estate);
+        let related =
+            self.problems.iter().filter(|one| victim.is_none() || one.lead().victim(estate) == victim);
+        related
+            .flat_map(
+                |one| if let Remedy::Change(cure) = &one.remedy { cure.edits.clone() } else { Vec::new() },
+            )
+            .collect()
+    }
+
+    /// Makes a problem of its own of what a replica lacks beside an object whose replacement is a decision.
+    pub(super) fn plan_harmless_copies(&mut self, stated: &ClusterDescription) {
+        let estate = &self.exam.estate;
+        let mut split = Vec::new();
+        for problem in &mut self.problems {
+            let Remedy::Decision(cure) = &mut problem.remedy else { continue };
+            let [Edit::Supply(replica), Edit::Replace(_)] = cure.edits[..] else { continue };
+            let supply = cure.edits.remove(0);
+            cure.reach = cure.reach.max(Reach::Together);
+            let Gaps { harmless, shared } = Gaps::of(estate, replica);
+            for symptom in &mut problem.symptoms {
+                if let Symptom::Incomplete(incomplete) = symptom {
+                    incomplete.gaps.clone_from(&shared);
+                } else if let Symptom::Harm(_, harm) = symptom
+                    && let Damage::NotWorking(gaps) = &mut harm.damage
+                {
+                    gaps.clone_from(&shared);
+                }
+            }
+            self.fixed = supply.apply(estate, self.fixed.as_ref().unwrap_or(stated));
+            let role = estate.resources[estate.replicas[replica].availability_group].group;
+            let symptom = Symptom::Incomplete(IncompleteReplica { role, replica, gaps: harmless });
+            split.push(Problem::new(estate, vec![symptom], planned(vec![supply], Reach::Together)));
+        }
+        self.problems.extend(split);
+    }
+}

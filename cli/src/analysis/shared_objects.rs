@@ -1,0 +1,56 @@
+//! Finds the groups that the replacement of a login, job or other object would harm. Such an object belongs to an
+//! instance, so the one that is wrong for one group can be right for another.
+
+use callboard_sim::impact::Gap;
+use callboard_sim::model::availability_group::AvailabilityGroup;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{ReplicaId, ResourceId};
+use callboard_sim::model::server_object::{Cost, Difference};
+use callboard_validator::words::names::same_name;
+
+/// A group for which an object is right as it is.
+pub(crate) struct OtherUser {
+    pub(crate) group: ResourceId,
+    /// False if the estate does not show whether the group uses the object.
+    pub(crate) is_certain: bool,
+}
+
+pub(crate) fn other_users(estate: &Estate, gap: &Gap) -> Vec<OtherUser> {
+    let user = |group: &AvailabilityGroup| {
+        let replica_on = |server: &str| {
+            group.replicas.iter().copied().find(|id| same_name(&estate.replicas[*id].server_name, server))
+        };
+        let target =
+            replica_on(&gap.replica).filter(|_| group.kinds_left_behind().any(|kind| kind == gap.kind))?;
+        let object =
+            group.server_objects.iter().find(|one| one.kind == gap.kind && same_name(&one.name, &gap.name));
+        let is_right_on =
+            |id| object.and_then(|one| one.difference_on(id)).is_none_or(|own| own == Difference::Disabled);
+        let is_copy_right = gap.source.as_deref().and_then(replica_on).is_some_and(is_right_on);
+        // An estate does not list what is the same on all replicas of a group, needed or not.
+        let may_be_needed = object.is_none_or(|one| one.is_needed || one.is_need_unknown);
+        (is_right_on(target) && !is_copy_right && may_be_needed)
+            .then(|| OtherUser { group: group.resource, is_certain: object.is_some_and(|one| one.is_needed) })
+    };
+    if gap.difference == Difference::Differs {
+        estate.availability_groups.iter().filter_map(user).collect()
+    } else {
+        Vec::new()
+    }
+}
+
+/// The gaps that keep a group from working on a replica.
+pub(crate) struct Gaps {
+    /// Those that can be closed without harm.
+    pub(crate) harmless: Vec<Gap>,
+    /// Those whose object another group may use as it is.
+    pub(crate) shared: Vec<Gap>,
+}
+
+impl Gaps {
+    pub(crate) fn of(estate: &Estate, replica: ReplicaId) -> Gaps {
+        let all = Gap::find(estate, replica, Cost::NotWorking).into_iter();
+        let (harmless, shared) = all.partition(|gap| other_users(estate, gap).is_empty());
+        Gaps { harmless, shared }
+    }
+}

@@ -1,0 +1,158 @@
+//! The commands of each kind of repair: for the script, to paste, and to check the result.
+
+use callboard_sim::model::replica_health::LoginFault;
+use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_validator::change::{Kind, Repair, Setting, Volume};
+
+use super::by_hand::{invoke_on_owning_node, object_lookup_command};
+use super::work::SqlWork;
+use super::{file_system_call, object_lookup_call, reads, statements, windows_service_call};
+use crate::json::plan::{PowerShellCall, SqlActionV1, SqlFactV1};
+use crate::text::powershell::string_literal_for_console as literal;
+use crate::text::side_effects::switch_statement;
+use crate::text::tsql::{self, quote_identifier};
+
+/// How a repair is made, or taken back.
+pub(super) enum Commands {
+    Windows { read: PowerShellCall, write: PowerShellCall, by_hand: String },
+    Sql(SqlWork),
+}
+
+/// Returns what a person can paste to make a repair.
+pub(crate) fn repair_command(repair: &Repair) -> String {
+    let command = match Commands::of(repair, false) {
+        Commands::Windows { by_hand, .. } => by_hand,
+        Commands::Sql(work) => {
+            Vec::from_iter(work.statements.into_iter().filter_map(|one| one.statement)).join("; ")
+        }
+    };
+    match repair.sequel() {
+        Some(sequel) => format!("{command}; {}", repair_command(&sequel)),
+        None => command,
+    }
+}
+
+impl Commands {
+    pub(super) fn of(repair: &Repair, is_undo: bool) -> Commands {
+        let mut work = SqlWork::default();
+        match repair {
+            Repair::CreateFolder { node, path, .. } => return create_folder(node, path, is_undo),
+            Repair::GrantFolder { node, service, path } => return grant_folder(node, service, path, is_undo),
+            Repair::StartService { node, service } => return start_service(node, service, is_undo),
+            Repair::ResumeNode { node } => return resume_node(node, is_undo),
+            Repair::EnableLogin { server, login } => work.run(
+                server,
+                switch_statement(ServerObjectKind::Login, login, !is_undo),
+                Some(reads::login_is_disabled(server, login, is_undo)),
+            ),
+            Repair::GrantSystem { server, missing, login } => {
+                if let Some(fault) = login.filter(|_| !is_undo) {
+                    work.repair_system_login(server, fault);
+                }
+                missing.iter().for_each(|permission| work.permit_system(server, *permission, !is_undo));
+                if is_undo && *login == Some(LoginFault::Disabled) {
+                    work.disable_system_login(server);
+                }
+            }
+            Repair::GrantConnect { server, login, .. } => grant_connect(&mut work, server, login, is_undo),
+            Repair::StartEndpoint { server } => {
+                let state = if is_undo { "STOPPED" } else { "STARTED" };
+                let statement = format!("ALTER ENDPOINT [{}] STATE = {state}", reads::USUAL_ENDPOINT);
+                on_endpoint(&mut work, server, statement, reads::endpoint_is_started(server, !is_undo));
+            }
+            Repair::ResumeDatabases { server, databases, .. } => {
+                for database in databases {
+                    let statement =
+                        statements::set_hadr(database, if is_undo { "SUSPEND" } else { "RESUME" });
+                    work.run(server, statement, Some(reads::suspension_by_user(server, database, is_undo)));
+                }
+            }
+        }
+        Commands::Sql(work)
+    }
+}
+
+fn on_node(node: &str, command: &str) -> String {
+    invoke_on_owning_node(&Setting::Node(node.to_owned()), command)
+}
+
+fn create_folder(node: &str, path: &str, is_undo: bool) -> Commands {
+    let call = |command| file_system_call(command, &Volume::Local(node.to_owned()), path);
+    let [function, cmdlet] = if is_undo {
+        ["Remove-EmptyFolder", "Remove-Item -LiteralPath"]
+    } else {
+        ["New-Folder", "New-Item -ItemType Directory -Path"]
+    };
+    Commands::Windows {
+        read: call("Read-Folder"),
+        write: call(function),
+        by_hand: on_node(node, &format!("{cmdlet} {}", literal(path))),
+    }
+}
+
+/// Grants to the SID of the service, as Setup does, which holds under any service account.
+fn grant_folder(node: &str, service: &str, path: &str, is_undo: bool) -> Commands {
+    let account = format!(r"NT SERVICE\{service}");
+    let call = |command| {
+        file_system_call(command, &Volume::Local(node.to_owned()), path).with_text("Account", &account)
+    };
+    let option = if is_undo {
+        format!("/remove:g {}", literal(&account))
+    } else {
+        format!("/grant:r {}", literal(&format!("{account}:(OI)(CI)(F)")))
+    };
+    Commands::Windows {
+        read: call("Read-Access"),
+        write: call("Set-Right").with_text("Letters", if is_undo { "" } else { "F" }),
+        by_hand: on_node(node, &format!("icacls.exe {} {option}", literal(path))),
+    }
+}
+
+fn start_service(node: &str, service: &str, is_undo: bool) -> Commands {
+    let [state, cmdlet] = if is_undo { ["stopped", "Stop-Service"] } else { ["running", "Start-Service"] };
+    Commands::Windows {
+        read: windows_service_call("Read-Service", node, service),
+        write: windows_service_call("Set-ServiceState", node, service).with_text("To", state),
+        by_hand: on_node(node, &format!("{cmdlet} -Name {}", literal(service))),
+    }
+}
+
+fn resume_node(node: &str, is_undo: bool) -> Commands {
+    let lookup = object_lookup_call(Kind::Node, node);
+    let write = if is_undo {
+        lookup.pipe_to("Suspend-ClusterNode")
+    } else {
+        lookup.pipe_to("Resume-ClusterNode").with_text("Failback", "NoFailback")
+    };
+    Commands::Windows {
+        read: PowerShellCall::new("Read-Node").with_text("Name", node),
+        by_hand: write.to_console_text(&object_lookup_command(Kind::Node, node)),
+        write,
+    }
+}
+
+/// No export shows whether the account has a login, so the rollback leaves that.
+fn grant_connect(work: &mut SqlWork, server: &str, login: &str, is_undo: bool) {
+    let name = quote_identifier(login);
+    if !is_undo {
+        let exists = reads::login_exists(server, login);
+        work.run(
+            server,
+            format!("IF NOT EXISTS ({}) CREATE LOGIN {name} FROM WINDOWS", exists.query),
+            Some(exists),
+        );
+    }
+    let [verb, preposition] = if is_undo { ["REVOKE", "FROM"] } else { ["GRANT", "TO"] };
+    let statement = format!("{verb} CONNECT ON ENDPOINT::[{}] {preposition} {name}", reads::USUAL_ENDPOINT);
+    on_endpoint(work, server, statement, reads::may_connect(server, login, !is_undo));
+}
+
+/// No export has the name of the endpoint. The script reads it.
+fn on_endpoint(work: &mut SqlWork, server: &str, statement: String, effect: SqlFactV1) {
+    work.note(tsql::ENDPOINT_NAME_NOTICE.to_owned());
+    work.push(SqlActionV1 {
+        effect: Some(effect),
+        login: Some(reads::endpoint_name(server)),
+        ..SqlActionV1::run(server, statement)
+    });
+}

@@ -1,0 +1,37 @@
+//! Finds the faults that the current estate has and the desired one has not, and that no setting shows.
+
+use std::collections::BTreeSet;
+
+use callboard_validator::change::Repair;
+
+use super::Differences;
+use crate::text::repairs::RepairWords;
+
+impl Differences {
+    pub(in crate::plan::planner) fn repairs(&self) -> Vec<Repair> {
+        let desired = self.desired.estate();
+        let left = BTreeSet::from_iter(Repair::all(desired).iter().map(Repair::identity));
+        let mut all = Repair::all(self.current.estate());
+        all.retain(|repair| !left.contains(&repair.identity()) && repair.is_reachable(desired));
+        all
+    }
+
+    /// Notes the repairs for which only a fix plan has steps.
+    pub(in crate::plan::planner) fn leave_repairs_to_operator(&mut self) {
+        let has_no_task = |repair: &Repair| match repair {
+            Repair::CreateFolder { .. }
+            | Repair::GrantFolder { .. }
+            | Repair::StartService { .. }
+            | Repair::GrantConnect { .. }
+            | Repair::StartEndpoint { .. } => true,
+            Repair::EnableLogin { .. }
+            | Repair::GrantSystem { .. }
+            | Repair::ResumeDatabases { .. }
+            | Repair::ResumeNode { .. } => false,
+        };
+        for repair in self.repairs().into_iter().filter(has_no_task) {
+            let step = RepairWords::of(&repair).step;
+            self.manual_follow_ups.push(format!("Also {step}: only `--change fix` has a step for that."));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! Reads from an export which repairs and copies of a fix plan are made. People make them in any order.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::replica_health::ReplicaCheck;
+use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_validator::change::{Key, LiveCluster, Repair, ReplicaOperation, ReplicaTask, Setting, Value};
+use callboard_validator::words::names::same_name;
+
+use super::other_source::is_from_query;
+use super::repaired::SettingMismatch;
+use super::{Plan, SimulatedStep};
+
+/// Corrects the number of steps that the settings of the cluster show as done. Fails if the subject of a repair is
+/// neither as it was nor repaired.
+pub(super) fn count_done(
+    plan: &Plan,
+    export: &LiveCluster,
+    by_settings: usize,
+) -> Result<usize, Vec<SettingMismatch>> {
+    let open = BTreeSet::from_iter(Repair::all(export.estate()).iter().map(Repair::identity));
+    let mut mismatches = Vec::new();
+    let mut done = plan.steps.len();
+    for (at, SimulatedStep { step, .. }) in plan.steps.iter().enumerate() {
+        let change = &step.changes[0];
+        let found = match &change.setting {
+            Setting::Repair(repair) => read_repair(export, repair, &open),
+            Setting::ReplicaTaskDone(task) => read_task(export, task),
+            _ => None,
+        };
+        if found.as_ref().map_or(at >= by_settings, |found| !found.is_equivalent_to(&change.to)) {
+            done = done.min(at);
+        }
+        if let Some(found) =
+            found.filter(|one| !one.is_equivalent_to(&change.from) && !one.is_equivalent_to(&change.to))
+        {
+            let mismatch = SettingMismatch::new(change.setting.clone(), change.from.clone(), found);
+            mismatches.push(SettingMismatch { expects_fault: true, ..mismatch });
+        }
+    }
+    if mismatches.is_empty() { Ok(done) } else { Err(mismatches) }
+}
+
+/// Returns `None` if the export does not show it. `open` has the identities of the repairs that the export needs.
+fn read_repair(export: &LiveCluster, repair: &Repair, open: &BTreeSet<String>) -> Option<Value> {
+    let instance = export.estate().replicas.iter().find(|one| same_name(&one.server_name, repair.place()));
+    let has_checked = |check| instance.is_some_and(|one| !one.is_unchecked(check));
+    let is_read = match repair {
+        Repair::ResumeNode { node } => return read_node(export, node),
+        Repair::ResumeDatabases { group, server, .. } => {
+            let (view, id) = export.find_replica(group, server).ok()?;
+            let replica = &view.estate.replicas[id];
+            if let Some(reason) = &replica.health.suspend_reason {
+                return Some(Value::Text(reason.clone()));
+            }
+            !replica.synchronization_state_is_unknown && !view.world.replica(id).is_suspended
+        }
+        Repair::CreateFolder { node, service, .. }
+        | Repair::GrantFolder { node, service, .. }
+        | Repair::StartService { node, service } => {
+            export.service(node, service).is_ok()
+                && !export.description().is_marked_unknown(node, Key::Services)
+        }
+        Repair::EnableLogin { .. } => {
+            instance.is_some_and(|one| one.compared.contains(&ServerObjectKind::Login))
+        }
+        Repair::GrantSystem { .. } => has_checked(ReplicaCheck::Permissions),
+        Repair::GrantConnect { .. } => has_checked(ReplicaCheck::Connect),
+        Repair::StartEndpoint { .. } => has_checked(ReplicaCheck::Endpoint),
+    };
+    let [faulty, repaired] = repair.values();
+    if open.contains(&repair.identity()) { Some(faulty) } else { is_read.then_some(repaired) }
+}
+
+fn read_node(export: &LiveCluster, node: &str) -> Option<Value> {
+    let setting = Setting::Node(node.to_owned());
+    let state = export.read(&setting);
+    if state == Value::PAUSED && export.description().has_restart_pending(node) {
+        return Some(Value::Word("Paused, with a restart pending"));
+    }
+    // SQL Server shows a paused node as up.
+    let is_hidden = is_from_query(export) && state == Value::UP;
+    (export.is_known(&setting) && !is_hidden).then_some(state)
+}
+
+fn read_task(export: &LiveCluster, task: &ReplicaTask) -> Option<Value> {
+    let ReplicaOperation::Supply(gap) = &task.operation else { return None };
+    let (view, id) = export.find_replica(&task.availability_group, &task.replica).ok()?;
+    let object =
+        view.group.server_objects.iter().find(|one| one.kind == gap.kind && same_name(&one.name, &gap.name));
+    if object
+        .and_then(|one| one.difference_on(id))
+        .is_some_and(|found| found.cost(gap.kind, true) == gap.difference.cost(gap.kind, true))
+    {
+        return Some(Value::None);
+    }
+    view.estate.replicas[id].compared.contains(&gap.kind).then_some(Value::DONE)
+}

@@ -1,0 +1,249 @@
+//! Tells the repairs that were made since a plan was approved from other changes of the cluster.
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::AtomicBool;
+
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::verdict::diagnosis::{Defect, find_defects};
+use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Repair, Setting, Value};
+use callboard_validator::finding::Severity;
+use callboard_validator::words::names::same_name;
+
+use super::Plan;
+use super::step::{SettingChange, run_until_stable};
+use crate::analysis::checkup::Checkup;
+use crate::json::plan::Leeway;
+
+/// The most settings for which the export is examined with their old value.
+const MAX_TRIALS: usize = 24;
+
+/// A setting whose value in an export of the real cluster is not the one that the plan expects.
+pub(crate) struct SettingMismatch {
+    pub(crate) setting: Setting,
+    pub(crate) expected: Value,
+    pub(crate) actual: Value,
+    /// The group and the name of the replica that differs, if it is one.
+    pub(super) replica: Option<[String; 2]>,
+    /// Whether `expected` is a fault, which nobody should put back.
+    pub(crate) expects_fault: bool,
+}
+
+impl SettingMismatch {
+    pub(super) fn new(setting: Setting, expected: Value, actual: Value) -> SettingMismatch {
+        SettingMismatch { setting, expected, actual, replica: None, expects_fault: false }
+    }
+}
+
+/// What a mismatch means for the plan.
+#[derive(PartialEq)]
+enum Meaning {
+    /// A fault was repaired, and the steps do not rely on it.
+    Repair,
+    /// The steps were made for a fault that has changed.
+    ChangedFault,
+    Drift,
+}
+
+impl Meaning {
+    fn of_fault(are_steps_right: bool) -> Meaning {
+        if are_steps_right { Meaning::Repair } else { Meaning::ChangedFault }
+    }
+}
+
+impl Plan {
+    fn changes(&self) -> impl Iterator<Item = &SettingChange> {
+        self.steps.iter().flat_map(|one| &one.step.changes)
+    }
+
+    /// Returns whether a node was paused or down, and the steps are right if it is up instead. A rolling patch would
+    /// skip it, or restart it without a drain.
+    pub(crate) fn may_find_up(&self, node: &str) -> bool {
+        let is_about_node = |setting: &Setting| {
+            matches!(setting, Setting::Node(name) if same_name(name, node))
+                || setting.serviced_node().is_some_and(|name| same_name(name, node))
+        };
+        [Value::PAUSED, Value::DOWN].contains(&self.initial_cluster.read(&Setting::Node(node.to_owned())))
+            && !self.is_patch_night()
+            && !self.changed_settings.iter().any(is_about_node)
+    }
+
+    /// Returns which other values repair the fault that a change of a fix plan is for.
+    pub(crate) fn leeway(&self, change: &SettingChange) -> Option<Leeway> {
+        match (change.setting.key().filter(|_| self.is_fix)?, &change.to) {
+            (Key::FailoverThreshold, Value::Number(limit)) => Some(Leeway::AtLeast(*limit)),
+            (Key::Priority, _) => Some(Leeway::AtLeast(1)),
+            (Key::PossibleOwners, to) => {
+                Some(Leeway::MoreNames).filter(|leeway| !leeway.admits(to, &change.from))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Leeway {
+    fn admits(self, planned: &Value, found: &Value) -> bool {
+        match self {
+            Leeway::AtLeast(least) => matches!(found, Value::Number(number) if *number >= least),
+            Leeway::MoreNames => {
+                planned.names().iter().all(|name| found.names().iter().any(|one| same_name(one, name)))
+            }
+        }
+    }
+}
+
+/// Judges the differences between a plan and one export.
+pub(super) struct RepairJudge<'a> {
+    plan: &'a Plan,
+    export: &'a LiveCluster,
+    /// The changes of each planned setting, by its identity.
+    changes: BTreeMap<String, Vec<&'a SettingChange>>,
+    /// The faults of the plan's estate that the export does not show.
+    gone: OnceCell<BTreeSet<CauseId>>,
+    /// Whether the old value of a setting brings one of those back, by its identity.
+    trials: RefCell<BTreeMap<String, bool>>,
+}
+
+impl<'a> RepairJudge<'a> {
+    pub(super) fn new(plan: &'a Plan, export: &'a LiveCluster) -> Self {
+        let mut changes: BTreeMap<String, Vec<&SettingChange>> = BTreeMap::new();
+        for change in plan.changes() {
+            changes.entry(change.setting.identity()).or_default().push(change);
+        }
+        RepairJudge { plan, export, changes, gone: OnceCell::new(), trials: RefCell::default() }
+    }
+
+    /// Returns the change that cures a fault. A setting that a plan changes and changes back has none.
+    fn cure_of(&self, setting: &Setting) -> Option<&'a SettingChange> {
+        let changes = self.changes.get(&setting.identity())?;
+        (self.plan.is_fix && changes.len() == 1).then(|| changes[0])
+    }
+
+    /// Returns the planned value in place of one that is as good.
+    pub(super) fn as_planned(&self, setting: &Setting, found: Value) -> Value {
+        let cure = self
+            .cure_of(setting)
+            .filter(|cure| self.plan.leeway(cure).is_some_and(|leeway| leeway.admits(&cure.to, &found)));
+        cure.map_or(found, |cure| cure.to.clone())
+    }
+
+    /// Removes the repairs from the mismatches with one state of the plan, and returns their number.
+    pub(super) fn drop_repairs(&self, state: &LiveCluster, mismatches: &mut Vec<SettingMismatch>) -> usize {
+        let count = mismatches.len();
+        mismatches.retain_mut(|mismatch| {
+            let meaning = match &mismatch.replica {
+                Some(names) => self.judge_modes(state, names),
+                None => self.judge(mismatch),
+            };
+            mismatch.expects_fault = meaning == Meaning::ChangedFault;
+            meaning != Meaning::Repair
+        });
+        count - mismatches.len()
+    }
+
+    fn judge(&self, SettingMismatch { setting, expected, actual, .. }: &SettingMismatch) -> Meaning {
+        // `open_work` reads a node that the plan resumes.
+        if matches!(setting, Setting::Node(node) if self.changes.contains_key(&Repair::ResumeNode { node: node.clone() }.identity()))
+        {
+            return Meaning::Repair;
+        }
+        if !self.plan.initial_cluster.read(setting).is_equivalent_to(expected) {
+            return Meaning::Drift;
+        }
+        if let Some(cure) = self.cure_of(setting) {
+            return Meaning::of_fault(cure.to.is_equivalent_to(actual));
+        }
+        match setting {
+            Setting::Node(node) if [Value::PAUSED, Value::DOWN].contains(expected) => {
+                Meaning::of_fault(*actual == Value::UP && self.plan.may_find_up(node))
+            }
+            _ if self.changes.contains_key(&setting.identity()) => Meaning::Drift,
+            Setting::State(resource) if *actual == Value::ONLINE => self.judge_start(resource),
+            Setting::Resource(name) if self.is_witness(name) => self.try_old_value(&Setting::Witness),
+            Setting::Node(_) | Setting::Role(_) | Setting::Owner(_) | Setting::State(_) => Meaning::Drift,
+            Setting::Resource(_) if *actual == Value::None => Meaning::Drift,
+            _ => self.try_old_value(setting),
+        }
+    }
+
+    fn is_witness(&self, resource: &str) -> bool {
+        [&self.plan.initial_cluster, self.export].iter().any(|cluster| matches!(cluster.read(&Setting::Witness), Value::Witness(_, name) if same_name(&name, resource)))
+    }
+
+    /// Other plans than fixes have no step that restarts a resource which was offline.
+    fn judge_start(&self, resource: &str) -> Meaning {
+        let start = &self.plan.initial_cluster;
+        let role = start.description().role_of(resource);
+        let is_about =
+            |defect: &Defect| matches!(defect, Defect::Offline(of, _) if start.role(role) == Ok(*of));
+        if !self.is_witness(resource) && !find_defects(start.estate()).iter().any(is_about) {
+            return Meaning::Drift;
+        }
+        let is_reconfigured = self
+            .plan
+            .changes()
+            .any(|change| !matches!(change.setting, Setting::Owner(_)) && change.role() == Some(role));
+        Meaning::of_fault(self.plan.is_fix || !is_reconfigured)
+    }
+
+    /// The steps around a failover or a restart depend on the modes.
+    fn judge_modes(&self, state: &LiveCluster, [group, server]: &[String; 2]) -> Meaning {
+        let modes = |cluster: &LiveCluster| {
+            let (view, id) = cluster.find_replica(group, server).ok()?;
+            let modes = view.world.replica(id).modes;
+            Some([modes.is_synchronous(), modes.is_automatic()])
+        };
+        let clusters = [&self.plan.initial_cluster, state, &self.plan.final_cluster, self.export];
+        let [Some(first), Some(expected), Some(last), Some(actual)] = clusters.map(modes) else {
+            return Meaning::Drift;
+        };
+        let is_repaired = |(at, kind): (usize, CauseKind)| {
+            let was_fault = || {
+                self.plan.is_fix && last[at] || self.gone().contains(&CauseId::new(kind).of(group).on(server))
+            };
+            actual[at] == expected[at] || actual[at] && !first[at] && was_fault()
+        };
+        if ![CauseKind::Asynchronous, CauseKind::ManualFailover].into_iter().enumerate().all(is_repaired) {
+            return Meaning::Drift;
+        }
+        let moves_roles = |setting: &Setting| {
+            matches!(setting, Setting::Owner(_) | Setting::Node(_)) || setting.serviced_node().is_some()
+        };
+        Meaning::of_fault(self.plan.is_fix || !self.plan.changed_settings.iter().any(moves_roles))
+    }
+
+    /// A new value is a repair if the old one brings a fault back.
+    fn try_old_value(&self, setting: &Setting) -> Meaning {
+        let mut trials = self.trials.borrow_mut();
+        let may_try = trials.len() < MAX_TRIALS && !self.gone().is_empty();
+        let brings_fault_back = || {
+            let mut cluster = self.export.clone();
+            let is_written = cluster.write(setting, &self.plan.initial_cluster.read(setting)).is_ok();
+            run_until_stable(&mut cluster);
+            is_written && !faults_of(&cluster.snapshot()).is_disjoint(self.gone())
+        };
+        let is_repair = *trials.entry(setting.identity()).or_insert_with(|| may_try && brings_fault_back());
+        if is_repair { Meaning::Repair } else { Meaning::Drift }
+    }
+
+    fn gone(&self) -> &BTreeSet<CauseId> {
+        self.gone.get_or_init(|| {
+            let then = faults_of(self.plan.initial_cluster.description());
+            if then.is_empty() { then } else { &then - &faults_of(self.export.description()) }
+        })
+    }
+}
+
+/// Returns the causes of all problems and warnings.
+fn faults_of(description: &ClusterDescription) -> BTreeSet<CauseId> {
+    let report = description.report();
+    let serious = report.findings.iter().filter(|finding| finding.severity > Severity::Info);
+    let mut all = BTreeSet::from_iter(serious.flat_map(|finding| finding.causes().into_owned()));
+    let stop = AtomicBool::new(false);
+    if let Some(checkup) =
+        report.estate.as_deref().and_then(|estate| Checkup::unasked(estate, &report.findings, || None, &stop))
+    {
+        all.extend(checkup.causes().all.into_iter().map(|cause| cause.id));
+    }
+    all
+}
