@@ -23,6 +23,25 @@ pub(crate) fn describe(complaint: &'static Complaint, facts: Option<&Facts<'_>>)
     )
 }
 
+/// Returns what a symptom adds to the answer about an incident: the causes that the cluster's facts prove, or else
+/// the way to its usual causes. It asks for no logs.
+pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_>>) -> Answer {
+    if let Some(facts) =
+        facts.filter(|facts| complaint.causes().any(|cause| facts.inquiry.judge(cause).holds()))
+    {
+        return judged_causes(complaint, facts).0;
+    }
+    let mut answer = Answer::default();
+    if complaint.collect != Collection::Logs {
+        let command = CommandV1::callboard(ask(&complaint.name, facts.map(|facts| facts.path)));
+        answer.add(
+            Statement::new(LabelV1::Note, format!("for the usual reasons why {}", complaint.title))
+                .with_commands([command]),
+        );
+    }
+    answer
+}
+
 /// Asks which symptom is meant. The user's cluster only completes the commands: facts must not confirm a guess.
 pub(crate) fn offer(offered: &[&'static Complaint], cluster: Option<&str>) -> (AnswerV1, InquiryV1) {
     let mut answer = from_reference(

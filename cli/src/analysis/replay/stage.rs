@@ -70,6 +70,9 @@ impl<'a> Stage<'a> {
     /// Lists the replicas whose modes rule out any automatic failover from the old primary.
     pub(super) fn manual_replicas(&self) -> Vec<ManualReplica> {
         let Some(group) = self.estate.availability_group_in_role(self.role) else { return Vec::new() };
+        if self.estate.unknown.iter().any(|fact| ["availability-mode", "failover-mode"].contains(&fact.key)) {
+            return Vec::new();
+        }
         let replicas = self.estate.replicas.iter().filter(|one| one.availability_group == group.resource);
         let (own, others): (Vec<_>, Vec<_>) =
             replicas.partition(|one| Host::Named(one.server_name.clone()).is_on(self.name(self.from)));

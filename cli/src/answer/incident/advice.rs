@@ -69,7 +69,7 @@ pub(super) const FIND_PROCESS_CRASH: &str = "look for a SQLDump file of that tim
 pub(super) const CHECK_SHUTDOWN: &str = "if nobody planned the shutdown, check the schedule of that user or program; drain a node before you stop it";
 
 /// The next step after an outage that waited for a person, if no log says why.
-pub(super) const FIND_OBSTACLE: &str = "check why no other node could take over";
+pub(super) const FIND_OBSTACLE: &str = "check why the role could not leave its node";
 
 pub(super) const CHECK_HOST: &str =
     "check its host for a snapshot, a live migration or throttling in that minute";
@@ -130,7 +130,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         open_question: "whether the path, the storage or a reservation by another node is at fault",
         lookups: &[(SystemLog, "read the System log for events of disk, MPIO and the storage adapter in that minute, and the log of the storage itself")],
         recommended_action: "check the paths to the disk, and ask for the log of the storage itself for that minute",
-        simulation_arguments: Some("what-if shipped:k2d disk-path-loss \"Disk S\" node=N1"),
+        simulation_arguments: Some("what-if shipped:ssis-own-role disk-path-loss \"Disk S\" node=N1"),
     }),
     (Cause::WitnessLost, IncidentAdvice {
         title: "witness failure",
@@ -154,7 +154,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         open_question: "what the resource was waiting for",
         lookups: &[],
         recommended_action: "check the storage and the service behind that resource; the cluster ends the host process (RHS), which also restarts the other resources in it",
-        simulation_arguments: Some("what-if shipped:k2d dll-hang \"SQL Server\""),
+        simulation_arguments: Some("what-if shipped:ssis-own-role dll-hang \"SQL Server\""),
     }),
     (Cause::SqlStopped, IncidentAdvice {
         title: "SQL Server stop{on}",
@@ -178,7 +178,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         open_question: "what went wrong inside SQL Server",
         lookups: &[(ErrorLog, "read the errors just before it in the error log of that node; FailureConditionLevel and DB_FAILOVER decide which errors count")],
         recommended_action: "look for a memory dump of that time, and check the state of each database; FailureConditionLevel and DB_FAILOVER decide which errors count",
-        simulation_arguments: Some("what-if shipped:k2d set \"SQL Server\" property=system-state value=error"),
+        simulation_arguments: Some("what-if shipped:ssis-own-role set \"SQL Server\" property=system-state value=error"),
     }),
     (Cause::LeaseExpired, IncidentAdvice {
         title: "lease timeout{on}",
@@ -194,7 +194,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         open_question: "which computer has the address",
         lookups: &[],
         recommended_action: "while the resource is offline, ping the address and read `arp -a`; exclude the address from DHCP",
-        simulation_arguments: Some("what-if shipped:k2d ip-conflict \"SQL IP\" --then move SQLG"),
+        simulation_arguments: Some("what-if shipped:ssis-own-role ip-conflict \"SQL IP\" --then move SQLG"),
     }),
     (Cause::NetworkNameFailed, IncidentAdvice {
         title: "network name failure",
@@ -202,7 +202,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         open_question: "the state of its computer object and its DNS record",
         lookups: &[],
         recommended_action: "check that a writable domain controller answers, that the computer object is enabled, and that the cluster's own computer account has full control of it",
-        simulation_arguments: Some("what-if shipped:k2d ad-loss --then restart SQLV1"),
+        simulation_arguments: Some("what-if shipped:ssis-own-role ad-loss --then restart SQLV1"),
     }),
     (Cause::SystemPermissionsMissing, IncidentAdvice {
         title: "refused health check login{on}",
@@ -226,7 +226,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         open_question: "why the role kept failing; that is in earlier lines",
         lookups: &[],
         recommended_action: "fix the cause of the failures, then bring the role online; to allow more failovers, raise \"Maximum failures in the specified period\" of the role",
-        simulation_arguments: Some("what-if shipped:k2d fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\""),
+        simulation_arguments: Some("what-if shipped:ssis-own-role fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\""),
     }),
     (Cause::Crashed, IncidentAdvice {
         title: "crash{on}",

@@ -73,7 +73,7 @@ pub(crate) fn describe_logs(
     tables: LogTables,
     known: Option<&LoggedMessage>,
     limits: RowLimits,
-) -> AnswerV1 {
+) -> Answer {
     let is_several = logs.incidents.len() > 1;
     let mut answer;
     if let Some(incident) = logs.lead_incident() {
@@ -100,7 +100,7 @@ pub(crate) fn describe_logs(
     answer.state(LabelV1::Unknown, logs.open_questions.clone());
     answer.state(LabelV1::Note, logs.remarks.clone());
     answer.basis = format!("Read {}; {NOT_TOUCHED}.", count_with_noun(logs.lines, "line"));
-    answer.finish()
+    answer
 }
 
 fn without_incident(logs: &LogAnalysisV1, known: Option<&LoggedMessage>) -> Answer {

@@ -90,7 +90,7 @@ impl LogAnalysisV1 {
         let longest =
             self.longest_outage().filter(|(position, _)| *position != self.lead).map(|(position, ms)| {
                 format!(
-                    "the longest outage ({}): {}",
+                    "the longest outage on record ({}): {}",
                     display_duration(Millis(ms)),
                     self.incidents[position].title_and_time()
                 )

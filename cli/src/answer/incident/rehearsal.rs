@@ -21,7 +21,7 @@ pub(super) fn command(incident: &Incident) -> Option<String> {
             None
         }
         (_, None) if incident.is_on_secondary => on("replica-pair", on_secondary(incident)),
-        (_, Some((RoleKind::Instance, outcome))) => on("k2d", on_instance(incident.cause, outcome)),
+        (_, Some((RoleKind::Instance, outcome))) => on("ssis-own-role", on_instance(incident.cause, outcome)),
         // The general rehearsals of these causes are on a shared disk, which a replica does not have.
         (_, Some((RoleKind::AvailabilityGroup, outcome)))
             if matches!(incident.cause, StorageLost | SqlUnhealthy) =>

@@ -3,40 +3,31 @@
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::Severity;
 use callboard_validator::import::describe_check;
-use callboard_validator::logs::{Cause, LogDiagnosis, LogSummary};
+use callboard_validator::logs::Cause;
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::{RULES, by_code, by_name};
 use callboard_validator::syntax::nearest::nearest;
 
+use super::arguments::{self, Arguments};
 use super::clocks::ClockOptions;
-use super::cluster::{self, Arguments};
 use super::input::{self, ExplainInput};
+use super::logs::{LogFindings, print_logs};
 use super::text::TextQuery;
-use crate::analysis::replay::Replays;
-use crate::answer;
-use crate::answer::incident::lines::{RowLimits, describe_cause, describe_logs};
-use crate::answer::incident::tables::LogTables;
+use crate::answer::incident::lines::describe_cause;
 use crate::commands::Format;
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::inputs;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::explain::ExplainV1;
-use crate::json::incident::LogAnalysisV1;
 use crate::json::symptom::InquiryV1;
 use crate::json::write_json;
 use crate::library;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
-use crate::reference::messages::find::{
-    LoggedMessage, MatchQuality, MessageSearchResult, find, search_log_errors, search_messages,
-};
+use crate::reference::messages::find::{MatchQuality, MessageSearchResult, find};
 use crate::render;
-use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
-use crate::report;
 
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
@@ -51,16 +42,16 @@ pub struct Args {
     list: bool,
     /// Show every match in full, with its sources; for logs, show every incident and its whole timeline
     #[arg(short, long)]
-    verbose: bool,
+    pub(super) verbose: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: ExplainFormat,
+    pub(super) format: ExplainFormat,
     #[command(flatten)]
     clocks: ClockOptions,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, clap::ValueEnum)]
-enum ExplainFormat {
+pub(super) enum ExplainFormat {
     /// Text for people
     #[default]
     Text,
@@ -79,10 +70,6 @@ impl ExplainFormat {
     }
 }
 
-/// The maximum size of a log in which `explain` looks up the whole text. Of a longer one, it looks up a
-/// sample of each error.
-const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
-
 /// Runs `callboard explain`: prints the documentation of a validation rule or cited source, explains the
 /// known error messages in a text, or lists the incidents in logs.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
@@ -93,7 +80,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
         return Ok(Exit::Ok);
     }
-    let Arguments { subject, cluster } = cluster::split(&args.words, io);
+    let Arguments { subject, question, cluster } = arguments::split(&args.words, io);
     let words = subject.join(" ");
     let is_reserved = words.starts_with(BUILT_IN_FILE_PREFIX) || looks_like_rule_code(&words);
     let names = if is_reserved { input::shipped_logs(&words) } else { input::existing_files(&subject) };
@@ -115,7 +102,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     }
     args.clocks.apply(&mut input)?;
-    print_messages_and_incidents(input, cluster, args, io)
+    print_messages_and_incidents(input, question.as_deref(), cluster, args, io)
 }
 
 /// Prints the built-in example file, validation rule or cited source that a query names. Returns false if it
@@ -163,40 +150,41 @@ fn print_built_in_example(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
 
 fn print_messages_and_incidents(
     input: ExplainInput,
+    question: Option<&str>,
     cluster: Option<&str>,
     args: &Args,
     io: &mut Io<'_>,
 ) -> Result<Exit, Error> {
     let is_log = input.is_log();
     let foreign_file = (!is_log).then(|| input.foreign_file_error()).flatten();
-    let ExplainInput { query_text: text, logs, file_summaries: files, skipped, .. } = input;
     let missing_file = input::missing_file_error(&args.words);
-    let cause = Cause::ALL
-        .iter()
-        .find(|cause| **cause != Cause::Unknown && cause.name().eq_ignore_ascii_case(text.trim()));
-    let is_too_long = is_log && text.len() > MAX_SEARCHED_LOG_BYTES;
-    let found = if is_too_long || missing_file.is_some() {
-        MessageSearchResult::default()
-    } else {
-        search_messages(&text)
+    let mut findings = LogFindings::new(input, cluster, io);
+    if missing_file.is_some() {
+        findings.found = MessageSearchResult::default();
+    }
+    let has_incidents = !findings.logs.incidents.is_empty();
+    let is_about_logs = match question {
+        Some(text) => findings.answer_question(
+            &TextQuery { text, cluster, is_free_text: true, is_verbose: args.verbose },
+            io,
+        )?,
+        None => {
+            is_log
+                || has_incidents && matches!(findings.found.quality, MatchQuality::None | MatchQuality::Topic)
+        }
     };
-    let diagnosis = logs.diagnose();
-    let replays = cluster.filter(|_| is_log).map(|path| replay_on(path, &diagnosis, io));
-    let logs = answer::incident::describe_diagnosis(&diagnosis, &files, &skipped, replays.as_ref());
-    let has_incidents = !logs.incidents.is_empty();
-    if is_log || (has_incidents && matches!(found.quality, MatchQuality::None | MatchQuality::Topic)) {
-        let has_cause = diagnosis.incidents.iter().any(|incident| incident.cause != Cause::Unknown);
-        let whole = (!is_too_long && !has_cause).then_some(text.as_str());
-        // Any error in a long log would pass for the cause of its incidents.
-        let samples = diagnosis.error_samples.iter().map(String::as_str).filter(|_| !has_incidents);
-        let known = search_log_errors(whole).or_else(|| search_log_errors(samples));
-        drop(diagnosis);
-        let query = if is_log { args.words.join(" ") } else { text };
-        print_logs(LogFindings { query, logs, files, found, known }, args, io)?;
+    if is_about_logs {
+        let query = if is_log { args.words.join(" ") } else { findings.text.clone() };
+        print_logs(findings, &query, args, io)?;
         return Ok(Exit::Ok);
     }
 
-    let is_free_text = missing_file.is_none() && foreign_file.is_none();
+    let LogFindings { text, logs, files, found, .. } = findings;
+    let cause = Cause::ALL
+        .iter()
+        .find(|cause| **cause != Cause::Unknown && cause.name().eq_ignore_ascii_case(text.trim()));
+    let about_file = missing_file.or(foreign_file).or_else(|| input::folder_error(&args.words));
+    let is_free_text = about_file.is_none();
     let (answer, inquiry) = match cause {
         Some(cause) => (describe_cause(*cause), InquiryV1::default()),
         None => {
@@ -210,8 +198,7 @@ fn print_messages_and_incidents(
         found
     };
     let is_answered = cause.is_some() || is_description || !found.matches.is_empty();
-    let about_file =
-        missing_file.or(foreign_file).or_else(|| input::folder_error(&args.words)).filter(|_| !is_answered);
+    let about_file = about_file.filter(|_| !is_answered);
     if is_answered {
         render::parts::announce_verdict(&answer.parts, io)?;
     }
@@ -242,76 +229,6 @@ fn print_messages_and_incidents(
         }
     }
     if is_answered { Ok(Exit::Ok) } else { Err(about_file.unwrap_or(Error::NothingKnown { asked: text })) }
-}
-
-/// Replays the incidents on the user's cluster. The logs are explained even if that cluster can't be read.
-fn replay_on(path: &str, diagnosis: &LogDiagnosis, io: &mut Io<'_>) -> Replays {
-    match inputs::resolve_estate(path.as_ref(), io) {
-        Ok(name) => Replays::new(path, &name, io.files.as_ref(), &diagnosis.incidents, &io.stop),
-        Err(error) => Replays::refused(path, error.to_string()),
-    }
-}
-
-/// All that was found in some logs.
-struct LogFindings {
-    query: String,
-    logs: LogAnalysisV1,
-    files: Vec<(String, LogSummary)>,
-    /// The known messages in a short log, whether or not they are errors.
-    found: MessageSearchResult,
-    /// The most telling known error, if no incident has a cause.
-    known: Option<LoggedMessage>,
-}
-
-fn print_logs(findings: LogFindings, args: &Args, io: &mut Io<'_>) -> Result<(), Error> {
-    let LogFindings { query, logs, files, found, known } = findings;
-    let tables =
-        LogTables { has_several_log_files: files.len() > 1, common_folder_len: common_folder_len(&files) };
-    let answer = fit_to_console(&logs, tables, known.as_ref());
-    let of_incident = logs.lead_incident().and_then(|incident| incident.error.as_ref());
-    render::parts::announce_verdict(&answer.parts, io)?;
-    match args.format {
-        ExplainFormat::Html => {
-            io.out
-                .write_all(report::history::render_page(&logs, &answer.parts, &files, tables).as_bytes())?;
-        }
-        ExplainFormat::Text => {
-            let in_full = |layout: &mut LayoutWriter<'_>| {
-                IncidentPrinter { is_verbose: args.verbose, tables }
-                    .print_log_analysis(&logs, &answer, layout)?;
-                let Some(LoggedMessage { text, found }) = &known else { return Ok(()) };
-                writeln!(layout.out, "\nKnown messages in these lines:\n")?;
-                render::message::print_search_result(text, found, layout)
-            };
-            render::parts::print_answer(&answer.parts, &in_full, Detail::of(args.verbose), io)?;
-        }
-        ExplainFormat::Json => {
-            let found = of_incident.or(known.as_ref()).map_or(&found, |error| &error.found);
-            let mut result = ExplainV1::found(&query, found).with_logs(Some(logs));
-            result.parts = Some(answer.parts);
-            write_json(&result, io.out)?;
-        }
-    }
-    Ok(())
-}
-
-/// Describes what logs show, with as many rows in its tables as fit a console.
-fn fit_to_console(logs: &LogAnalysisV1, tables: LogTables, known: Option<&LoggedMessage>) -> AnswerV1 {
-    let mut limits = RowLimits::FULL;
-    loop {
-        let answer = describe_logs(logs, tables, known, limits);
-        match limits.shortened() {
-            Some(shorter) if !render::parts::fits_console(&answer.parts) => limits = shorter,
-            _ => return answer,
-        }
-    }
-}
-
-/// Returns the length of the longest folder that contains all files, with its slash.
-fn common_folder_len(files: &[(String, LogSummary)]) -> usize {
-    let first = files.first().map_or("", |(name, _)| name);
-    let mut folders = first.rmatch_indices('/').map(|(at, _)| &first[..=at]);
-    folders.find(|folder| files.iter().all(|(name, _)| name.starts_with(folder))).map_or(0, str::len)
 }
 
 /// Finds the rule that a query names: by name, by code in any spelling, or in a finding that callboard

@@ -1,10 +1,11 @@
 //! The `explain` command and its subcommands.
 
+mod arguments;
 mod checks;
 mod clocks;
-mod cluster;
 pub mod code_or_message;
 mod input;
+mod logs;
 pub mod moment;
 pub mod placement;
 pub mod state;
@@ -35,6 +36,7 @@ pub use code_or_message::rule;
   callboard explain SSIS010
   callboard explain logs                    # every failover in the logs of this folder
   callboard explain logs prod               # and what the simulation of your cluster does in each case
+  callboard explain \"why did Sales fail over\" logs prod
   callboard explain logs -o history.html    # the same as a page; try it with shipped:logs")]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {

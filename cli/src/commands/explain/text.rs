@@ -15,9 +15,9 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::symptom::InquiryV1;
+use crate::notices::NoticeKind;
 use crate::reference::complaints::{self, Complaint, Recognition};
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
-use crate::text::printable;
 
 const LIST_OF_SYMPTOMS: &str = "symptoms";
 /// A longer text is a description, even if some messages have all of its words.
@@ -51,21 +51,37 @@ impl TextQuery<'_> {
         };
         let examined = self.cluster.map(|path| examine(path, io));
         if let Some(Err(error)) = &examined {
-            writeln!(
-                io.err,
-                "warning: the answer does not use your cluster: {}",
-                printable(&error.to_string())
-            )?;
+            io.notify(NoticeKind::Warning, format!("the answer does not use your cluster: {error}"))?;
         }
         let examined = examined.and_then(Result::ok);
-        let facts = self.cluster.zip(examined.as_ref()).map(|(path, (checkup, skipped))| Facts {
-            path,
-            inquiry: Inquiry::new(checkup, skipped, text, complaint),
-        });
+        let facts = self.facts(examined.as_ref(), complaint);
         Ok(match complaint {
             Some(complaint) => answer::complaint::describe(complaint, facts.as_ref()),
             None => answer::message::describe(text, found, lesson, facts.as_ref(), self.is_verbose),
         })
+    }
+
+    /// Returns the symptom that the text surely means.
+    pub(super) fn complaint(&self, found: &MessageSearchResult) -> Option<&'static Complaint> {
+        match self.recognize(found)? {
+            Recognition::Sure(complaint) => Some(complaint),
+            Recognition::Choice(_) => None,
+        }
+    }
+
+    /// Returns what a symptom adds to the answer about an incident. That answer says if the cluster can't be read.
+    pub(super) fn beside_logs(&self, complaint: &'static Complaint, io: &mut Io<'_>) -> answer::Answer {
+        let examined = self.cluster.and_then(|path| examine(path, io).ok());
+        answer::complaint::beside_logs(complaint, self.facts(examined.as_ref(), Some(complaint)).as_ref())
+    }
+
+    fn facts<'a>(
+        &'a self,
+        examined: Option<&'a (Checkup, Vec<NotChecked>)>,
+        complaint: Option<&'static Complaint>,
+    ) -> Option<Facts<'a>> {
+        let (checkup, skipped) = examined?;
+        Some(Facts { path: self.cluster?, inquiry: Inquiry::new(checkup, skipped, self.text, complaint) })
     }
 
     fn recognize(&self, found: &MessageSearchResult) -> Option<Recognition> {

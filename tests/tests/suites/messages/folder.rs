@@ -16,6 +16,13 @@ const UTC_OFFSET: i32 = 7_200;
 pub(super) const LEASE: &str = "the lease between the local availability replica and WSFC has expired";
 pub(super) const OFFLINE: &str = "the availability group is going offline";
 
+pub(super) const STOP: Entry<'_> =
+    Entry::ErrorLog("SQL Server is terminating in response to a 'stop' request.");
+pub(super) const SHUTDOWN: Entry<'_> =
+    Entry::ErrorLog("SQL Server is terminating because of a system shutdown.");
+pub(super) const N1_REMOVED: Entry<'_> =
+    Entry::SystemLog("FailoverClustering", 1135, "Cluster node 'N1' was removed from the active membership.");
+
 /// One entry of a log.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Entry<'a> {
@@ -119,6 +126,29 @@ impl Folder {
 
     pub(super) fn takes_over(&mut self, node: &str, second: i32) -> &mut Folder {
         self.state(node, second, ["PRIMARY_PENDING", "PRIMARY_NORMAL"], "the group has changed")
+    }
+
+    pub(super) fn follows(&mut self, node: &str, second: i32) -> &mut Folder {
+        self.state(node, second, ["RESOLVING_NORMAL", "SECONDARY_NORMAL"], "the group has changed")
+    }
+
+    /// Lets a user fail Sales over to a replica that waits. That takes 2 s.
+    pub(super) fn is_recovered(&mut self, node: &str, second: i32) -> &mut Folder {
+        self.state(
+            node,
+            second,
+            ["RESOLVING_NORMAL", "RESOLVING_PENDING_FAILOVER"],
+            "of a user initiated failover",
+        )
+        .takes_over(node, second + 2)
+    }
+
+    pub(super) fn starts(&mut self, node: &str, second: i32) -> &mut Folder {
+        self.add(node, second, Entry::ErrorLog("Microsoft SQL Server 2019 (RTM)")).add(
+            node,
+            second,
+            Entry::ErrorLog("Starting up database 'master'."),
+        )
     }
 
     /// Returns the answer of `explain` in JSON.

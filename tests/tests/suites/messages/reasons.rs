@@ -67,8 +67,10 @@ fn each_kind_of_evidence_gives_its_reason() {
 fn evidence_elsewhere_earlier_later_or_before_a_request_gives_no_reason() {
     for (entry, ..) in EVIDENCE {
         let mut timeout = Folder::of_failover(LEASE);
+        // A message that states a duration tells of the time before it.
+        let soon = if matches!(entry, ErrorLog(text) if text.contains("15 seconds")) { 16 } else { 3 };
         for (node, second) in
-            [("N2", -7), ("N1", -10_807), ("N1", -3_607), ("N1", -125), ("N1", 3), ("N1", 60)]
+            [("N2", -7), ("N1", -10_807), ("N1", -3_607), ("N1", -125), ("N1", soon), ("N1", 60)]
         {
             timeout.add(node, second, *entry);
         }
@@ -175,4 +177,43 @@ fn sqldiag_makes_no_move_of_a_shutdown_and_no_fault_of_a_stop() {
             column(&before["incidents"], "summary")
         );
     }
+}
+
+#[test]
+fn evidence_with_an_end_counts_if_it_lasted_into_the_timeout() {
+    let frozen = ErrorLog("I/O is frozen on database Sales.");
+    let resumed = ErrorLog("I/O was resumed on database Sales.");
+    let dumped = ErrorLog("External dump process return code 0x20000001.");
+    let stuck = |fields| Xel("system_health", "scheduler_monitor_non_yielding_ring_buffer_recorded", fields);
+    let interval = ErrorLog("Worker 0x1 appears to be non-yielding on Scheduler 2. Interval: 70077 ms.");
+    let short = Counters("12.0, 90000000.0, 0.001, 0.001");
+    for (entries, expected) in [
+        (&[(-110, frozen), (-109, resumed)][..], ""),
+        (&[(-110, frozen), (-109, resumed), (-105, frozen), (-104, resumed)], ""),
+        (&[(-110, frozen), (-109, resumed), (-105, frozen), (4, resumed)], "paused"),
+        (&[(-900, frozen), (-15, resumed)], "paused"),
+        (&[(-150, DUMP), (-1, dumped)], "memory-dump"),
+        (&[(-100, DUMP), (-90, dumped)], ""),
+        (&[(-900, DUMP), (50, DUMP), (60, dumped)], ""),
+        (&[(-100, stuck("opcode:Begin")), (-80, stuck("opcode:End"))], ""),
+        (&[(40, interval)], "stuck-scheduler"),
+        (&[(80, interval)], ""),
+        (&[(-47, short), (-37, CALM), (-17, CALM)], ""),
+    ] {
+        let mut folder = Folder::of_failover(LEASE);
+        for (second, entry) in entries {
+            folder.add("N1", *second, *entry);
+        }
+        assert_eq!(reasons(&folder)[0], expected, "{entries:?}");
+    }
+}
+
+#[test]
+fn one_sample_is_told_as_one() {
+    let mut folder = Folder::of_failover(LEASE);
+    let told = folder.add("N1", -110, BUSY_MINUTE).add("N1", -50, minute("system_idle:28")).told(&[]);
+    assert!(
+        told.contains("98 % in one sample, 110 s before") && told.contains("next sample had 72 %"),
+        "{told}"
+    );
 }

@@ -10,7 +10,7 @@ use super::folder::Entry::{self, *};
 use super::folder::{Folder, LEASE, OFFLINE};
 
 /// Each fault of the primary NODE, and what that logs.
-const FAULTS: [([&str; 2], Entry<'_>); 5] = [
+pub(super) const FAULTS: [([&str; 2], Entry<'_>); 5] = [
     (["node-hang", "NODE"], ErrorLog("Error: 19407, Severity: 16, State: 1.")),
     (["service-hang", "Sales AG"], ClusterLog("[hadrag] Failure detected, diagnostics heartbeat is lost")),
     (
@@ -24,7 +24,7 @@ const FAULTS: [([&str; 2], Entry<'_>); 5] = [
     ),
 ];
 
-fn estate(mode: &str, primary: &str) -> NamedTempFile {
+pub(super) fn estate(mode: &str, primary: &str) -> NamedTempFile {
     let file = tempfile::Builder::new().suffix(".toml").tempfile().unwrap();
     let text = read("scenarios/estates/replica-pair.toml")
         .replace("owner-node = \"N1\"", &format!("owner-node = \"{primary}\""));
@@ -33,11 +33,16 @@ fn estate(mode: &str, primary: &str) -> NamedTempFile {
     file
 }
 
-fn path(file: &NamedTempFile) -> &str {
+pub(super) fn path(file: &NamedTempFile) -> &str {
     file.path().to_str().unwrap()
 }
 
-fn logs_of(estate: &str, [old, new]: [&str; 2], [verb, target]: [&str; 2], entry: Entry<'_>) -> Folder {
+pub(super) fn logs_of(
+    estate: &str,
+    [old, new]: [&str; 2],
+    [verb, target]: [&str; 2],
+    entry: Entry<'_>,
+) -> Folder {
     let trace = callboard(&["what-if", estate, verb, &target.replace("NODE", old), "--format", "lines"]);
     assert_eq!(trace.code, 0, "{}", trace.err);
     let mut folder = Folder::of_pair(old, new);

@@ -56,6 +56,7 @@ callboard explain LOG | without_next
 #> Note     to simulate it on a sample cluster:
 #>            callboard what-if shipped:replica-pair service-kill "Sales AG"
 #>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
+#>          "LOG/notes.txt" was not read: it has no log records
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 #> TIME      EVIDENCE         WHAT THE LOG SHOWS
 #> 02:00:00  ERRORLOG line 5  SQL Server is told to stop on N1

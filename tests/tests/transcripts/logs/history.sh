@@ -42,10 +42,9 @@ callboard explain . -v | grep -A 9 '^admin-move: Prob' | tail -n 9 | grep -v '^2
 file a/ERRORLOG; start 01:00:00 N1; for group in Sales HR; do primary 01:00:09; done; for group in Sales HR; do leaves 03:00:00; done; no_quorum 03:00:01; shutdown 03:00:09
 file b/ERRORLOG; start 01:00:00 N2; group=Sales; waits 03:00:00; primary 03:00:02; group=HR; waits 03:00:02; primary 03:00:05
 told
-#> 2 FAILOVERS  Windows was shut down or restarted on N1
-#> WHEN                 ROLE   FROM  TO  DOWNTIME  CAUSE
-#> 2026-03-10 03:00:02  Sales  N1    N2  2 s       node-stopped
-#> 2026-03-10 03:00:05  HR     N1    N2  5 s       node-stopped
+#> 1 FAILOVER  Windows was shut down or restarted on N1
+#> WHEN                 ROLE       FROM  TO  DOWNTIME  CAUSE
+#> 2026-03-10 03:00:05  Sales, HR  N1    N2  5 s       node-stopped
 #> Impact   roles Sales and HR failed over from N1 to N2 and were down for 5 s
 #> Unknown  who requested the stop
 #> Time     2026-03-10, in local time of N1, UTC+01:00
@@ -66,6 +65,7 @@ file a/ERRORLOG; start 14:05:00 N1; secondary 14:05:05
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
 #> 1 FAILOVER  role Sales failed over from N1 to N2 and was down for at least 2 s; these lines do not say why
+#> Outage   first logged at 14:00:00; ended at 14:00:02, when the cluster completed the failover
 #> Unknown  what happened on N1, whose log has nothing for that time; it may have crashed or frozen, or a file is missing
 #> Note     the error log before "./a/ERRORLOG" is missing, so the history has a gap there
 #> Time     2026-03-10, in local time of N1, UTC+01:00
@@ -74,10 +74,11 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; stop 14:20:00
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
-#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: the one at 2026-03-10 14:00:02
+#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: failure of unknown cause at 2026-03-10 14:00:02
 #> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 14:00:02  Sales  N1    N2  at least 2 s  unknown
 #> Cause    role Sales failed over from N1 to N2 and was down for at least 2 s; these lines do not say why
+#> Outage   first logged at 14:00:00; ended at 14:00:02, when the cluster completed the failover
 #> Unknown  what happened on N1, whose log has nothing for that time; it may have crashed or frozen, or a file is missing
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 #> WHEN                 LOG                CAUSE        INCIDENT WITHOUT A FAILOVER
@@ -88,6 +89,7 @@ file a/ERRORLOG; cycled 12:00:00; leaves 14:06:00 'the lease has expired'; secon
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
 #> 1 FAILOVER  the lease between SQL Server and the cluster expired
+#> Outage   first logged at 14:00:00; ended at 14:00:02, when the cluster completed the failover
 #> Impact   role Sales failed over from the server of "./a/ERRORLOG" to N2 and was down for at least 2 s
 #> Unknown  why SQL Server, the Cluster service or the whole node was frozen
 #> Note     the old primary, the server of "./a/ERRORLOG", did not log the failover until 5 min 58 s later, which suggests that it was frozen
@@ -98,11 +100,12 @@ file a/ERRORLOG; start 01:00:00 'N1\A'; primary 01:00:09
 line 01:00:12 "A connection for availability group 'Sales' from availability replica 'N1\\A' with id  [1F] to 'N2\\A' with id [2E] has been successfully established."
 leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 told
-#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: the one at 2026-03-10 14:00:02
+#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: failure of unknown cause at 2026-03-10 14:00:02
 #> WHEN                 ROLE   FROM  TO    DOWNTIME      CAUSE
 #> 2026-03-10 10:00:00  Sales  N1\A  N2\A  unknown       admin-move (probable)
 #> 2026-03-10 14:00:02  Sales  N2\A  N1\A  at least 2 s  unknown
 #> Cause    role Sales failed over from "N2\A" to "N1\A" and was down for at least 2 s; these lines do not say why
+#> Outage   first logged at 14:00:00; ended at 14:00:02, when the cluster completed the failover
 #> Unknown  why the role left "N2\A"; that is in the error log of that server for that time
 #> Time     2026-03-10, in local time of "N1\A", UTC+01:00
 
@@ -110,11 +113,12 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 told
-#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: the one at 2026-03-10 14:00:02
+#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: failure of unknown cause at 2026-03-10 14:00:02
 #> WHEN                 ROLE   FROM     TO       DOWNTIME      CAUSE
 #> 2026-03-10 10:00:00  Sales  N1       unknown  unknown       admin-move (probable)
 #> 2026-03-10 14:00:02  Sales  unknown  N2       at least 2 s  unknown
 #> Cause    role Sales failed over from another server to N2 and was down for at least 2 s; these lines do not say why
+#> Outage   first logged at 14:00:00; ended at 14:00:02, when the cluster completed the failover
 #> Unknown  which server was the primary before, and why it lost the role; that is in its error log
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -148,6 +152,7 @@ told
 #> 2026-03-10 10:00:02  Sales  N1    N2  at least 2 s  unknown
 #> 2026-03-10 14:00:02  Sales  N2    N1  at least 2 s  storage-lost (probable)
 #> Cause    probable cause: access to a disk was lost on N2
+#> Outage   first logged at 14:00:00; ended at 14:00:02, when the cluster completed the failover
 #> Impact   role Sales failed over from N2 to N1 and was down for at least 2 s
 #> Unknown  whether the path, the storage or a reservation by another node is at fault
 #>          whether this came first or only came with the failure; read the minutes before it
@@ -158,10 +163,12 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; stop 10:00:00
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:01; state 10:20:00 RESOLVING_NORMAL RESOLVING_PENDING_FAILOVER 'of a user initiated failover'; primary 10:20:03
 told
-#> 1 FAILOVER  the SQL Server service was stopped on request on N1
+#> 1 OUTAGE  the SQL Server service was stopped on request on N1; no automatic failover followed, and the outage lasted 20 min 3 s
+#> Outage   first logged at 10:00:00; ended at 10:20:03, when a user failed the role over to N2 manually
 #> Impact   role Sales failed over from N1 to N2 and was down for 20 min 3 s
 #> Unknown  who or what stopped it
-#>          the rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ
+#>          why no other replica took over; it may have been down, not synchronized or set to manual failover
+#> Note     to learn why nothing took over, add your export or estate file to this command
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A clustered instance changes its node when its next log is of another
@@ -171,14 +178,14 @@ fci LOG/ERRORLOG.2 08:00:20 N2
 fci LOG/ERRORLOG.1 12:01:00 N1; line 12:01:00 'This instance of SQL Server last reported using a process ID of 90 at 10/03/2026 12:00:10 (local).'; stop 15:00:00
 fci LOG/ERRORLOG 15:00:15 N1
 told
-#> 2 FAILOVERS  1 probably planned, 1 unplanned; 1 other incident (1 of unknown cause); shown below: SQL Server stop on N1 at 2026-03-10 15:00:15
+#> 2 FAILOVERS  1 probably planned, 1 unplanned; 1 other incident (1 of unknown cause); shown below: crash on N2 at 2026-03-10 12:01:00
 #> WHEN                 ROLE   FROM  TO  DOWNTIME       CAUSE
 #> 2026-03-10 08:00:20  SQLV1  N1    N2  at least 20 s  admin-move (probable)
 #> 2026-03-10 12:01:00  SQLV1  N2    N1  at most 50 s   crashed
 #> 2026-03-10 15:00:15  SQLV1  N1    N1  at least 15 s  sql-stopped
-#> Cause    the SQL Server service was stopped on request on N1
-#> Impact   role SQLV1 came back on N1 and was down for at least 15 s
-#> Unknown  who or what stopped it
+#> Cause    SQL Server ended on N2 without a clean shutdown
+#> Impact   role SQLV1 failed over from N2 to N1 and was down for at most 50 s
+#> Unknown  whether only the process crashed, or the whole node failed or lost power
 #> Time     2026-03-10, in local time of SQLV1, UTC+01:00
 
 ## cluster.log decides what an error log leaves open
@@ -189,13 +196,14 @@ trace 08:59:59 '[RES] SQL Server Availability Group: [hadrag] Failure detected, 
 trace 09:00:01 '[RCM] move of group Sales from N1(1) to N2(2) of type MoveType::Failover is about to succeed'
 trace 13:00:01 '[RCM] move of group Sales from N2(2) to N1(1) of type MoveType::Manual is about to succeed'
 told
-#> 2 FAILOVERS  1 planned, 1 unplanned; shown below: manual failover at 2026-03-10 14:00:02
+#> 2 FAILOVERS  1 planned, 1 unplanned: health check timeout on N1 at 2026-03-10 10:00:02
 #> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
-#> 2026-03-10 10:00:02  Sales  N1    N2  at least 2 s  health-check-timeout
+#> 2026-03-10 10:00:02  Sales  N1    N2  at least 3 s  health-check-timeout
 #> 2026-03-10 14:00:02  Sales  N2    N1  2 s           admin-move
-#> Cause    a person or a tool requested a failover
-#> Impact   role Sales failed over from N2 to N1 and was down for 2 s
-#> Unknown  who requested the failover, a person or a patch tool
+#> Cause    SQL Server did not answer the cluster's health check in time
+#> Outage   first logged at 09:59:59; ended at 10:00:02, when the cluster completed the failover
+#> Impact   role Sales failed over from N1 to N2 and was down for at least 3 s
+#> Unknown  why SQL Server froze
 #>          the times in "./cluster.log" are 1 h behind this clock, and were converted
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
@@ -207,13 +215,13 @@ trace 10:00:13 '[RCM] move of group Sales from N2(2) to N2(2) of type MoveType::
 trace 10:01:30 '[RCM] move of group Sales from N2(2) to N1(1) of type MoveType::Manual is about to succeed'
 cp N2_cluster.log N3_cluster.log
 told
-#> 2 FAILOVERS  1 planned, 1 unplanned; shown below: manual failover at 2026-03-10 10:01:30
+#> 2 FAILOVERS  1 planned, 1 unplanned: lost heartbeats from N1 at 2026-03-10 10:00:13
 #> WHEN                 ROLE   FROM  TO  DOWNTIME  CAUSE
 #> 2026-03-10 10:00:13  Sales  N1    N2  unknown   heartbeats-lost
 #> 2026-03-10 10:01:30  Sales  N2    N1  unknown   admin-move
-#> Cause    a person or a tool requested a failover
-#> Impact   role Sales failed over from N2 to N1
-#> Unknown  who requested the failover, a person or a patch tool
+#> Cause    the cluster lost contact with N1
+#> Impact   role Sales failed over from N1 to N2
+#> Unknown  whether that node crashed, froze or was cut off; each side blames the other
 #> Time     2026-03-10, in UTC, unless the log was made with local times
 
 ## A connection that is lost without missed heartbeats is a stop
@@ -231,7 +239,7 @@ trace 10:00:01 "Cluster node 'N1' has been quarantined. The node experienced '3'
 callboard explain cluster.log | sed -n '1p; /^Next/p; /what-if/p'
 #> 1 INCIDENT  the cluster lost contact with N1, and then the cluster quarantined N1
 #>            callboard what-if shipped:replica-pair network-cut N1 lasts=40s --then network-cut N1 lasts=40s --then network-cut N1 lasts=40s
-#> Next     read the logs of the other node for that minute; if it kept running, check the network, its load and snapshots; a quarantined node stays out for 2 hours by default; fix why it left the cluster, then start it with the ClearQuarantine switch of `Start-ClusterNode`
+#> Next     read the System log of the lost node for that minute; if it kept running, check the network, its load and snapshots; a quarantined node stays out for 2 hours by default; fix why it left the cluster, then start it with the ClearQuarantine switch of `Start-ClusterNode`
 rm cluster.log; file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:09
 for at in 10:00 10:05; do no_quorum $at:00; secondary $at:50; done; no_quorum 10:58:00
 callboard explain . | grep quarantine
@@ -269,7 +277,8 @@ told
 rm b/ERRORLOG; start 09:10:40 N2; alive 09:10:40 09:10:15; secondary 09:10:47
 told
 #> 1 FAILOVER  role Sales failed over from N2 to N1 and was down for at least 2 s; these lines do not say why
-#> Unknown  why the role left N2; that is in the error log of that server for that time
+#> Outage   first logged at 09:10:20; ended at 09:10:22, when the cluster completed the failover
+#> Unknown  why the role left N2
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A partner that was a secondary or stopped all the time is not the old primary
@@ -277,15 +286,17 @@ file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:11; knows 01:00:12 N1 N2; wa
 file b/ERRORLOG; start 01:00:00 N2; secondary 01:00:11; waits 10:00:00; secondary 10:00:04
 told
 #> 1 FAILOVER  role Sales failed over from another server to N1 and was down for at least 2 s; these lines do not say why
+#> Outage   first logged at 10:00:00; ended at 10:00:02, when the cluster completed the failover
 #> Unknown  which server was the primary before, and why it lost the role; that is in its error log
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 rm b/ERRORLOG; file b/ERRORLOG.1; start 01:00:00 N2; secondary 01:00:11; stop 08:00:00
 file b/ERRORLOG; start 12:00:00 N2; alive 12:00:00 08:00:00; secondary 12:00:05
 told
-#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: the one at 2026-03-10 10:00:02
+#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: failure of unknown cause at 2026-03-10 10:00:02
 #> WHEN                 ROLE   FROM     TO  DOWNTIME      CAUSE
 #> 2026-03-10 10:00:02  Sales  unknown  N1  at least 2 s  unknown
 #> Cause    role Sales failed over from another server to N1 and was down for at least 2 s; these lines do not say why
+#> Outage   first logged at 10:00:00; ended at 10:00:02, when the cluster completed the failover
 #> Unknown  which server was the primary before, and why it lost the role; that is in its error log
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 #> WHEN                 LOG                  CAUSE        INCIDENT WITHOUT A FAILOVER
@@ -299,10 +310,11 @@ callboard explain . | labelled Verdict Impact Unknown Next
 #> 1 FAILOVER  SQL Server ended on N1 right after a fatal exception, so probably only its process crashed
 #> Impact   role Sales failed over from N1 to N2 and was down for at least 7 s
 #> Unknown  what raised the exception; the memory dump shows that
-#> Next     open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed; keep the .mdmp file beside it for support; event 7031 or 7034 in the System log confirms that Windows kept running
+#> Next     open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed; keep the .mdmp file beside it for support
 rm a/ERRORLOG.1; file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; exception 08:00:00
 told
 #> 1 FAILOVER  SQL Server ended on N1 without a clean shutdown
+#> Outage   first logged at 11:20:36; ended at 11:20:43, when the cluster completed the failover
 #> Impact   role Sales failed over from N1 to N2 and was down for at least 7 s
 #> Unknown  whether only the process crashed, or the whole node failed or lost power
 #> Time     2026-03-10, in local time of N1, UTC+01:00
@@ -320,20 +332,23 @@ told
 ## The log of a stalled primary alone does not date the takeover
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 03:07:42 'the lease has expired'; secondary 03:07:51; waits 06:00:00; primary 06:00:02
 told
-#> 2 FAILOVERS  1 of unknown cause, 1 unplanned; shown below: the one at 2026-03-10 06:00:02
+#> 2 FAILOVERS  1 of unknown cause, 1 unplanned: lease timeout on N1 at 2026-03-10 03:07:42
 #> WHEN                 ROLE   FROM     TO       DOWNTIME      CAUSE
 #> 2026-03-10 03:07:42  Sales  N1       unknown  unknown       lease-expired; the takeover can be earlier
 #> 2026-03-10 06:00:02  Sales  unknown  N1       at least 2 s  unknown
-#> Cause    role Sales failed over from another server to N1 and was down for at least 2 s; these lines do not say why
-#> Unknown  which server was the primary before, and why it lost the role; that is in its error log
+#> Cause    the lease between SQL Server and the cluster expired on N1
+#> Impact   role Sales failed over from N1 to another server
+#> Unknown  why SQL Server, the Cluster service or the whole node was frozen
+#>          when the other server took over, which can be minutes earlier: a frozen server writes its log late
+#> Note     the longest outage (2 s): failure of unknown cause at 2026-03-10 06:00:02
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A replica is rehearsed as a replica, and a verb that only stands in is named as that
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 09:59:50 'LogWriter: Operating system error 21 encountered.'; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; stop 14:00:00
 callboard explain . -v | grep -A 1 '^ \{1,8\}callboard what-if'
-#>     callboard what-if shipped:replica-pair service-kill "Sales AG"
-#> The rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ.
-#> --
 #>     callboard what-if shipped:replica-pair fail "Sales AG" --then fail "Sales AG"
 #> The rehearsal fails the AG instead of its disk, as the loss of a database does with DB_FAILOVER.
+#> --
+#>     callboard what-if shipped:replica-pair service-kill "Sales AG"
+#> The rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ.

@@ -3,9 +3,9 @@ take tests/tests/fixtures/LOG
 callboard explain LOG | labelled Verdict Cause Impact Unknown Assumed Note Next
 callboard explain LOG --format html | grep -o 'Percent of the CPU[^"]*'
 #> 1 FAILOVER  lease timeout on DB1, probably because other processes used up its CPU
-#> Cause    the CPU of DB1 was at 97 to 99 % in the 47 s before the failure; SQL Server used 4 %, and other processes the rest
+#> Cause    the CPU of DB1 was at 97 to 99 % in 5 samples, from 47 s to 7 s before the failure; SQL Server used 4 %, and other processes the rest
 #>          normal before the failure, so ruled out: memory (8.4 GB free) and disks (up to 2 ms)
-#> Impact   role Orders failed over from DB1 to DB2 and was down for at least 11.4 s
+#> Impact   role Orders failed over from DB1 to DB2 and was down for at least 12.6 s
 #> Unknown  which process used the CPU
 #> Assumed  evidence counts from 2 min before the failure
 #> Note     to simulate it on a sample cluster:
@@ -18,7 +18,7 @@ callboard explain LOG --format html | grep -o 'Percent of the CPU[^"]*'
 take tests/tests/fixtures/scout.zip
 callboard explain scout.zip | labelled Verdict Cause Unknown Note
 #> 1 FAILOVER  lease timeout on DB1, probably because other processes used up its CPU
-#> Cause    the CPU of DB1 was at 97 % in the 76 s before the failure; SQL Server used 2 %, and other processes the rest
+#> Cause    the CPU of DB1 was at 97 % in 2 samples, from 76 s to 16 s before the failure; SQL Server used 2 %, and other processes the rest
 #> Unknown  which process used the CPU
 #> Note     to simulate it on a sample cluster:
 #>            callboard what-if shipped:replica-pair service-hang "Sales AG"

@@ -184,13 +184,17 @@ fn find_recovery(incident: &Incident, outage: &Outage) -> Recovery {
     let is_restart =
         has_ended && incident.changes.last().is_some_and(|one| one.outcome == Outcome::Restarted);
     let is_requested = incident.cause == Cause::AdminMove && incident.failed_takeover.is_none();
+    // A frozen primary gives up its role only when it wakes, and the cluster can do nothing there before that.
+    let left = incident.timeline.iter().find(|one| matches!(one.step, Some(Step::Leaves(_))));
+    let end_ms = outage.end.as_ref().map_or(0, Observation::millis);
+    let idle_ms = end_ms - left.filter(|left| left.millis() <= end_ms).unwrap_or(&outage.first_sign).millis();
     match incident.recovery_order() {
         _ if outage.recovery == Recovery::Pending => Recovery::Pending,
         // SQL Server itself asks for its groups to be brought online when it starts.
         Some(order) if order.step.is_some() || !is_restart && outage.end.is_some() => Recovery::Manual,
         _ if outage.end.is_none() => Recovery::Unknown,
         _ if is_restart => Recovery::Restart,
-        _ if outage.is_longer_than(MAX_UNATTENDED_MS) && !is_requested => Recovery::Delayed,
+        _ if idle_ms > MAX_UNATTENDED_MS && !is_requested => Recovery::Delayed,
         _ => Recovery::Automatic,
     }
 }

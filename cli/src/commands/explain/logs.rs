@@ -1,0 +1,185 @@
+//! `explain` with logs: finds their incidents, and gives one answer for them, a question and the user's cluster.
+
+use callboard_validator::logs::{Cause, LogDiagnosis, LogSummary, is_routine_error};
+
+use super::code_or_message::{Args, ExplainFormat};
+use super::input::ExplainInput;
+use super::text::TextQuery;
+use crate::analysis::replay::Replays;
+use crate::answer::incident::lines::{RowLimits, describe_logs};
+use crate::answer::incident::ranking::choose_lead;
+use crate::answer::incident::tables::LogTables;
+use crate::answer::{self, Answer};
+use crate::error::Error;
+use crate::inputs;
+use crate::io::Io;
+use crate::json::answer::AnswerV1;
+use crate::json::explain::ExplainV1;
+use crate::json::incident::LogAnalysisV1;
+use crate::json::write_json;
+use crate::notices::NoticeKind;
+use crate::reference::complaints::{Collection, Complaint};
+use crate::reference::messages::find::{
+    LoggedMessage, MatchQuality, MessageSearchResult, search_log_errors, search_messages,
+};
+use crate::render;
+use crate::render::incident::IncidentPrinter;
+use crate::render::layout::LayoutWriter;
+use crate::render::parts::Detail;
+use crate::report;
+
+/// The maximum size of a log in which `explain` looks up the whole text. Of a longer one, it looks up a
+/// sample of each error.
+const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
+
+/// The symptoms that an incident with its reason answers in full.
+const ABOUT_OUTAGES: [&str; 2] = ["no-failover", "unexpected-failover"];
+
+/// All that was found in an input, which need not be a log.
+pub(super) struct LogFindings {
+    pub(super) text: String,
+    pub(super) logs: LogAnalysisV1,
+    pub(super) files: Vec<(String, LogSummary)>,
+    /// The known messages in a short text, whether or not they are errors.
+    pub(super) found: MessageSearchResult,
+    /// The message that the user asks about, or else the most telling known error if no incident has a cause.
+    known: Option<LoggedMessage>,
+    /// What the user's question adds.
+    reply: Option<Answer>,
+}
+
+impl LogFindings {
+    pub(super) fn new(input: ExplainInput, cluster: Option<&str>, io: &mut Io<'_>) -> LogFindings {
+        let is_log = input.is_log();
+        let ExplainInput { query_text: text, logs, file_summaries: files, skipped, .. } = input;
+        let is_too_long = is_log && text.len() > MAX_SEARCHED_LOG_BYTES;
+        let found = if is_too_long { MessageSearchResult::default() } else { search_messages(&text) };
+        let diagnosis = logs.diagnose();
+        let replays = cluster.filter(|_| is_log).map(|path| replay_on(path, &diagnosis, io));
+        let logs = answer::incident::describe_diagnosis(&diagnosis, &files, &skipped, replays.as_ref());
+        let has_records = is_log || !logs.incidents.is_empty();
+        let known = if has_records {
+            find_known_error(&diagnosis, (!is_too_long).then_some(text.as_str()))
+        } else {
+            None
+        };
+        LogFindings { text, logs, files, found, known, reply: None }
+    }
+
+    /// Takes up a question. Returns false if the logs have nothing to say to it, and it has an answer of its own.
+    pub(super) fn answer_question(&mut self, query: &TextQuery<'_>, io: &mut Io<'_>) -> Result<bool, Error> {
+        let found = search_messages(query.text);
+        let complaint = query.complaint(&found);
+        let is_message =
+            complaint.is_none() && found.quality == MatchQuality::Full && !found.matches.is_empty();
+        self.logs.lead = choose_lead(&self.logs.incidents, query.text);
+        let lead = self.logs.lead_incident();
+        let has_own_answer = is_message || complaint.is_some_and(|one| one.collect != Collection::Logs);
+        if lead.is_none() && self.known.is_none() && has_own_answer {
+            let scope = if self.logs.understood {
+                "your logs show"
+            } else {
+                "what was understood of your logs shows"
+            };
+            io.notify(NoticeKind::Note, format!("{scope} no failover and no failed role"))?;
+            for question in &self.logs.open_questions {
+                io.notify(NoticeKind::Warning, question)?;
+            }
+            self.text = query.text.to_owned();
+            self.found = found;
+            return Ok(false);
+        }
+        let is_explained =
+            lead.is_some_and(|one| one.problem.is_some() || one.limit.is_some() || !one.reasons.is_empty());
+        let is_open = |one: &&Complaint| !is_explained || !ABOUT_OUTAGES.contains(&one.name.as_str());
+        self.reply = complaint.filter(is_open).map(|one| query.beside_logs(one, io));
+        if is_message {
+            self.known = Some(LoggedMessage { text: query.text.to_owned(), found });
+        }
+        Ok(true)
+    }
+}
+
+fn find_known_error(diagnosis: &LogDiagnosis, short_log: Option<&str>) -> Option<LoggedMessage> {
+    let has_cause = diagnosis.incidents.iter().any(|incident| incident.cause != Cause::Unknown);
+    let without_noise =
+        |text: &str| String::from_iter(text.split_inclusive('\n').filter(|line| !is_routine_error(line)));
+    let whole = short_log.filter(|_| !has_cause).map(without_noise);
+    // Any error in a long log would pass for the cause of its incidents.
+    let samples =
+        diagnosis.error_samples.iter().map(String::as_str).filter(|_| diagnosis.incidents.is_empty());
+    search_log_errors(whole.as_deref()).or_else(|| search_log_errors(samples))
+}
+
+/// Replays the incidents on the user's cluster. The logs are explained even if that cluster can't be read.
+fn replay_on(path: &str, diagnosis: &LogDiagnosis, io: &mut Io<'_>) -> Replays {
+    match inputs::resolve_estate(path.as_ref(), io) {
+        Ok(name) => Replays::new(path, &name, io.files.as_ref(), &diagnosis.incidents, &io.stop),
+        Err(error) => Replays::refused(path, error.to_string()),
+    }
+}
+
+pub(super) fn print_logs(
+    findings: LogFindings,
+    query: &str,
+    args: &Args,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
+    let LogFindings { logs, files, found, known, reply, .. } = findings;
+    let tables =
+        LogTables { has_several_log_files: files.len() > 1, common_folder_len: common_folder_len(&files) };
+    let answer = fit_to_console(&logs, tables, known.as_ref(), reply.as_ref());
+    let of_incident = logs.lead_incident().and_then(|incident| incident.error.as_ref());
+    render::parts::announce_verdict(&answer.parts, io)?;
+    match args.format {
+        ExplainFormat::Html => {
+            io.out
+                .write_all(report::history::render_page(&logs, &answer.parts, &files, tables).as_bytes())?;
+        }
+        ExplainFormat::Text => {
+            let in_full = |layout: &mut LayoutWriter<'_>| {
+                IncidentPrinter { is_verbose: args.verbose, tables }
+                    .print_log_analysis(&logs, &answer, layout)?;
+                let Some(LoggedMessage { text, found }) = &known else { return Ok(()) };
+                writeln!(layout.out, "\nKnown messages in these lines:\n")?;
+                render::message::print_search_result(text, found, layout)
+            };
+            render::parts::print_answer(&answer.parts, &in_full, Detail::of(args.verbose), io)?;
+        }
+        ExplainFormat::Json => {
+            let found = of_incident.or(known.as_ref()).map_or(&found, |error| &error.found);
+            let mut result = ExplainV1::found(query, found).with_logs(Some(logs));
+            result.parts = Some(answer.parts);
+            write_json(&result, io.out)?;
+        }
+    }
+    Ok(())
+}
+
+/// Describes what logs show, with as many rows in its tables as fit a console.
+fn fit_to_console(
+    logs: &LogAnalysisV1,
+    tables: LogTables,
+    known: Option<&LoggedMessage>,
+    reply: Option<&Answer>,
+) -> AnswerV1 {
+    let mut limits = RowLimits::FULL;
+    loop {
+        let mut answer = describe_logs(logs, tables, known, limits);
+        if let Some(reply) = reply {
+            answer.append(reply.clone());
+        }
+        let answer = answer.finish();
+        match limits.shortened() {
+            Some(shorter) if !render::parts::fits_console(&answer.parts) => limits = shorter,
+            _ => return answer,
+        }
+    }
+}
+
+/// Returns the length of the longest folder that contains all files, with its slash.
+fn common_folder_len(files: &[(String, LogSummary)]) -> usize {
+    let first = files.first().map_or("", |(name, _)| name);
+    let mut folders = first.rmatch_indices('/').map(|(at, _)| &first[..=at]);
+    folders.find(|folder| files.iter().all(|(name, _)| name.starts_with(folder))).map_or(0, str::len)
+}
