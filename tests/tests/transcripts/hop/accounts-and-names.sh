@@ -9,13 +9,13 @@ domain = 'contoso.example'" >> k2d.toml
 steps() { callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | grep -E '^C1|client-tgs \(|s4u2proxy \('; }
 steps
 #> C1 (CONTOSO\dba at WS1) to msdb of SQLV1
-#>     3. client-tgs (TGS-REQ): dba -> RPCSS/isv1.contoso.example as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
-#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/SQLV1.contoso.example:1433 as dba, kerberos: refused: the service's account is not allowed to delegate to this SPN (delegation:D-26)
+#>     3. client-tgs (TGS-REQ): dba -> RPCSS/isv1.contoso.example as dba, kerberos: allowed
+#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/SQLV1.contoso.example:1433 as dba, kerberos: refused: the service's account is not allowed to delegate to this SPN
 sed -i "/^type = \"SQL Server\"/a virtual-server-name = 'sqlv1.contoso.example'" k2d.toml
 steps
 #> C1 (CONTOSO\dba at WS1) to msdb of sqlv1
-#>     3. client-tgs (TGS-REQ): dba -> RPCSS/isv1.contoso.example as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
-#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/sqlv1.contoso.example:1433 as dba, kerberos: refused: the service's account is not allowed to delegate to this SPN (delegation:D-26)
+#>     3. client-tgs (TGS-REQ): dba -> RPCSS/isv1.contoso.example as dba, kerberos: allowed
+#>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/sqlv1.contoso.example:1433 as dba, kerberos: refused: the service's account is not allowed to delegate to this SPN
 
 ## LocalSystem acts as the computer, and LocalService as nobody
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -23,14 +23,14 @@ for account in localsystem LocalService; do
     sed "s/^account = .*/account = '$account'/" k2d.toml > estate.toml
     callboard hop estate.toml --client C1 --target msdb --as-stated --show exchanges | grep 'front-as ('
 done
-#>     5. front-as (AS-REQ): N2$ -> krbtgt as N2$, kerberos: allowed (delegation:D-05)
-#>     3. front-as (AS-REQ): N2$ -> krbtgt as N2$, kerberos: refused: the service runs as LocalService or a local user, which have no identity in the domain (delegation:D-37)
+#>     5. front-as (AS-REQ): N2$ -> krbtgt as N2$, kerberos: allowed
+#>     3. front-as (AS-REQ): N2$ -> krbtgt as N2$, kerberos: refused: the service runs as LocalService or a local user, which have no identity in the domain
 
 ## A service outside the domain can't open a ticket
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i "s/^account = .*/account = 'LocalService'/; /^computer = /a authentication = 'kerberos'" k2d.toml
 callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | grep -E 'credentials \(|would show|System log'
-#>     credentials (KDC: windows): refused at front-accept: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account (delegation:D-32)
+#>     credentials (KDC: windows): refused at front-accept: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account
 #>     Management Studio would show: Cannot generate SSPI context. / The target principal name is incorrect.
 #>     System log of the SSIS node would show: Security-Kerberos event 4: KRB_AP_ERR_MODIFIED
 
@@ -54,13 +54,13 @@ allowing 2012 Svc-Ssis
 allowing 2012 'ssis services'
 #>     credentials (KDC: windows): allowed by s4u2proxy: the server sees `dba`
 allowing 2012 'Protected Users'
-#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_FOUND: the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service (delegation:D-20, delegation:D-22, delegation:D-27)
+#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_FOUND: the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service
 allowing 2012 'protected users' 'Protected Users'
 #>     credentials (KDC: windows): allowed by s4u2proxy: the server sees `dba`
 allowing 2012 Operators 'Protected Users'
-#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_FOUND: the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service (delegation:D-20, delegation:D-22, delegation:D-27)
+#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_FOUND: the SPN is not in msDS-AllowedToDelegateTo, and the target account does not accept delegation from the service
 allowing '2008 R2' svc-ssis
-#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_SUPPORTED: msDS-AllowedToDelegateTo is empty, and the service does not request resource-based delegation (delegation:D-20)
+#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_BADOPTION with STATUS_NOT_SUPPORTED: msDS-AllowedToDelegateTo is empty, and the service does not request resource-based delegation
 
 ## The changes that would satisfy the KDC are found for accounts in any letter case, and for a protected user
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -70,9 +70,9 @@ account = [{ name = 'SVC-SSIS' }, { name = 'DBA', member-of = ['Protected Users'
 callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | sed -n '/Kerberos settings/,/^$/p'
 #>   Kerberos settings that would work, but that Microsoft does not support for SSIS:
 #>     - add `MSSQLSvc/SQLV1:1433` to msDS-AllowedToDelegateTo of `svc-ssis`; register `RPCSS/ISV1` for `svc-ssis`, after removing it from any other account; remove `dba` from Protected Users
-#>       allows delegation to this SPN only (delegation:D-20, delegation:D-27); other RPC services at that name then get tickets that they cannot decrypt (delegation:D-32); the user loses the other protections of the group (delegation:D-64)
+#>       allows delegation to this SPN only; other RPC services at that name then get tickets that they cannot decrypt; the user loses the other protections of the group
 #>     - add `svc-ssis` to msDS-AllowedToActOnBehalfOfOtherIdentity of `account of SQL Server`; register `RPCSS/ISV1` for `svc-ssis`, after removing it from any other account; remove `dba` from Protected Users
-#>       allows delegation to every SPN of that account (delegation:D-22); other RPC services at that name then get tickets that they cannot decrypt (delegation:D-32); the user loses the other protections of the group (delegation:D-64)
+#>       allows delegation to every SPN of that account; other RPC services at that name then get tickets that they cannot decrypt; the user loses the other protections of the group
 
 ## An SPN of SQL Server that is on the wrong account shows as event 4, and registering it has its own side effect
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -122,19 +122,19 @@ account = [{ name = 'dba', user-account-control = ['ACCOUNTDISABLE'] }]" >> k2d.
 for client in C1 N2; do
     callboard hop k2d.toml --client $client --target msdb --as-stated --show exchanges | grep -E 'credentials \(|would show|back-ntlm|run the SSIS'
 done
-#>     credentials (KDC: windows): refused at client-as: KDC_ERR_CLIENT_REVOKED with STATUS_ACCOUNT_DISABLED: the account is disabled (delegation:D-60)
-#>     credentials (KDC: windows): refused at client-as: KDC_ERR_CLIENT_REVOKED with STATUS_ACCOUNT_DISABLED: the account is disabled (delegation:D-60)
+#>     credentials (KDC: windows): refused at client-as: KDC_ERR_CLIENT_REVOKED with STATUS_ACCOUNT_DISABLED: the account is disabled
+#>     credentials (KDC: windows): refused at client-as: KDC_ERR_CLIENT_REVOKED with STATUS_ACCOUNT_DISABLED: the account is disabled
 
 ## A client that only lets the service identify it must allow more
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i "/^computer = /a impersonation-level = 'identify'" k2.toml
 callboard hop k2.toml --client C1 --target msdb --as-stated --show exchanges | sed -n '/credentials (/p; /would show/p; /Kerberos settings/,/^$/p'
-#>     credentials (KDC: windows): refused at front-impersonate: ERROR_BAD_IMPERSONATION_LEVEL (0x80070542): the client allows the service to identify the user, but not to impersonate the user (delegation:D-50, delegation:D-52)
+#>     credentials (KDC: windows): refused at front-impersonate: ERROR_BAD_IMPERSONATION_LEVEL (0x80070542): the client allows the service to identify the user, but not to impersonate the user
 #>   Kerberos settings that would work, but that Microsoft does not support for SSIS:
 #>     - make the client request the impersonation level impersonate
-#>       the level that Management Studio requests is not documented (delegation:D-50, delegation:D-75)
+#>       the level that Management Studio requests is not documented
 #>     - make the client request the impersonation level delegate
-#>       the level that Management Studio requests is not documented (delegation:D-50, delegation:D-75)
+#>       the level that Management Studio requests is not documented
 
 ## Protocol transition carries a user who came by NTLM, however the service's account is spelled
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -153,7 +153,7 @@ callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | 
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 printf "[[directory.account]]\nname = 'ISV1\$'\nservice-principal-name = []\n" >> k2d.toml
 callboard hop k2d.toml --client C1 --target msdb --as-stated --mode samba-4.22 --show exchanges | grep -E 'client-tgs \(|TRUSTED_FOR'
-#>     3. client-tgs (TGS-REQ): dba -> RPCSS/ISV1 as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
+#>     3. client-tgs (TGS-REQ): dba -> RPCSS/ISV1 as dba, kerberos: allowed
 #>     - set TRUSTED_FOR_DELEGATION on `ISV1$`
 
 ## The SPNs of a stand-alone instance are taken to be registered for its account

@@ -144,7 +144,7 @@ callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Problem Cause Fix
 callboard sweep shipped:listener-with-two-accounts | labelled Problem Next
 #> Problem  if N1 loses power (or after 8 other faults), an authentication path breaks: with Sales on N2, Anna cannot log on to Orders on N2
 #> Next     fix the authentication path before a failover happens:
-#>            callboard hop shipped:estates/double-hop/listener-with-two-accounts.toml
+#>            callboard hop shipped:listener-with-two-accounts
 
 ## A client that only makes calls is no user of SSIS
 take scenarios/estates/k2.toml scenarios/estates/k2

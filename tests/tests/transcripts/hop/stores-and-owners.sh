@@ -43,8 +43,8 @@ callboard hop estate.toml --client C1 --target msdb | sed -n '/^FROM/,/^$/p'
 callboard hop estate.toml --client C1 --target 'msdb of N1' --show exchanges | grep -E '^C1|no role|credentials \(|derived'
 #> C1 (C1 at C1) to msdb of N1
 #>   no role with SSIS or SQL Server
-#>     credentials (KDC: windows): not needed, because both services run on one node (delegation:D-01)
-#>     token path: derived: works only while both services run on this node (delegation:D-01, delegation:D-02)
+#>     credentials (KDC: windows): not needed, because both services run on one node
+#>     token path: derived: works only while both services run on this node
 
 ## Where no file is the intended one, the folders of every valid configuration are tried
 take scenarios/estates/stand-alone.toml scenarios/estates/stand-alone scenarios/estates/k2/unclosed.ini.xml
@@ -69,4 +69,4 @@ state = 'Offline'
 account = [{ name = 'OLD$', service-principal-name = ['RPCSS/N2'] }]
 END
 callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | grep 'front-accept ('
-#>     4. front-accept (AP-REQ): dba -> RPCSS/N2 as dba, kerberos: refused: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account (delegation:D-32)
+#>     4. front-accept (AP-REQ): dba -> RPCSS/N2 as dba, kerberos: refused: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account

@@ -55,4 +55,4 @@ grep -E 'quorum|N2' prod/estate.toml
 callboard import shipped:tutorial/after.json -o prod > /dev/null
 printf 'REGEDIT4\n' > prod/files/other.reg
 callboard validate ./prod | grep skipped
-#> note: skipped 1 file of other programs, such as `./prod/files/other.reg`
+#> Note     skipped 1 file of other programs, such as `./prod/files/other.reg`

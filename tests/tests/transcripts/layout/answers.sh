@@ -28,8 +28,8 @@ callboard what-if shipped:two-data-centers patch
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #>
 #> Next         plan the rolling patch of all nodes:
-#>                callboard plan shipped:estates/two-data-centers.toml --change patch
-#> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 11 values. More: -v
+#>                callboard plan shipped:two-data-centers --change patch
+#> Simulated from shipped:two-data-centers; your cluster was not touched. Assumed: 11 values. More: -v
 
 ## A forced failover has its warning about data, and its steps in order
 callboard what-if shipped:two-data-centers lose Main
@@ -49,7 +49,7 @@ callboard what-if shipped:two-data-centers lose Main
 #>              (Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0
 #>          for the failback steps, add --show recovery
 #>
-#> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 3 values. More: -v
+#> Simulated from shipped:two-data-centers; your cluster was not touched. Assumed: 3 values. More: -v
 
 ## A service that comes back wrong is the problem, although it shows Online
 callboard what-if shipped:contoso patch SQL1
@@ -67,8 +67,8 @@ callboard what-if shipped:contoso patch SQL1
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
 #> Next         plan the fix:
-#>                callboard plan shipped:estates/contoso.toml --change fix
-#> Simulated from shipped:estates/contoso.toml; your cluster was not touched. Assumed: 14 values. More: -v
+#>                callboard plan shipped:contoso --change fix
+#> Simulated from shipped:contoso; your cluster was not touched. Assumed: 14 values. More: -v
 
 ## A report has each problem once with its cause and its fix, the data at risk, and what else was tried
 callboard report shipped:contoso
@@ -96,8 +96,8 @@ callboard report shipped:contoso
 #> one of 15 other components fails                      automatic                up to about 80 s  none
 #>
 #> Next         plan the fix:
-#>                callboard plan shipped:estates/contoso.toml --change fix
-#> Simulated from shipped:estates/contoso.toml; your cluster was not touched. More: -v
+#>                callboard plan shipped:contoso --change fix
+#> Simulated from shipped:contoso; your cluster was not touched. More: -v
 #> Wrote contoso.html; open it in a browser.
 
 ## A healthy cluster has nothing to fix
@@ -113,7 +113,7 @@ callboard report shipped:replica-pair
 #> one of 6 other components fails    automatic  up to about 80 s  none
 #>
 #> Next         open the HTML report for the manual recovery steps
-#> Simulated from shipped:estates/replica-pair.toml; your cluster was not touched. More: -v
+#> Simulated from shipped:replica-pair; your cluster was not touched. More: -v
 #> Wrote replica-pair.html; open it in a browser.
 
 ## A closed gate has its reason as the problem, apart from the warnings
@@ -179,21 +179,21 @@ callboard what-if prod lose ALMA1
 
 ## Notes are only counted beside errors, and the reason of an accepted finding is said once
 callboard validate shipped:contoso | cut -c 1-100
-#> 2 ERRORS  in shipped:estates/contoso.toml, and 6 notes
+#> 2 ERRORS  in shipped:contoso, and 6 notes
 #>
 #> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses
-#> Error    SSIS010 shipped:estates/contoso.toml:155: `Import service` has no registry checkpoint for i
+#> Error    SSIS010 shipped:contoso:155: `Import service` has no registry checkpoint for its configurat
 #> Fix      set the path on every node, then add a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Ser
 #> Error    SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
 #> Fix      set the same path on every node, and add a registry checkpoint
 #> Note     for information only: CLU007, CLU010, SSIS001, SSIS027, SSIS028 and SSIS033 (-v)
 #>
 #> Next     plan the fix:
-#>            callboard plan shipped:estates/contoso.toml --change fix
+#>            callboard plan shipped:contoso --change fix
 #> Only files were checked, not your cluster. More: -v
 #> [exit 1]
 callboard validate shipped:contoso --ignore SSIS | without_next | grep -A 1 CLU007
-#> Note     CLU007 shipped:estates/contoso.toml:14: the cluster can stop if it loses site `Head office`
+#> Note     CLU007 shipped:contoso:14: the cluster can stop if it loses site `Head office`
 #> Accepted the branch is for disasters only, and quorum is forced there by hand
 
 ## A chain that fails has its path, its cause, and its fix as numbered steps
@@ -230,6 +230,7 @@ callboard explain shipped:logs
 #> 2026-03-10 14:02:19  Sales  N1    N2  at least 9 s  lease-expired
 #>
 #> Cause    the lease between SQL Server and the cluster expired on N1
+#> Outage   first logged at 14:02:10; ended at 14:02:19, when the cluster completed the failover
 #> Impact   role Sales failed over from N1 to N2 and was down for at least 9 s
 #> Unknown  why SQL Server, the Cluster service or the whole node was frozen
 #> Note     the old primary, N1, did not log the failover until 6 min 11 s later, which suggests that it was frozen
@@ -262,7 +263,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 
 ## A command that writes its result to a file says the verdict on standard error
 "$PROGRAM" validate shipped:contoso --format junit -o findings.xml 2>&1 > /dev/null
-#> 2 ERRORS  in shipped:estates/contoso.toml, and 6 notes
+#> 2 ERRORS  in shipped:contoso, and 6 notes
 #> Wrote findings.xml.
 "$PROGRAM" plan shipped:contoso --change patch -o plan.html 2>&1 > /dev/null
 #> NOT READY  blocked by a safety check; do not run this plan

@@ -62,8 +62,7 @@ callboard apply plan.json --current m2w.toml
 ls
 #> READY  rehearsed again, and nothing blocks the plan: 2 steps
 #>
-#> Change   Change the role Cluster Group and the role G
-#> Outage   Nothing is interrupted.
+#> Change   Change the role Cluster Group and the role G (changes 2 settings)
 #> Note     the export matches the plan; next is step 1 of 2: Set RestartDelay of App to 100
 #>          the age of the export is unknown: it records no time
 #>
@@ -106,7 +105,7 @@ callboard gate plan.json --approved "$hash" --current new.toml
 #>
 #> Note     the age of the export is unknown: it records no time
 #>
-#> Next     run the plan's script
+#> Next     nothing to do
 #> The plan was simulated again; your cluster was not touched.
 callboard gate plan.json --approved 0123abcd --current new.toml
 #> No go. The approved hash does not match this plan. Have the plan reviewed.

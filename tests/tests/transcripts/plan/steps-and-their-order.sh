@@ -155,7 +155,7 @@ END
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1', folder = [{ path = 'C:\\Parent\\Child' }] }]" > new.toml
 callboard plan now.toml new.toml | without_next | grep -v ^Approve
 #> READY  2 steps, no outage, takes about 2 s, can be rolled back
-#> Change   Change the node N1
+#> Change   Change the node N1 (changes 2 settings)
 #> To do    Delete C:\Store on N1 when nobody needs it.
 #> #  STEP                                                              HOW           INTERRUPTS  ROLLBACK
 #> 1  Create the folder C:\Parent\Child on N1, and set its permissions  script on N1  -           delete it if it is empty

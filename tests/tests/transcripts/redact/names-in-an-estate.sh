@@ -9,7 +9,6 @@ group = [{ name = 'Billing', owner-node = 'Birch.harbor.example', default-owner 
 node = [{ name = 'ALDER' }, { name = 'BIRCH' }]
 END
 callboard redact estate.toml
-#> Wrote redacted and redacted.private.json.
 #> REDACTED  the copy to share is in redacted: 1 file with 10 names replaced
 #>
 #> To do    review the copy before you send it: it still shows versions, topology, settings and times
@@ -19,6 +18,7 @@ callboard redact estate.toml
 #>
 #> Next     keep redacted.private.json private: it contains the real names
 #> Your own files were not changed.
+#> Wrote redacted and redacted.private.json.
 cat redacted/estate.toml
 #> windows-server = "2019"
 #> share = [{ path = '\\node-1\path-1' }, { path = '\\host-1\path-1' }]

@@ -57,7 +57,7 @@ callboard plan e.toml --change patch | labelled Problem Cause
 #> the network of N1 fails            forced failover to N2  until you act     possible
 #> network "Cluster Network 1" fails  manual                 until you act     none
 #> disk Disk is lost                  manual                 until you act     since last backup
-#> AG crashes                         forced failover to N2  until you act     possible
+#> AG crashes                         manual                 until you act     none
 #> one of 4 other components fails    automatic              up to about 35 s  none
 #> Problem  the step "Fail AG over to N2" cannot be done
 #> Cause    SQL Server refuses (41142): N2 is NOT SYNCHRONIZING; Sales stays online on N1
@@ -65,7 +65,7 @@ callboard plan e.toml --change patch | labelled Problem Cause
 ## A node that is down does not hide the mistake behind it
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }/' 's/"IP Address"/&, possible-owners = ["N1"]/'
 diagnose
-#> BROKEN NOW  "e" has 1 active problem
+#> BROKEN NOW  "e" has 1 active problem, and 1 more in its configuration
 #> Problem      broken now: server N2 is down
 #> Fix          find out why N2 is down, and start it (not simulated)
 #> Problem      Files stays offline if N1 fails
@@ -79,7 +79,7 @@ diagnose
 #> the witness is lost                                           manual     until you act     none
 #> network "Cluster Network 1" fails or the network of N1 fails  manual     until you act     none
 #> disk Disk is lost                                             manual     until you act     since last backup
-#> AG crashes                                                    manual     until you act     possible
+#> AG crashes                                                    manual     until you act     none
 #> one of 3 other components fails                               automatic  up to about 30 s  none
 
 ## A failed witness is broken now

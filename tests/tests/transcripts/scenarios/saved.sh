@@ -25,8 +25,11 @@ callboard what-if shipped:k2 lose N1 --save-scenario tests/s.toml | labelled Not
 #>     { client = "C1", request = "list", store = "file-system", verdict = "allowed" },
 #>     { client = "C1", request = "save", store = "file-system", verdict = "allowed" },
 #> ]
-#> # The findings of today. The test also passes once they are repaired.
-#> tolerate = ["SSIS001: SSIS", "SSIS027: SSIS"]
+#> # The rules that the cluster breaks today; see `callboard explain CODE`. A repair passes too.
+#> tolerate = [
+#>     "SSIS001: SSIS",  # SSIS should run outside the cluster, as Microsoft recommends
+#>     "SSIS027: SSIS",  # a resource in the SQL Server role should have its own network name and IP address
+#> ]
 callboard what-if shipped:k2 lose N2 --save-scenario tests/s.toml
 #> error: cannot write `tests/s.toml`: it exists already; delete it, or name another file
 #> [exit 2]

@@ -3,7 +3,7 @@
 ## Each everyday verb gives the trace that it gives on the command line
 same() {
   estate=$1; shift; rm -f s.toml
-  "$PROGRAM" what-if "$estate" "$@" --horizon 1h --save-scenario s.toml --show timeline 2>&1 | sed -n '/^timeline/,$p' | tr -d '"' > asked
+  "$PROGRAM" what-if "$estate" "$@" --horizon 1h --save-scenario s.toml --show timeline 2> log | sed -n '/^timeline/,$p' | tr -d '"' > asked
   "$PROGRAM" run s.toml --show timeline | sed -n '/^timeline/,$p' | tr -d '"' > saved
   test -s asked && cmp -s asked saved || echo "differs: $*"
 }

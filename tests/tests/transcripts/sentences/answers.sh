@@ -56,7 +56,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: about 6 s, not counting manual work and waits in steps 2 and 5.
-#> Hash to approve: e0fa7da1103e8479c77a33a19be1f1661b421b5bf30743eb2b2dfc3c4e7cd801
+#> Hash to approve: 014f35cd6b60481ca974e52caaa4cab6a71485654fda1e01b7ba0df9a70567ee
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        Afterwards G runs on N2. The plan does not move it back.
 #>
@@ -75,14 +75,13 @@ callboard gate plan.json --approved "$(sed -n 's/^Hash to approve: //p' answer)"
 #> Go. The export matches the plan; next is step 1 of 6: Drain N2.
 #> The age of the export is unknown: it records no time.
 callboard apply plan.json --backend script
-#> Wrote apply.ps1, checklist.md and ansible.yml.
 #> The script is apply.ps1, with checklist.md and ansible.yml beside it.
 #> Copy it to a node, and start it in Windows PowerShell: .\apply.ps1 -WhatIf
+#> Wrote apply.ps1, checklist.md and ansible.yml.
 
 ## An import names the files that it wrote
 printf 'Name,State,Id\nN1,Up,1\nN2,Down,2\n' > nodes.csv
 callboard import nodes.csv --windows-server 2019
-#> Wrote imported/estate.toml and imported/last-import.state.
 #> Imported, with gaps: a cluster: 2 nodes.
 #> Warning: nodes.csv:3: node `N2` is Down
 #> Wrote: imported/estate.toml and 1 more file
@@ -94,6 +93,7 @@ callboard import nodes.csv --windows-server 2019
 #>
 #> More: -v, or --show files,findings,not-understood
 #> Only files were read; your cluster was not touched.
+#> Wrote imported/estate.toml and imported/last-import.state.
 
 ## A chain that fails has its cause and the commands of its fix
 callboard hop shipped:iis-to-sql-server
@@ -125,7 +125,7 @@ callboard run shipped:s02-different-group-failover | head -n 2
 callboard sweep shipped:m2w --only nodes | head -n 1
 #> Swept: 0 of 4 single faults would leave a role offline; the longest downtime is 12.6 s.
 callboard diff shipped:m2 shipped:m2w | head -n 1
-#> Better: shipped:estates/m2w.toml is better than shipped:estates/m2.toml in 7 of 12 simulated cases, and worse in none.
+#> Partly worse: shipped:estates/m2w.toml is better than shipped:estates/m2.toml in 6 of 12 simulated cases, and worse in 1.
 callboard explain shipped:logs | head -n 1
 #> lease-expired: The lease between SQL Server and the cluster expired on N1. Role "Sales" failed over from N1 to N2 and was down for at least 9 s.
 callboard explain event 1135 | head -n 1
@@ -167,5 +167,5 @@ printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief > answer
 wc -l < answer; grep 'more row' answer
-#> 30
-#> ... and 4 more rows (-v)
+#> 29
+#> ... and 5 more rows (-v)

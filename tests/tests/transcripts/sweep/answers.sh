@@ -126,7 +126,7 @@ callboard sweep estate.toml --only directory --textbook -v | sed '2,/^promises/{
 #> outages by fault, longest first
 #>   none: no single fault interrupts anything
 #>
-#> estate estate: every sequence of up to 1 fault
+#> every sequence of up to 1 fault
 #>   timing    during each recovery and after it, with typical times and choices
 #>   faults    4, of directory
 #>   tried     4 sequences, 4 runs

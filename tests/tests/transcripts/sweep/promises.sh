@@ -26,7 +26,7 @@ promise = [
 ]
 END
 callboard sweep estate.toml --only resources --show promises | grep 'kept \|BROKEN'
-#> PROMISE BROKEN  0 of 1 single fault would leave a role offline; the longest downtime is 20 min
+#> OBJECTIVE MISSED  0 of 1 single fault would leave a role offline; the longest downtime is 20 min
 #>   kept   Site is Online within 1200s after any-one-fault
 #>   BROKEN Site is Online within 1199s after any-one-fault
 #>   BROKEN Site is Failed within 1200s after any-one-fault

@@ -29,10 +29,10 @@ check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', unset = ['service-
 #> Error    SSIS009 s.toml:3: `SSIS` has no `service-name`, so it cannot start SSIS
 #> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'SQL Server Integration Services 13.0' }]"
-#> Error    SSIS009 s.toml:3: the SSIS resource has the service name `SQL Server Integration Services 13.0`, but profile sql2016 expects `MsDtsServer130`
+#> Error    SSIS009 s.toml:3: the SSIS resource has the service name `SQL Server Integration Services 13.0`, but the service of this version is `MsDtsServer130`
 #> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'MsDstServer130' }]"
-#> Error    SSIS009 s.toml:3: the SSIS resource has the service name `MsDstServer130`, but profile sql2016 expects `MsDtsServer130`
+#> Error    SSIS009 s.toml:3: the SSIS resource has the service name `MsDstServer130`, but the service of this version is `MsDtsServer130`
 #> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Spooler' }]"
 #> NO ERRORS
@@ -124,7 +124,7 @@ check SSIS022 shipped:k2 "$OWN_EXPORTS"
 
 ## A profile is found in any letter case, and decides the service name
 check SSIS009 shipped:k2 "change.profile = 'SQL2014'"
-#> Error    SSIS009 shipped:k2: the SSIS resource has the service name `MsDtsServer130`, but profile sql2014 expects `MsDtsServer120`
+#> Error    SSIS009 shipped:k2: the SSIS resource has the service name `MsDtsServer130`, but the service of this version is `MsDtsServer120`
 #> Fix      set `service-name` to `MsDtsServer120`; `MsDtsServer130` is the service of SQL Server 2016
 #> Note     s.toml is checked against the names and keys of profile sql2014
 

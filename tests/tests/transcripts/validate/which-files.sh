@@ -7,11 +7,11 @@ printf '[package]\nname = "shop"\n' > d/Cargo.toml
 printf '\377\376<' > d/MsDtsSrvr.ini.xml
 printf '\377\376<' > d/pom.xml
 callboard validate d | grep -v ^Fix
-#> note: skipped 2 files of other programs, such as `d/Cargo.toml`
 #> 2 ERRORS  in 2 files
 #>
 #> Error    SYN001 d/damaged.toml:1: unclosed table, expected `]`
 #> Error    SYN004 d/MsDtsSrvr.ini.xml: `d/MsDtsSrvr.ini.xml` is not text at byte 2: the UTF-16 text is cut in the middle of a character
+#> Note     skipped 2 files of other programs, such as `d/Cargo.toml`
 #>
 #> Next     read more about the first finding:
 #>            callboard explain SYN001
