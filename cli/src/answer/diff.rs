@@ -5,9 +5,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_validator::words::names::same_name;
 
-use super::phrases::wording::{
-    format_access_verdict, format_node, format_role, simulation_disclaimer, spell_out_states,
-};
+use super::phrases::wording::{format_access_verdict, format_node, simulation_disclaimer, spell_out_states};
 use super::phrases::{data_loss, validation};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement, broken_chains, checkup};
@@ -23,6 +21,8 @@ use crate::answer::Priority;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingDifferenceV1};
 use crate::json::parts::{LabelV1, ToneV1};
+use crate::text::like_groups::{Groups, MIN_FOLDED_GROUPS};
+use crate::text::line::{GROUP, Line};
 use crate::text::phrases::quote_argument;
 use crate::text::phrases::{
     display_duration, display_host, join_list, quoted_name, singular_or_plural, truncate_chars,
@@ -46,7 +46,8 @@ pub(crate) fn diff_answer(
     estates: &[(String, Box<Estate>)],
 ) -> AnswerV1 {
     let DiffV1 { a, b, .. } = diff;
-    let mut answer = open_answer(diff);
+    let groups = &estates.last().map(|(_, estate)| Groups::of(estate)).unwrap_or_default();
+    let mut answer = open_answer(diff, groups);
     let gravest = after.objections.first().map_or(Gravity::Irrelevant, |one| one.gravity);
     let is_worse = summary.worse_case_count > 0
         || causes.is_some_and(|causes| !causes.new.ids.is_empty())
@@ -67,10 +68,10 @@ pub(crate) fn diff_answer(
     let knows_less = before.knows_more() || is_corrected && !after.import_warnings.is_empty();
     let findings = validation::describe_finding_changes(changes, a, b);
     let mut results = [
-        only_in(b, &after.gaps),
+        only_in(b, &after.gaps, groups),
         describe_objections(estates.last(), after, |one| one.gravity == Gravity::Harm),
         findings,
-        only_in(a, &before.gaps),
+        only_in(a, &before.gaps, groups),
         describe_objections(estates.first(), before, |one| one.gravity == Gravity::Harm),
     ]
     .concat();
@@ -104,14 +105,15 @@ pub(crate) fn diff_answer(
         headline(diff, is_worse, looks_better && !knows_less).saying(results.remove(0))
     });
     if answer.tone() == ToneV1::Unknown {
-        results = [new_remarks, only_in(a, &before.gaps)].concat();
+        results = [new_remarks, only_in(a, &before.gaps, groups)].concat();
     }
     answer.state_first(MAX_LISTED_CHANGED_SETTINGS, LabelV1::Result, results);
     for (file, other, own) in [(a, b, before), (b, a, after)] {
         let clauses = own.unchecked_gaps.iter().map(|gaps| {
-            format!("in {file}, {}; that was not checked in {other}", describe_replica_gaps(gaps))
+            describe_replica_gaps(gaps)
+                .between(&format!("in {file}, "), &format!("; that was not checked in {other}"))
         });
-        answer.state_first(MAX_LISTED, LabelV1::Problem, clauses);
+        answer.state_first(MAX_LISTED, LabelV1::Problem, groups.fold(clauses));
     }
     let lost = before.facts.iter().map(|(server, facts)| {
         format!(
@@ -128,11 +130,7 @@ pub(crate) fn diff_answer(
         uncertainty::add_comparison_caveat(&mut answer, path, estate);
     }
     add_limits(&mut answer, diff, summary, changes);
-    answer.table = TableV1::of(
-        &["", "WHAT", "BEFORE", "AFTER", "WHEN"],
-        summary.rows.iter().map(change_table_row).collect(),
-        MAX_TABLE_ROWS,
-    );
+    add_tables(&mut answer, &summary.rows, groups);
     let has_redo = estates
         .iter()
         .flat_map(|(_, estate)| estate.replicas.iter())
@@ -161,17 +159,15 @@ pub(crate) fn diff_answer(
     answer.finish()
 }
 
-fn describe_replica_gaps(ReplicaGaps { group, gaps }: &ReplicaGaps) -> String {
-    format!(
-        "{} would not work on {}: {}",
-        quoted_name(group),
-        display_host(&gaps[0].replica),
-        describe_gaps(gaps)
+fn describe_replica_gaps(ReplicaGaps { group, gaps }: &ReplicaGaps) -> Line {
+    Line::clause(
+        group,
+        format!("{GROUP} would not work on {}: {}", display_host(&gaps[0].replica), describe_gaps(gaps)),
     )
 }
 
-fn only_in(file: &str, gaps: &[ReplicaGaps]) -> Vec<String> {
-    gaps.iter().map(|gaps| format!("only in {file}, {}", describe_replica_gaps(gaps))).collect()
+fn only_in(file: &str, gaps: &[ReplicaGaps], groups: &Groups) -> Vec<String> {
+    groups.fold(gaps.iter().map(|gaps| describe_replica_gaps(gaps).between(&format!("only in {file}, "), "")))
 }
 
 fn describe_objections(
@@ -182,13 +178,13 @@ fn describe_objections(
     let Some((file, estate)) = input else { return Vec::new() };
     let describe = |one: &ExclusiveObjection| {
         let why = describe_objection(estate, &one.objection);
-        format!(
-            "{} on {} has an obstacle only in {file}: {why}",
-            format_role(estate, one.role),
-            format_node(estate, one.node)
+        let node = format_node(estate, one.node);
+        Line::clause(
+            &estate.groups[one.role].name,
+            format!("{GROUP} on {node} has an obstacle only in {file}: {why}"),
         )
     };
-    own.objections.iter().filter(|one| selects(one)).map(describe).collect()
+    Groups::of(estate).fold(own.objections.iter().filter(|one| selects(one)).map(describe))
 }
 
 /// Describes the causes that only one file has, unless an obstacle or a finding has named them.
@@ -248,13 +244,13 @@ fn describe_redo(estates: &[(String, Box<Estate>)]) -> Vec<String> {
         {
             let [old, new] = [old, new].map(display_duration);
             let target = display_host(&replica.server_name);
-            clauses.push(format!(
-                "in {file}, a failover of {} to {target} needs {new} of redo instead of {old}",
-                quoted_name(group)
+            clauses.push(Line::clause(
+                group,
+                format!("in {file}, a failover of {GROUP} to {target} needs {new} of redo instead of {old}"),
             ));
         }
     }
-    clauses
+    Groups::of(after).fold(clauses)
 }
 
 fn name_fact(fact: ReplicaFact) -> String {
@@ -341,7 +337,7 @@ fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, c
 
 /// Builds the answer for two estates of which at least one has no cluster.
 pub(crate) fn unclustered_diff_answer(diff: &DiffV1) -> AnswerV1 {
-    let mut answer = open_answer(diff);
+    let mut answer = open_answer(diff, &Groups::default());
     let result = describe_same_results(diff, &count_with_noun(diff.compared, "chain"));
     answer.head(headline(diff, diff.chains.iter().any(|chain| chain.is_worse), false).saying(result));
     answer.finish()
@@ -358,14 +354,27 @@ fn headline(diff: &DiffV1, is_worse: bool, is_better: bool) -> Headline {
 }
 
 /// Begins an answer with the chains of calls and the settings that differ.
-fn open_answer(diff: &DiffV1) -> Answer {
+fn open_answer(diff: &DiffV1, groups: &Groups) -> Answer {
     let mut answer = Answer::default();
     broken_chains::add_chains_to_diff(&mut answer, diff);
-    let settings = diff.settings.iter().take(MAX_LISTED_CHANGED_SETTINGS);
-    answer.add_all(
-        settings.map(|setting| Statement::verbatim(LabelV1::Change, describe_changed_setting(setting, 60))),
-    );
-    if let more @ 1.. = diff.settings.len().saturating_sub(MAX_LISTED_CHANGED_SETTINGS) {
+    let keys = diff
+        .settings
+        .iter()
+        .map(|one| one.holder.as_ref().map(|(name, rest)| (name.as_str(), (rest, &one.key, &one.a, &one.b))));
+    let classes = groups.classify(MIN_FOLDED_GROUPS, keys);
+    for class in classes.iter().take(MAX_LISTED_CHANGED_SETTINGS) {
+        let setting = &diff.settings[class.members[0]];
+        let text = match class.groups.as_ref().zip(setting.holder.as_ref()) {
+            Some((groups, (_, rest))) => {
+                describe_setting_of(&format!("{rest} of {}", groups.each()), setting, 60)
+            }
+            None => describe_changed_setting(setting, 60),
+        };
+        answer.add(Statement::verbatim(LabelV1::Change, text));
+    }
+    if let more @ 1.. =
+        classes.iter().skip(MAX_LISTED_CHANGED_SETTINGS).map(|class| class.members.len()).sum::<usize>()
+    {
         let differ = singular_or_plural(more, "differs", "differ");
         answer.state(
             LabelV1::Change,
@@ -377,17 +386,43 @@ fn open_answer(diff: &DiffV1) -> Answer {
 }
 
 /// Formats a changed setting on one line, with names and values truncated to `max_chars` characters.
-pub(crate) fn describe_changed_setting(
-    SettingDifferenceV1 { object, key, a, b }: &SettingDifferenceV1,
+pub(crate) fn describe_changed_setting(setting: &SettingDifferenceV1, max_chars: usize) -> String {
+    describe_setting_of(&truncate_chars(&setting.object, max_chars), setting, max_chars)
+}
+
+fn describe_setting_of(
+    object: &str,
+    SettingDifferenceV1 { key, a, b, .. }: &SettingDifferenceV1,
     max_chars: usize,
 ) -> String {
-    let object = truncate_chars(object, max_chars);
     let value = |value: &Option<String>| truncate_chars(value.as_deref().unwrap_or("not stated"), max_chars);
     match key {
         Some(key) if a == b => format!("{object}: {} changes", truncate_chars(key, max_chars)),
         Some(key) => format!("{object}: {} = {} -> {}", truncate_chars(key, max_chars), value(a), value(b)),
         None => format!("{object} is {}", if a.is_some() { "removed" } else { "added" }),
     }
+}
+
+/// The table that is shown has one row for the groups that fare alike. That in JSON has one for each.
+fn add_tables(answer: &mut Answer, changes: &[ChangeRow], groups: &Groups) {
+    const HEADINGS: [&str; 5] = ["", "WHAT", "BEFORE", "AFTER", "WHEN"];
+    let rows = Vec::from_iter(changes.iter().map(change_table_row));
+    let keys = changes
+        .iter()
+        .zip(&rows)
+        .map(|(change, row)| Some((change.object_name.as_str(), (&row[0], &row[2..4], change.case_count))));
+    let shown = groups.classify(MIN_FOLDED_GROUPS, keys).into_iter().map(|class| {
+        let mut row = rows[class.members[0]].clone();
+        if let Some(groups) = &class.groups {
+            row[1] = truncate_chars(&groups.plural(), 60);
+        }
+        if class.members.iter().any(|at| rows[*at][4] != row[4]) {
+            row[4].insert_str(0, "such as ");
+        }
+        row
+    });
+    answer.tables = Some(vec![TableV1::of(&HEADINGS, shown.collect(), MAX_TABLE_ROWS)]);
+    answer.table = TableV1::of(&HEADINGS, rows, MAX_TABLE_ROWS);
 }
 
 fn change_table_row(row: &ChangeRow) -> Vec<String> {

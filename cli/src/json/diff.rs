@@ -102,11 +102,14 @@ pub struct SettingDifferenceV1 {
     pub a: Option<String>,
     /// The value in the second estate; null if it is not stated.
     pub b: Option<String>,
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub holder: Option<(String, String)>,
 }
 
 impl From<ChangedSetting> for SettingDifferenceV1 {
-    fn from(ChangedSetting { object, key, a, b }: ChangedSetting) -> Self {
-        SettingDifferenceV1 { object, key, a, b }
+    fn from(ChangedSetting { object, key, a, b, holder }: ChangedSetting) -> Self {
+        SettingDifferenceV1 { object, key, a, b, holder }
     }
 }
 

@@ -7,6 +7,7 @@ use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, ScriptConditionV1, SqlActionV1, SqlFactV1,
 };
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
+use crate::text::line::Line;
 use crate::text::phrases::{sort_naturally, to_sentence};
 use crate::text::printable;
 use crate::text::tsql::health_query_of_all_groups;
@@ -82,14 +83,14 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     if !plan.gate.open {
         section(
             "Blocked: do not make this change",
-            bullet_list("", plan.gate.reason_texts().cloned().collect()),
+            bullet_list("", plan.groups.fold(plan.gate.reasons.iter().map(|reason| reason.to_line()))),
         );
         section("Scenarios", bullet_list("", plan.scenario_lines()));
         return blocks.join("\n\n") + "\n";
     }
     section("Outage", bullet_list("", plan.interruption_lines()));
     section("Time", bullet_list("", vec![to_sentence(&plan.describe_total_time())]));
-    section("Risks", bullet_list("", plan.fold(risk_lines(plan))));
+    section("Risks", bullet_list("", risk_lines(plan)));
     section("Scenarios", bullet_list("", plan.scenario_lines()));
     let way_back = plan
         .way_back_lines()
@@ -156,14 +157,14 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
 fn fact_lines(plan: &PlanV1, facts: &[ScriptConditionV1], verb: &str) -> Vec<String> {
     let (mut online, mut lines) = (Vec::new(), Vec::new());
     for fact in facts {
-        match fact.what.strip_prefix("State of ") {
-            Some(name) if fact.is == "Online" && !plan.folds.is_empty() => online.push(name),
-            _ if fact.is == "none" => lines.push(format!("{}: none.", fact.what)),
-            _ => lines.push(format!("{}{verb} {}.", fact.what, fact.is)),
+        match fact.lines.online_resource.as_deref() {
+            Some(name) if !plan.folds.is_empty() => online.push(name),
+            _ if fact.is == "none" => lines.push(fact.lines.what.between("", ": none.")),
+            _ => lines.push(fact.lines.what.between("", &format!("{verb} {}.", fact.is))),
         }
     }
     sort_naturally(&mut online);
-    let mut lines = plan.fold(lines);
+    let mut lines = plan.groups.fold(lines);
     lines.extend(
         (!online.is_empty())
             .then(|| format!("Get-ClusterResource shows these as Online: {}.", online.join(", "))),
@@ -226,14 +227,13 @@ fn test_record(plan: &PlanV1) -> String {
 }
 
 fn risk_lines(plan: &PlanV1) -> Vec<String> {
-    let accepted = plan.safety_override_notice().into_iter().chain(plan.gate.objections.iter().cloned());
-    let older = plan.older_errors.iter().map(|error| format!("Existing error {}", error.to_line()));
-    let warnings = plan
-        .warnings_by_weight()
+    let accepted = plan
+        .safety_override_notice()
         .into_iter()
-        .map(PlanWarningV1::to_line)
-        .chain(older)
-        .map(|line| line.replace('`', "\""));
+        .chain(plan.groups.fold(plan.gate.reasons.iter().map(|reason| reason.to_line())));
+    let older = plan.older_errors.iter().map(|error| error.to_line().between("Existing error ", ""));
+    let warnings = plan.warnings_by_weight().into_iter().map(PlanWarningV1::to_line).chain(older);
+    let warnings = plan.groups.fold(warnings).into_iter().map(|line| line.replace('`', "\""));
     let step_checks =
         plan.steps.iter().flat_map(|step| step.checks.iter().map(move |check| (step.id, check)));
     let mut seen = BTreeSet::new();
@@ -248,19 +248,21 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn condition_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<String> {
-    let line = |fact: &ScriptConditionV1| match &fact.ask {
-        Some(instruction) => format!("{label}{instruction}"),
-        None => format!("{label}{}: {}", fact.what, fact.is),
+fn condition_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<Line> {
+    let line = |fact: &ScriptConditionV1| match &fact.lines.ask {
+        Some(instruction) => instruction.between(label, ""),
+        None => fact.lines.what.between(label, &format!(": {}", fact.is)),
     };
     facts.iter().map(line).collect()
 }
 
 fn step_section(shown: ShownStep<'_>) -> Vec<String> {
     let step = shown.last();
-    let changes = shown.sentences(|step| {
-        step.changes.iter().filter(|change| change.to.is_some()).map(PlanChangeV1::to_line).collect()
-    });
+    let to_line = |change: &PlanChangeV1| {
+        if shown.series().is_some() { change.to_line_of_series() } else { change.to_line().into() }
+    };
+    let changes = shown
+        .sentences(|step| step.changes.iter().filter(|change| change.to.is_some()).map(to_line).collect());
     let mut blocks = vec![
         format!("### {}. {}", shown.number(), escape_markdown(shown.title())),
         bullet_list(
@@ -320,7 +322,7 @@ fn instructions(shown: ShownStep<'_>, is_undo: bool) -> Vec<String> {
     let mut paragraphs = shown.sentences(|step| {
         let by_hand =
             step.changes.iter().flat_map(|one| if is_undo { &one.undo_by_hand } else { &one.by_hand });
-        by_hand.filter_map(|one| one.notes.clone()).collect()
+        by_hand.filter_map(|one| one.notes.clone()).map(Line::from).collect()
     });
     paragraphs.push(
         "A block checks each group first, and stops at the first error. apply.ps1 can continue from there."

@@ -173,7 +173,7 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
     section("NOT RESTORED BY -Undo", plan.steps.iter().flat_map(|step| step.not_restored.clone()).collect());
     section("BEFORE YOU START", plan.preparations.clone());
     section("NOT INCLUDED", plan.not_included.clone());
-    section("WARNINGS", plan.warnings.iter().map(|warning| warning.to_line()).collect());
+    section("WARNINGS", plan.groups.fold(plan.warnings.iter().map(|warning| warning.to_line())));
     lines.extend(["#>", "", "#Requires -Version 4.0"].map(str::to_owned));
     lines
 }

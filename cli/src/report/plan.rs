@@ -20,7 +20,7 @@ use crate::json::plan::{
 use crate::plan::document::folds::ShownStep;
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::SettingChange;
-use crate::text::like_groups;
+use crate::text::line::{GROUP, Line};
 use crate::text::phrases::to_sentence;
 
 /// The report of a change plan whose steps have been simulated.
@@ -178,7 +178,7 @@ impl PlanReportV1 {
                 name => name.clone(),
             },
             source: SourceV1::of(plan.initial_cluster.estate()),
-            data_loss: document.fold(answer.data_loss.iter().map(describe_data_loss)),
+            data_loss: document.groups.fold(answer.data_loss.iter().map(describe_data_loss)),
             answer,
             shown_steps: document
                 .shown_steps()
@@ -191,7 +191,7 @@ impl PlanReportV1 {
             outage: document.interruption_lines(),
             harms: warnings(document, |one| one.weight == WarningWeight::Harm).collect(),
             time: to_sentence(&document.describe_total_time()),
-            protection: document.fold(answer::plan::protection::protection_lines(plan)),
+            protection: document.groups.fold(answer::plan::protection::protection_lines(plan)),
             risks: describe_risks(document),
             warnings: warnings(document, |one| one.lasts && one.weight != WarningWeight::Harm)
                 .chain(older_errors)
@@ -218,16 +218,16 @@ impl PlanReportV1 {
 
 fn warnings(document: &PlanV1, filter: fn(&PlanWarningV1) -> bool) -> impl Iterator<Item = String> {
     let chosen = document.warnings_by_weight().into_iter().filter(|one| filter(one));
-    document.fold(chosen.map(PlanWarningV1::to_line)).into_iter()
+    document.groups.fold(chosen.map(PlanWarningV1::to_line)).into_iter()
 }
 
-fn describe_data_loss(failover: &DataLossV1) -> String {
+fn describe_data_loss(failover: &DataLossV1) -> Line {
     let effect = match failover.loss {
         "none" => "loses no committed data",
         "possible" => "can lose committed data",
         _ => "may lose data; that is unknown",
     };
-    format!("The failover of {} to {} {effect}.", failover.role, failover.to)
+    Line::sentence(&failover.role, format!("The failover of {GROUP} to {} {effect}.", failover.to))
 }
 
 fn describe_cures(document: &PlanV1) -> Vec<String> {
@@ -293,19 +293,21 @@ impl PlanStepV1 {
             number: shown.number(),
             title: shown.title().to_owned(),
             execution: shown.execution(),
-            waits_before: shown.sentences(SimulatedPlanStepV1::waits_before),
-            waits_after: shown.sentences(SimulatedPlanStepV1::waits_after),
+            waits_before: shown
+                .sentences(|step| step.requires.iter().filter_map(|one| one.lines.ask.clone()).collect()),
+            waits_after: shown
+                .sentences(|step| step.results.iter().filter_map(|one| one.lines.ask.clone()).collect()),
             failures: shown.failures(),
             ..single(shown.first())
         };
-        if let Some(fold) = shown.series() {
+        if shown.series().is_some() {
             step.interruption = step.interruption.map(|_| shown.interruption());
             step.statements = shown.blocks(false);
-            let rows = Vec::from_iter(shown.steps.iter().flat_map(|step| single(step).changes));
-            let names = like_groups::fold_with_positions(
-                rows.iter().map(|row| row.what.clone()).collect(),
-                &fold.groups,
-            );
+            let labelled = |step: &SimulatedPlanStepV1| {
+                Some((step.changes[0].label.clone(), single(step).changes.pop()?))
+            };
+            let (labels, rows): (Vec<_>, Vec<_>) = shown.steps.iter().filter_map(labelled).unzip();
+            let names = shown.groups().fold_with_positions(&labels);
             step.changes = names
                 .into_iter()
                 .map(|(at, what)| SettingChangeV1 {

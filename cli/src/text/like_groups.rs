@@ -1,78 +1,126 @@
-//! Says once what holds for many availability groups.
+//! Finds what holds for many availability groups, and names them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::ModeChange;
 use callboard_sim::model::estate::Estate;
 
-use super::phrases::{capitalize, join_list, quoted_name, sort_naturally};
+use super::phrases::{join_list, natural_key, quoted_name, sort_naturally};
+use super::printable;
 
 /// Two sentences are no longer than one about both groups.
 pub(crate) const MIN_FOLDED_GROUPS: usize = 3;
-const MAX_EXCEPTIONS: usize = 4;
-/// These stand for the name of a group and the number of a step. No name has control characters.
 pub(crate) const GROUP: &str = "\u{1}";
-const STEP: &str = "\u{2}";
+const MAX_EXCEPTIONS: usize = 4;
 
 pub(crate) fn describe_mode(mode: ModeChange) -> String {
     let name = mode.key_and_value().1.to_lowercase().replace('_', " ");
     if matches!(mode, ModeChange::Failover(_)) { name + " failover" } else { name }
 }
 
-/// A sentence about exactly one group.
-struct Sentence<'a> {
-    position: usize,
-    group: &'a str,
-    steps: Vec<usize>,
+/// The availability groups of a cluster. A line can name one by its resource or by its role.
+#[derive(Clone, Default)]
+pub(crate) struct Groups {
+    resources: Vec<String>,
+    roles: Vec<String>,
 }
 
-fn find_name(text: &str, name: &str) -> Option<usize> {
-    let is_of_name = |letter: char| letter.is_alphanumeric() || "_-".contains(letter);
-    let mut starts = text.match_indices(name).map(|(at, _)| at);
-    starts.find(|at| !text[..*at].ends_with(is_of_name) && !text[at + name.len()..].starts_with(is_of_name))
+/// Items of a list that are shown as one.
+pub(crate) struct Class<'a> {
+    /// Their positions in the list, in the natural order of their groups.
+    pub(crate) members: Vec<usize>,
+    /// `None` for an item that stays by itself.
+    pub(crate) groups: Option<SomeGroups<'a>>,
 }
 
-/// Returns the text without its group and its step numbers, and those.
-fn split<'a>(position: usize, text: &str, groups: &'a [String]) -> Option<(String, Sentence<'a>)> {
-    let (group, at) = groups
-        .iter()
-        .filter_map(|name| Some((name, find_name(text, name)?)))
-        .max_by_key(|(name, _)| name.len())?;
-    let text =
-        [&text[..at], GROUP, &text[at + group.len()..]].concat().replace(&format!("\"{GROUP}\""), GROUP);
-    let mut steps = Vec::new();
-    let mut pieces = text.split("tep ");
-    let mut pattern = pieces.next()?.to_owned();
-    for piece in pieces {
-        let rest = piece.trim_start_matches(|letter: char| letter.is_ascii_digit());
-        match piece[..piece.len() - rest.len()].parse() {
-            Ok(number) => {
-                steps.push(number);
-                pattern.extend(["tep", STEP, rest]);
+/// Several of the groups of a cluster.
+pub(crate) struct SomeGroups<'a> {
+    /// In natural order.
+    names: Vec<&'a str>,
+    all: &'a [String],
+}
+
+impl Groups {
+    pub(crate) fn of(estate: &Estate) -> Groups {
+        let resources =
+            estate.availability_groups.iter().map(|group| estate.resources[group.resource].name.clone());
+        Groups { resources: resources.collect(), roles: names(estate) }
+    }
+
+    /// Keeps the groups with these resources.
+    pub(crate) fn only(&self, kept: &[String]) -> Groups {
+        let pairs = self.resources.iter().cloned().zip(self.roles.iter().cloned());
+        let (resources, roles) = pairs.filter(|(resource, _)| kept.contains(resource)).unzip();
+        Groups { resources, roles }
+    }
+
+    /// Joins the items that have the same key, if they are about `min_groups` or more. Each item comes as the name
+    /// of its object and its key, or as `None`. A class takes the place of its first item.
+    pub(crate) fn classify<'a, K: Ord>(
+        &'a self,
+        min_groups: usize,
+        items: impl IntoIterator<Item = Option<(&'a str, K)>>,
+    ) -> Vec<Class<'a>> {
+        let lists = [&self.resources, &self.roles]
+            .map(|all| (all, BTreeSet::from_iter(all.iter().map(String::as_str))));
+        let single = |at: usize| Class { members: vec![at], groups: None };
+        let mut by_place = BTreeMap::new();
+        let mut alike: BTreeMap<K, Vec<(usize, &str)>> = BTreeMap::new();
+        for (at, item) in items.into_iter().enumerate() {
+            match item.filter(|(name, _)| lists.iter().any(|(_, known)| known.contains(name))) {
+                Some((name, key)) => alike.entry(key).or_default().push((at, name)),
+                None => by_place.extend([(at, single(at))]),
             }
-            Err(_) => pattern.extend(["tep ", piece]),
         }
-    }
-    Some((pattern, Sentence { position, group, steps }))
-}
-
-/// Names some of the groups as a subject in the singular. No name is left out that the reader cannot infer.
-pub(crate) fn name_each(some: &BTreeSet<&str>, all: &[String]) -> String {
-    let others = Vec::from_iter(all.iter().map(String::as_str).filter(|name| !some.contains(name)));
-    match others.len() {
-        0 => format!("each of the {} groups", all.len()),
-        count if count <= MAX_EXCEPTIONS && count < some.len() => {
-            format!("each group (except {})", others.join(", "))
+        for mut items in alike.into_values() {
+            let places = Vec::from_iter(items.iter().map(|(at, _)| *at));
+            items.sort_by_cached_key(|(_, name)| natural_key(name));
+            let (members, mut names): (Vec<usize>, Vec<&str>) = items.into_iter().unzip();
+            names.dedup();
+            let list = lists.iter().find(|(_, known)| names.iter().all(|name| known.contains(name)));
+            match list.filter(|_| names.len() >= min_groups) {
+                Some(&(all, _)) => {
+                    by_place.extend([(places[0], Class { members, groups: Some(SomeGroups { names, all }) })])
+                }
+                None => by_place.extend(places.into_iter().zip(members.into_iter().map(single))),
+            }
         }
-        _ => {
-            let mut names = Vec::from_iter(some.iter().copied());
-            sort_naturally(&mut names);
-            format!("each of {} groups ({})", names.len(), names.join(", "))
-        }
+        by_place.into_values().collect()
     }
 }
 
-/// Like [`name_each`], in the plural and with quotes. A few groups are always named.
+impl SomeGroups<'_> {
+    /// Names them as a subject in the singular. No name is left out that the reader cannot infer.
+    pub(crate) fn each(&self) -> String {
+        let mut others =
+            Vec::from_iter(self.all.iter().map(String::as_str).filter(|name| !self.names.contains(name)));
+        sort_naturally(&mut others);
+        let subject = match others.len() {
+            0 => format!("each of the {} groups", self.all.len()),
+            count if count <= MAX_EXCEPTIONS && count < self.names.len() => {
+                format!("each group (except {})", others.join(", "))
+            }
+            _ => format!("each of {} groups ({})", self.names.len(), self.names.join(", ")),
+        };
+        printable(&subject).into_owned()
+    }
+
+    pub(crate) fn plural(&self) -> String {
+        name_all(&self.names, self.all)
+    }
+
+    /// Returns the words that extend what was said of the first group to the others.
+    pub(crate) fn likewise(&self) -> String {
+        let rest = &self.names[1..];
+        if rest.len() > MAX_EXCEPTIONS && self.names.len() == self.all.len() {
+            format!("; likewise for the other {} groups", rest.len())
+        } else {
+            format!("; likewise for {}", name_all(rest, self.all))
+        }
+    }
+}
+
+/// Names some of the groups in the plural, with quotes. A few groups are always named.
 pub(crate) fn name_all(some: &[&str], all: &[String]) -> String {
     let quoted = |names: &[&str]| {
         let mut names = Vec::from_iter(names.iter().copied().map(quoted_name));
@@ -94,49 +142,4 @@ pub(crate) fn name_all(some: &[&str], all: &[String]) -> String {
 pub(crate) fn names(estate: &Estate) -> Vec<String> {
     let roles = estate.availability_groups.iter().map(|group| estate.resources[group.resource].group);
     roles.map(|role| estate.groups[role].name.clone()).collect()
-}
-
-fn join(pattern: &str, sentences: &[Sentence<'_>], subject: &str) -> String {
-    let mut pieces = pattern.split(STEP);
-    let mut text = pieces.next().unwrap_or_default().to_owned();
-    for (at, piece) in pieces.enumerate() {
-        let numbers = || sentences.iter().filter_map(|one| one.steps.get(at).copied());
-        let (first, last) = (numbers().min().unwrap_or_default(), numbers().max().unwrap_or_default());
-        text += &if first == last || text.ends_with("rom step") {
-            format!(" {first}{piece}")
-        } else if text.ends_with(" to step") || text.ends_with("ntil step") {
-            format!(" {last}{piece}")
-        } else {
-            format!("s {first} to {last}{piece}")
-        };
-    }
-    let starts_sentence = text.starts_with(GROUP) && text.ends_with('.');
-    text.replace(GROUP, &if starts_sentence { capitalize(subject) } else { subject.to_owned() })
-}
-
-/// Merges the sentences that differ only in their group and their step numbers. Returns each sentence that is left
-/// with the position of the first that it stands for.
-pub(crate) fn fold_with_positions(texts: Vec<String>, groups: &[String]) -> BTreeMap<usize, String> {
-    let mut alike: BTreeMap<String, Vec<Sentence<'_>>> = BTreeMap::new();
-    for (pattern, sentence) in texts.iter().enumerate().filter_map(|(at, text)| split(at, text, groups)) {
-        alike.entry(pattern).or_default().push(sentence);
-    }
-    let mut left: BTreeMap<usize, String> = texts.into_iter().enumerate().collect();
-    for (pattern, sentences) in alike {
-        let named: BTreeSet<&str> = sentences.iter().map(|one| one.group).collect();
-        if named.len() >= MIN_FOLDED_GROUPS {
-            for sentence in &sentences {
-                left.remove(&sentence.position);
-            }
-            left.insert(sentences[0].position, join(&pattern, &sentences, &name_each(&named, groups)));
-        }
-    }
-    left
-}
-
-/// Like [`fold_with_positions`], and says nothing twice.
-pub(crate) fn fold(texts: impl IntoIterator<Item = String>, groups: &[String]) -> Vec<String> {
-    let mut seen = BTreeSet::new();
-    let distinct = texts.into_iter().filter(|text| seen.insert(text.clone())).collect();
-    fold_with_positions(distinct, groups).into_values().collect()
 }

@@ -2,6 +2,7 @@
 
 mod fingerprint;
 pub(crate) mod like_groups;
+pub(crate) mod line;
 pub(crate) mod phrases;
 pub(crate) mod powershell;
 mod printable;

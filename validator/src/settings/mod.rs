@@ -21,6 +21,9 @@ pub struct ChangedSetting {
     pub a: Option<String>,
     /// The setting's value in the second of the two compared estates, if it is set there.
     pub b: Option<String>,
+    /// The availability group, role or resource that `object` names, and the rest of `object`.
+    #[doc(hidden)]
+    pub holder: Option<(String, String)>,
 }
 
 /// Compares two estates and the files that they refer to, ignoring spelling, units and table order. An
@@ -38,12 +41,19 @@ pub fn named_files(files: &dyn Files, estate: &str) -> BTreeSet<String> {
 }
 
 fn push_differences(object: &str, a: &SettingsTable, b: &SettingsTable, changed: &mut Vec<ChangedSetting>) {
+    let holder = &a.holder;
     for key in a.settings.keys().chain(b.settings.keys()).collect::<BTreeSet<_>>() {
         let (a, b) = (a.settings.get(key), b.settings.get(key));
         if a.map(|value| &value.comparison_form) != b.map(|value| &value.comparison_form) {
             let [a, b] = [a, b].map(|value| value.map(|value| value.display_form.clone()));
             let object = if object.is_empty() { "estate" } else { object };
-            changed.push(ChangedSetting { object: object.to_owned(), key: Some(key.clone()), a, b });
+            changed.push(ChangedSetting {
+                object: object.to_owned(),
+                key: Some(key.clone()),
+                a,
+                b,
+                holder: holder.clone(),
+            });
         }
     }
     let empty = SettingsTable::default();
@@ -53,7 +63,7 @@ fn push_differences(object: &str, a: &SettingsTable, b: &SettingsTable, changed:
         let object = if object.is_empty() { part.label.clone() } else { format!("{object}, {}", part.label) };
         if part.is_array_entry && a.is_some() != b.is_some() {
             let [a, b] = [a, b].map(|part| part.map(|_| "present".to_owned()));
-            changed.push(ChangedSetting { object, key: None, a, b });
+            changed.push(ChangedSetting { object, key: None, a, b, holder: part.holder.clone() });
         } else {
             push_differences(&object, a.unwrap_or(&empty), b.unwrap_or(&empty), changed);
         }

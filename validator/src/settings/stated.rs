@@ -25,6 +25,8 @@ const ENTRY_IDENTIFYING_KEYS: [&str; 20] = [
 pub(super) struct SettingsTable {
     /// The kind and name of the object that the table describes, for display, such as `node N1`.
     pub(super) label: String,
+    /// The availability group, role or resource that the label names, and the rest of the label.
+    pub(super) holder: Option<(String, String)>,
     /// Whether this is an entry of an array of tables. A missing single table such as `[cluster]` counts as
     /// empty instead of absent.
     pub(super) is_array_entry: bool,
@@ -122,9 +124,17 @@ impl SettingsReader<'_> {
             let (mut label, mut identity) = (kind.to_owned(), kind.to_owned());
             // `from` identifies a call, but is only a setting of a file.
             let keys = keys.iter().filter(|name| **name != "from" || key == "call");
-            for value in keys.filter_map(|name| {
-                Some(ComparableValue::from_tree(look_up_key(header, name), table.get(name)?))
+            let holder_key = if ["role", "resource"].contains(&kind) { "name" } else { "availability-group" };
+            let mut holder = None;
+            let mut rest = kind.to_owned();
+            for (name, value) in keys.filter_map(|name| {
+                Some((*name, ComparableValue::from_tree(look_up_key(header, name), table.get(name)?)))
             }) {
+                if name == holder_key {
+                    holder = Some(value.display_form.clone());
+                } else {
+                    rest = format!("{rest} {}", value.display_form);
+                }
                 label = format!("{label} {}", value.display_form);
                 identity = format!("{identity} {}", value.comparison_form);
             }
@@ -132,7 +142,11 @@ impl SettingsReader<'_> {
             *count += 1;
             owner.subtables.insert(
                 (identity, *count),
-                SettingsTable { is_array_entry: true, ..self.read_table(header, label, table) },
+                SettingsTable {
+                    is_array_entry: true,
+                    holder: holder.map(|name| (name, rest)),
+                    ..self.read_table(header, label, table)
+                },
             );
         }
     }

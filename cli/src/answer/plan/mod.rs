@@ -25,7 +25,7 @@ use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
-use crate::text::like_groups::fold_with_positions;
+use crate::text::line::{GROUP, Line};
 use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
 
 /// The most reasons, outages or tasks that get a line. The rest are counted.
@@ -61,12 +61,12 @@ pub(crate) fn plan_answer(
     let verdict = plan_verdict(plan, document);
     let mut answer = Answer::new(headline::headline(document, verdict));
     answer.verdict = Some(verdict);
-    answer.availability_groups.clone_from(&document.groups);
+    answer.availability_groups = crate::text::like_groups::names(plan.initial_cluster.estate());
     answer.data_loss = worst_data_losses(plan);
     answer.roles = interrupted_roles(plan, document);
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
-    let reasons = document.gate.reasons.iter().map(SafetyCheckProblemV1::to_problem);
-    answer.add_first(MAX_LISTED, reasons.collect());
+    let reasons = SafetyCheckProblemV1::fold(&document.gate.reasons, &document.groups);
+    answer.add_first(MAX_LISTED, reasons.iter().map(SafetyCheckProblemV1::to_problem).collect());
     answer.add_all(summarize_scenarios(&document.scenarios));
     add_outages(&mut answer, plan, document);
     if let Some(ssis) = document.origin.ssis.as_ref().filter(|_| !document.steps.is_empty()) {
@@ -181,7 +181,7 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
 fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let warnings = document.warnings_by_weight();
     let texts =
-        fold_with_positions(warnings.iter().map(|one| one.reason.text.clone()).collect(), &document.groups);
+        document.groups.fold_with_positions(&Vec::from_iter(warnings.iter().map(|one| one.reason.to_line())));
     let warnings = texts.into_iter().map(|(at, text)| vec![state_warning(warnings[at], text)]);
     answer.add_first(MAX_WARNINGS, warnings.collect());
     origin::add_cautions(answer, plan.initial_cluster.estate());

@@ -5,10 +5,11 @@ use callboard_validator::change::{LiveCluster, Setting};
 
 use crate::plan::planner::Plan;
 use crate::plan::planner::protection::Protection;
+use crate::text::line::{GROUP, Line};
 use crate::text::phrases::join_list;
 
 /// Returns the sentences for the groups that a plan concerns.
-pub(crate) fn protection_lines(plan: &Plan) -> Vec<String> {
+pub(crate) fn protection_lines(plan: &Plan) -> Vec<Line> {
     let changes = || plan.steps.iter().flat_map(|step| &step.step.changes);
     let end = &plan.final_cluster;
     let mut lines = Vec::new();
@@ -20,10 +21,12 @@ pub(crate) fn protection_lines(plan: &Plan) -> Vec<String> {
         }
         let of = |cluster: &LiveCluster| cluster.availability_group(name).map(describe);
         match (of(&plan.initial_cluster), describe(group)) {
-            (Some(old), new) if old == new => lines.push(format!("{name}, today and afterwards: {new}")),
+            (Some(old), new) if old == new => {
+                lines.push(Line::sentence(name, format!("{GROUP}, today and afterwards: {new}")))
+            }
             (old, new) => {
-                lines.extend(old.map(|old| format!("{name} today: {old}")));
-                lines.push(format!("{name} afterwards: {new}"));
+                lines.extend(old.map(|old| Line::sentence(name, format!("{GROUP} today: {old}"))));
+                lines.push(Line::sentence(name, format!("{GROUP} afterwards: {new}")));
             }
         }
     }

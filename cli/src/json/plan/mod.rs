@@ -10,6 +10,9 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::text::like_groups::Groups;
+use crate::text::line::Line;
+
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
 pub(crate) use self::scenario::{EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
@@ -83,7 +86,7 @@ pub(crate) struct PlanV1 {
     pub(crate) folds: Vec<Fold>,
     /// The names of the cluster's availability groups.
     #[serde(skip)]
-    pub(crate) groups: Vec<String>,
+    pub(crate) groups: Groups,
 }
 
 /// Consecutive steps that do the same to several availability groups.
@@ -143,7 +146,7 @@ pub(crate) struct PlanSafetyGateV1 {
 }
 
 /// A problem that the simulation of a plan found, which blocks the plan or causes a warning.
-#[derive(Serialize, JsonSchema)]
+#[derive(Clone, Serialize, JsonSchema)]
 #[schemars(rename = "GateReasonV1")]
 pub(crate) struct SafetyCheckProblemV1 {
     /// The kind of problem that blocks the plan or causes a warning, such as `unread`, `step-refused`,
@@ -165,6 +168,9 @@ pub(crate) struct SafetyCheckProblemV1 {
     /// Whether `text` says only what `what-if` says of the same move.
     #[serde(skip)]
     pub(crate) repeats_what_if: bool,
+    /// `text`, if it can be said of many groups at once.
+    #[serde(skip)]
+    pub(crate) line: Option<Line>,
 }
 
 /// A resource or service that the plan takes offline.
@@ -247,6 +253,35 @@ pub(crate) struct ScriptConditionV1 {
     /// if it cannot connect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ask: Option<String>,
+    #[serde(skip)]
+    pub(crate) lines: ConditionLines,
+}
+
+/// What the checklist needs of a condition to list it with others.
+pub(crate) struct ConditionLines {
+    pub(crate) what: Line,
+    pub(crate) ask: Option<Line>,
+    /// The resource that must be online, if that is the condition.
+    pub(crate) online_resource: Option<String>,
+}
+
+impl ScriptConditionV1 {
+    pub(crate) fn new(
+        what: impl Into<Line>,
+        is: String,
+        read: PowerShellCall,
+        ask: Option<Line>,
+    ) -> ScriptConditionV1 {
+        let lines = ConditionLines { what: what.into(), ask, online_resource: None };
+        ScriptConditionV1 {
+            what: lines.what.to_string(),
+            is,
+            read,
+            only_at_start: false,
+            ask: lines.ask.as_ref().map(Line::to_string),
+            lines,
+        }
+    }
 }
 
 /// One task of Microsoft's procedure for clustering SSIS, with the plan's progress on it.

@@ -1,9 +1,11 @@
 //! The JSON types for the steps of `plan/1`.
 
+use callboard_sim::model::time::Millis;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{PowerShellCall, ScriptConditionV1, SqlActionV1};
+use crate::text::line::Line;
 
 /// One step of a change plan: a group of changes that must be made together.
 #[derive(Serialize, JsonSchema)]
@@ -36,8 +38,14 @@ pub(crate) struct SimulatedPlanStepV1 {
     pub(crate) interrupts: Vec<String>,
     /// The interrupted resources and services with their outage times, as display text.
     pub(crate) interruption: String,
+    /// The longest of those times; `None` if there is none, or it is not fixed.
+    #[serde(skip)]
+    pub(crate) downtime: Option<Millis>,
     /// A short description of how to undo the step.
     pub(crate) undo: String,
+    /// The same, without who does it.
+    #[serde(skip)]
+    pub(crate) undo_summary: String,
     /// The reason why the step cannot be undone, if it cannot.
     pub(crate) no_way_back: Option<String>,
     /// What the step removes and its undo does not bring back, because the estate does not have it.
@@ -80,6 +88,9 @@ pub(crate) struct SimulatedPlanStepV1 {
 pub(crate) struct PlanChangeV1 {
     /// The name of the setting that changes.
     pub(crate) what: String,
+    /// Its name where the changes of many groups are shown as one.
+    #[serde(skip)]
+    pub(crate) label: Line,
     /// The setting's old value. If the step has just created the object, this is missing, and so is the
     /// `undo` command.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::change::{Kind, Setting, Value};
 
+use super::folds::name_setting;
 use super::{join_with_and, procedure, setting_changes, sql};
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
 use crate::plan::commands;
@@ -13,6 +14,7 @@ use crate::plan::planner::health::healthy_replicas;
 use crate::plan::planner::rehearsal::conditions::{StepCondition, roles_owned_by};
 use crate::plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};
 use crate::plan::planner::step::PlanStep;
+use crate::text::line::Line;
 
 /// Converts a condition to its JSON form: a label, the expected value, and the call that reads the actual
 /// value.
@@ -23,7 +25,14 @@ pub(super) fn condition_to_json(
 ) -> ScriptConditionV1 {
     let (what, is, read) = match condition {
         StepCondition::SettingHasValue(setting, value) => {
-            (setting.to_string(), value.to_string(), commands::read_setting_call(setting, plan, origin))
+            let read = commands::read_setting_call(setting, plan, origin);
+            let mut condition = ScriptConditionV1::new(name_setting(setting), value.to_string(), read, None);
+            if let Setting::State(name) = setting
+                && *value == Value::ONLINE
+            {
+                condition.lines.online_resource = Some(name.clone());
+            }
+            return condition;
         }
         StepCondition::NodeOwnsOnlyRoles { node, roles } => {
             let (read, roles) =
@@ -62,7 +71,7 @@ pub(super) fn condition_to_json(
             PowerShellCall::new("Read-PendingRestart").with_text("Node", node),
         ),
     };
-    ScriptConditionV1 { what, is, read, only_at_start: false, ask: None }
+    ScriptConditionV1::new(what, is, read, None)
 }
 
 fn version_condition(TargetVersion { target, planned }: &TargetVersion) -> ScriptConditionV1 {
@@ -89,7 +98,8 @@ fn version_condition(TargetVersion { target, planned }: &TargetVersion) -> Scrip
             None,
         ),
     };
-    ScriptConditionV1 { read: read.with_text("Expected", &is), what, is, only_at_start: false, ask }
+    let read = read.with_text("Expected", &is);
+    ScriptConditionV1::new(what, is, read, ask.map(Line::from))
 }
 
 /// Returns the version checks of all failovers, so that the script can refuse to start instead of stopping
@@ -123,14 +133,10 @@ fn initial_version_conditions(plan: &Plan) -> Vec<ScriptConditionV1> {
 /// Returns the confirmation that ends the update of a node if the plan names no update to look for.
 pub(super) fn update_confirmation(step: &PlanStep, origin: &PlanInputsV1) -> Option<ScriptConditionV1> {
     let Setting::Update(node) = &step.last_change().setting else { return None };
-    origin.update.is_none().then(|| ScriptConditionV1 {
-        what: format!("Updates on {node}"),
-        is: Value::DONE.to_string(),
-        read: commands::operator_confirmation_call("Read-Confirmation", &step.last_change().setting),
-        only_at_start: false,
-        ask: Some(format!(
-            "Check that the updates are installed on {node}: a restart alone does not show that."
-        )),
+    let read = commands::operator_confirmation_call("Read-Confirmation", &step.last_change().setting);
+    let ask = format!("Check that the updates are installed on {node}: a restart alone does not show that.");
+    origin.update.is_none().then(|| {
+        ScriptConditionV1::new(format!("Updates on {node}"), Value::DONE.to_string(), read, Some(ask.into()))
     })
 }
 
@@ -263,13 +269,12 @@ pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCo
             Setting::State(name)
                 if change.to == Value::ONLINE && procedure::is_ssis(&plan.final_cluster, name) =>
             {
-                ssis_checks.push(ScriptConditionV1 {
-                    what: format!("Warnings of {name} about its configuration file"),
-                    is: Value::None.to_string(),
-                    read: PowerShellCall::new("Read-SsisWarning").with_text("Name", name),
-                    only_at_start: false,
-                    ask: None,
-                });
+                ssis_checks.push(ScriptConditionV1::new(
+                    format!("Warnings of {name} about its configuration file"),
+                    Value::None.to_string(),
+                    PowerShellCall::new("Read-SsisWarning").with_text("Name", name),
+                    None,
+                ));
             }
             _ => {}
         }

@@ -2,19 +2,23 @@
 
 use std::collections::BTreeSet;
 
+use callboard_validator::change::Setting;
+
 use super::join_with_and;
 use crate::json::plan::{Fold, FoldKind, PlanV1, SimulatedPlanStepV1, SqlActionV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::MAX_REDO_TIME;
 use crate::plan::planner::series::{self, Turn, Work};
-use crate::text::like_groups::{self, MIN_FOLDED_GROUPS, describe_mode};
+use crate::text::like_groups::{Groups, MIN_FOLDED_GROUPS, describe_mode};
+use crate::text::line::{GROUP, Line};
+use crate::text::phrases::display_duration;
 use crate::text::tsql_blocks;
 
 pub(super) fn find(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Fold> {
     // A group stands out if anything about its steps differs but the server that they run on.
     let looks = |turn: &Turn| {
         Vec::from_iter(steps[turn.steps.clone()].iter().map(|step| {
-            let outage = step.interruption.rsplit_once('(').map(|(_, time)| time);
+            let outage = step.downtime.map(display_duration);
             (outage, step.interrupts.len(), &step.undo, &step.checks, step.requires.len(), step.results.len())
         }))
     };
@@ -37,7 +41,7 @@ pub(super) fn find(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Fold> {
     }
     folds.extend(steps.chunk_by(is_repeated_by).filter(|same| same.len() > 1).map(|same| Fold {
         title: format!("{}, once for {} groups", same[0].title, same.len()),
-        groups: like_groups::names(plan.initial_cluster.estate()),
+        groups: Vec::new(),
         kind: FoldKind::Repeats,
         steps: same[0].id - 1..same[same.len() - 1].id,
     }));
@@ -78,13 +82,35 @@ fn title(work: &[Work], count: usize, is_on_way_back: bool) -> String {
     format!("Set {} in {count} groups", Vec::from_iter(changes).join(", "))
 }
 
+/// Names a setting, in a way that also fits many groups if it is one that each of them has.
+pub(crate) fn name_setting(setting: &Setting) -> Line {
+    let mut template = setting.clone();
+    if let Setting::Owner(name)
+    | Setting::State(name)
+    | Setting::Property(name, _)
+    | Setting::PossibleOwners(name) = &mut template
+    {
+        let object = std::mem::replace(name, GROUP.to_owned());
+        return Line::sentence(&object, template.to_string());
+    }
+    if let (Setting::ReplicaTaskDone(task), Some(Work::SetMode { replica, to })) =
+        (setting, series::work_of(setting))
+    {
+        let option = to.key_and_value().0.to_uppercase().replace('-', "_");
+        return Line::sentence(
+            &task.availability_group,
+            format!("{option} of the replica {replica} of {GROUP}"),
+        );
+    }
+    setting.to_string().into()
+}
+
 /// One step, or several that are shown as one.
 #[derive(Clone, Copy)]
 pub(crate) struct ShownStep<'a> {
     pub(crate) steps: &'a [SimulatedPlanStepV1],
     pub(crate) fold: Option<&'a Fold>,
-    /// The groups that "each group" means in its sentences.
-    groups: &'a [String],
+    groups: &'a Groups,
 }
 
 impl PlanV1 {
@@ -92,16 +118,11 @@ impl PlanV1 {
         let (mut shown, mut at) = (Vec::new(), 0);
         while at < self.steps.len() {
             let fold = self.folds.iter().find(|fold| fold.steps.start == at);
-            let (end, groups) = fold.map_or((at + 1, &self.groups), |fold| (fold.steps.end, &fold.groups));
-            shown.push(ShownStep { steps: &self.steps[at..end], fold, groups });
+            let end = fold.map_or(at + 1, |fold| fold.steps.end);
+            shown.push(ShownStep { steps: &self.steps[at..end], fold, groups: &self.groups });
             at = end;
         }
         shown
-    }
-
-    /// Says once what several sentences say of one group each.
-    pub(crate) fn fold(&self, sentences: impl IntoIterator<Item = String>) -> Vec<String> {
-        like_groups::fold(sentences, &self.groups)
     }
 }
 
@@ -139,13 +160,21 @@ impl<'a> ShownStep<'a> {
     }
 
     pub(crate) fn interruption(self) -> String {
-        let text = &self.first().interruption;
-        self.fold.and(text.rsplit_once('(')).map_or_else(|| text.clone(), |(_, time)| format!("each ({time}"))
+        match self.fold.map(|_| self.first().downtime) {
+            Some(Some(time)) => format!("each ({})", display_duration(time)),
+            Some(None) => "each (no fixed time)".to_owned(),
+            None => self.first().interruption.clone(),
+        }
     }
 
-    /// Collects sentences of its steps, and says once what they say of each group.
-    pub(crate) fn sentences(self, of: impl Fn(&SimulatedPlanStepV1) -> Vec<String>) -> Vec<String> {
-        like_groups::fold(self.steps.iter().flat_map(of), self.groups)
+    /// Returns the groups that "each group" means in its lines.
+    pub(crate) fn groups(self) -> Groups {
+        self.series().map_or_else(|| self.groups.clone(), |fold| self.groups.only(&fold.groups))
+    }
+
+    /// Collects lines of its steps, and says once what they say of each group.
+    pub(crate) fn sentences(self, of: impl Fn(&SimulatedPlanStepV1) -> Vec<Line>) -> Vec<String> {
+        self.groups().fold(self.steps.iter().flat_map(of))
     }
 
     /// A failure in the steps between the first and the last does some of each.

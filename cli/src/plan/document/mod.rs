@@ -37,12 +37,13 @@ use crate::json::plan::{
     PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
 };
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
-use crate::plan::planner::services::{availability_group_name, availability_groups};
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
-use crate::text::phrases::{capitalize, display_duration, join_list, to_sentence};
+use crate::text::like_groups::Groups;
+use crate::text::line::{GROUP, Line, STEPS, Steps};
+use crate::text::phrases::{display_duration, join_list, sort_naturally, to_sentence};
 
 fn seconds_rounded_up(time: Millis) -> u64 {
     time.0.div_ceil(1000)
@@ -107,9 +108,7 @@ impl PlanV1 {
             restarts_ssis: procedure::restarts_unclustered_ssis(plan),
             sets_up_ssis: procedure::sets_up_ssis(plan),
             folds: folds::find(plan, &steps),
-            groups: availability_groups(&plan.initial_cluster)
-                .map(|group| availability_group_name(group).to_owned())
-                .collect(),
+            groups: Groups::of(plan.initial_cluster.estate()),
             undo_proofs: sql::undo_proofs(plan),
             may_be_up: repairs::nodes_that_may_be_up(plan),
             steps,
@@ -128,39 +127,15 @@ impl PlanV1 {
     /// Returns a sentence for each resource or service that the plan interrupts, and one that lists the steps
     /// that are not simulated. If there are neither, the only sentence is "Nothing is interrupted."
     pub(crate) fn interruption_lines(&self) -> Vec<String> {
-        let describe = |one: &PlanInterruptionV1| match &one.outages[..] {
-            [only] => {
-                format!(
-                    "{}: {} is {}.",
-                    capitalize(&only.describe_step_range()),
-                    one.of,
-                    one.describe_duration(display_duration)
-                )
-            }
-            several => {
-                let each = several.iter().map(|one| match one.open_ended {
-                    true => format!("{} (no fixed time)", one.describe_step_range()),
-                    false => format!(
-                        "{} ({})",
-                        one.describe_step_range(),
-                        display_duration(Millis::seconds(one.seconds))
-                    ),
-                });
-                format!(
-                    "{} is {}: in {}.",
-                    one.of,
-                    one.describe_duration(display_duration),
-                    join_with_and(each)
-                )
-            }
-        };
         let restart = "SSIS restarts outside the cluster, so its clients must connect again.";
         let others = self
             .restarts_ssis
             .then(|| restart.to_owned())
             .into_iter()
             .chain(self.unsimulated_steps_sentence());
-        let lines = self.fold(self.interruptions.iter().map(describe).chain(others));
+        let lines = self
+            .groups
+            .fold(self.interruptions.iter().map(PlanInterruptionV1::to_line).chain(others.map(Line::from)));
         if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
     }
 
@@ -189,6 +164,20 @@ impl PlanSafetyGateV1 {
 }
 
 impl PlanInterruptionV1 {
+    fn to_line(&self) -> Line {
+        let duration = self.describe_duration(display_duration);
+        let each = self.outages.iter().map(|one| match one.open_ended {
+            true => format!("{STEPS} (no fixed time)"),
+            false => format!("{STEPS} ({})", display_duration(Millis::seconds(one.seconds))),
+        });
+        let template = match self.outages.len() {
+            1 => format!("{STEPS}: {GROUP} is {duration}."),
+            _ => format!("{GROUP} is {duration}: in {}.", join_in_order(&Vec::from_iter(each))),
+        };
+        Line::sentence(&self.of, template)
+            .with_steps(self.outages.iter().map(|one| Steps::range(one.from_step, one.to_step)))
+    }
+
     /// Describes how long a plan interrupts a resource or service, such as "offline for 30 s".
     pub(crate) fn describe_duration(&self, format_time: fn(Millis) -> String) -> String {
         if let Some(last) = self.outages.last().filter(|_| self.for_good) {
@@ -208,15 +197,6 @@ impl PlanInterruptionV1 {
     }
 }
 
-impl PlanOutageV1 {
-    fn describe_step_range(&self) -> String {
-        match (self.from_step, self.to_step) {
-            (first, last) if first == last => format!("step {first}"),
-            (first, last) => format!("steps {first} to {last}"),
-        }
-    }
-}
-
 impl PlanV1 {
     /// Returns the warnings, the heaviest first.
     pub(crate) fn warnings_by_weight(&self) -> Vec<&PlanWarningV1> {
@@ -227,14 +207,22 @@ impl PlanV1 {
 }
 
 impl PlanWarningV1 {
-    pub(crate) fn to_line(&self) -> String {
-        self.rule.map_or_else(|| self.reason.text.clone(), |rule| format!("{rule}: {}", self.reason.text))
+    pub(crate) fn to_line(&self) -> Line {
+        self.reason.to_line().between(&self.rule.map(|rule| format!("{rule}: ")).unwrap_or_default(), "")
     }
 }
 
 /// Joins items as `a, b and c`. It never shortens the list, because reviewers must see every item.
 fn join_with_and(items: impl IntoIterator<Item = impl ToString>) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    let mut items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    // Any other order means something.
+    if items.is_sorted() {
+        sort_naturally(&mut items);
+    }
+    join_in_order(&items)
+}
+
+fn join_in_order(items: &[String]) -> String {
     match items.split_last() {
         Some((last, first @ [_, ..])) => format!("{} and {last}", first.join(", ")),
         _ => items.concat(),

@@ -7,6 +7,8 @@ use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::planner::Plan;
 use crate::plan::planner::gate::reasons::DecidingFact;
 use crate::plan::planner::recheck::{Recheck, UncheckedTarget};
+use crate::text::like_groups::Groups;
+use crate::text::line::{GROUP, Line};
 
 /// The results of a [`Recheck`] in words.
 #[derive(Default)]
@@ -22,22 +24,27 @@ impl RecheckTexts {
     pub(crate) fn of(recheck: &Recheck, plan: &Plan, wording: Wording) -> RecheckTexts {
         let objectives = Objectives::of(plan, wording);
         let warnings = reasons::warnings_to_json(&recheck.news, &objectives);
+        let warnings = (recheck.news.deciding_facts.iter().map(describe_deciding_fact))
+            .chain(warnings.into_iter().map(|warning| warning.reason));
+        let blockers = reasons::safety_gate_to_json(&recheck.news, None, &objectives, wording).reasons;
+        let groups = Groups::of(plan.initial_cluster.estate());
         RecheckTexts {
-            blockers: reasons::safety_gate_to_json(&recheck.news, None, &objectives, wording).reasons,
-            warnings: (recheck.news.deciding_facts.iter().map(describe_deciding_fact))
-                .chain(warnings.into_iter().map(|warning| warning.reason))
-                .collect(),
-            unchecked: recheck.unchecked.iter().map(describe_unchecked).collect(),
+            blockers: SafetyCheckProblemV1::fold(&blockers, &groups),
+            warnings: SafetyCheckProblemV1::fold(&Vec::from_iter(warnings), &groups),
+            unchecked: groups.fold(recheck.unchecked.iter().map(describe_unchecked)),
         }
     }
 }
 
 fn describe_deciding_fact(DecidingFact { object, key }: &DecidingFact) -> SafetyCheckProblemV1 {
-    let text = format!("The export lacks `{key}` of {object}, which decides whether a move succeeds.");
+    let text = Line::sentence(
+        object,
+        format!("The export lacks `{key}` of {GROUP}, which decides whether a move succeeds."),
+    );
     reasons::plan_wide_safety_problem("missing-fact", &[object], text)
 }
 
-fn describe_unchecked(target: &UncheckedTarget) -> String {
+fn describe_unchecked(target: &UncheckedTarget) -> Line {
     let predicates = target.conditions.iter().map(|condition| match condition {
         TakeoverCondition::MayRun => "is allowed to run",
         TakeoverCondition::Starts => "starts",
@@ -46,10 +53,12 @@ fn describe_unchecked(target: &UncheckedTarget) -> String {
         TakeoverCondition::ClientsConnect => "is reachable",
         TakeoverCondition::StaysProtected => "stays protected",
     });
-    format!(
-        "whether {} still {} on {}: the export lacks facts that the plan had",
-        target.role,
-        join_with_and(predicates),
-        target.node
+    Line::sentence(
+        &target.role,
+        format!(
+            "whether {GROUP} still {} on {}: the export lacks facts that the plan had",
+            join_with_and(predicates),
+            target.node
+        ),
     )
 }

@@ -5,6 +5,7 @@ use callboard_sim::impact::SideEffect;
 use super::reasons::safety_problem_at_step;
 use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
 use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
+use crate::text::line::{GROUP, Line, STEPS, Steps};
 use crate::text::phrases::to_sentence;
 use crate::text::side_effects::{self, Cure};
 
@@ -28,12 +29,12 @@ pub(super) fn weight(one: &StepSideEffect) -> WarningWeight {
 
 pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
     let StepSideEffect { group, primary, effect, unused, step, until } = one;
-    let clause = side_effects::describe(effect, group, primary, unused);
-    let mut text = match until {
-        _ if weight(one) == WarningWeight::Note => to_sentence(&clause),
-        None => format!("From step {step} on, {clause}."),
-        Some(until) if until == step => format!("During step {step}, {clause}."),
-        Some(until) => format!("From step {step} to step {until}, {clause}."),
+    let clause = side_effects::describe(effect, GROUP, primary, unused);
+    let (mut text, steps) = match until {
+        _ if weight(one) == WarningWeight::Note => (to_sentence(&clause), None),
+        None => (format!("From {STEPS} on, {clause}."), Some(Steps::single(*step))),
+        Some(until) if until == step => (format!("During {STEPS}, {clause}."), Some(Steps::single(*step))),
+        Some(until) => (format!("{STEPS}, {clause}."), Some(Steps::period(*step, *until))),
     };
     if let SideEffect::NotWorking(gaps) = effect {
         match gaps.iter().find(|gap| gap.cdc_job().is_none()) {
@@ -47,5 +48,10 @@ pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
             }
         }
     }
-    safety_problem_at_step(*step, side_effects::keyword(effect), &[group], text)
+    safety_problem_at_step(
+        *step,
+        side_effects::keyword(effect),
+        &[group],
+        Line::sentence(group, text).with_steps(steps),
+    )
 }

@@ -17,6 +17,7 @@ use crate::plan::commands::rights::SqlRight;
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost, healthy_replicas};
 use crate::plan::planner::rehearsal::conditions::StepCondition;
+use crate::text::line::{GROUP, Line};
 use crate::text::tsql;
 
 /// Returns the instances and groups of a plan; `None` if it neither reads nor changes SQL Server.
@@ -147,36 +148,30 @@ pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptConditionV1 {
         .with_text("Expected", state.name());
     let ask = match state {
         HealthyState::Primary => format!(
-            "Check that {name} is the primary of {group}, and wait until every database is ONLINE there."
+            "Check that {name} is the primary of {GROUP}, and wait until every database is ONLINE there."
         ),
-        _ => format!("Wait until {name} is CONNECTED, and has every database of {group} {}.", state.name()),
+        _ => format!("Wait until {name} is CONNECTED, and has every database of {GROUP} {}.", state.name()),
     };
-    ScriptConditionV1 {
-        what: format!("State of the replica {name} of {group}"),
-        is: state.name().to_owned(),
-        read: match host {
-            InstanceHost::Service(service) => read.with_text("Node", node).with_text("Service", service),
-            InstanceHost::Resource { name, .. } => read.with_text("Resource", name),
-        },
-        only_at_start: false,
-        ask: Some(ask),
-    }
+    let read = match host {
+        InstanceHost::Service(service) => read.with_text("Node", node).with_text("Service", service),
+        InstanceHost::Resource { name, .. } => read.with_text("Resource", name),
+    };
+    let what = Line::sentence(group, format!("State of the replica {name} of {GROUP}"));
+    ScriptConditionV1::new(what, state.name().to_owned(), read, Some(Line::sentence(group, ask)))
 }
 
 /// Returns the condition that the target of a failover has little log left to redo. Clients wait for that.
 pub(super) fn redo_condition(group: &str, replica: &str, limit: Millis) -> ScriptConditionV1 {
     let seconds = seconds_rounded_up(limit);
-    ScriptConditionV1 {
-        what: format!("Redo queue of the replica {replica} of {group}"),
-        is: "short".to_owned(),
-        read: (PowerShellCall::new("Read-RedoQueue").with_text("Group", group).with_text("Replica", replica))
-            .with_argument("MaxSeconds", PowerShellArgument::Number(seconds.try_into().unwrap_or(i64::MAX))),
-        only_at_start: false,
-        ask: Some(format!(
-            "Wait until redo_queue_size / redo_rate on {replica} is at most {seconds} s for each database of {group}: \
-             after the failover, clients wait that long."
-        )),
-    }
+    let what = Line::sentence(group, format!("Redo queue of the replica {replica} of {GROUP}"));
+    let read =
+        (PowerShellCall::new("Read-RedoQueue").with_text("Group", group).with_text("Replica", replica))
+            .with_argument("MaxSeconds", PowerShellArgument::Number(seconds.try_into().unwrap_or(i64::MAX)));
+    let ask = format!(
+        "Wait until redo_queue_size / redo_rate on {replica} is at most {seconds} s for each database of {GROUP}: \
+         after the failover, clients wait that long."
+    );
+    ScriptConditionV1::new(what, "short".to_owned(), read, Some(Line::sentence(group, ask)))
 }
 
 pub(super) fn unlisted_health_condition(group: &str, node: &str) -> ScriptConditionV1 {
@@ -207,5 +202,5 @@ pub(super) fn no_replica_condition(group: &str, node: &str) -> ScriptConditionV1
 /// Returns a condition that only a person can check, because the estate names no instance to ask.
 fn unreadable_condition(what: String, is: &str, ask: String) -> ScriptConditionV1 {
     let read = PowerShellCall::new("Read-Sql");
-    ScriptConditionV1 { what, is: is.to_owned(), read, only_at_start: false, ask: Some(ask) }
+    ScriptConditionV1::new(what, is.to_owned(), read, Some(ask.into()))
 }

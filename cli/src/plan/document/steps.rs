@@ -6,6 +6,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, Setting, Value};
 use callboard_validator::finding::Severity;
 
+use super::folds::name_setting;
 use super::rollback::{self, Rollback};
 use super::{Objectives, facts, join_with_and, procedure, reasons, seconds_rounded_up, sources};
 use crate::json::plan::{
@@ -18,6 +19,7 @@ use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::failures::{FailureResult, Recovery};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange, owning_object, time_between};
 use crate::plan::planner::{Plan, SimulatedStep};
+use crate::text::line::Line;
 use crate::text::phrases::{display_duration, singular_or_plural};
 
 impl PlanChangeV1 {
@@ -27,6 +29,15 @@ impl PlanChangeV1 {
         let new = self.sql.iter().flat_map(|one| &one.effect);
         new.filter_map(|new| Some([&new.what, &old().find(|old| old.what == new.what)?.is, &new.is]))
             .collect()
+    }
+
+    /// Like [`Self::to_line`], for the one value that a step of a series changes.
+    pub(crate) fn to_line_of_series(&self) -> Line {
+        let in_sql = self.sql_values().first().map(|[_, from, to]| (*from, *to));
+        match in_sql.or(self.from.as_ref().zip(self.to.as_ref())) {
+            Some((from, to)) => self.label.between("", &format!(": {from} -> {to}")),
+            None => self.to_line().into(),
+        }
     }
 
     pub(crate) fn to_line(&self) -> String {
@@ -116,6 +127,13 @@ fn step_to_json(
     let facts = |all: &[StepCondition]| {
         Vec::from_iter(all.iter().map(|one| facts::condition_to_json(one, plan, origin)))
     };
+    let (undo_summary, is_undo_manual) = if no_way_back.is_some() {
+        ("no rollback".to_owned(), false)
+    } else if plan.is_on_way_back(id) {
+        ("finish the plan".to_owned(), false)
+    } else {
+        (undo_summary(main, step, plan), needs_person(|change| &change.undo))
+    };
     SimulatedPlanStepV1 {
         id,
         title: step.title.clone(),
@@ -131,18 +149,10 @@ fn step_to_json(
             (false, true) => "not simulated".to_owned(),
             (false, false) => format!("{}; the rest is not simulated", describe(&interrupted)),
         },
+        downtime: interrupted.values().copied().max().filter(|_| !step.is_open_ended()),
         interrupts: interrupted.into_keys().chain(stopped_ssis).collect(),
-        undo: if no_way_back.is_some() {
-            "no rollback".to_owned()
-        } else if plan.is_on_way_back(id) {
-            "finish the plan".to_owned()
-        } else {
-            format!(
-                "{}{}",
-                undo_summary(main, step, plan),
-                if needs_person(|change| &change.undo) { ", by hand" } else { "" }
-            )
-        },
+        undo: format!("{undo_summary}{}", if is_undo_manual { ", by hand" } else { "" }),
+        undo_summary,
         now: describe_state_after_step(id, plan),
         risk: Guide::of_change(&to_setting_transition(
             step.changes
@@ -346,6 +356,7 @@ fn change_to_json(
             .unzip();
     PlanChangeV1 {
         what: setting.to_string(),
+        label: name_setting(setting),
         from: (change.lifecycle != Lifecycle::Created).then(|| from.to_string()),
         to: (change.lifecycle != Lifecycle::Removed).then(|| to.to_string()),
         read: commands::read_setting_call(setting, plan, origin),

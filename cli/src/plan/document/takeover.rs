@@ -6,6 +6,7 @@ use super::Wording;
 use super::reasons::{plan_wide_safety_problem, safety_problem_at_step};
 use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::planner::gate::reasons::{MoveHarm, UnreadyTarget};
+use crate::text::line::{GROUP, Line, STEPS, Steps};
 use crate::text::phrases::to_sentence;
 use crate::text::takeover::{describe_flaw, describe_objection_on, describe_remedy};
 
@@ -17,20 +18,25 @@ pub(super) fn describe_target(target: &UnreadyTarget) -> SafetyCheckProblemV1 {
     let problem = match met.objection.flaw().filter(|flaw| flaw.kind.stops_start()) {
         Some(flaw) if flaw.kind.stops_reconnect() => {
             format!(
-                "{role} would stay disconnected after a restart of {node} (step {step}): {}",
+                "{GROUP} would stay disconnected after a restart of {node} ({STEPS}): {}",
                 describe_flaw(estate, flaw)
             )
         }
         Some(flaw) => {
-            format!("{role} would not start again on {node} (step {step}): {}", describe_flaw(estate, flaw))
+            format!("{GROUP} would not start again on {node} ({STEPS}): {}", describe_flaw(estate, flaw))
         }
         None => format!(
-            "Step {step} takes {role} to {node}, but {}",
+            "{STEPS} takes {GROUP} to {node}, but {}",
             describe_objection_on(estate, met.node, &met.objection)
         ),
     };
     let text = format!("{problem}. To fix it, {}.", describe_remedy(estate, met.node, &met.objection));
-    safety_problem_at_step(*step, met.objection.meaning().keyword, &[role, node], text)
+    safety_problem_at_step(
+        *step,
+        met.objection.meaning().keyword,
+        &[role, node],
+        Line::sentence(role, text).with_steps([Steps::single(*step)]),
+    )
 }
 
 pub(super) fn describe_harm(harm: &MoveHarm, wording: Wording) -> SafetyCheckProblemV1 {

@@ -56,7 +56,7 @@ pub(super) fn allows_shortcuts(cluster: &LiveCluster) -> bool {
         && estate.allows_shortcuts
 }
 
-pub(super) fn work_of(setting: &Setting) -> Option<Work> {
+pub(crate) fn work_of(setting: &Setting) -> Option<Work> {
     let Setting::ReplicaTaskDone(task) = setting else { return None };
     let ReplicaOperation::SetMode { to, .. } = task.operation else { return None };
     Some(Work::SetMode { replica: task.replica.clone(), to })

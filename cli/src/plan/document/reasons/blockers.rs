@@ -13,6 +13,7 @@ use crate::plan::commands::guide::{Guide, REPLICA_QUERY};
 use crate::plan::document::{Objectives, Wording, join_with_and, releases, takeover};
 use crate::plan::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker};
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
+use crate::text::line::{GROUP, LIKEWISE, Line};
 use crate::text::phrases::quote_argument;
 
 pub(super) fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
@@ -42,15 +43,21 @@ pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker, wording: Wording
         HardPlanBlocker::NoFailback { role, node } => plan_wide_safety_problem(
             "no-failback",
             &[role, node],
-            format!(
-                "{node} has a newer version of SQL Server, which would upgrade the databases of {role}. There would be no failback."
+            Line::sentence(
+                role,
+                format!(
+                    "{node} has a newer version of SQL Server, which would upgrade the databases of {GROUP}. There would be no failback."
+                ),
             ),
         ),
         HardPlanBlocker::ReplicaLost { group, replica } => plan_wide_safety_problem(
             "replica-lost",
             &[group, replica],
-            format!(
-                "Replica {replica} of {group} is suspended, disconnected or stopped, and the script would wait for it in vain."
+            Line::sentence(
+                group,
+                format!(
+                    "Replica {replica} of {GROUP} is suspended, disconnected or stopped, and the script would wait for it in vain."
+                ),
             ),
         ),
         HardPlanBlocker::WitnessPathMissing => plan_wide_safety_problem(
@@ -162,7 +169,10 @@ pub(super) fn describe_overridable_blocker(
         ),
         OverridableBlocker::NewValidationFinding(finding) => {
             let kind = if finding.severity == Severity::Error { "error" } else { "warning" };
-            let text = format!("The plan introduces the {kind} {}: {}.", finding.code, finding.message);
+            let text = Line::of_finding(
+                finding,
+                format!("The plan introduces the {kind} {}: {}{LIKEWISE}.", finding.code, finding.message),
+            );
             plan_wide_safety_problem("finding", &[&finding.object], text)
         }
         OverridableBlocker::DuplicateIdentifier { step, finding } => safety_problem_at_step(
@@ -215,7 +225,10 @@ pub(super) fn describe_overridable_blocker(
         OverridableBlocker::ReplicaCannotTakeOver { group, replica, why } => plan_wide_safety_problem(
             "cannot-take-over",
             &[group, replica],
-            format!("Afterwards {replica} cannot take over {group}, even by a forced failover: {why}."),
+            Line::sentence(
+                group,
+                format!("Afterwards {replica} cannot take over {GROUP}, even by a forced failover: {why}."),
+            ),
         ),
         OverridableBlocker::PortInUse { port, uses } => {
             let [one, other] = uses.map(describe_port_use);
@@ -257,9 +270,12 @@ pub(super) fn describe_overridable_blocker(
         OverridableBlocker::TooFewSecondaries { group, required, synchronized } => plan_wide_safety_problem(
             "cannot-be-online",
             &[group],
-            format!(
-                "Afterwards {group} commits nothing (error 988): it requires {required} of its secondaries to be \
+            Line::sentence(
+                group,
+                format!(
+                    "Afterwards {GROUP} commits nothing (error 988): it requires {required} of its secondaries to be \
                  synchronized, and has {synchronized}. Lower `required-synchronized-secondaries-to-commit`."
+                ),
             ),
         ),
         OverridableBlocker::QuorumLost { step } => safety_problem_at_step(

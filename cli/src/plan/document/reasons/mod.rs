@@ -8,6 +8,8 @@ mod warnings;
 use self::blockers::{describe_hard_blocker, describe_overridable_blocker, describe_unread_setting};
 use self::uncertainties::describe_uncertainty;
 use self::warnings::{describe_plan_warning, lasts, warning_weight};
+use crate::text::like_groups::Groups;
+use crate::text::line::{LIKEWISE, Line};
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
@@ -99,7 +101,14 @@ pub(super) fn finding_to_warning(finding: &Finding) -> PlanWarningV1 {
         rule: Some(finding.code),
         weight: finding_weight(finding),
         lasts: true,
-        reason: plan_wide_safety_problem("finding", &[&finding.object], to_sentence(&finding.message)),
+        reason: plan_wide_safety_problem(
+            "finding",
+            &[&finding.object],
+            Line::of_finding(
+                finding,
+                to_sentence(&format!("{}{LIKEWISE}", finding.message.trim_end_matches('.'))),
+            ),
+        ),
     }
 }
 
@@ -114,13 +123,15 @@ pub(super) fn describe_failure_event(event: &FailureEvent) -> String {
 pub(super) fn plan_wide_safety_problem(
     kind: &'static str,
     objects: &[&String],
-    text: String,
+    text: impl Into<Line>,
 ) -> SafetyCheckProblemV1 {
+    let line: Line = text.into();
     SafetyCheckProblemV1 {
         kind,
         step: None,
         objects: objects.iter().map(|name| (*name).clone()).collect(),
-        text,
+        text: line.to_string(),
+        line: line.has_object().then_some(line),
         instruction: None,
         clauses: Vec::new(),
         repeats_what_if: false,
@@ -128,6 +139,19 @@ pub(super) fn plan_wide_safety_problem(
 }
 
 impl SafetyCheckProblemV1 {
+    pub(crate) fn to_line(&self) -> Line {
+        self.line.clone().unwrap_or_else(|| self.text.clone().into())
+    }
+
+    /// Returns the reasons as people are shown them: once for all groups of which they say the same.
+    pub(crate) fn fold(all: &[SafetyCheckProblemV1], groups: &Groups) -> Vec<SafetyCheckProblemV1> {
+        let folded = groups.fold_with_positions(&Vec::from_iter(all.iter().map(Self::to_line)));
+        folded
+            .into_iter()
+            .map(|(at, text)| SafetyCheckProblemV1 { text, line: None, ..all[at].clone() })
+            .collect()
+    }
+
     /// Ends the text with a command, which an answer shows on a line of its own.
     fn with_command(self, command: CommandV1) -> SafetyCheckProblemV1 {
         let text = format!("{}: {}", self.text, command.text);
@@ -139,7 +163,7 @@ pub(super) fn safety_problem_at_step(
     step: usize,
     kind: &'static str,
     objects: &[&String],
-    text: String,
+    text: impl Into<Line>,
 ) -> SafetyCheckProblemV1 {
     SafetyCheckProblemV1 { step: Some(step), ..plan_wide_safety_problem(kind, objects, text) }
 }

@@ -7,6 +7,7 @@ use crate::json::parts::CommandV1;
 use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::document::{join_with_and, releases, takeover};
 use crate::plan::planner::gate::reasons::PlanUncertainty;
+use crate::text::line::{GROUP, LIKEWISE, Line};
 
 pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
     match uncertainty {
@@ -55,18 +56,18 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
         PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
             "suspect",
             &[role, node],
-            format!(
-                "The role {role} may not work on {node}, although it comes Online there. `callboard \
+            Line::example(role, format!("suspect on {node}"), format!(
+                "The role {role} may not work on {node}, although it comes Online there{LIKEWISE}. `callboard \
                  validate` says why."
-            ),
+            )),
         ),
         PlanUncertainty::ListenerAccountChanges { role, node } => plan_wide_safety_problem(
             "suspect",
             &[role, node],
-            format!(
-                "On {node}, the listener of {role} runs under another account. Move its SPNs to that account \
+            Line::sentence(role, format!(
+                "On {node}, the listener of {GROUP} runs under another account. Move its SPNs to that account \
                  at the failover, or Kerberos logons through it fail."
-            ),
+            )),
         ),
         PlanUncertainty::UnknownReplicas(group) => plan_wide_safety_problem(
             "replicas-not-read",

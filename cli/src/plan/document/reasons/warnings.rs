@@ -6,6 +6,7 @@ use super::{plan_wide_safety_problem, safety_problem_at_step, windows_release_na
 use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
 use crate::plan::document::{Objectives, groups, join_with_and, releases};
 use crate::plan::planner::gate::reasons::{DnsWait, GroupWarning, PlanWarning, WhyNotReady};
+use crate::text::line::{GROUP, Line, STEPS, Steps};
 use crate::text::phrases::{display_duration, quote_argument, singular_or_plural, to_sentence};
 use crate::text::transactions::describe_lost_coordinator;
 
@@ -147,7 +148,8 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
         PlanWarning::Unready(target) => crate::plan::document::takeover::describe_target(target),
         PlanWarning::SideEffect(one) => crate::plan::document::side_effects::describe(one),
         PlanWarning::Group { group, warning } => {
-            let (kind, _, text) = groups::describe_warning(group, warning);
+            let (kind, _, template) = groups::describe_warning(GROUP, warning);
+            let text = Line::sentence(group, template);
             let step = if let GroupWarning::Seeding { step, .. } = warning { Some(*step) } else { None };
             SafetyCheckProblemV1 { step, ..plan_wide_safety_problem(kind, &[group], text) }
         }
@@ -305,7 +307,10 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
         PlanWarning::PendingFailback(role) => plan_wide_safety_problem(
             "failback",
             &[role],
-            format!("In the next failback window the cluster moves {role} back, with another outage."),
+            Line::sentence(
+                role,
+                format!("In the next failback window the cluster moves {GROUP} back, with another outage."),
+            ),
         ),
         PlanWarning::SsisdbInAvailabilityGroup(group) => plan_wide_safety_problem(
             "ssisdb-in-group",
@@ -320,17 +325,21 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
             *step,
             "no-automatic-failover",
             &[group],
-            format!("From step {step} to step {until}, {group} has no automatic failover."),
+            Line::sentence(group, format!("{STEPS}, {GROUP} has no automatic failover."))
+                .with_steps([Steps::period(*step, *until)]),
         ),
         PlanWarning::CommitsWait { steps, group } => safety_problem_at_step(
             steps[0],
             "commits-wait",
             &[group],
-            format!(
-                "In {} {}, {group} commits nothing (error 988) until the secondary is back and has caught up, \
+            Line::sentence(
+                group,
+                format!(
+                    "In {} {}, {GROUP} commits nothing (error 988) until the secondary is back and has caught up, \
                  because of REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT. The primary must not fail meanwhile.",
-                singular_or_plural(steps.len(), "step", "steps"),
-                join_with_and(steps)
+                    singular_or_plural(steps.len(), "step", "steps"),
+                    join_with_and(steps)
+                ),
             ),
         ),
         PlanWarning::FailoverDetour { step, group, target, passed_over, why } => {
@@ -339,10 +348,14 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
                 WhyNotReady::Suspended => "gets no data",
                 WhyNotReady::Behind => "is not SYNCHRONIZED",
             };
-            let text = format!(
-                "In step {step}, {group} fails over to {target}, because {passed_over} {why}. To use \
+            let text = Line::sentence(
+                group,
+                format!(
+                    "In {STEPS}, {GROUP} fails over to {target}, because {passed_over} {why}. To use \
                  {passed_over}, correct that first and plan again."
-            );
+                ),
+            )
+            .with_steps([Steps::range(*step, *step)]);
             safety_problem_at_step(*step, "failover-detour", &[group, target, passed_over], text)
         }
         PlanWarning::CoordinatorLost(lost) => plan_wide_safety_problem(
