@@ -3,7 +3,7 @@
 //! The general sweep keeps only what breaks a promise. This search keeps each result, with its data loss and
 //! recovery.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
 use super::data_loss::{roles_to_restore, worst_data_loss};
@@ -54,7 +54,7 @@ pub struct FaultSequence {
 }
 
 /// One way in which an availability group stays down, with the faults that cause it.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct AvailabilityGroupDowntime {
     /// The cluster resource of the availability group.
     pub availability_group: ResourceId,
@@ -105,7 +105,7 @@ impl AvailabilityGroupDowntime {
         Harm::while_down(self.recovers_after.is_some(), self.data_loss)
     }
 
-    /// Returns whether two downtimes concern the same availability group and need the same remedy.
+    /// Returns whether two downtimes of one availability group need the same remedy.
     fn has_same_remedy(&self, other: &AvailabilityGroupDowntime) -> bool {
         let is_same_recovery = match (&self.cause, &other.cause) {
             (OfflineCause::AvailabilityGroupDown(a), OfflineCause::AvailabilityGroupDown(b)) => {
@@ -114,9 +114,7 @@ impl AvailabilityGroupDowntime {
             }
             (a, b) => a == b,
         };
-        is_same_recovery
-            && (self.availability_group, self.harm(), self.depends_on_chance)
-                == (other.availability_group, other.harm(), other.depends_on_chance)
+        is_same_recovery && (self.harm(), self.depends_on_chance) == (other.harm(), other.depends_on_chance)
     }
 }
 
@@ -144,7 +142,9 @@ impl AvailabilityGroupSweep {
                     ([second, first], false, settings.mode != Mode::Stormy && !is_repeated),
                 ];
                 for (pair, at_once, _) in orders.into_iter().filter(|(.., is_wanted)| *is_wanted) {
-                    search.try_fault_sequence(&pair.map(|one| faults[one]), at_once, &known);
+                    let pair = pair.map(|one| faults[one]);
+                    let downtimes = search.simulate(&pair, at_once);
+                    search.record(&pair, at_once, &downtimes, &known);
                 }
             }
         }
@@ -201,39 +201,37 @@ struct DowntimeSearch<'a> {
 }
 
 impl DowntimeSearch<'_> {
-    /// Returns the harm of each fault. One that leaves nothing down is not repeated for like groups.
+    /// Returns the harm of each fault. It is not repeated for like groups once its target is known not to matter:
+    /// it leaves nothing down, or two targets have had the same result, as when the instance of all groups crashes.
     fn try_single_faults(&mut self, fault_list: &Scenario, faults: &[&Action]) -> Vec<HarmByGroup> {
         let estate = &fault_list.estate;
         let like = LikeFaults::find(estate, &World::unscripted(fault_list), faults.iter().copied());
-        let mut harmless = BTreeSet::new();
+        let mut model_of = BTreeMap::new();
+        // For each model, the result that was simulated last, and whether that is the result of every copy.
+        let mut samples: BTreeMap<usize, (Vec<AvailabilityGroupDowntime>, bool)> = BTreeMap::new();
         let mut results = Vec::new();
         for (position, fault) in faults.iter().enumerate() {
-            if harmless.contains(&position) {
+            // A longer redo could make the longest outage longer.
+            let copies = like.copies_of(position).iter().filter(|copy| !redoes_longer(estate, copy.roles));
+            model_of.extend(copies.map(|copy| (copy.position, position)));
+            let model = model_of.get(&position).copied().unwrap_or(position);
+            let (downtimes, holds_for_all) = samples.entry(model).or_default();
+            if *holds_for_all {
                 self.result.tried_sequence_count += 1;
-                results.push(HarmByGroup::new());
-                continue;
+            } else {
+                let doubts = self.result.doubtful_count();
+                let found = self.simulate(&[fault], false);
+                *holds_for_all = found == *downtimes && self.result.doubtful_count() == doubts;
+                *downtimes = found;
             }
-            let doubts = self.result.doubtful_count();
-            let harm = self.try_fault_sequence(&[fault], false, &[]);
-            if harm.is_empty() && self.result.doubtful_count() == doubts {
-                // A longer redo could make the longest outage longer.
-                let copies =
-                    like.copies_of(position).iter().filter(|copy| !redoes_longer(estate, copy.roles));
-                harmless.extend(copies.map(|copy| copy.position));
-            }
-            results.push(harm);
+            self.record(&[fault], false, downtimes, &[]);
+            results.push(downtimes.iter().map(|one| (one.availability_group, one.harm())).collect());
         }
         results
     }
 
-    /// Simulates a fault sequence, and records each availability group that it can leave worse off than each
-    /// of its faults does by itself (given in `alone`). Returns the worst harm for each group.
-    fn try_fault_sequence(
-        &mut self,
-        faults: &[&Action],
-        at_once: bool,
-        alone: &[&HarmByGroup],
-    ) -> HarmByGroup {
+    /// Returns the worst downtime that a fault sequence can cause to each availability group.
+    fn simulate(&mut self, faults: &[&Action], at_once: bool) -> Vec<AvailabilityGroupDowntime> {
         let mut outcomes: Vec<Vec<AvailabilityGroupDowntime>> = Vec::new();
         let pace = if at_once { Pace::Together } else { Pace::InTurn };
         match self
@@ -253,24 +251,38 @@ impl DowntimeSearch<'_> {
                 *known = downtime;
             }
         }
-        for (group, downtime) in &worst {
-            if alone.iter().all(|known| known.get(group).copied() < Some(downtime.harm())) {
-                let is_as_bad = |one: &AvailabilityGroupDowntime| {
-                    one.availability_group == *group && one.harm() == downtime.harm()
-                };
-                let by_chance = !outcomes.iter().all(|outcome| outcome.iter().any(is_as_bad));
+        Vec::from_iter(worst.into_iter().map(|(group, downtime)| {
+            let is_as_bad = |one: &AvailabilityGroupDowntime| {
+                one.availability_group == group && one.harm() == downtime.harm()
+            };
+            let depends_on_chance = !outcomes.iter().all(|outcome| outcome.iter().any(is_as_bad));
+            AvailabilityGroupDowntime { depends_on_chance, ..downtime.clone() }
+        }))
+    }
+
+    /// Records each group that a fault sequence leaves worse off than each of its faults does `alone`.
+    fn record(
+        &mut self,
+        faults: &[&Action],
+        at_once: bool,
+        downtimes: &[AvailabilityGroupDowntime],
+        alone: &[&HarmByGroup],
+    ) {
+        for downtime in downtimes {
+            if alone
+                .iter()
+                .all(|known| known.get(&downtime.availability_group).copied() < Some(downtime.harm()))
+            {
                 let sequence = FaultSequence {
                     faults: faults.iter().copied().cloned().collect(),
                     is_simultaneous: at_once,
                 };
                 self.result.record_downtime(AvailabilityGroupDowntime {
-                    depends_on_chance: by_chance,
                     fault_sequences: vec![sequence],
-                    ..AvailabilityGroupDowntime::clone(downtime)
+                    ..downtime.clone()
                 });
             }
         }
-        worst.into_iter().map(|(group, downtime)| (group, downtime.harm())).collect()
     }
 }
 
@@ -340,7 +352,11 @@ impl AvailabilityGroupSweep {
     }
 
     fn record_downtime(&mut self, new: AvailabilityGroupDowntime) {
-        match self.downtimes.iter_mut().find(|known| known.has_same_remedy(&new)) {
+        match self
+            .downtimes
+            .iter_mut()
+            .find(|known| known.availability_group == new.availability_group && known.has_same_remedy(&new))
+        {
             Some(known) => {
                 known.fault_sequences.extend(new.fault_sequences);
                 known.recovers_after = known.recovers_after.max(new.recovers_after);
