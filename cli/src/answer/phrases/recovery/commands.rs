@@ -7,6 +7,7 @@
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
+use callboard_sim::model::object::Object;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind};
 use callboard_sim::verdict::recovery::{Path, Way, WayBack};
@@ -17,7 +18,8 @@ use crate::answer::phrases::failure_causes::availability_group_of_role;
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_resources};
 use crate::json::advice::AdviceCommandV1;
 use crate::json::parts::{CommandV1, StepV1};
-use crate::text::phrases::to_sentence;
+use crate::text::like_groups::MIN_FOLDED_GROUPS;
+use crate::text::phrases::{natural_key, to_sentence};
 use crate::text::powershell::string_literal_for_console as literal;
 use crate::text::{printable, tsql};
 
@@ -29,6 +31,8 @@ pub(super) struct Instruction {
     clause: String,
     call: Option<Call>,
     is_simulated: bool,
+    /// The clause for all groups that get the same command on the same server, if they are many.
+    series: Option<String>,
 }
 
 impl Instruction {
@@ -37,7 +41,7 @@ impl Instruction {
         AdviceCommandV1 { text: to_sentence(&self.clause), server, command, simulated: self.is_simulated }
     }
 
-    pub(super) fn to_step(&self) -> StepV1 {
+    fn to_step(&self) -> StepV1 {
         let mark = if self.is_simulated { "" } else { " (not simulated)" };
         match &self.call {
             Some((server, command)) => StepV1::new(
@@ -47,6 +51,30 @@ impl Instruction {
             None => StepV1::new(format!("{}{mark}", self.clause), []),
         }
     }
+}
+
+/// Returns the steps that an answer shows. A series is one step, and a long one shows only its first command.
+pub(super) fn to_steps(instructions: &[Instruction]) -> Vec<StepV1> {
+    const MAX_SHOWN_COMMANDS: usize = 5;
+    let to_step = |alike: &[Instruction]| {
+        let Instruction { series: Some(clause), call: Some((server, _)), .. } = &alike[0] else {
+            return alike[0].to_step();
+        };
+        let clause = format!("{clause}; run on {}", printable(server));
+        let commands =
+            alike.iter().flat_map(|one| &one.call).map(|(_, command)| CommandV1::on_server(command));
+        match alike.len() {
+            ..=MAX_SHOWN_COMMANDS => StepV1::new(clause, commands),
+            count => StepV1::new(
+                format!("{clause}, for each of them (--show recovery has all {count})"),
+                commands.take(1),
+            ),
+        }
+    };
+    instructions
+        .chunk_by(|one, next| one.series.is_some() && one.series == next.series)
+        .map(to_step)
+        .collect()
 }
 
 pub(super) fn of_recovery(estate: &Estate, way: &Way) -> Vec<Instruction> {
@@ -81,7 +109,7 @@ pub(super) fn of_way_back(estate: &Estate, way: &Way, back: &WayBack) -> Vec<Ins
 }
 
 fn unsimulated(clause: &str, call: Option<Call>) -> Instruction {
-    Instruction { clause: clause.to_owned(), call, is_simulated: false }
+    Instruction { clause: clause.to_owned(), call, is_simulated: false, series: None }
 }
 
 fn simulated(text: &str, call: Option<Call>) -> Instruction {
@@ -100,13 +128,40 @@ fn of_path(
             commands.push(simulated(&fixes::describe(estate, fix), fixes::command(estate, fix)));
             continue;
         }
-        for action in &step.actions {
-            let text = phrases::describe(estate, &step.before, std::slice::from_ref(action));
-            commands.extend(precaution(&step.before, action));
-            commands.push(simulated(&text, for_action(estate, &step.before, action)));
+        let server = |action: &Action| for_action(estate, &step.before, action).map(|(server, _)| server);
+        let mut actions = step.actions.clone();
+        // The groups of one step do not wait for each other.
+        let is_for_groups =
+            actions.len() >= MIN_FOLDED_GROUPS && actions.iter().all(|one| group_of(estate, one).is_some());
+        if is_for_groups {
+            actions.sort_by_cached_key(|one| (server(one), group_of(estate, one).map(natural_key)));
+        }
+        for alike in actions
+            .chunk_by(|one, next| is_for_groups && server(one).is_some() && server(one) == server(next))
+        {
+            let series =
+                (alike.len() >= MIN_FOLDED_GROUPS).then(|| phrases::describe(estate, &step.before, alike));
+            for action in alike {
+                let text = phrases::describe(estate, &step.before, std::slice::from_ref(action));
+                commands.extend(precaution(&step.before, action));
+                commands.push(Instruction {
+                    series: series.clone(),
+                    ..simulated(&text, for_action(estate, &step.before, action))
+                });
+            }
         }
     }
     commands
+}
+
+/// Returns the name of the role that an action is done to, if that is an availability group.
+fn group_of<'a>(estate: &'a Estate, action: &Action) -> Option<&'a str> {
+    let role = match action.target().0 {
+        Object::Group(role) => role,
+        Object::Resource(resource) => estate.resources[resource].group,
+        _ => return None,
+    };
+    estate.availability_group_in_role(role).map(|_| estate.groups[role].name.as_str())
 }
 
 /// Returns the command for an action in the state `world`; `None` for work that no command does.

@@ -22,6 +22,8 @@ use crate::answer::{Priority, Statement, Weight};
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
 use crate::text::count_with_noun;
+use crate::text::like_groups::Groups;
+use crate::text::line::{GROUP, Line};
 use crate::text::phrases::singular_or_plural;
 use crate::text::side_effects::describe_gaps_with_harm;
 
@@ -46,7 +48,7 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
     const MAX_SHOWN_STEPS: usize = 6;
     let way = &recovery.ways[at];
     let instructions = commands::of_recovery(estate, way);
-    let mut steps: Vec<StepV1> = instructions.iter().map(Instruction::to_step).collect();
+    let mut steps = commands::to_steps(&instructions);
     let has_commands = steps.iter().any(|step| !step.commands.is_empty());
     if steps.len() > MAX_SHOWN_STEPS {
         let more = steps.split_off(MAX_SHOWN_STEPS - 1).len();
@@ -130,14 +132,16 @@ fn describe_outcome(estate: &Estate, recovery: &Recovery, way: &Way) -> String {
             format_resources(estate, &way.misconfigured)
         ));
     }
+    let mut unready = Vec::new();
     for group in way.restores.iter().filter_map(|role| estate.availability_group_in_role(*role)) {
         let primary = AvailabilityGroupView { estate, world: &way.path.end, group }.primary();
         let gaps = Gap::find(estate, primary, Cost::NotWorking);
         if !gaps.is_empty() {
-            let name = format_resources(estate, &[group.resource]);
-            clauses.push(format!("{name} would not work yet, because {}", describe_gaps_with_harm(&gaps)));
+            let template = format!("{GROUP} would not work yet, because {}", describe_gaps_with_harm(&gaps));
+            unready.push(Line::clause(&estate.resources[group.resource].name, template));
         }
     }
+    clauses.extend(Groups::of(estate).fold(unready));
     clauses.extend(describe_rest(estate, recovery, way));
     clauses.join("; ")
 }
