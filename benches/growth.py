@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measure how CPU time grows with clusters, groups and logins, and a rolling patch beside crm_simulate.
+"""Measure how CPU time grows with clusters, groups, faults and logins, and a rolling patch beside crm_simulate.
 
 Every answer is checked. Without --program, the release build is made first.
 """
@@ -14,10 +14,12 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
+import faulty
 import fleet
 import ordinary
 
 ROOT = Path(__file__).resolve().parent.parent
+GAVE_UP = "the search for fixes reached its limit"
 
 
 @dataclass(frozen=True)
@@ -59,7 +61,7 @@ class Bench:
             process.returncode = os.waitstatus_to_exitcode(status)
             out.seek(0)
             printed = out.read()
-        if process.returncode or call.expected not in printed:
+        if process.returncode or call.expected not in printed or GAVE_UP in printed:
             sys.exit(f"{call.line}: expected {call.expected!r}, but got:\n{printed}")
         return Cost(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6)
 
@@ -90,6 +92,14 @@ class Bench:
             "DR test": Call(f"plan {name} --change dr-test", "READY"),
         }
 
+    def faults(self, count: int) -> None:
+        healthy = self.groups(count)["report"]
+        kinds = [("two", [faulty.Fault.MANUAL], "FIX NEEDED"), ("mixed", list(faulty.Fault), "BROKEN NOW")]
+        for name, faults, word in kinds:
+            fleet.write([faulty.Cluster(count, faults, has_grant=False)], self.folder / name, "folders")
+            self.compare(f"report, {name} faults / none", Call(f"report {name} -v", word), healthy, 3)
+            self.compare(f"fix plan, {name} faults / none", Call(f"plan {name} --change fix", "READY"), healthy, 3)
+
     def logins(self, count: int) -> Call:
         fleet.write([ClusterWithoutLogins(count)], self.folder / f"logins{count}", "flat")
         return Call(f"plan logins{count} --change fix", f"READY  {count} steps")
@@ -109,7 +119,7 @@ class Bench:
 
 
 def main() -> None:
-    works = ["folders", "merged", "groups", "logins", "patch", "earlier"]
+    works = ["folders", "merged", "groups", "faults", "logins", "patch", "earlier"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--program", type=Path, help="a callboard that is built already")
     parser.add_argument("--earlier", type=Path, help="an earlier release of callboard, to compare a report with")
@@ -127,6 +137,8 @@ def main() -> None:
                 few = bench.groups(10)
                 for title, call in bench.groups(100).items():
                     bench.compare(f"{title}, 100 groups / 10", call, few[title], 12)
+            elif work == "faults":
+                bench.faults(100)
             elif work == "earlier":
                 if args.earlier:
                     call = bench.clusters(30, "flat")
