@@ -208,15 +208,18 @@ fn describe_causes(
         untold.remove(&id);
     }
     let all = causes.checkup.causes().all;
-    let describe = |cause: &Cause<'_>| {
-        let text = checkup::describe_cause(exam, cause);
+    let describe = |cause: &Cause<'_>, text: String| {
         if matches!(cause.part, Part::Gap(_)) {
             format!("in {file}, {text}, which is now the primary")
         } else {
             format!("only in {file}, {text}")
         }
     };
-    let mut clauses = Vec::from_iter(all.iter().filter(|cause| untold.contains(&cause.id)).map(describe));
+    let mut clauses = checkup::fold_causes(
+        exam,
+        &Vec::from_iter(all.iter().filter(|cause| untold.contains(&cause.id))),
+        describe,
+    );
     clauses.dedup();
     clauses
 }

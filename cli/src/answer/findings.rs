@@ -12,7 +12,6 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::count_with_noun;
-use crate::text::like_groups;
 use crate::text::phrases::{join_list, quote_argument, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 12;
@@ -120,8 +119,6 @@ pub(crate) fn validation_answer(
         answer.add(Statement::verbatim(LabelV1::Note, note));
     }
     if let Some(problems) = problems {
-        let estates = reports.iter().filter_map(|report| report.estate.as_deref());
-        answer.availability_groups = estates.flat_map(like_groups::names).collect();
         checkup::add_problems(&mut answer, &files, problems, checkup::Form::BesideFindings);
     }
     show_findings(&mut answer, reports);

@@ -22,6 +22,21 @@ pub struct ProblemsV1 {
     /// A sentence on what was not compared between replicas; null if all was. It doesn't change the status.
     #[serde(default)]
     pub not_compared: Option<String>,
+    /// `broken_now` and `mistakes` as answers show them: what several availability groups have is one entry, without a
+    /// `role`. Missing if no two entries are alike.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub folded: Option<FoldedProblemsV1>,
+}
+
+/// The problems of a cluster, with one entry for all availability groups that have the same.
+#[doc(hidden)]
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct FoldedProblemsV1 {
+    /// What is broken now.
+    pub broken_now: Vec<ProblemV1>,
+    /// The mistakes of the configuration.
+    pub mistakes: Vec<ProblemV1>,
 }
 
 /// The worst kind of news about a cluster. A limit of the design is no bad news.
@@ -37,6 +52,13 @@ pub(crate) enum StatusV1 {
 }
 
 impl ProblemsV1 {
+    /// Returns what is broken now, and the mistakes, as answers show them.
+    pub(crate) fn shown(&self) -> [&Vec<ProblemV1>; 2] {
+        self.folded
+            .as_ref()
+            .map_or([&self.broken_now, &self.mistakes], |folded| [&folded.broken_now, &folded.mistakes])
+    }
+
     pub(crate) fn status(&self) -> StatusV1 {
         if !self.broken_now.is_empty() {
             StatusV1::BrokenNow
@@ -60,7 +82,7 @@ impl ProblemsV1 {
     }
 
     pub(crate) fn planned(&self) -> impl Iterator<Item = &ProblemV1> {
-        self.broken_now.iter().chain(&self.mistakes).filter(|one| one.is_planned())
+        self.shown().into_iter().flatten().filter(|one| one.is_planned())
     }
 }
 

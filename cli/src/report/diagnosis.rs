@@ -18,7 +18,6 @@ use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::checkup::{ProblemsV1, StatusV1};
 use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
-use crate::text::like_groups;
 use crate::text::phrases::{capitalize, join_list, rough_duration, to_sentence};
 
 /// The answer to "Is there anything to fix?".
@@ -87,7 +86,6 @@ impl DiagnosisV1 {
     /// Begins the answer about the cluster `name`, whose estate is at `path`.
     pub(super) fn to_answer(&self, name: &str, path: &str, checkup: &Checkup) -> Answer {
         let mut answer = Answer::new(self.headline_of(name));
-        answer.availability_groups = like_groups::names(&checkup.exam.estate);
         checkup::add_problems(&mut answer, path, &self.problems, checkup::Form::Full);
         answer.state(LabelV1::Risk, describe_exposure(&checkup.exam));
         checkup::add_reservations(&mut answer, checkup);

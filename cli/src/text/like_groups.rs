@@ -10,7 +10,6 @@ use super::printable;
 
 /// Two sentences are no longer than one about both groups.
 pub(crate) const MIN_FOLDED_GROUPS: usize = 3;
-pub(crate) const GROUP: &str = "\u{1}";
 const MAX_EXCEPTIONS: usize = 4;
 
 pub(crate) fn describe_mode(mode: ModeChange) -> String {

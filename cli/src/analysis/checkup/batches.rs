@@ -56,13 +56,12 @@ pub(super) fn waves<'a>(estate: &Estate, symptoms: impl IntoIterator<Item = &'a 
     let mut wave_of_turn: BTreeMap<usize, usize> = BTreeMap::new();
     let mut turns: BTreeMap<GroupId, usize> = BTreeMap::new();
     for (at, symptom) in symptoms.into_iter().enumerate() {
-        let victim = symptom.victim(estate);
         let mut wave = waves.len();
-        if victim == Some(HarmedObject::Cluster) {
+        if symptom.victim(estate) == Some(HarmedObject::Cluster) {
             wave_of_turn.clear();
             turns.clear();
         } else if let Some(role) =
-            role_of(victim).filter(|role| is_independent_availability_group(estate, *role))
+            symptom.role(estate).filter(|role| is_independent_availability_group(estate, *role))
         {
             let turn = turns.entry(role).or_default();
             *turn += 1;
@@ -72,14 +71,6 @@ pub(super) fn waves<'a>(estate: &Estate, symptoms: impl IntoIterator<Item = &'a 
         waves[wave].push(at);
     }
     waves
-}
-
-pub(super) fn role_of(victim: Option<HarmedObject>) -> Option<GroupId> {
-    if let Some(HarmedObject::Role(role) | HarmedObject::CommittedData(role)) = victim {
-        Some(role)
-    } else {
-        None
-    }
 }
 
 /// Returns what the edits of the members of a batch must have in common.

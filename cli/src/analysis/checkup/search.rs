@@ -10,7 +10,7 @@ use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Setting, Value, Witness};
 use serde_json::Value as Json;
 
-use super::batches::{self, Split, agree, role_of};
+use super::batches::{self, Split, agree};
 use super::candidates::{candidates, corrections};
 use super::effects::{Fit, Suspect};
 use super::problem::{Draft, find_overlaps, join};
@@ -86,7 +86,7 @@ impl<'a> Search<'a> {
         let Some((edits, next)) = self.first_cure(batch, false)? else { return Ok(()) };
         let estate = &self.current.1.estate;
         let group_of = |one: &Symptom| {
-            role_of(one.victim(estate)).filter(|role| estate.availability_group_in_role(*role).is_some())
+            one.role(estate).filter(|role| estate.availability_group_in_role(*role).is_some())
         };
         let members = Vec::from_iter(batch.iter().filter_map(|one| group_of(one)));
         // An edit of an instance cures its other groups too, and each of them keeps a problem of its own.
@@ -117,11 +117,10 @@ impl<'a> Search<'a> {
         symptoms: impl Iterator<Item = &'s Symptom>,
     ) -> Result<Vec<Vec<Symptom>>, Split> {
         let estate = &self.current.1.estate;
-        let members: BTreeMap<_, usize> =
-            batch.iter().map(|one| role_of(one.victim(estate))).zip(0..).collect();
+        let members: BTreeMap<_, usize> = batch.iter().map(|one| one.role(estate)).zip(0..).collect();
         let mut shares = vec![Vec::new(); batch.len()];
         for symptom in symptoms {
-            let member = members.get(&role_of(symptom.victim(estate))).copied();
+            let member = members.get(&symptom.role(estate)).copied();
             if member.is_none() {
                 batches::require_single(batch.len())?;
             }

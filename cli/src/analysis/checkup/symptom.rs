@@ -5,7 +5,7 @@ use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::verb::Action;
@@ -168,6 +168,14 @@ impl Symptom {
     /// Returns whether it is the outage of a group that waits for its clustered instance.
     pub(crate) fn awaits_instance(&self, estate: &Estate) -> bool {
         matches!(self, Symptom::Harm(_, harm) if awaited_role(estate, harm).is_some())
+    }
+
+    /// Returns the role that suffers, or whose data does.
+    pub(crate) fn role(&self, estate: &Estate) -> Option<GroupId> {
+        let (HarmedObject::Role(role) | HarmedObject::CommittedData(role)) = self.victim(estate)? else {
+            return None;
+        };
+        Some(role)
     }
 
     /// Orders symptoms by how much they matter, and by how well they show a reader what is at stake.

@@ -1,11 +1,11 @@
 //! Words each cause of a problem by itself, for a list of many clusters and for `diff`.
 
-use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::verdict::diagnosis::Defect;
 
 use super::defects::name_replica;
-use super::describe_problem;
+use super::naming::{self, Naming};
+use super::{describe_problem, word_problem};
 use crate::analysis::checkup::causes::{Cause, Part};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::answer::broken_chains::describe_call;
@@ -22,7 +22,7 @@ pub(crate) fn describe_causes(checkup: &Checkup, causes: &[Cause<'_>]) -> Vec<Cl
     for of_problem in causes.chunk_by(|one, next| one.problem == next.problem) {
         let whole = describe_problem(&checkup.exam, &checkup.problems[of_problem[0].problem]);
         for cause in of_problem {
-            let text = describe_cause(&checkup.exam, cause);
+            let text = describe_cause(&checkup.exam, &Naming::own(&checkup.exam.estate), cause);
             // The summary of a finding is about the first fact of its kind, which can be another.
             let says_more =
                 text != whole.summary && checkup.problems[cause.problem].lead().finding().is_none();
@@ -37,8 +37,21 @@ pub(crate) fn describe_causes(checkup: &Checkup, causes: &[Cause<'_>]) -> Vec<Cl
     all
 }
 
-pub(crate) fn describe_cause(exam: &Exam, cause: &Cause<'_>) -> String {
-    let estate = &exam.estate;
+/// Returns what `state` makes of the words for each cause, once for all groups for which that is the same.
+pub(crate) fn fold_causes(
+    exam: &Exam,
+    causes: &[&Cause<'_>],
+    state: impl Fn(&Cause<'_>, String) -> String,
+) -> Vec<String> {
+    naming::fold(
+        &exam.estate,
+        causes,
+        |one| one.symptom.role(&exam.estate),
+        |naming, one| state(one, describe_cause(exam, naming, one)),
+    )
+}
+
+pub(super) fn describe_cause(exam: &Exam, estate: &Naming<'_>, cause: &Cause<'_>) -> String {
     match (cause.part, cause.symptom) {
         (Part::Gap(gap), _) => {
             format!("{} on {}", describe_gaps(std::slice::from_ref(gap)), display_host(&gap.replica))
@@ -53,18 +66,19 @@ pub(crate) fn describe_cause(exam: &Exam, cause: &Cause<'_>) -> String {
         (Part::Resource(resource), _) => {
             describe_alone(
                 exam,
+                estate,
                 Symptom::Defect(Defect::Offline(estate.resources[resource].group, vec![resource])),
             )
             .summary
         }
         (Part::Whole | Part::Flaw(_) | Part::Database(_), symptom) => {
-            let described = describe_alone(exam, symptom.clone());
+            let described = describe_alone(exam, estate, symptom.clone());
             described.cause.unwrap_or(described.summary)
         }
     }
 }
 
-fn describe_database(estate: &Estate, id: ReplicaId, name: &str) -> String {
+fn describe_database(estate: &Naming<'_>, id: ReplicaId, name: &str) -> String {
     let replica = &estate.replicas[id];
     let state = match replica.health.unusable_databases.iter().find(|(own, _)| own == name) {
         Some((_, state)) => state.name(),
@@ -74,8 +88,8 @@ fn describe_database(estate: &Estate, id: ReplicaId, name: &str) -> String {
     format!("database {} is {state} on {}", display_host(name), name_replica(estate, id))
 }
 
-fn describe_alone(exam: &Exam, symptom: Symptom) -> ProblemV1 {
-    describe_problem(exam, &Problem::new(&exam.estate, vec![symptom], Remedy::NotSought))
+fn describe_alone(exam: &Exam, estate: &Naming<'_>, symptom: Symptom) -> ProblemV1 {
+    word_problem(exam, estate, &Problem::new(&exam.estate, vec![symptom], Remedy::NotSought))
 }
 
 /// Returns the first reason why the result for a cluster is in doubt.

@@ -11,6 +11,7 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::words::names::same_name;
 
+use super::naming::Naming;
 use crate::analysis::checkup::causes::failed_beside;
 use crate::answer::phrases::links;
 use crate::answer::phrases::wording::{
@@ -21,7 +22,7 @@ use crate::text::phrases::{display_duration, display_host, join_list, singular_o
 use crate::text::powershell::string_literal_for_console as literal;
 
 /// Fills in `summary`, `fix` and `command`.
-pub(super) fn describe(estate: &Estate, defect: &Defect, problem: &mut ProblemV1) {
+pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut ProblemV1) {
     problem.summary = summarize(estate, defect);
     if let Some(service) = service_installed_nowhere(estate, defect) {
         problem.fix =
@@ -67,7 +68,7 @@ fn service_installed_nowhere<'a>(estate: &'a Estate, defect: &Defect) -> Option<
     })
 }
 
-fn summarize(estate: &Estate, defect: &Defect) -> String {
+fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
     match defect {
         Defect::NoQuorum => "the cluster is down, because its running nodes have no quorum".to_owned(),
         Defect::ForcedQuorum => "the cluster runs with forced quorum".to_owned(),
@@ -184,10 +185,10 @@ fn awaits_restart(estate: &Estate, node: NodeId) -> bool {
     flaws.any(|flaw| flaw.node == node && flaw.kind == FlawKind::RestartPending)
 }
 
-pub(super) fn name_replica(estate: &Estate, replica: ReplicaId) -> String {
+pub(super) fn name_replica(estate: &Naming<'_>, replica: ReplicaId) -> String {
     let replica = &estate.replicas[replica];
     let role = estate.resources[replica.availability_group].group;
-    format!("replica {} of {}", display_host(&replica.server_name), format_role(estate, role))
+    format!("replica {} of {}", display_host(&replica.server_name), estate.object(role))
 }
 
 fn list_missing_databases(estate: &Estate, replica: ReplicaId) -> Option<String> {
@@ -251,7 +252,7 @@ pub(super) fn describe_stalled_capture(estate: &Estate, defects: &[Defect]) -> V
             if !stalled.is_empty() {
                 clauses.push(format!(
                     "replication or CDC waits for {}, and reads no changes of {} until it synchronizes",
-                    name_replica(estate, id),
+                    name_replica(&Naming::own(estate), id),
                     join_list(stalled, "and")
                 ));
             }

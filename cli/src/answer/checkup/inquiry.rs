@@ -1,18 +1,23 @@
 //! Words which of the possible causes of a symptom or message hold in a cluster.
 
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
+
+use super::causes::describe_cause;
 use super::defects::name_replica;
-use super::{MAX_LISTED, describe_cause, describe_problem, statements};
+use super::naming::{self, Naming};
+use super::{MAX_LISTED, statements, word_problem};
 use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
 use crate::analysis::checkup::{Exam, Problem, Remedy};
+use crate::analysis::findings::role_of_finding;
 use crate::answer::model::Subject;
 use crate::answer::phrases::links;
-use crate::answer::phrases::validation::{finding_clause, help_clause};
-use crate::answer::phrases::wording::{format_node, format_role};
+use crate::answer::phrases::validation::help_clause;
+use crate::answer::phrases::wording::format_node;
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::LabelV1;
 use crate::json::symptom::JudgedCauseV1;
 use crate::reference::complaints::{Cause, RoleKind};
-use crate::text::like_groups;
 use crate::text::phrases::{display_duration, display_host, quote_argument};
 use crate::text::printable;
 
@@ -31,12 +36,13 @@ impl Facts<'_> {
     pub(crate) fn add_confirmation(&self, answer: &mut Answer, symptom: &Cause) {
         let exam = &self.inquiry.checkup.exam;
         let standing = self.inquiry.judge(symptom);
-        let facts = standing
-            .proofs()
-            .iter()
-            .map(|proof| vec![confirmation(&describe_fact(exam, symptom, &proof.fact))]);
-        answer.availability_groups = like_groups::names(&exam.estate);
-        answer.add_first(MAX_LISTED, facts.collect());
+        let facts = naming::fold(
+            &exam.estate,
+            standing.proofs(),
+            |proof| role_of(&exam.estate, proof),
+            |naming, proof| vec![confirmation(&describe_fact(exam, naming, symptom, &proof.fact))],
+        );
+        answer.add_first(MAX_LISTED, facts);
     }
 
     /// Adds the causes that hold with their fixes, those that are ruled out, and those that are left.
@@ -50,18 +56,29 @@ impl Facts<'_> {
         let mut ruled_out = Vec::new();
         let mut all = Vec::new();
         for (cause, standing) in judged {
-            let facts =
-                Vec::from_iter(standing.proofs().iter().map(|proof| describe_fact(exam, cause, &proof.fact)));
+            let facts = Vec::from_iter(
+                standing
+                    .proofs()
+                    .iter()
+                    .map(|proof| describe_fact(exam, &Naming::own(&exam.estate), cause, &proof.fact)),
+            );
             match standing {
                 Standing::Holds(proofs) | Standing::Restates(proofs) => {
-                    for (proof, fact) in proofs.iter().zip(&facts) {
+                    let state = |naming: &Naming<'_>, proof: &Proof<'_>| {
+                        let fact = describe_fact(exam, naming, cause, &proof.fact);
                         let lead = if standing.holds() {
                             Statement::new(LabelV1::Cause, fact)
                         } else {
-                            confirmation(fact)
+                            confirmation(&fact)
                         };
-                        groups.push((lead, describe_fix(exam, cause, proof)));
-                    }
+                        (lead, describe_fix(exam, naming, cause, proof))
+                    };
+                    groups.extend(naming::fold(
+                        &exam.estate,
+                        &proofs[..],
+                        |proof| role_of(&exam.estate, proof),
+                        state,
+                    ));
                 }
                 Standing::RuledOut => ruled_out.extend(cause.label.as_deref()),
                 Standing::NotChecked => self.add_unchecked(answer, cause),
@@ -74,7 +91,6 @@ impl Facts<'_> {
             (!ruled_out.is_empty()).then(|| format!("ruled out: {}", ruled_out.join("; "))),
         );
         answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(&exam.estate));
-        answer.availability_groups = like_groups::names(&exam.estate);
         answer.add_first(MAX_LISTED, state_once(groups));
         self.add_closing(answer, &Vec::from_iter(judged.iter().flat_map(|(_, standing)| standing.proofs())));
         all
@@ -136,13 +152,25 @@ fn state_once(pairs: Vec<(Statement, Option<Statement>)>) -> Vec<Vec<Statement>>
     groups
 }
 
-fn describe_fact(exam: &Exam, cause: &Cause, fact: &Fact<'_>) -> String {
-    let estate = &exam.estate;
+fn role_of(estate: &Estate, proof: &Proof<'_>) -> Option<GroupId> {
+    match &proof.fact {
+        Fact::Fault(fault) => fault.symptom.role(estate),
+        Fact::Problem(problem) => problem.lead().role(estate),
+        Fact::Finding(finding) => role_of_finding(estate, finding),
+        Fact::ManualFailover(id) | Fact::Redo(id) | Fact::SendQueue(id) | Fact::LogWait(id, _) => {
+            Some(estate.resources[estate.replicas[*id].availability_group].group)
+        }
+        Fact::Barred(role, _) | Fact::Setup(role) => Some(*role),
+        Fact::Gap(_) | Fact::ImportWarning(_) | Fact::OrphanedUser(_) => proof.problem?.lead().role(estate),
+    }
+}
+
+fn describe_fact(exam: &Exam, estate: &Naming<'_>, cause: &Cause, fact: &Fact<'_>) -> String {
     match fact {
-        Fact::Fault(fault) => describe_cause(exam, fault),
+        Fact::Fault(fault) => describe_cause(exam, estate, fault),
         Fact::ImportWarning(text) => printable(text).replace('`', "\""),
-        Fact::Problem(problem) => describe_problem(exam, problem).text,
-        Fact::Finding(finding) => finding_clause(finding),
+        Fact::Problem(problem) => word_problem(exam, estate, problem).text,
+        Fact::Finding(finding) => estate.finding(finding),
         Fact::Gap(gap) => format!(
             "{} \"{}\" {} on {}",
             gap.kind.info().noun,
@@ -174,10 +202,10 @@ fn describe_fact(exam: &Exam, cause: &Cause, fact: &Fact<'_>) -> String {
             format!(
                 "{} is not a possible owner of every resource of {}",
                 format_node(estate, *node),
-                format_role(estate, *role)
+                estate.object(*role)
             )
         }
-        Fact::Setup(role) => format!("in {}, {}", format_role(estate, *role), cause.text),
+        Fact::Setup(role) => format!("in {}, {}", estate.object(*role), cause.text),
     }
 }
 
@@ -185,7 +213,7 @@ fn own_fix(cause: &Cause) -> Option<Statement> {
     Some(Statement::new(LabelV1::Fix, cause.fix.as_ref()?).not_simulated())
 }
 
-fn describe_fix(exam: &Exam, cause: &Cause, proof: &Proof<'_>) -> Option<Statement> {
+fn describe_fix(exam: &Exam, estate: &Naming<'_>, cause: &Cause, proof: &Proof<'_>) -> Option<Statement> {
     const MAP_USER: &str =
         "if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary";
     // Advice on several like findings would repeat the fix of each under every other.
@@ -195,7 +223,7 @@ fn describe_fix(exam: &Exam, cause: &Cause, proof: &Proof<'_>) -> Option<Stateme
     };
     let fix = match (proof.problem.filter(|one| !is_shared(one)), &proof.fact) {
         (_, Fact::OrphanedUser(_)) => Statement::new(LabelV1::Fix, MAP_USER).not_simulated(),
-        (Some(problem), _) => statements::fix(&describe_problem(exam, problem)),
+        (Some(problem), _) => statements::fix(&word_problem(exam, estate, problem)),
         (None, Fact::Finding(finding)) => Statement::new(LabelV1::Fix, help_clause(finding)?).not_simulated(),
         (None, _) => own_fix(cause)?,
     };

@@ -13,13 +13,13 @@ use callboard_sim::verdict::diagnosis::{Breach, Consequence, Damage, Obstacle, U
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::Severity;
 
+use super::naming::Naming;
 use super::{name_loss, other_side};
-use crate::analysis::checkup::{Exam, Fit, Problem, Symptom, WrongSetting};
+use crate::analysis::checkup::{Fit, Problem, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_chain_change;
 use crate::answer::phrases::actions::describe_action_sequence;
 use crate::answer::phrases::failure_causes::describe_resource_failure;
 use crate::answer::phrases::packages::{describe_unserved, describe_why_unserved};
-use crate::answer::phrases::validation::finding_clause;
 use crate::answer::phrases::wording::{
     describe_promise, format_node, format_nodes, format_resource, format_role,
 };
@@ -29,8 +29,7 @@ use crate::text::side_effects::describe_gaps;
 use crate::text::takeover::{describe_flaw, describe_objection};
 
 /// Fills in `summary`, `cause`, `further_causes` and `breaks_promise`.
-pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
-    let estate = &exam.estate;
+pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut ProblemV1) {
     let (lead, others) = (problem.lead(), &problem.symptoms[1..]);
     let facts = problem.facts(estate);
     let mut clauses = Vec::from_iter(facts.iter().filter_map(|(_, fact)| describe_fact(estate, fact)));
@@ -63,7 +62,7 @@ pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1
             is_first_told = !lead.is_effect(estate);
         }
         Symptom::Finding(finding) => {
-            described.summary = finding_clause(finding);
+            described.summary = estate.finding(finding);
             is_first_told = !lead.is_effect(estate);
         }
         Symptom::Incomplete(incomplete) => {
@@ -74,7 +73,7 @@ pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1
         Symptom::Setting(_) => {
             described.summary = match lead.victim(estate) {
                 Some(HarmedObject::Role(role)) => {
-                    format!("{} cannot fail over by itself", format_role(estate, role))
+                    format!("{} cannot fail over by itself", estate.subject(role))
                 }
                 _ => "one failure can stop the whole cluster".to_owned(),
             };
@@ -105,9 +104,9 @@ fn says_more_than_simulation(fact: &Symptom) -> bool {
 }
 
 /// Returns the clause for what a symptom states; `None` for one that can only be an effect.
-fn describe_fact(estate: &Estate, symptom: &Symptom) -> Option<String> {
+fn describe_fact(estate: &Naming<'_>, symptom: &Symptom) -> Option<String> {
     Some(match symptom {
-        Symptom::Finding(finding) => finding_clause(finding),
+        Symptom::Finding(finding) => estate.finding(finding),
         Symptom::UnfitTarget(target) => describe_unfitness(estate, target),
         Symptom::Setting(setting) => describe_setting(estate, *setting),
         Symptom::Harm(..) | Symptom::Incomplete(_) => {
@@ -120,13 +119,13 @@ fn describe_fact(estate: &Estate, symptom: &Symptom) -> Option<String> {
     })
 }
 
-fn describe_setting(estate: &Estate, setting: WrongSetting) -> String {
+fn describe_setting(estate: &Naming<'_>, setting: WrongSetting) -> String {
     let server = |replica| display_host(&estate.replicas[replica].server_name);
     match setting {
         WrongSetting::NotPossibleOwner(resource, node) => format!(
             "{} is not a possible owner of {}",
             format_node(estate, node),
-            format_resource(estate, resource)
+            estate.anew().resource(resource)
         ),
         WrongSetting::Asynchronous(replica) => format!("replica {} is asynchronous", server(replica)),
         WrongSetting::ManualFailover(replica) => {
@@ -136,7 +135,7 @@ fn describe_setting(estate: &Estate, setting: WrongSetting) -> String {
             format!("each commit needs more synchronized secondaries ({count}) than a failure leaves")
         }
         WrongSetting::NoAutoStart(role) => {
-            format!("{} has the priority No Auto Start", format_role(estate, role))
+            format!("{} has the priority No Auto Start", estate.subject(role))
         }
         WrongSetting::AntiAffinity(_) => "enforced anti-affinity rules out every remaining node".to_owned(),
         WrongSetting::DiskOnly => "only the witness disk votes".to_owned(),
@@ -149,18 +148,21 @@ fn describe_setting(estate: &Estate, setting: WrongSetting) -> String {
 }
 
 /// `first` is the first unfit target among `symptoms`.
-fn describe_unfit_targets(estate: &Estate, first: &UnfitTarget, symptoms: &[Symptom]) -> String {
+fn describe_unfit_targets(estate: &Naming<'_>, first: &UnfitTarget, symptoms: &[Symptom]) -> String {
     let nodes = symptoms.iter().filter_map(|symptom| match symptom {
         Symptom::UnfitTarget(target) if target.role == first.role => Some(target.node),
         _ => None,
     });
     let nodes = format_nodes(estate, nodes.collect());
-    let role = format_role(estate, first.role);
+    let role = estate.subject(first.role);
     match first.obstacle {
         Obstacle::Objection(Objection::PackagesUnserved(store)) => {
             format!("{role} can move to {nodes}, but {}", describe_unserved(estate, store))
         }
-        Obstacle::Replica(..) => format!("{nodes} cannot take over {role}, even by a forced failover"),
+        Obstacle::Replica(..) => format!(
+            "{nodes} cannot take over {}, even by a forced failover",
+            estate.anew().object(first.role)
+        ),
         Obstacle::ResourceFails(_)
         | Obstacle::InstanceDisabled(_)
         | Obstacle::WrongConfiguration(_)
@@ -170,7 +172,7 @@ fn describe_unfit_targets(estate: &Estate, first: &UnfitTarget, symptoms: &[Symp
     }
 }
 
-fn describe_unfitness(estate: &Estate, target: &UnfitTarget) -> String {
+fn describe_unfitness(estate: &Naming<'_>, target: &UnfitTarget) -> String {
     let node = format_node(estate, target.node);
     match &target.obstacle {
         Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
@@ -185,7 +187,7 @@ fn describe_unfitness(estate: &Estate, target: &UnfitTarget) -> String {
         Obstacle::ResourceFails(failure) => match target.objection.as_ref().and_then(|one| one.flaw()) {
             Some(flaw) => format!(
                 "{} does not start on {node}: {}",
-                format_resource(estate, failure.resource),
+                estate.resource_as_subject(failure.resource),
                 describe_flaw(estate, flaw)
             ),
             None => describe_resource_failure(estate, failure),
@@ -213,7 +215,7 @@ fn describe_breach(estate: &Estate, breach: &Breach) -> String {
     )
 }
 
-fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
+fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String {
     let verb = |certain, by_chance| if harm.is_by_chance { by_chance } else { certain };
     if let Some(store) = harm.unserved {
         return format!("if {lost} fails, {}", describe_unserved(estate, store));
@@ -228,13 +230,13 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
         (HarmedObject::Role(role), Damage::Outage(Some(OfflineCause::OutOfReach(_)))) => {
             format!(
                 "if {lost} fails, {} {} Online, but not working",
-                format_role(estate, role),
+                estate.subject(role),
                 verb("is", "can be")
             )
         }
         (HarmedObject::Role(role), Damage::NotWorking(gaps)) => format!(
             "if {lost} fails, {} {} Online on {}, but not working",
-            format_role(estate, role),
+            estate.subject(role),
             verb("is", "can be"),
             other_side::name_replica(gaps)
         ),
@@ -242,10 +244,10 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
             format!("authentication breaks if {lost} fails: {}", describe_chain_change(estate, chain))
         }
         (HarmedObject::Role(role), _) => {
-            format!("{} {} offline if {lost} fails", format_role(estate, role), verb("stays", "can stay"))
+            format!("{} {} offline if {lost} fails", estate.subject(role), verb("stays", "can stay"))
         }
         (HarmedObject::CommittedData(role), _) => {
-            format!("{} can lose committed data if {lost} fails", format_role(estate, role))
+            format!("{} can lose committed data if {lost} fails", estate.subject(role))
         }
         (HarmedObject::Client(client), _) => {
             format!(
@@ -257,7 +259,7 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
     }
 }
 
-fn describe_cause(estate: &Estate, harm: &Consequence) -> Option<String> {
+fn describe_cause(estate: &Naming<'_>, harm: &Consequence) -> Option<String> {
     match (harm.victim, &harm.damage) {
         (HarmedObject::Cluster, _) => Some(describe_votes(estate)),
         (_, Damage::Refusal) => harm.unserved.map(|store| describe_why_unserved(estate, store)),
@@ -269,7 +271,7 @@ fn describe_cause(estate: &Estate, harm: &Consequence) -> Option<String> {
     }
 }
 
-fn describe_votes(estate: &Estate) -> String {
+fn describe_votes(estate: &Naming<'_>) -> String {
     let cluster = &estate.cluster;
     let voteless = cluster.all_nodes().difference(cluster.weighted_nodes());
     match cluster.witness {
@@ -281,13 +283,13 @@ fn describe_votes(estate: &Estate) -> String {
     }
 }
 
-fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) -> Option<String> {
+fn describe_offline_cause(estate: &Naming<'_>, role: GroupId, cause: &OfflineCause) -> Option<String> {
     let threshold = |limit: u32| format!("its failover threshold is {limit}");
     Some(match cause {
         OfflineCause::NoPossibleOwner(owners) => {
             let resources = estate.groups[role].resources.iter();
             let narrowest = resources.copied().find(|one| estate.resources[*one].possible_owners == *owners);
-            let what = narrowest.map_or("all its resources".to_owned(), |one| format_resource(estate, one));
+            let what = narrowest.map_or("all its resources".to_owned(), |one| estate.anew().resource(one));
             format!("the possible owners of {what} are limited to {}", format_nodes(estate, *owners))
         }
         OfflineCause::OutOfReach(node) => {
@@ -319,7 +321,7 @@ fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) 
     })
 }
 
-fn describe_obstacle(estate: &Estate, unfit: &IneligibleReplica) -> String {
+fn describe_obstacle(estate: &Naming<'_>, unfit: &IneligibleReplica) -> String {
     let name = display_host(&estate.replicas[unfit.replica].server_name);
     match unfit.obstacle {
         FailoverObstacle::SystemAccountLacksPermissions => {

@@ -5,6 +5,7 @@ mod defects;
 mod doubts;
 mod inquiry;
 mod mistakes;
+mod naming;
 mod other_side;
 mod remedies;
 mod replica_causes;
@@ -12,27 +13,28 @@ mod run;
 mod statements;
 
 use std::collections::BTreeSet;
+use std::fmt::Debug;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
-use callboard_sim::verdict::HarmedObject;
 
-pub(crate) use self::causes::{describe_cause, describe_causes, describe_first_doubt};
+pub(crate) use self::causes::{describe_causes, describe_first_doubt, fold_causes};
 pub(crate) use self::doubts::deciding_facts;
 pub(crate) use self::inquiry::Facts;
+use self::naming::Naming;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan};
 use super::phrases::actions::describe_action;
-use super::phrases::validation::finding_clause;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Headline, Priority, Statement};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
+use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::links;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::takeover;
-use crate::json::checkup::{ProblemV1, ProblemsV1, StatusV1};
+use crate::json::checkup::{FoldedProblemsV1, ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
@@ -42,10 +44,14 @@ const MAX_LISTED: usize = 3;
 
 pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
     let exam = &checkup.exam;
-    let (broken_now, mistakes): (Vec<_>, Vec<_>) =
+    let (broken_now, mistakes): (Vec<&Problem>, Vec<&Problem>) =
         checkup.problems.iter().partition(|one| one.is_broken_now());
     let others = checkup.other_warnings();
+    let fold = |list: &[&Problem]| fold_problems(exam, list, |_, words| words);
+    let folded = (exam.estate.availability_groups.len() > 1)
+        .then(|| FoldedProblemsV1 { broken_now: fold(&broken_now), mistakes: fold(&mistakes) });
     ProblemsV1 {
+        folded: folded.filter(|all| all.broken_now.len() + all.mistakes.len() < checkup.problems.len()),
         broken_now: broken_now.into_iter().map(|one| describe_problem(exam, one)).collect(),
         mistakes: mistakes.into_iter().map(|one| describe_problem(exam, one)).collect(),
         undecided: doubts::describe(exam).iter().map(Statement::to_sentence).collect(),
@@ -57,16 +63,21 @@ pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
 
 /// Adds what a report says beside the problems: the doubts, the warnings, and what was not checked.
 pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
+    let estate = &checkup.exam.estate;
     let doubts = doubts::describe(&checkup.exam);
     answer.add_first(MAX_LISTED, doubts.into_iter().map(|doubt| vec![doubt]).collect());
     answer.state_first(
         MAX_LISTED,
         LabelV1::Warning,
-        checkup.other_warnings().into_iter().map(finding_clause),
+        naming::fold(
+            estate,
+            &checkup.other_warnings(),
+            |one| role_of_finding(estate, one),
+            |naming, one| naming.finding(one),
+        ),
     );
     answer.add_all(other_side::describe_unread(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unread_backups(&checkup.exam.estate));
-    let estate = &checkup.exam.estate;
     answer.state(LabelV1::NotChecked, origin::describe_unchecked(estate));
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, origin::harmless_gaps(estate));
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(estate));
@@ -93,20 +104,37 @@ pub(crate) fn headline(status: StatusV1) -> Headline {
     }
 }
 
+/// Returns what `state` makes of the words for each problem, once for all groups for which that is the same.
+fn fold_problems<W: Debug>(
+    exam: &Exam,
+    problems: &[&Problem],
+    state: impl Fn(&Problem, ProblemV1) -> W,
+) -> Vec<W> {
+    naming::fold(
+        &exam.estate,
+        problems,
+        |one| one.lead().role(&exam.estate),
+        |naming, one| state(one, word_problem(exam, naming, one)),
+    )
+}
+
 fn describe_problem(exam: &Exam, problem: &Problem) -> ProblemV1 {
-    let estate = &exam.estate;
+    word_problem(exam, &Naming::own(&exam.estate), problem)
+}
+
+fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV1 {
     let mut described = ProblemV1::default();
     match problem.lead() {
         Symptom::Defect(defect) => {
             defects::describe(estate, defect, &mut described);
             if matches!(problem.remedy, Remedy::Change(_)) {
                 described.fix.clear();
-                remedies::describe(estate, problem, &mut described);
+                remedies::describe(&estate.anew(), problem, &mut described);
             }
         }
         _ => {
-            mistakes::describe(exam, problem, &mut described);
-            remedies::describe(estate, problem, &mut described);
+            mistakes::describe(estate, problem, &mut described);
+            remedies::describe(&estate.anew(), problem, &mut described);
         }
     }
     let codes: BTreeSet<&str> = problem.findings(exam).map(|finding| finding.code).collect();
@@ -118,10 +146,8 @@ fn describe_problem(exam: &Exam, problem: &Problem) -> ProblemV1 {
     }
     described.faults.dedup();
     described.fault = described.faults.first().cloned();
-    if let Some(HarmedObject::Role(role) | HarmedObject::CommittedData(role)) = problem.lead().victim(estate)
-    {
-        described.role = Some(estate.groups[role].name.clone());
-    }
+    let role = problem.lead().role(estate).filter(|_| estate.is_own());
+    described.role = role.map(|role| estate.groups[role].name.clone());
     described.text = join_problem(&described);
     described.advice = statements::fix(&described).to_sentence();
     described

@@ -9,12 +9,13 @@ use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::verdict::diagnosis::IncompleteReplica;
 use callboard_validator::finding::Finding;
 
+use super::naming::Naming;
 use crate::analysis::checkup::{Edit, is_primary};
 use crate::analysis::shared_objects::{Gaps, other_users};
 use crate::answer::Statement;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::validation::finding_clause;
-use crate::answer::phrases::wording::{format_resources, format_role};
+use crate::answer::phrases::wording::format_resources;
 use crate::json::checkup::ProblemV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_host, join_list, to_sentence};
@@ -29,11 +30,11 @@ const MAX_STEPS: usize = 3;
 
 /// Says that a role does not work on a replica, or would not.
 pub(super) fn describe_unfit(
-    estate: &Estate,
+    estate: &Naming<'_>,
     IncompleteReplica { role, replica, gaps }: &IncompleteReplica,
 ) -> String {
     let verb = if is_primary(estate, *replica) { "is" } else { "would be" };
-    format!("{} {verb} Online on {}, but not working", format_role(estate, *role), name_replica(gaps))
+    format!("{} {verb} Online on {}, but not working", estate.subject(*role), name_replica(gaps))
 }
 
 pub(super) fn name_replica(gaps: &[Gap]) -> String {

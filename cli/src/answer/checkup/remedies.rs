@@ -8,15 +8,17 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
 use callboard_sim::verdict::diagnosis::{Damage, Obstacle, UnfitTarget};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_validator::change::Repair;
 use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
 
 use super::defects::name_replica;
+use super::naming::Naming;
 use super::other_side;
 use crate::analysis::checkup::{Cure, Edit, Problem, Reach, Remedy, Symptom};
 use crate::analysis::shared_objects::Gaps;
 use crate::answer::phrases::packages::ssis_layout;
 use crate::answer::phrases::validation::help_clause;
-use crate::answer::phrases::wording::{format_node, format_resource, format_resources, format_role};
+use crate::answer::phrases::wording::{format_node, format_resources};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::plan::repair_command;
 use crate::text::phrases::{display_host, quoted_name, rough_duration};
@@ -28,7 +30,7 @@ use crate::text::tsql;
 const MAX_FURTHER_STEPS: usize = 4;
 
 /// Fills in `remedy`, `fix`, `result` and `price`.
-pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut ProblemV1) {
+pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut ProblemV1) {
     described.remedy = match problem.remedy {
         Remedy::Change(_) => RemedyV1::Change,
         Remedy::Decision(_) | Remedy::Witness => RemedyV1::Decision,
@@ -76,7 +78,7 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
 }
 
 /// Returns the command of a cure that is one repair. A plan has those of the others.
-fn only_command(estate: &Estate, edits: &[Edit]) -> Option<String> {
+fn only_command(estate: &Naming<'_>, edits: &[Edit]) -> Option<String> {
     if let [Edit::GrantPermissions(replica)] = edits {
         let replica = &estate.replicas[*replica];
         return Some(tsql::admit_local_system_statements(
@@ -84,11 +86,15 @@ fn only_command(estate: &Estate, edits: &[Edit]) -> Option<String> {
             replica.missing_permissions.as_ref()?.iter().copied(),
         ));
     }
-    let repair = edits.first()?.repair(estate)?;
+    // Each group has databases of its own.
+    let repair = edits
+        .first()?
+        .repair(estate)
+        .filter(|one| estate.is_own() || !matches!(one, Repair::ResumeDatabases { .. }))?;
     edits.iter().all(|edit| edit.repair(estate).as_ref() == Some(&repair)).then(|| repair_command(&repair))
 }
 
-fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
+fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
     let fixes = if cure.reach == Reach::Together { "together with the other fixes" } else { "with this fix" };
     let lead_in = if cure.reach == Reach::Together { format!("{fixes}, ") } else { String::new() };
     let result = match lead {
@@ -106,25 +112,25 @@ fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
             format!(
                 "{lead_in}{} can then run {}",
                 format_node(estate, target.node),
-                format_role(estate, target.role)
+                estate.again(target.role)
             )
         }
         Symptom::Harm(_, harm) => match (harm.victim, cure.outage) {
             (HarmedObject::Role(role), Some(outage)) => {
                 format!(
                     "{fixes}, {} is back within {} of a failure",
-                    format_role(estate, role),
+                    estate.again(role),
                     rough_duration(outage)
                 )
             }
             (HarmedObject::Role(role), None) => {
-                format!("{lead_in}{} then works again", format_role(estate, role))
+                format!("{lead_in}{} then works again", estate.again(role))
             }
             (HarmedObject::Cluster, _) => "the cluster then keeps quorum".to_owned(),
             _ => "this resolves it".to_owned(),
         },
         Symptom::Incomplete(incomplete) => {
-            format!("{lead_in}{} then works there", format_role(estate, incomplete.role))
+            format!("{lead_in}{} then works there", estate.again(incomplete.role))
         }
         Symptom::Defect(_) | Symptom::Unsupported(..) | Symptom::Setting(_) => {
             format!("{lead_in}this resolves it")
@@ -134,7 +140,7 @@ fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
 }
 
 /// `all` are the edits of the cure, so that those of one node's ownership share a sentence.
-fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
+fn describe_edit(estate: &Naming<'_>, edit: &Edit, all: &[Edit]) -> String {
     let node = |id: &NodeId| format_node(estate, *id);
     match edit {
         // One edit corrects every such value of the resource, and the help names only one.
@@ -157,7 +163,7 @@ fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
         }
         Edit::ResetOwners(group) => format!(
             "leave the possible owners of {} to SQL Server, which sets them when a failover mode is set",
-            format_resource(estate, *group)
+            estate.resource(*group)
         ),
         Edit::Synchronous(replica) => format!("set {} to synchronous commit", name_replica(estate, *replica)),
         Edit::Automatic(replica) => format!("set {} to automatic failover", name_replica(estate, *replica)),
@@ -166,7 +172,7 @@ fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
         }
         Edit::RequiredSecondaries(group, count) => format!(
             "set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of {} to {count}",
-            format_resource(estate, *group)
+            estate.resource(*group)
         ),
         Edit::StartType(on, service, start_type) => {
             format!(
@@ -177,21 +183,21 @@ fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
         }
         Edit::Install(on, service) => format!("install the service {} on {}", quoted_name(service), node(on)),
         Edit::FailoverThreshold(role, limit) => {
-            format!("raise the failover threshold of {} to {limit}", format_role(estate, *role))
+            format!("raise the failover threshold of {} to {limit}", estate.object(*role))
         }
         Edit::RestartAndFailOver(resource) => {
-            format!(
-                "let {} restart after a failure, and then fail its role over",
-                format_resource(estate, *resource)
-            )
+            format!("let {} restart after a failure, and then fail its role over", estate.resource(*resource))
         }
         Edit::AutoStart(role) => {
-            format!("give {} the priority Medium, so that it starts", format_role(estate, *role))
+            format!("give {} the priority Medium, so that it starts", estate.object(*role))
         }
         Edit::RelaxAntiAffinity => "stop enforcing anti-affinity".to_owned(),
         Edit::Vote(voter) => format!("give {} a vote", node(voter)),
         Edit::Supply(replica) => other_side::describe_supply(&Gaps::of(estate, *replica).harmless),
         Edit::Replace(replica) => other_side::describe_replacement(estate, *replica),
+        Edit::Repair(repair @ Repair::ResumeDatabases { .. }) if !estate.is_own() => {
+            format!("resume data movement of their suspended databases on {}", display_host(repair.place()))
+        }
         Edit::Repair(repair) => RepairWords::of(repair).step,
         Edit::BringOnline(_) => {
             let resources = all
@@ -224,7 +230,7 @@ fn describe_price(estate: &Estate, edit: &Edit) -> Option<String> {
 }
 
 /// Returns the advice on one fact that was not simulated.
-fn advise(estate: &Estate, fact: &Symptom) -> Option<String> {
+fn advise(estate: &Naming<'_>, fact: &Symptom) -> Option<String> {
     match fact {
         Symptom::Finding(finding) => help_clause(finding),
         Symptom::UnfitTarget(target) => Some(describe_fix(estate, target.objection.as_ref()?.flaw()?)),
@@ -241,7 +247,7 @@ fn advise(estate: &Estate, fact: &Symptom) -> Option<String> {
 }
 
 /// Says what a person must provide or find out where no candidate works.
-fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
+fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
     let of_fact = problem.facts(estate).first().and_then(|(_, fact)| advise(estate, fact));
     let help = of_fact.or_else(|| problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause));
     if let Some(store) = problem.lead().unserved().filter(|_| help.is_none()) {

@@ -1,50 +1,51 @@
 //! Adds the problems of an estate to the answer about a run, each according to its part in that run.
 
 use super::statements::{self, BROKEN_NOW};
-use super::{MAX_LISTED, describe_problem, describe_problems};
+use super::{MAX_LISTED, describe_problem, describe_problems, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
 use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::parts::LabelV1;
+use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
-use crate::text::{count_with_noun, like_groups};
 
 pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, harms: &RunHarms) {
     if checkup.problems.is_empty() {
         return;
     }
     let mut causes = Vec::new();
-    let mut warnings = Vec::new();
+    let mut complications = Vec::new();
     let mut broken = Vec::new();
     let mut unrelated = 0;
     let warning = |lead: &str, text: &str| Statement::new(LabelV1::Warning, format!("{lead}{text}"));
     let mut is_fix_next = false;
     for problem in &checkup.problems {
-        let words = || describe_problem(&checkup.exam, problem);
         match harms.involvement(&checkup.exam.estate, problem) {
             Involvement::Cause(caused) => {
-                let words = words();
+                let words = describe_problem(&checkup.exam, problem);
                 withdraw_shallower(answer, problem, &words, &caused);
                 is_fix_next |= words.remedy == RemedyV1::Change;
-                causes.push(statements::as_cause(&words));
+                causes.push(problem);
             }
-            Involvement::Complication => {
-                let words = words();
-                // A target that cannot take over blocks the recovery, so its fix is needed at once.
-                let fix = matches!(problem.lead(), Symptom::UnfitTarget(_)).then(|| statements::fix(&words));
-                warnings
-                    .push([warning("a separate problem: ", &words.text)].into_iter().chain(fix).collect());
-            }
-            Involvement::AlreadyBroken => broken.push(words()),
+            Involvement::Complication => complications.push(problem),
+            Involvement::AlreadyBroken => broken.push(problem),
             Involvement::ReportedByRun => {}
             Involvement::Unrelated => unrelated += 1,
         }
     }
-    answer.availability_groups = like_groups::names(&checkup.exam.estate);
-    warnings.splice(..0, broken.iter().map(|one| vec![warning(BROKEN_NOW, &one.text)]));
+    let mut warnings =
+        fold_problems(&checkup.exam, &broken, |_, words| vec![warning(BROKEN_NOW, &words.text)]);
+    warnings.extend(fold_problems(&checkup.exam, &complications, |problem, words| {
+        // A target that cannot take over blocks the recovery, so its fix is needed at once.
+        let fix = matches!(problem.lead(), Symptom::UnfitTarget(_)).then(|| statements::fix(&words));
+        Vec::from_iter([warning("a separate problem: ", &words.text)].into_iter().chain(fix))
+    }));
     let has_more = unrelated > 0 || !warnings.is_empty();
-    answer.add_first(MAX_LISTED, causes);
+    answer.add_first(
+        MAX_LISTED,
+        fold_problems(&checkup.exam, &causes, |_, words| statements::as_cause(&words)),
+    );
     answer.add_first(MAX_LISTED, warnings);
     if unrelated > 0 {
         let count = count_with_noun(unrelated, "more problem");

@@ -20,7 +20,7 @@ pub(crate) enum Form {
 
 /// Adds the problems of the estate at `path`, with their fixes and the next step.
 pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV1, form: Form) {
-    for (is_state, list) in [(true, &problems.broken_now), (false, &problems.mistakes)] {
+    for (is_state, list) in [true, false].into_iter().zip(problems.shown()) {
         let lead = if is_state { BROKEN_NOW } else { "" };
         let statements = |one: &ProblemV1| match form {
             Form::AsCause => as_cause(one),
@@ -47,9 +47,7 @@ pub(super) fn suggest_fix_plan(answer: &mut Answer, priority: Priority, path: &s
 
 /// Adds the problems that a cluster has after a plan.
 pub(crate) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
-    for (lead, list) in
-        [("broken afterwards", &problems.broken_now), ("a problem afterwards", &problems.mistakes)]
-    {
+    for (lead, list) in ["broken afterwards", "a problem afterwards"].into_iter().zip(problems.shown()) {
         answer.state_first(
             MAX_LISTED,
             LabelV1::Warning,
@@ -61,8 +59,7 @@ pub(crate) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
 
 /// Adds to the answer of a plan what it fixes, and what it leaves to the reader.
 pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
-    let [broken, open] =
-        [&problems.broken_now, &problems.mistakes].map(|list| list.iter().filter(|one| !one.is_planned()));
+    let [broken, open] = problems.shown().map(|list| list.iter().filter(|one| !one.is_planned()));
     let cure = |one| vec![summary(LabelV1::Cures, "", one), fix(one).without_advice()];
     answer.add_first(MAX_LISTED, problems.planned().map(cure).collect());
     answer.add_first(MAX_LISTED, broken.map(|one| in_full(BROKEN_NOW, one)).collect());

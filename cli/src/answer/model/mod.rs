@@ -6,7 +6,6 @@
 pub(crate) mod fetch;
 mod headline;
 mod layout;
-mod like_entries;
 mod sentence;
 mod statement;
 #[cfg(test)]
@@ -36,8 +35,6 @@ use crate::text::count_with_noun;
 pub(crate) struct Answer {
     headline: Option<Headline>,
     groups: Vec<Group>,
-    /// The names of the availability groups. Lists that are added later say once what holds for several of them.
-    pub(crate) availability_groups: Vec<String>,
     /// The table that is shown before the lines.
     pub(crate) overview: Option<TableV1>,
     /// The tables that are shown after the lines. `None` stands for `table`.
@@ -88,7 +85,6 @@ impl Answer {
     pub(crate) fn add_first(&mut self, limit: usize, mut groups: Vec<Vec<Statement>>) {
         groups.retain(|group| !group.is_empty());
         groups.dedup();
-        let mut groups = like_entries::merge(groups, &self.availability_groups);
         // A count would take as much room as the one line that it hides.
         let hidden = Vec::from_iter(groups.iter().skip(limit).flatten());
         let hides_one_line =

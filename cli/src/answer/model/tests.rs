@@ -94,26 +94,3 @@ fn an_unknown_fact_is_recognized_in_other_words() {
     assert!(!fact(Topic::FailoverTargets, "Orders", "as `sweep` says it").repeats(&known));
     assert!(!fact(Topic::DataLoss, "Sales", "as `sweep` says it").repeats(&known));
 }
-
-#[test]
-fn a_list_merges_only_the_groups_of_which_it_says_the_same() {
-    let mut answer = Answer::new(Headline::of_verdict(Verdict::No));
-    answer.availability_groups = ["A", "B", "C"].map(str::to_owned).into();
-    let clauses = [
-        r#""A" is down for 5 s"#,
-        r#""B" is down for 9 s"#,
-        r#""C" is down for 5 s"#,
-        r#"database "A" is suspect"#,
-        r#"database "B" is suspect"#,
-    ];
-    answer.state_first(9, LabelV1::Problem, clauses.map(str::to_owned));
-    assert_eq!(
-        lines(&answer.finish())[..4],
-        [
-            "Problem|each of A and C is down for 5 s",
-            "Problem|B is down for 9 s",
-            "Problem|database A is suspect",
-            "Problem|database B is suspect",
-        ]
-    );
-}

@@ -6,7 +6,8 @@ use crate::answer::Statement;
 use crate::json::parts::LabelV1;
 use crate::json::plan::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1, ScenarioResultV1};
 use crate::text::count_with_noun;
-use crate::text::phrases::{quoted_name, rough_duration, singular_or_plural};
+use crate::text::line::{GROUP, Line};
+use crate::text::phrases::{rough_duration, singular_or_plural};
 
 impl SafetyCheckProblemV1 {
     /// Returns the reason against a plan as a problem, with its cause on a line of its own if it has one.
@@ -38,8 +39,10 @@ impl SafetyCheckProblemV1 {
 /// Says who is offline during a plan, and for how long.
 pub(crate) fn describe_outages(plan: &PlanV1) -> Vec<String> {
     let outages = plan.interruptions.iter();
-    plan.fold(
-        outages.map(|one| format!("{} is {}", quoted_name(&one.of), one.describe_duration(rough_duration))),
+    plan.groups.fold(
+        outages.map(|one| {
+            Line::clause(&one.of, format!("{GROUP} is {}", one.describe_duration(rough_duration)))
+        }),
     )
 }
 

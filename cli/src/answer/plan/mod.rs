@@ -25,7 +25,6 @@ use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
-use crate::text::line::{GROUP, Line};
 use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
 
 /// The most reasons, outages or tasks that get a line. The rest are counted.
@@ -61,7 +60,6 @@ pub(crate) fn plan_answer(
     let verdict = plan_verdict(plan, document);
     let mut answer = Answer::new(headline::headline(document, verdict));
     answer.verdict = Some(verdict);
-    answer.availability_groups = crate::text::like_groups::names(plan.initial_cluster.estate());
     answer.data_loss = worst_data_losses(plan);
     answer.roles = interrupted_roles(plan, document);
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
@@ -230,7 +228,7 @@ fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: 
 fn add_problems_of_blocked_plan(answer: &mut Answer, remaining: &Remaining) {
     let Remaining { problems, blocking, others, path } = remaining;
     checkup::add_problems(answer, path, blocking, checkup::Form::AsCause);
-    for (lead, list) in [("broken now", &others.broken_now), ("existing problem", &others.mistakes)] {
+    for (lead, list) in ["broken now", "existing problem"].into_iter().zip(others.shown()) {
         let state = |one: &ProblemV1| {
             vec![
                 Statement::new(LabelV1::Warning, format!("{lead}: {}", one.text)),

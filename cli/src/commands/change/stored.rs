@@ -16,8 +16,9 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::json::plan::{PlanScenarioV1, PlanV1};
+use crate::json::plan::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1};
 use crate::plan::document::RecheckTexts;
+use crate::plan::document::folds::name_setting;
 use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
 use crate::plan::planner::position;
@@ -26,6 +27,7 @@ use crate::plan::planner::repaired::SettingMismatch;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
 use crate::scenarios::guard;
+use crate::text::line::{LIKEWISE, Line};
 use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::{cluster_exports, inputs};
 
@@ -198,7 +200,7 @@ impl LoadedPlan {
         }
         let done = match position::completed_step_count(&self.rehearsed_plan, &export) {
             Ok(done) => done,
-            Err(differences) => return Ok(Err(Self::refuse_stale_plan(&differences))),
+            Err(differences) => return Ok(Err(self.refuse_stale_plan(&differences))),
         };
         if let Some(node) =
             position::find_blocking_pending_restart(&self.rehearsed_plan, done, &pending_restarts)
@@ -282,7 +284,10 @@ impl LoadedPlan {
     }
 
     fn gate_reasons(&self) -> impl Iterator<Item = Statement> {
-        self.regenerated_json.gate.reasons.iter().map(|reason| reason.to_statement(LabelV1::Problem))
+        let PlanV1 { gate, groups, .. } = &self.regenerated_json;
+        SafetyCheckProblemV1::fold(&gate.reasons, groups)
+            .into_iter()
+            .map(|reason| reason.to_statement(LabelV1::Problem))
     }
 
     fn known_harms(&self) -> Vec<String> {
@@ -332,7 +337,7 @@ impl LoadedPlan {
         }
     }
 
-    fn refuse_stale_plan(all: &[SettingMismatch]) -> Refusal {
+    fn refuse_stale_plan(&self, all: &[SettingMismatch]) -> Refusal {
         let answer = if all.iter().all(|one| one.actual == Value::Unknown) {
             ApplyAnswer::new(Applied::Stale, "the export does not show how far the plan has come").with([
                 Statement::next(
@@ -345,20 +350,33 @@ impl LoadedPlan {
         };
         let mut lines = Vec::new();
         let mut differences = Vec::new();
-        for SettingMismatch { setting, expected, actual: found, expects_fault, .. } in all {
+        for SettingMismatch { setting, expected, actual: found, expects_fault, replica, modes } in all {
             let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
-            lines.push(if is_secret {
-                format!("{setting}: differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
+            let difference = if is_secret {
+                format!(": differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
             } else if *expects_fault {
-                format!("{setting}: was {expected} when the plan was made, and is now {found}")
+                format!(": was {expected} when the plan was made, and is now {found}")
             } else {
-                format!("{setting}: should be {expected}, is {found}")
+                format!(": should be {expected}, is {found}")
+            };
+            lines.push(match replica {
+                Some([group, server]) => Line::example(
+                    group,
+                    format!("{server} {modes:?}"),
+                    format!("{setting}{difference}{LIKEWISE}"),
+                ),
+                None => name_setting(setting).between("", &difference),
             });
             let [expected, found] = [expected, found]
                 .map(|value| if is_secret { PASSWORD_PLACEHOLDER.to_owned() } else { value.to_string() });
             differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
         }
-        let problems = lines.into_iter().map(|line| Statement::verbatim(LabelV1::Problem, line));
+        let problems = self
+            .regenerated_json
+            .groups
+            .fold(lines)
+            .into_iter()
+            .map(|line| Statement::verbatim(LabelV1::Problem, line));
         let replan = all
             .iter()
             .any(|one| one.expects_fault && one.actual != Value::Unknown)

@@ -361,8 +361,11 @@ fn find_replica_drift(planned_state: &LiveCluster, export: &LiveCluster) -> Vec<
             .iter()
             .filter(|id| matching_replica(exported, **id, planned_state).is_none());
         for (one, other) in known.chain(added.map(|id| (None, Some(*id)))) {
-            let (expected, found) = (describe(planned, one), describe(exported, other));
-            if !expected.is_equivalent_to(&found) {
+            let modes = one
+                .zip(other)
+                .map(|(one, other)| [planned.world.replica(one).modes, exported.world.replica(other).modes]);
+            if modes.is_none_or(|[expected, found]| expected != found) {
+                let (expected, found) = (describe(planned, one), describe(exported, other));
                 let names = |id: ReplicaId| {
                     [
                         availability_group_name(planned).to_owned(),
@@ -370,7 +373,7 @@ fn find_replica_drift(planned_state: &LiveCluster, export: &LiveCluster) -> Vec<
                     ]
                 };
                 let mismatch = SettingMismatch::new(Setting::from_key("", Key::Replicas), expected, found);
-                mismatches.push(SettingMismatch { replica: one.map(names), ..mismatch });
+                mismatches.push(SettingMismatch { replica: one.map(names), modes, ..mismatch });
             }
         }
     }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::model::availability_group::ReplicaModes;
 use callboard_sim::verdict::diagnosis::{Defect, find_defects};
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Repair, Setting, Value};
 use callboard_validator::finding::Severity;
@@ -23,15 +24,17 @@ pub(crate) struct SettingMismatch {
     pub(crate) setting: Setting,
     pub(crate) expected: Value,
     pub(crate) actual: Value,
+    /// The expected and the actual modes of `replica`, if it is still there.
+    pub(crate) modes: Option<[ReplicaModes; 2]>,
     /// The group and the name of the replica that differs, if it is one.
-    pub(super) replica: Option<[String; 2]>,
+    pub(crate) replica: Option<[String; 2]>,
     /// Whether `expected` is a fault, which nobody should put back.
     pub(crate) expects_fault: bool,
 }
 
 impl SettingMismatch {
     pub(super) fn new(setting: Setting, expected: Value, actual: Value) -> SettingMismatch {
-        SettingMismatch { setting, expected, actual, replica: None, expects_fault: false }
+        SettingMismatch { setting, expected, actual, replica: None, modes: None, expects_fault: false }
     }
 }
 

@@ -24,7 +24,7 @@ const ODDITIES: [(&str, &str); 8] = [
     ("# N2", "\ngranted-to-system = []"),
     ("owner-node = 'N1'", "owner-node = 'N1'\npriority = 'High'"),
 ];
-const PATCH: &str = "--change patch --since 2026-01-01T00:00:00Z";
+pub(super) const PATCH: &str = "--change patch --since 2026-01-01T00:00:00Z";
 
 /// Three replicas of each group, with the gaps that the query leaves. `odd` has numbers of groups and oddities.
 pub(super) fn estate(count: usize, odd: &[(usize, usize)]) -> String {
@@ -58,7 +58,7 @@ pub(super) fn estate(count: usize, odd: &[(usize, usize)]) -> String {
     text
 }
 
-fn assert_shortcuts_change_nothing(estate: &str, command: &str, options: &str) {
+pub(super) fn assert_shortcuts_change_nothing(estate: &str, command: &str, options: &str) {
     let change = Change::between(estate, "");
     let [quick, full] = [None, Some(("CALLBOARD_NO_SHORTCUTS", "1"))].map(|variable| {
         let mut call = Command::new(program());
@@ -134,7 +134,7 @@ fn like_steps_are_shown_as_one_and_an_odd_group_stands_out() {
             "Fail over 6 groups to N2",
             "Fail G7 over to N2",
             "each group (except G7) is offline",
-            "From step 1 to step 44, each of the 7 groups has no automatic failover",
+            "For part of steps 1 to 44, each of the 7 groups has no automatic failover",
         ] {
             assert!(text.contains(words), "{words}: {}", said.out);
         }

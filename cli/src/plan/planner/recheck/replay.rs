@@ -9,7 +9,7 @@ use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::order::{Blocked, Order};
 use crate::plan::planner::rehearsal::Rehearsal;
 use crate::plan::planner::step::{PlanStep, SettingChange};
-use crate::plan::planner::{Plan, SimulatedStep};
+use crate::plan::planner::{Plan, SimulatedStep, series};
 
 /// The remaining steps as they go on another cluster. They end early if one is refused.
 pub(super) struct Replay {
@@ -19,7 +19,14 @@ pub(super) struct Replay {
 }
 
 impl Replay {
-    pub(super) fn of(plan: &Plan, approved: &[SimulatedStep], start: LiveCluster) -> Result<Replay, Refusal> {
+    pub(super) fn of(
+        plan: &Plan,
+        approved: &[SimulatedStep],
+        mut start: LiveCluster,
+    ) -> Result<Replay, Refusal> {
+        if series::allows_shortcuts(&start) {
+            start.defer_modes();
+        }
         let mut steps: Vec<PlanStep> = Vec::new();
         let mut blocked = None;
         for (at, SimulatedStep { step, .. }) in approved.iter().enumerate() {
@@ -29,7 +36,10 @@ impl Replay {
             {
                 cluster.defer_login(login);
             }
-            match repeat(step, cluster) {
+            let is_mode_next = approved
+                .get(at + 1)
+                .is_some_and(|next| series::work_of(&next.step.changes[0].setting).is_some());
+            match repeat(step, cluster, is_mode_next) {
                 Ok(step) => steps.push(step),
                 Err(why) => {
                     let SettingChange { setting, to, .. } = step.last_change();
@@ -62,11 +72,11 @@ fn supplied_login(step: &PlanStep) -> Option<&ReplicaTask> {
         .then_some(task)
 }
 
-fn repeat(step: &PlanStep, mut cluster: LiveCluster) -> Result<PlanStep, Refusal> {
+fn repeat(step: &PlanStep, mut cluster: LiveCluster, is_mode_next: bool) -> Result<PlanStep, Refusal> {
     let mut changes = Vec::new();
     for approved in &step.changes {
         let SettingChange { setting, to, lifecycle, .. } = approved;
-        let change =
+        let mut change =
             match SettingChange::simulate(&cluster, setting, to, *lifecycle, &approved.implied_writes()) {
                 Ok(change) => change,
                 Err(why) if is_made_already(approved, &why) => SettingChange {
@@ -76,6 +86,9 @@ fn repeat(step: &PlanStep, mut cluster: LiveCluster) -> Result<PlanStep, Refusal
                 },
                 Err(why) => return Err(why),
             };
+        if !is_mode_next {
+            change.cluster_after.apply_deferred_modes()?;
+        }
         cluster = change.cluster_after.clone();
         changes.push(SettingChange { side_effects: Vec::new(), ..change });
     }
