@@ -45,6 +45,8 @@ has_pester() { here pwsh && pwsh -NoProfile -Command 'Import-Module Pester -Mini
 # Puts PowerShell with Pester on the PATH, or fails: too many tests need it.
 require_powershell() {
     local packed=../shared/pwsh/pwsh-linux-x64.tar.xz
+    # As in tests/src/powershell.rs, which says why.
+    export DOTNET_EnableWriteXorExecute=0 DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=3000
     if ! has_pester && [ -e "$packed" ]; then
         apt_install xz-utils libicu72 libssl3 libgssapi-krb5-2 libstdc++6 zlib1g
         PATH=$PWD/target/tmp/pwsh:$PATH

@@ -29,6 +29,8 @@ fn quiet(program: &Path) -> Command {
     command.env("POWERSHELL_TELEMETRY_OPTOUT", "1").env("POWERSHELL_UPDATECHECK", "Off");
     // A short-lived PowerShell spends its time compiling itself, and does so faster without these two.
     command.env("DOTNET_EnableWriteXorExecute", "0").env("DOTNET_TieredPGO", "0");
+    // Optimizing each method after 30 calls takes almost half of the CPU time of a script. The number is hexadecimal.
+    command.env("DOTNET_TC_CallCountThreshold", "3000");
     command
 }
 
