@@ -17,6 +17,7 @@ const SIM: &[&str] = &[
     "verdict/chain_sweep",
     "verdict/witness_site",
     "verdict/availability/sweep",
+    "verdict/availability/data_loss",
     "verdict/recovery",
     "verdict/assessment",
     "verdict/unread",

@@ -1,6 +1,5 @@
 //! The table of the edits that may cure a symptom. A candidate may hold more edits than it needs.
 
-use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance};
@@ -13,6 +12,7 @@ use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::GroupOutageCause;
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, UnfitTarget, lost_nodes};
+use callboard_sim::verdict::recovery::fixes::TargetFix;
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::{Finding, Severity};
 
@@ -168,17 +168,25 @@ fn for_unfit_target(estate: &Estate, target: &UnfitTarget) -> Vec<Edit> {
     let Some(objection) = &target.objection else {
         return for_target(estate, target.role, target.node).unwrap_or_default();
     };
-    Vec::from_iter(match objection {
-        Objection::Unfit(replica, Unfitness::NoPermissions) => Some(Edit::GrantPermissions(*replica)),
-        Objection::Unfit(_, Unfitness::NotPossibleOwner(name)) => {
-            let barred = estate.resources.find(|one| one.name == *name && !one.is_availability_group());
-            barred.map(|resource| Edit::AllowOwner(resource, target.node))
+    Vec::from_iter(for_objection(estate, objection, target.node))
+}
+
+/// Returns the edit for the fix that a recovery would make too, or else the installation of a missing service.
+fn for_objection(estate: &Estate, objection: &Objection, node: NodeId) -> Option<Edit> {
+    let Some(fix) = TargetFix::of(estate, objection, node) else {
+        let Objection::NoService(resource) = objection else { return None };
+        return for_service(estate, *resource, node);
+    };
+    match fix {
+        TargetFix::GrantPermissions(replica, _) => Some(Edit::GrantPermissions(replica)),
+        TargetFix::AllowOwner(resource, node) => {
+            (!estate.resources[resource].is_availability_group()).then_some(Edit::AllowOwner(resource, node))
         }
-        Objection::Flaw(resource, flaw) => for_flaw(*resource, flaw),
-        Objection::NoService(resource) => for_service(estate, *resource, target.node),
-        // An address or a file is for a person to choose.
-        _ => None,
-    })
+        TargetFix::EnableService(service) => {
+            Some(Edit::StartType(node, estate.services[service].name.clone(), "Manual"))
+        }
+        TargetFix::RemoveFlaw(resource, flaw) => for_flaw(resource, &flaw),
+    }
 }
 
 /// Returns the changes of quorum that need no decision, and then all.

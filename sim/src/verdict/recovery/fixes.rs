@@ -21,7 +21,7 @@ pub enum TargetFix {
     /// Sets the startup type of a disabled service to Manual.
     EnableService(ServiceId),
     /// Does what the row of the flaw says.
-    RemoveFlaw(Flaw),
+    RemoveFlaw(ResourceId, Flaw),
 }
 
 /// The keys of an account whose values remove a flaw.
@@ -61,7 +61,12 @@ impl TargetFix {
                     .find(|one| one.node == node && one.name.eq_ignore_ascii_case(&flaw.subject));
                 service.map(TargetFix::EnableService)
             } else {
-                Some(TargetFix::RemoveFlaw(flaw.clone()))
+                let resource = if let Objection::Flaw(resource, _) = objection {
+                    *resource
+                } else {
+                    estate.resources.find(|one| one.flaws.contains(flaw))?
+                };
+                Some(TargetFix::RemoveFlaw(resource, flaw.clone()))
             };
         }
         if let Objection::NoService(resource) = objection {
@@ -79,7 +84,7 @@ impl TargetFix {
 
     /// Returns whether a `set` step makes the fix. Others, such as an installation, can't be part of a simulated run.
     pub fn is_settable(&self) -> bool {
-        !matches!(self, TargetFix::RemoveFlaw(flaw) if key_and_value(flaw).is_none())
+        !matches!(self, TargetFix::RemoveFlaw(_, flaw) if key_and_value(flaw).is_none())
     }
 
     pub(super) fn apply(&self, estate: &mut Estate) {
@@ -110,10 +115,10 @@ impl TargetFix {
                         && flaw.subject.eq_ignore_ascii_case(&name)
                 });
             }
-            TargetFix::RemoveFlaw(fixed) if is_of_account(fixed) => {
+            TargetFix::RemoveFlaw(_, fixed) if is_of_account(fixed) => {
                 remove_flaws(estate, |flaw| flaw.kind == fixed.kind && flaw.subject == fixed.subject);
             }
-            TargetFix::RemoveFlaw(fixed) => remove_flaws(estate, |flaw| flaw == fixed),
+            TargetFix::RemoveFlaw(_, fixed) => remove_flaws(estate, |flaw| flaw == fixed),
         }
     }
 
@@ -133,7 +138,7 @@ impl TargetFix {
             TargetFix::EnableService(service) => {
                 (SettingTarget::Node(fixed.services[*service].node), "start-type", "Manual".to_owned())
             }
-            TargetFix::RemoveFlaw(flaw) => {
+            TargetFix::RemoveFlaw(_, flaw) => {
                 let (key, value) = key_and_value(flaw)?;
                 (SettingTarget::Node(flaw.node), key, value.to_owned())
             }

@@ -8,11 +8,13 @@ use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId};
 use callboard_sim::verdict::recovery::Way;
 use callboard_sim::verdict::recovery::fixes::TargetFix;
+use callboard_validator::change::Repair;
 
 use crate::answer::phrases::wording::{format_node, format_resource};
 use crate::answer::{Statement, Weight};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
+use crate::plan::repair_command;
 use crate::text::phrases::{display_host, quoted_name};
 use crate::text::powershell::string_literal_for_console as literal;
 use crate::text::takeover::describe_fix;
@@ -20,7 +22,7 @@ use crate::text::tsql;
 
 pub(super) fn describe(estate: &Estate, fix: &TargetFix) -> String {
     match *fix {
-        TargetFix::RemoveFlaw(ref flaw) => describe_fix(estate, flaw),
+        TargetFix::RemoveFlaw(_, ref flaw) => describe_fix(estate, flaw),
         TargetFix::EnableService(service) => {
             let service = &estate.services[service];
             (FlawKind::ServiceDisabled.info().fix)(
@@ -42,7 +44,10 @@ pub(super) fn describe(estate: &Estate, fix: &TargetFix) -> String {
 /// Returns the server on which a fix is made, and its command; `None` for work that no one command does.
 pub(super) fn command(estate: &Estate, fix: &TargetFix) -> Option<(String, String)> {
     Some(match *fix {
-        TargetFix::RemoveFlaw(_) => return None,
+        TargetFix::RemoveFlaw(resource, ref flaw) => {
+            let repair = Repair::of_flaw(estate, resource, flaw)?;
+            (repair.place().to_owned(), repair_command(&repair))
+        }
         TargetFix::EnableService(service) => {
             let service = &estate.services[service];
             let command = format!("Set-Service -Name {} -StartupType Manual", literal(&service.name));
@@ -129,6 +134,6 @@ fn advise_unfit_node(view: AvailabilityGroupView<'_>, label: LabelV1) -> Option<
     );
     let advice = AdviceV1 { kind: AdviceKindV1::Recovery, ..AdviceV1::default() };
     // The search has tried the others, in vain.
-    (!TargetFix::RemoveFlaw(flaw.clone()).is_settable())
+    (!TargetFix::RemoveFlaw(instance, flaw.clone()).is_settable())
         .then(|| Statement::new(label, clause).not_simulated().weighing(Weight::First).with_advice(advice))
 }

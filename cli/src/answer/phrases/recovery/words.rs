@@ -38,8 +38,8 @@ fn target_of_fix<'a>(estate: &'a Estate, fix: &'a TargetFix) -> Option<(&'a Stri
     Some(match fix {
         TargetFix::GrantPermissions(replica, _) => (&estate.replicas[*replica].server_name, None),
         TargetFix::EnableService(id) => (&estate.services[*id].name, Some(estate.services[*id].node)),
-        TargetFix::RemoveFlaw(flaw) if is_of_account(flaw) => (&flaw.subject, None),
-        TargetFix::RemoveFlaw(flaw) => (flaw.service.as_ref()?, Some(flaw.node)),
+        TargetFix::RemoveFlaw(_, flaw) if is_of_account(flaw) => (&flaw.subject, None),
+        TargetFix::RemoveFlaw(_, flaw) => (flaw.service.as_ref()?, Some(flaw.node)),
         TargetFix::AllowOwner(..) => return None,
     })
 }
