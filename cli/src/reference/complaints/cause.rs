@@ -10,6 +10,9 @@ use serde::{Deserialize, Deserializer};
 
 use super::pattern::Pattern;
 
+/// These rules say what an error would cost, or report many unrelated faults. Their findings prove no cause of a message.
+const GENERAL_RULES: [&str; 6] = ["CLU003", "CLU007", "CLU040", "CLU058", "SSIS001", "SSIS019"];
+
 #[expect(clippy::expect_used, reason = "the file is built in, and tests read it")]
 pub(super) static CAUSES: LazyLock<BTreeMap<String, Cause>> = LazyLock::new(|| {
     let mut causes: BTreeMap<String, Cause> =
@@ -156,7 +159,7 @@ pub(crate) fn causes_of_message(id: &str, rules: &[&str]) -> Vec<Cause> {
     let mut causes =
         Vec::from_iter(all_causes().filter(|one| one.messages.iter().any(|own| own == id)).cloned());
     for rule in rules.iter().filter_map(|code| by_code(code)) {
-        if !causes.iter().any(|cause| cause.stands_for(rule.code)) {
+        if !GENERAL_RULES.contains(&rule.code) && !causes.iter().any(|cause| cause.stands_for(rule.code)) {
             causes.push(Cause {
                 id: rule.code.to_owned(),
                 text: format!("something outside your files breaks {} ({})", rule.code, rule.summary),

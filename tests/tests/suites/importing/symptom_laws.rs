@@ -9,12 +9,12 @@ use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value as Json;
 use toml::{Table, Value};
 
-use super::collect_all::collect;
+use super::collect_all::{collect, query};
 use crate::changes::serve::holds;
 use crate::verdicts::faults::Fault;
 
 /// A faulty cluster is asked about its own symptoms, and about one in so many of the others.
-const OTHER_SYMPTOMS: usize = 7;
+const OTHER_SYMPTOMS: usize = 4;
 
 fn read(path: &str) -> Table {
     fresh::read(path).parse().unwrap()
@@ -25,28 +25,32 @@ fn text<'a>(table: &'a Value, key: &str) -> &'a str {
 }
 
 fn lists(table: &Value, key: &str, id: &str) -> bool {
-    text(table, key).split(' ').any(|one| one == id)
+    text(table, key).split_whitespace().any(|one| one == id)
 }
 
-/// Writes the cluster of a row as `current.toml`.
-fn write_cluster(files: &Change, row: &Value, common: &Value) {
+/// Writes the cluster of a row as `current.toml`, and keeps a copy under its position.
+fn write_cluster(files: &Change, at: usize, row: &Value, common: &Value) {
     let layout = if text(row, "layout") == "group" { Layout::Group } else { Layout::Instance };
     let faults = Vec::from_iter(Fault::all().into_iter().filter(|one| one.layout == layout));
     let fault = row.get("fault").map(|_| faults.iter().find(|one| one.name == text(row, "fault")).unwrap());
     let mut patches = vec![faults[0].setup[0].as_str(), text(common, "setup"), text(row, "patch")];
     patches.extend(fault.into_iter().flat_map(|one| [one.setup[1].as_str(), one.patch.as_str()]));
-    files.write("current.toml", &layout.with(&patches));
+    let estate = layout.with(&patches).replace("shared.xml", &format!("{at}.xml"));
+    files.write("current.toml", &estate);
+    files.write(&format!("{at}.toml"), &estate);
     let mut configuration = fresh::read("scenarios/estates/k2/MsDtsSrvr.ini.xml");
     if let Some(pair) = row.get("configuration") {
         configuration = configuration.replace(pair[0].as_str().unwrap(), pair[1].as_str().unwrap());
     }
-    files.write("shared.xml", &configuration);
+    files.write(&format!("{at}.xml"), &configuration);
 }
 
 /// Returns the mismatches of one row, whose position selects the other symptoms.
-fn judge(files: &Change, at: usize, row: &Value, common: &Value) -> Vec<String> {
+fn judge(files: &Change, at: usize, row: &Value, fixture: &Table) -> Vec<String> {
     let causes = read("cli/messages/causes.toml");
     let symptoms = read("cli/messages/symptoms.toml");
+    let mut limits = vec![row, &fixture[text(row, "layout")]];
+    limits.extend(row.get("is-queried").map(|_| &fixture["query"]));
     let mut wrong = Vec::new();
     for (position, symptom) in symptoms["symptom"].as_array().unwrap().iter().enumerate() {
         let is_own =
@@ -55,7 +59,10 @@ fn judge(files: &Change, at: usize, row: &Value, common: &Value) -> Vec<String> 
             continue;
         }
         let name = text(symptom, "name");
-        let said = files.run(&format!("explain {name} @export --format json"));
+        let said = files.run(&format!("explain {name} @export{at} --format json"));
+        if said.err.contains("does not use your cluster") {
+            return vec![format!("row {at}: {}", said.err)];
+        }
         let answer: Json = said.out.parse().unwrap();
         let is_of_other_role = said.out.contains("no role of the kind");
         let judged = answer["causes"].as_array().unwrap();
@@ -66,7 +73,7 @@ fn judge(files: &Change, at: usize, row: &Value, common: &Value) -> Vec<String> 
             let is_read = causes[id].get("label").is_some()
                 && causes[id].get("is-precondition").is_none()
                 && row.get("is-partial").is_none()
-                && !(is_of_other_role || lists(common, "unread", id) || lists(row, "unread", id));
+                && !(is_of_other_role || limits.iter().any(|one| lists(one, "unread", id)));
             if (cause["state"] == "holds") != is_true || cause["state"] == "not-checked" && is_read {
                 wrong.push(format!(
                     "row {at} ({}), {name}: {id} is {} {}",
@@ -82,22 +89,30 @@ fn judge(files: &Change, at: usize, row: &Value, common: &Value) -> Vec<String> 
 
 fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
     let fixture = read("tests/tests/fixtures/true-causes.toml");
-    let mut wrong = Vec::new();
-    for (at, row) in fixture["row"].as_array().unwrap().iter().enumerate().filter(|(_, row)| is_wanted(row)) {
-        let common = &fixture[text(row, "layout")];
-        let files = Change::between("", "");
-        write_cluster(&files, row, common);
+    let rows = Vec::from_iter(
+        fixture["row"].as_array().unwrap().iter().enumerate().filter(|(_, row)| is_wanted(row)),
+    );
+    let files = Change::between("", "");
+    files.write("collect.ps1", EXPORT_SCRIPT_TEXT);
+    let mut script = String::new();
+    for &(at, row) in &rows {
+        write_cluster(&files, at, row, &fixture[text(row, "layout")]);
         let validated = files.run("validate @current.toml").out;
-        if validated.contains("SYN00") {
-            wrong.push(format!("row {at}: {validated}"));
+        assert!(!validated.contains("SYN00"), "row {at}: {validated}");
+        let folder = format!("export{at}");
+        if row.get("is-queried").is_none() {
+            script += &format!("Copy-Item {at}.toml current.toml; {}", collect(&files, &folder, ""));
             continue;
         }
-        files.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-        if holds(&files, &collect(&files, "export", "")) {
-            wrong.extend(judge(&files, at, row, common));
+        std::fs::create_dir(files.path(&folder)).unwrap();
+        for node in ["N1", "N2", "N3"] {
+            files.write(&format!("{folder}/{node}.txt"), &query(&files, node, ""));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    if script.is_empty() || holds(&files, &script) {
+        let wrong = Vec::from_iter(rows.into_iter().flat_map(|(at, row)| judge(&files, at, row, &fixture)));
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
 }
 
 #[test]
@@ -108,6 +123,12 @@ fn slow_a_collected_fact_that_is_no_fault_is_found() {
 
 #[test]
 #[ignore = "long: in .ci/full"]
-fn each_cause_is_judged_by_its_own_collected_fact() {
-    assert_rows(|_| true);
+fn each_cause_is_judged_by_its_own_fact_from_the_query() {
+    assert_rows(|row| row.get("is-queried").is_some());
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn each_cause_is_judged_by_its_own_fact_from_the_collector() {
+    assert_rows(|row| row.get("is-queried").is_none());
 }

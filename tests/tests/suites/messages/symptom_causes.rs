@@ -35,7 +35,9 @@ fn the_state_of_a_cause_follows_its_fact_and_the_question() {
     let no_witness = SOUND.replace("share-path", "state = 'Failed', share-path");
     let down = SOUND.replace("\"DB2\" }", "\"DB2\", state = 'Down' }");
     let quarantined = format!("{down}{}", warning("node `DB2` is Quarantined (Down in the estate)"));
-    let no_quorum = down.replace("share-path", "state = 'Failed', share-path");
+    let no_quorum = no_witness
+        .replace("\"DB2\" }", "\"DB2\", state = 'Down' }")
+        .replace("\"DB1\" }, { name = \"DB2", "\"DB1\", node-weight = 0 }, { name = \"DB2");
     let mut wrong = Vec::new();
     for (estate, text, id, state) in [
         (with(""), "no-sync", "suspended", "ruled-out"),
@@ -58,6 +60,8 @@ fn the_state_of_a_cause_follows_its_fact_and_the_question() {
         (missing("job"), "jobs fail following the failover", "job", "holds"),
         (missing("job"), "linked server fails after the failover", "job", "not-applicable"),
         (missing("login"), "login shop_app fails after the failover", "login", "not-checked"),
+        (SOUND.replace("quorum = {", "# {"), "event 1135", "CLU007", "not listed"),
+        (missing("job"), "Msg 18470", "login", "not-checked"),
         (no_witness.clone(), "the whole cluster went down", "witness", "holds"),
         (no_witness, "the witness is offline", "witness", "symptom"),
         (no_quorum.clone(), "cluster-down", "voters", "holds"),
@@ -122,7 +126,9 @@ fn slow_the_bad_example_of_a_rule_confirms_the_cause_that_names_it() {
                 &["explain", symptom["name"].as_str().unwrap(), &name, "--format", "json"],
             );
             let answer: Json = said.out.parse().unwrap();
-            if state_of(&answer, id) != expected {
+            // The example may be a warning that does no harm.
+            let is_excused = cause.get("errors-only").is_some() && state_of(&answer, id) == "not-applicable";
+            if state_of(&answer, id) != expected && !is_excused {
                 wrong.push(format!("{}: {id} is {} {}", rule.code, state_of(&answer, id), said.err));
             }
         }

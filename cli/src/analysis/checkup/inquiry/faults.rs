@@ -41,7 +41,9 @@ impl Inquiry<'_> {
         Proof {
             fact: Fact::Finding(finding),
             problem: self.checkup.mistakes().find(|one| one.findings(exam).any(|it| it.is_same(finding))),
-            role: role_of_finding(self.estate, finding),
+            // A disk in Available Storage may be that of any role.
+            role: role_of_finding(self.estate, finding)
+                .filter(|role| !self.estate.groups[*role].is_available_storage),
             nodes: self.nodes_of(&finding.causes()),
         }
     }
@@ -125,10 +127,13 @@ impl Inquiry<'_> {
     }
 }
 
+pub(super) fn is_harmless(fact: &Fact<'_>, cause: &Cause) -> bool {
+    cause.errors_only && matches!(fact, Fact::Finding(one) if one.severity != Severity::Error)
+}
+
 fn reports(finding: &Finding, cause: &Cause) -> bool {
     // A warning that somebody has accepted still does its harm.
-    let is_warning = finding.severity == Severity::Warning || finding.acknowledged.is_some();
-    let is_fault = finding.severity == Severity::Error || is_warning && !cause.errors_only;
+    let is_fault = finding.severity != Severity::Info || finding.acknowledged.is_some();
     is_fault && cause.faults.contains(&CauseKind::Rule(finding.code))
         || finding.flaw.is_some_and(|kind| cause.faults.contains(&CauseKind::Flaw(kind)))
 }

@@ -98,7 +98,9 @@ impl<'a> Inquiry<'a> {
         let warnings = self.find_import_warnings(cause, &proofs);
         proofs.extend(warnings);
         let is_absent = proofs.is_empty();
-        proofs.retain(|proof| self.question.is_concerned_by(proof, &roles));
+        proofs.retain(|proof| {
+            self.question.is_concerned_by(proof, &roles) && !faults::is_harmless(&proof.fact, cause)
+        });
         if proofs.is_empty() {
             let is_read = !roles.is_empty() && self.coverage.has(cause, &roles);
             match (is_read, is_absent) {
