@@ -5,11 +5,12 @@ callboard report both.toml | labelled Problem Cause Fix
 callboard diff both.toml second-node.toml | labelled Verdict Caution
 #> Problem  Ledger stays offline if SQL1 fails
 #> Cause    the possible owners of "Data Disk" are limited to SQL1
-#> Fix      manual step: add SQL2 as a possible owner of "Data Disk"
+#> Fix      add SQL2 as a possible owner of "Data Disk"
 #>          together with the other fixes, Ledger is back within about 60 s of a failure (simulated)
 #>          side effect: the storage must be attached to SQL2
 #> Problem  "SQL Server" would not start: the tempdb folder "T:\TempDB" is missing on SQL2 (CLU064)
-#> Fix      manual step: create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service
+#> Fix      create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service:
+#>            Invoke-Command -ComputerName 'SQL2' { New-Item -ItemType Directory -Path 'T:\TempDB' }; Invoke-Command -ComputerName 'SQL2' { icacls.exe 'T:\TempDB' /grant:r 'NT SERVICE\MSSQLSERVER:(OI)(CI)(F)' }
 #>          this clears the warning; a failover needs the other fixes too (simulated)
 #> BETTER  Ledger on SQL2 has an obstacle only in both.toml: the node is not a possible owner of every resource
 
@@ -76,7 +77,7 @@ sed -i 's/^databases.*/databases = ["Orders", "Stock"]\nreplicated-databases = [
 printf "missing-databases = ['Stock']\nsuspended-databases = ['Orders']\nsuspend-reason = 'SUSPEND_FROM_USER'\n" >> replica-pair.toml
 callboard report replica-pair.toml | labelled Problem Cause Fix Risk
 #> Problem      broken now: replica N2 of Sales has not joined Stock
-#>              data movement is suspended (SUSPEND_FROM_USER)
+#>              data movement is suspended (SUSPEND_FROM_USER) for Orders
 #> Fix          seed or restore Stock on N2, and join the AG there; then ask why somebody suspended it, then run ALTER DATABASE with SET HADR RESUME on N2 (not simulated)
 #> Risk         until that is repaired, the cluster does not survive the loss of N1
 #>              replication or CDC waits for replica N2 of Sales, and reads no changes of Stock until it synchronizes
@@ -96,14 +97,26 @@ callboard report k2-before.toml | labelled Verdict Problem Cause Fix
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Manual"/"Automatic"/; s/^dcom-access.*/dcom-access = []/ }' k2.toml
 callboard report k2.toml | labelled Problem Cause Fix
-#>
+#> Problem  SQLG stays offline if N1 fails
+#> Cause    the possible owners of SSIS are limited to N1
+#> Fix      give the role a second server that has its storage, its subnet or a replica of it (not simulated)
+#> Problem  the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
+#> Fix      set the startup type to Manual on every possible owner
+#>          this clears the warning and makes no failover worse (simulated)
+#> Problem  while N2 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
+#> Fix      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
 
 ## A group that waits for its clustered instance has the problem of that instance
 take scenarios/estates/clustered-replica.toml
 sed -i '0,/^possible-owners.*/s//possible-owners = ["N1"]/' clustered-replica.toml
 callboard report clustered-replica.toml | labelled Problem Cause Fix
 callboard what-if clustered-replica.toml lose N1 | labelled Cause
-#>
+#> Problem      Instance stays offline if N1 fails, and with it Sales
+#> Cause        the possible owners of Data are limited to N1
+#> Fix          add N2 as a possible owner of Data
+#>              with this fix, Instance is back within about 50 s of a failure (simulated)
+#>              side effect: the storage must be attached to N2
+#> Cause    the possible owners of Data are limited to N1
 
 ## A second wrong folder in the file of SSIS is new, and a malformed file fixes neither
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -112,13 +125,22 @@ for name in server-is-dot two unclosed; do sed "s/k2\/MsDtsSrvr/k2\/$name/" k2.t
 changes server-is-dot.toml two.toml
 changes two.toml unclosed.toml
 changes unclosed.toml two.toml
-#>
+#> WORSE  of 1 cluster, 1 has a new problem; 1 is still broken
+#> Problem  new in K2: SSIS comes back on N2 with the wrong configuration if N1 fails
+#> Cause    ServerName N1 is the node N1, which does not move with SQL Server; expected SQLV1 (SSIS015)
+#> [exit 1]
+#> WORSE  of 1 cluster, 1 has a new problem
+#> Problem  new in K2: SSIS comes back on N2 with the wrong configuration if N1 fails
+#> Cause    "<ServerName>" is not closed (SSIS021)
+#> [exit 1]
+#> BETTER  of 1 cluster, 1 has improved; 1 is still broken
 
 ## A restart policy is no fix for two resources of one service
 take scenarios/estates/k2.toml scenarios/estates/k2
 printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> k2.toml
 callboard report k2.toml | labelled Problem Cause Fix | grep -A 1 SSIS023
-#>
+#>              SSIS and "SSIS 2" use the same service and can both run on N1, N2, where the second one would fail (SSIS023)
+#> Fix          keep one SSIS resource, or give each its own possible owners (not simulated)
 
 ## A second hop that fails is new, with a cluster or without one
 cat > calls.toml <<'END'
@@ -137,17 +159,32 @@ END
 pair
 cat calls.toml >> e.toml
 for two in calls.toml e.toml; do grep -v Billing $two > one.toml; changes one.toml $two; changes $two one.toml; done
-#>
+#> WORSE  of 2 clusters, 1 has a new problem and 1 is unknown
+#> Problem  new in calls: authentication fails at the hop from Front to Billing, and 1 more
+#> [exit 1]
+#> WORSE  of 2 clusters, 1 has a new problem and 1 is unknown
+#> Problem  new in one: SQL1 cannot pass the user's credentials to SQL2 (double hop), so Anna reaches Stock as NT AUTHORITY\ANONYMOUS LOGON
+#> [exit 1]
+#> WORSE  of 2 clusters, 1 has a new problem and 1 is unknown
+#> Problem  new in e.toml: 2 authentication paths fail
+#> Cause    authentication fails at the hop from Front to Billing, and 1 more
+#> [exit 1]
+#> WORSE  of 2 clusters, 1 has a new problem and 1 is unknown
+#> Problem  new in one.toml: 1 authentication path fails
+#> Cause    authentication fails at the hop from Front to Stock
+#> [exit 1]
 
 ## A node that is back is only better, unless a setting has become worse too
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }, { name = "N3" }/'
 sed 's/, state = "Down"//' e.toml > up.toml
 sed 's/name = "Disk",/& online-time = "90s",/' up.toml > slow.toml
 for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard diff $files | labelled Verdict; done
-#>
+#> BETTER  Files on N2 has an obstacle only in e.toml: the node is down
+#> WORSE  Files on N2 has an obstacle only in e.toml: the node is down
+#> PARTLY WORSE  Files on N2 has an obstacle only in e.toml: the node is down
 
 ## A failover threshold of 0 is worse in diff, although the group did not fail over before
 pair 's/AUTOMATIC/MANUAL/'
 sed 's/name = "Sales",/& failover-threshold = 0,/' e.toml > both.toml
 callboard diff e.toml both.toml | labelled Verdict
-#>
+#> WORSE  only in both.toml, role Sales does not fail over when AG fails, because its failover threshold is 0 (CLU005)
