@@ -9,7 +9,9 @@ use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
-use callboard_sim::verdict::diagnosis::{Diagnosis, IncompleteReplica, Intent, Known, is_meant_for_one_node};
+use callboard_sim::verdict::diagnosis::{
+    Damage, Diagnosis, IncompleteReplica, Intent, Known, is_meant_for_one_node,
+};
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 
@@ -103,7 +105,14 @@ impl Exam {
             |finding: &Finding| !other.findings.iter().any(|old| old.is_same(finding) && is_serious(&old));
         let is_simulated =
             |symptom: &&Symptom| matches!(symptom, Symptom::Harm(..) | Symptom::UnfitTarget(_));
-        self.diagnosis.is_worse_than(&other.diagnosis)
+        // A refusal that an outage has hidden is judged below, as a symptom.
+        let mut diagnosis = self.diagnosis.clone();
+        for (after, before) in diagnosis.losses.iter_mut().zip(&other.diagnosis.losses) {
+            if before.mistakes().any(|harm| matches!(harm.damage, Damage::Outage(_))) {
+                after.consequences.retain(|harm| !matches!(harm.damage, Damage::Refusal));
+            }
+        }
+        diagnosis.is_worse_than(&other.diagnosis)
             || self.findings.iter().filter(is_serious).any(is_new)
             || self.symptoms.iter().filter(is_simulated).any(|symptom| !other.accounts_for(symptom))
     }

@@ -46,5 +46,5 @@ END
 # What the weekly report calls new or fixed between two estates: `changes EARLIER LATER`.
 changes() {
     callboard report "$1" -o week.json > /dev/null
-    callboard report "$2" --since week.json --fail-on new | labelled Verdict Problem Cause Change Result Exit
+    callboard report "$2" --since week.json --fail-on new | labelled Verdict Problem Cause Exit
 }

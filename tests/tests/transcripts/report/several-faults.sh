@@ -144,6 +144,7 @@ callboard report k2.toml | labelled Problem Cause Fix | grep -A 1 SSIS023
 
 ## A second hop that fails is new, with a cluster or without one
 cat > calls.toml <<'END'
+name = "Shop"
 client = [{ name = "Anna", computer = "WS1", user = 'CONTOSO\anna' }]
 service = [
     { name = "Front", kind = "sql-server", computer = "SQL1" },
