@@ -12,7 +12,7 @@ use super::moves;
 use super::observation::Observation;
 use super::outage::Outage;
 use super::reasons::Health;
-use super::servers::{ServerId, computer_of};
+use super::servers::ServerId;
 use super::signs::CauseEvidence::*;
 use super::system_events::SystemEvent;
 use super::takeover::FailedTakeover;
@@ -101,10 +101,7 @@ impl Incident {
 
     /// Returns the node that the cause affected, or else the one that lost a role.
     pub(super) fn failed_node(&self) -> Option<&str> {
-        self.node.as_deref().or_else(|| match self.changes.first()?.from.as_ref()? {
-            Host::Named(server) => Some(computer_of(server)),
-            Host::WriterOf(_) => None,
-        })
+        self.node.as_deref().or_else(|| self.changes.first()?.from.as_ref()?.node())
     }
 
     /// Returns the first error of a start of SQL Server that failed. Its own log says more than that of Windows.

@@ -6,7 +6,7 @@ use super::cause::Cause;
 use super::history::{Doubt, Host, MAX_STALL_MS, RoleKind, Step};
 use super::incident::{Incident, MAX_CAUSE_DELAY_MS, MAX_RECORD_GAP_MS};
 use super::observation::{Observation, between};
-use super::signs::Mark;
+use super::signs::{CauseEvidence, Mark};
 use super::writers::Writers;
 
 /// The longest time from a start of Windows to that of SQL Server, and from a request to a shutdown.
@@ -25,8 +25,15 @@ pub enum SystemEvent {
 }
 
 /// Settles the incidents, which are sorted by time. `marked` has the records with a [`Mark`].
-pub(super) fn decide(incidents: &mut [Incident], marked: &[Observation], writers: &Writers) {
+pub(super) fn decide(incidents: &mut Vec<Incident>, marked: &[Observation], writers: &Writers) {
     let mut events = Vec::from_iter(marked.iter().filter(|one| one.time.is_some() && one.is_system_event()));
+    // Beside other incidents, an unrelated crash stays a warning. Alone, it must not pass for "no incident".
+    if incidents.is_empty()
+        && let Some(crash) = events.iter().rfind(|one| one.mark == Some(Mark::WindowsCrash))
+    {
+        let proof = Observation { evidence: CauseEvidence::ProvenCause(Cause::Crashed), ..(**crash).clone() };
+        incidents.extend(Incident::of(&[&proof]));
+    }
     // An event explains only the latest incident that it fits.
     for incident in incidents.iter_mut().rev() {
         let Some((event, record)) = find(incident, &events, writers) else { continue };

@@ -43,7 +43,7 @@ pub(crate) struct Replays {
     /// For each incident, the replay of each change.
     pub(crate) by_incident: Vec<Vec<Result<Replay, Skip>>>,
     /// For each incident, what keeps its role from failing over.
-    pub(crate) obstacles: Vec<Option<Obstacle>>,
+    pub(crate) obstacles: Vec<Obstacle>,
     /// The problems of the cluster, if a role did not fail over.
     pub(crate) checkup: Option<Checkup>,
     /// When its newest facts were read.
@@ -61,11 +61,11 @@ pub(crate) struct Replay {
     problem: Option<usize>,
 }
 
-pub(crate) enum Obstacle {
+pub(crate) struct Obstacle {
     /// Its position in the checkup.
-    Problem(usize),
-    /// The modes of these replicas, which may well be intended.
-    Modes(Vec<ManualReplica>),
+    pub(crate) problem: Option<usize>,
+    /// The replicas whose modes rule out an automatic failover. That may be intended, and then is no problem.
+    pub(crate) manual_replicas: Vec<ManualReplica>,
 }
 
 pub(crate) struct ManualReplica {
@@ -190,19 +190,17 @@ impl Player<'_> {
         })
     }
 
-    fn find_obstacle(&mut self, incident: &Incident, replays: &[Result<Replay, Skip>]) -> Option<Obstacle> {
-        if let Some(position) = replays.iter().flatten().find_map(|replay| replay.problem) {
-            return Some(Obstacle::Problem(position));
-        }
-        let change = incident.changes.iter().find(|change| incident.has_waited_for(change))?;
-        let stage = Stage::new(self.estate, change).ok()?;
-        let replicas = stage.manual_replicas();
-        if replicas.is_empty() {
-            return None;
-        }
-        // An export from after the recovery has the role on its new node, from where the same modes hold it back.
-        let loss = stage.loss_of(self.estate.groups[stage.role].owner_node);
-        Some(self.problem(stage.role, &loss).map_or(Obstacle::Modes(replicas), Obstacle::Problem))
+    fn find_obstacle(&mut self, incident: &Incident, replays: &[Result<Replay, Skip>]) -> Obstacle {
+        let change = incident.changes.iter().find(|change| incident.has_waited_for(change));
+        let stage = change.and_then(|change| Stage::new(self.estate, change).ok());
+        let manual_replicas = stage.as_ref().map(Stage::manual_replicas).unwrap_or_default();
+        let problem = replays.iter().flatten().find_map(|replay| replay.problem).or_else(|| {
+            // An export from after the recovery has the role on its new node, where the same modes hold it back.
+            let stage = stage.filter(|_| !manual_replicas.is_empty())?;
+            let loss = stage.loss_of(self.estate.groups[stage.role].owner_node);
+            self.problem(stage.role, &loss)
+        });
+        Obstacle { problem, manual_replicas }
     }
 
     fn what_if(&self, steps: &[Step]) -> Option<WhatIfSequence> {

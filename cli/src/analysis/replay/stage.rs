@@ -104,6 +104,12 @@ impl<'a> Stage<'a> {
         // The cluster restarts a resource in place before it moves its role.
         let twice = |words: &[&str]| vec![step(words), step(words)];
         match incident.cause {
+            // No estate has the earlier failures that used up the threshold.
+            _ if incident.has_waited()
+                && incident.consequences.contains(&Cause::FailoverThresholdReached) =>
+            {
+                Vec::new()
+            }
             _ if incident.system_event == Some(SystemEvent::WindowsCrash) => {
                 vec![once(&["node-power-off", node])]
             }

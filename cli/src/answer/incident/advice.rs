@@ -46,6 +46,9 @@ const UNKNOWN_CAUSE_ADVICE: IncidentAdvice = IncidentAdvice {
 /// The description of [`Cause::NodeStopped`] where a log says that Windows itself shut down.
 pub(super) const WINDOWS_SHUTDOWN: &str = "Windows was shut down or restarted{on}";
 
+/// The description of [`Cause::Unknown`] where the role stayed down.
+pub(super) const UNEXPLAINED_OUTAGE: &str = "{role} went down for a reason that these lines do not show";
+
 /// The description of [`Cause::AdminMove`] where the next sentence names the roles.
 pub(super) const ORDERED_MOVE: &str = "a person or a tool requested a failover";
 

@@ -2,7 +2,7 @@
 
 use callboard_validator::logs::Intent;
 
-use super::rows::fold_changes;
+use super::rows::group_by;
 use crate::answer::Headline;
 use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1};
 use crate::json::parts::ToneV1;
@@ -17,8 +17,9 @@ const INTENTS: [(Intent, &str); 4] = [
 
 pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
     let all = || logs.incidents.iter();
-    let rows = fold_changes(&logs.history);
-    let moves = rows.iter().map(|row| row.change).filter(|change| change.is_failover());
+    // Roles that went the same way together count once.
+    let events = group_by(&logs.history, |one| (one.incident, one.cells[..2].to_vec(), one.outcome));
+    let moves = events.iter().map(|alike| alike[0]).filter(|change| change.is_failover());
     let failovers = Vec::from_iter(moves.map(|change| logs.incidents[change.incident].intent));
     let others = Vec::from_iter(
         all().filter(|one| !one.changes.iter().any(ChangeV1::is_failover)).map(|one| one.intent),
@@ -32,7 +33,7 @@ pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
         ToneV1::Caution
     };
     let (counted, noun) = if failovers.is_empty() { (&others, "incident") } else { (&failovers, "failover") };
-    let failed = rows.iter().filter(|row| row.change.has_failed()).count();
+    let failed = events.iter().filter(|alike| alike[0].has_failed()).count();
     let word = match failed {
         0 if logs.incidents.len() == 1 && shown.has_waited() => count_with_noun(1, "outage"),
         0 => count_with_noun(counted.len(), noun),

@@ -189,6 +189,7 @@ fn summary(incident: &Incident, error: Option<&ResourceError<'_>>, files: &LogFi
     let error = error.map(ResourceError::summary_clause);
     let sentences = match (incident.cause, change) {
         (Cause::Unknown, change) if error.is_some() => [error, change, None],
+        (Cause::Unknown, change) if incident.has_waited() => [Some(cause_clause(incident)), change, None],
         (Cause::Unknown, Some(change)) => [Some(format!("{change}; these lines do not say why")), None, None],
         (Cause::Unknown, None) => [Some(cause_clause(incident)), None, None],
         (_, change) => [Some(cause_clause(incident)), error, change.or_else(on_secondary)],
@@ -205,6 +206,7 @@ fn describe_cause(incident: &Incident, cause: Cause) -> String {
         _ if event == Some(&SystemEvent::WindowsCrash) => advice::WINDOWS_CRASH,
         _ if event == Some(&SystemEvent::ServiceCrash) => advice::SERVICE_CRASH,
         Cause::NodeStopped if shutdown.is_some() || event.is_some() => advice::WINDOWS_SHUTDOWN,
+        Cause::Unknown if incident.has_waited() => advice::UNEXPLAINED_OUTAGE,
         Cause::SqlStopped if incident.is_requested_stop() => advice::REQUESTED_STOP,
         Cause::Crashed if incident.fatal_exception().is_some() => advice::PROCESS_CRASH,
         Cause::AdminMove if !incident.changes.is_empty() => advice::ORDERED_MOVE,

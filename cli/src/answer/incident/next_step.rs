@@ -22,7 +22,9 @@ pub(super) fn after_incident(incident: &Incident) -> StepV1 {
     if let Some(obstacle) = outage::obstacle(incident) {
         return after_cause(obstacle, given);
     }
-    step.text = format!("{}; {}", advice::FIND_OBSTACLE, step.text);
+    if !outage::is_wait_explained(incident) {
+        step.text = format!("{}; {}", advice::FIND_OBSTACLE, step.text);
+    }
     step
 }
 

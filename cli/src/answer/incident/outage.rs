@@ -72,11 +72,19 @@ fn describe_order(order: &Observation, incident: &Incident) -> String {
 pub(super) fn wait_clause(incident: &Incident) -> Option<String> {
     let outage = incident.outage.as_ref().filter(|_| incident.has_waited())?;
     let length = outage.length_ms().map(|ms| format!("the outage lasted {}", display_duration(Millis(ms))));
-    match length {
-        _ if is_wait_explained(incident) => length,
-        Some(length) => Some(format!("no automatic failover followed, and {length}")),
-        None => Some("no automatic failover followed".to_owned()),
-    }
+    let wait = match successor_without_quorum(incident) {
+        Some(node) => format!("{} could not take over without quorum", display_host(node)),
+        None if is_wait_explained(incident) => return length,
+        None => "no automatic failover followed".to_owned(),
+    };
+    Some(Vec::from_iter([wait].into_iter().chain(length)).join(", and "))
+}
+
+/// Finds the node that got the role in the end, if it had lost quorum itself.
+fn successor_without_quorum(incident: &Incident) -> Option<&String> {
+    let successor = incident.changes.iter().rfind(|change| change.outcome == Outcome::Moved)?.to.as_ref()?;
+    let losses = incident.timeline.iter().filter(|one| one.cause() == Some(Cause::QuorumLost));
+    losses.filter_map(|one| one.logging_node.as_ref()).find(|node| successor.is_on(node))
 }
 
 fn causes(incident: &Incident) -> impl Iterator<Item = Cause> {
@@ -89,7 +97,10 @@ pub(super) fn obstacle(incident: &Incident) -> Option<Cause> {
 }
 
 pub(super) fn is_wait_explained(incident: &Incident) -> bool {
-    obstacle(incident).is_some() || incident.failed_takeover.is_some() || incident.failed_start().is_some()
+    obstacle(incident).is_some()
+        || incident.failed_takeover.is_some()
+        || incident.failed_start().is_some()
+        || successor_without_quorum(incident).is_some()
 }
 
 /// Warns of data loss if a log says that a replica was not synchronized, unless the role is safely back.

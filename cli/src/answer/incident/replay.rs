@@ -1,6 +1,6 @@
 //! Puts the simulation of the user's own cluster beside what the logs show.
 
-use callboard_validator::logs::{Change, Incident};
+use callboard_validator::logs::{Change, Incident, Outcome};
 
 use crate::analysis::checkup::Checkup;
 use crate::analysis::replay::{Agreement, ManualReplica, Obstacle, Replay, Replays, Skip};
@@ -28,10 +28,17 @@ pub(super) fn add(described: &mut [IncidentV1], incidents: &[Incident], replays:
             described.rehearse = Some(command);
             described.rehearsal_caveat = None;
         }
-        match obstacle {
-            Some(Obstacle::Problem(position)) => add_problem(described, &problems[*position], &replays.path),
-            Some(Obstacle::Modes(replicas)) => add_modes(described, replicas),
-            None => continue,
+        let Obstacle { problem, manual_replicas } = obstacle;
+        let is_back_in_place = incident.changes.iter().all(|change| change.outcome == Outcome::Restarted);
+        if manual_replicas.iter().any(|replica| replica.is_asynchronous) && !is_back_in_place {
+            described.risk.get_or_insert_with(|| {
+                "with asynchronous commit, a failover must be forced and can lose data".to_owned()
+            });
+        }
+        match problem {
+            Some(position) => add_problem(described, &problems[*position], &replays.path),
+            None if manual_replicas.is_empty() => continue,
+            None => add_modes(described, manual_replicas),
         }
         described
             .cannot_tell
@@ -46,11 +53,6 @@ fn add_modes(described: &mut IncidentV1, replicas: &[ManualReplica]) {
     });
     described.limit =
         Some(format!("your cluster has no automatic failover for this role: {}", join_list(clauses, "and")));
-    if replicas.iter().any(|replica| replica.is_asynchronous) {
-        described.risk.get_or_insert_with(|| {
-            "a failover to an asynchronous replica must be forced, and can lose data".to_owned()
-        });
-    }
     if described.error.is_none() {
         described.next = StepV1::new(
             "if it should fail over by itself, set the primary and one secondary to synchronous commit and automatic failover (not simulated)",

@@ -73,7 +73,7 @@ pub(super) fn draw<'a>(incidents: &[(usize, &'a IncidentV1)]) -> Vec<Chart<'a>> 
         }
     }
     let groups = group_by(by_role.into_values(), |(_, outages)| {
-        Vec::from_iter(outages.iter().map(|one| (one.number, one.change.role.clone())))
+        Vec::from_iter(outages.iter().map(|one| (one.number, one.change.cells.clone())))
     });
     let mut charts = Vec::new();
     for mut alike in groups.into_iter().take(MAX_CHARTS) {

@@ -122,3 +122,9 @@ fn the_system_log_of_the_failed_node_decides_how_it_went_down() {
         assert!(told.lines().next().unwrap().contains(expected), "{told}");
     }
 }
+
+#[test]
+fn a_crash_of_windows_alone_is_an_incident() {
+    let told = Folder::default().add("N1", 0, SystemLog("EventLog", 6008, "It was unexpected.")).told(&[]);
+    assert!(told.starts_with("1 INCIDENT  Windows went down"), "{told}");
+}

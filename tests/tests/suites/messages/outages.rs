@@ -35,6 +35,34 @@ fn a_request_is_planned_unless_the_role_waited_for_a_person() {
 }
 
 #[test]
+fn a_primary_that_falls_silent_has_one_outage_however_it_ends() {
+    let silent = || {
+        let mut folder = Folder::of_pair("N1", "N2");
+        folder.waits("N2", 3);
+        folder
+    };
+    let crash = SystemLog(
+        "Service Control Manager",
+        7034,
+        "The SQL Server (MSSQLSERVER) service terminated unexpectedly.",
+    );
+    let no_quorum = ErrorLog("The local WSFC node has lost quorum.");
+    assert_outage(&silent(), "fault", "pending");
+    assert_outage(silent().starts("N1", 5_000).takes_over("N1", 5_020), "fault", "restart");
+    assert_outage(
+        silent().add("N1", 0, crash).starts("N1", 1_000).takes_over("N1", 1_020),
+        "fault",
+        "restart",
+    );
+    assert_outage(silent().add("N2", 0, no_quorum).is_recovered("N2", 2_000), "fault", "manual");
+    // A secondary that is cut off, or comes back, shows no outage.
+    for folder in [silent().add("N2", 0, no_quorum), silent().follows("N2", 900)] {
+        let incident = &folder.explain(&[])["incidents"][0];
+        assert!(incident.is_object() && incident["outage"].is_null(), "{incident}");
+    }
+}
+
+#[test]
 fn cluster_log_alone_shows_the_outage_of_any_role() {
     for order in [
         "[RCM] move of group Files from N1(1) to N2(2) of type MoveType::Manual",

@@ -84,6 +84,13 @@ pub enum Host {
 }
 
 impl Host {
+    pub(super) fn node(&self) -> Option<&str> {
+        match self {
+            Host::Named(name) => Some(computer_of(name)),
+            Host::WriterOf(_) => None,
+        }
+    }
+
     /// Whether this is a node, or an instance of SQL Server on it.
     pub fn is_on(&self, node: &str) -> bool {
         matches!(self, Host::Named(name) if computer_of(name).eq_ignore_ascii_case(node))

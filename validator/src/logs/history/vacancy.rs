@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::handover::{MAX_DRIFT_MS, MAX_LAG_MS};
 use super::records::{RecordId, Records};
-use super::{Host, MAX_STALL_MS, Reason, Step};
+use super::starts::last_sign_of_life;
+use super::{Host, Reason, Step};
 use crate::logs::cause::Cause;
 use crate::logs::incident::{MAX_CAUSE_DELAY_MS, MAX_RECORD_GAP_MS};
 use crate::logs::observation::{Observation, between};
@@ -22,7 +23,7 @@ const MAX_FREEZE_MS: i64 = 600_000;
 const MAX_MOVE_MS: i64 = 600_000;
 /// By default, the cluster tries a failed role again after an hour. The System log shows only if that fails.
 const MAX_RETRY_MS: i64 = 3_900_000;
-/// The time for which a role counts as failed while cluster.log says nothing about it.
+/// The time for which a role counts as failed while a log that would show its return is silent.
 const MAX_SILENCE_MS: i64 = 86_400_000;
 
 /// A period in which nobody had a role.
@@ -88,6 +89,7 @@ struct Reader<'a> {
 
 /// Lists the vacancies of all roles, and marks the orders that were given during them.
 pub(super) fn find(records: &mut Records, servers: &[Server]) -> Vec<Vacancy> {
+    let last_seen = BTreeMap::from_iter(records.iter().map(|(_, record)| (record.server, record.millis())));
     let mut reader = Reader {
         records,
         troubles: BTreeMap::new(),
@@ -97,7 +99,16 @@ pub(super) fn find(records: &mut Records, servers: &[Server]) -> Vec<Vacancy> {
     };
     for mut role in reader.read_all().into_values() {
         let end = match reader.waiting_secondary(&role) {
-            Some(_) => VacancyEnd::Awaited { silent_primary: role.primary.map(|id| servers[id].host()) },
+            Some(wait) => {
+                let wait = &reader.records[wait];
+                // A translated log does not show whether the secondary itself was stopped or cut off.
+                let is_reliable = wait.server.is_some_and(|id| !servers[id].is_translated);
+                let is_silent =
+                    |id: &ServerId| is_reliable && last_seen[&Some(*id)] <= wait.millis() + MAX_LAG_MS;
+                VacancyEnd::Awaited {
+                    silent_primary: role.primary.filter(is_silent).map(|id| servers[id].host()),
+                }
+            }
             None => VacancyEnd::NotLogged,
         };
         reader.close(&mut role, end);
@@ -117,9 +128,12 @@ fn mark_recoveries(records: &mut Records, recoveries: &[RecordId]) {
     };
     let echoes = Vec::from_iter(records.iter().filter(|(_, record)| is_echo(record)).map(|(id, _)| id));
     for id in recoveries.iter().copied().chain(echoes) {
-        records[id].evidence = TimelineContext;
-        records[id].mark = Some(Mark::Recovery);
+        records[id] = as_recovery(&records[id]);
     }
+}
+
+fn as_recovery(order: &Observation) -> Observation {
+    Observation { evidence: TimelineContext, mark: Some(Mark::Recovery), ..order.clone() }
 }
 
 fn is_move_order(record: &Observation) -> bool {
@@ -232,7 +246,11 @@ impl Reader<'_> {
     fn lose_primary(&self, role: &mut RoleState, id: RecordId) {
         let record = &self.records[id];
         let (max_delay_ms, grace_ms) = match record.step {
-            Some(Step::Starts { .. }) => (MAX_STALL_MS, MAX_DRIFT_MS),
+            Some(Step::Starts { .. }) => {
+                let silence_ms =
+                    last_sign_of_life(self.records, id).map(|alive| record.millis() - alive.millis());
+                (silence_ms.unwrap_or(MAX_SILENCE_MS) + MAX_LAG_MS, MAX_DRIFT_MS)
+            }
             Some(Step::Leaves(Reason::Lease)) => (MAX_FREEZE_MS, MAX_DRIFT_MS),
             // A requested move reads alike, and another log may have its order later.
             Some(Step::Leaves(Reason::Offline | Reason::Unstated)) => (MAX_RECORD_GAP_MS, MAX_LAG_MS),
@@ -309,7 +327,7 @@ impl Reader<'_> {
                 role: role.name.clone(),
                 first_sign: self.records[failure.first].clone(),
                 until_ms,
-                order: failure.order.map(|id| Box::new(self.records[id].clone())),
+                order: failure.order.map(|id| Box::new(as_recovery(&self.records[id]))),
                 end,
                 is_proven: failure.is_proven,
             });

@@ -3,7 +3,7 @@
 use super::Recovery;
 use crate::logs::cause::Cause;
 use crate::logs::history::{
-    Change, Host, MAX_DRIFT_MS, MAX_STALL_MS, Outcome, RoleKind, Step, Vacancy, VacancyEnd,
+    Change, Doubt, Host, MAX_DRIFT_MS, MAX_STALL_MS, Outcome, RoleKind, Step, Vacancy, VacancyEnd,
 };
 use crate::logs::incident::{Incident, MAX_RECORD_GAP_MS};
 use crate::logs::observation::Observation;
@@ -24,7 +24,7 @@ pub(in crate::logs) fn join_incidents(vacancies: Vec<Vacancy>, incidents: &mut V
             let joined = Vec::from_iter(members.into_iter().filter(is_joined));
             lead -= joined.partition_point(|at| *at < lead);
             let sequels = Vec::from_iter(joined.into_iter().rev().map(|at| incidents.remove(at)));
-            sequels.into_iter().rev().for_each(|sequel| incidents[lead].absorb(sequel));
+            sequels.into_iter().rev().for_each(|sequel| vacancy.merge(&mut incidents[lead], sequel));
         }
         vacancy.add_to(&mut incidents[lead]);
     }
@@ -85,7 +85,12 @@ impl Vacancy {
         let is_same_node =
             other.node.as_ref().zip(lead.node.as_ref()).map(|(a, b)| a.eq_ignore_ascii_case(b));
         let is_attempt = other.cause == Cause::Unknown || other.cause.prevents_failover();
-        let is_repeated = other.cause == lead.cause || lead.consequences.contains(&other.cause);
+        let is_repeated = other.cause == lead.cause
+            || lead.consequences.contains(&other.cause)
+            || other.cause.is_consequence_of(lead.cause)
+            || lead.cause.is_consequence_of(other.cause);
+        let has_lost_quorum_too = other.cause == Cause::QuorumLost
+            && (other.sort_time_ms() - self.first_sign.millis()).abs() <= MAX_RECORD_GAP_MS;
         let continues = if self.is_named_in(other) {
             is_attempt || is_repeated && is_same_node != Some(false)
         } else {
@@ -93,15 +98,36 @@ impl Vacancy {
                 && is_same_node == Some(true)
                 && (is_repeated || other.cause == Cause::StartFailed)
         };
-        continues && !has_handover(other)
+        (continues || has_lost_quorum_too) && !has_handover(other)
+    }
+
+    fn merge(&self, lead: &mut Incident, other: Incident) {
+        let is_at_start = other.sort_time_ms() <= self.first_sign.millis() + MAX_RECORD_GAP_MS;
+        if lead.cause == Cause::Unknown && other.cause.takes_role_down() && is_at_start {
+            lead.cause = other.cause;
+            lead.is_cause_certain = other.is_cause_certain;
+            lead.first_cause_observation = other.first_cause_observation.clone();
+            lead.node.clone_from(&other.node);
+        }
+        lead.absorb(other);
+        // A later attempt does not say where the role came from.
+        let is_own = |change: &Change| change.role.eq_ignore_ascii_case(&self.role);
+        let from = lead.changes.iter().filter(|one| is_own(one)).find_map(|one| one.from.clone());
+        for attempt in lead.changes.iter_mut().filter(|one| is_own(one) && one.from.is_none()) {
+            attempt.from.clone_from(&from);
+        }
     }
 
     fn add_to(self, incident: &mut Incident) {
         if let VacancyEnd::Awaited { silent_primary: Some(primary) } = &self.end
             && self.find_change(incident).is_none()
+            && let Some(departure) = self.departure_of(primary, incident)
         {
-            let departure = self.departure_of(primary, incident);
-            incident.changes.extend(departure);
+            incident.changes.push(departure);
+            if incident.cause == Cause::Unknown && incident.doubts.is_empty() {
+                incident.node = primary.node().map(str::to_owned);
+                incident.doubts.push(Doubt::OldLogSilent);
+            }
         }
         let position = self.find_change(incident);
         let is_brief_request = incident.has_orderly_start() && !self.can_have_sequels();
@@ -131,10 +157,10 @@ impl Vacancy {
         incident.is_on_secondary = false;
     }
 
-    /// Returns the change of a primary that logged nothing more, if the other logs show that it failed.
+    /// Returns the change of a primary that logged nothing more, unless the cause is on another node.
     fn departure_of(&self, primary: &Host, incident: &Incident) -> Option<Change> {
         let is_hit = incident.node.as_ref().is_none_or(|node| primary.is_on(node));
-        (incident.cause.takes_role_down() && is_hit).then(|| Change {
+        (incident.cause == Cause::Unknown || incident.cause.takes_role_down() && is_hit).then(|| Change {
             role: self.role.clone(),
             kind: RoleKind::AvailabilityGroup,
             from: Some(primary.clone()),

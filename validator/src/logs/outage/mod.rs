@@ -142,6 +142,15 @@ pub(super) fn measure(incident: &mut Incident) {
     {
         outage.end = None;
     }
+    if incident.changes.is_empty() && !is_orderly {
+        // cluster.log names the role only when it gives up, and the resource that failed before that.
+        let known_ms = outage.first_sign.millis();
+        let before =
+            between(&incident.timeline, known_ms - MAX_RECORD_GAP_MS..=known_ms, Observation::millis);
+        if let Some(sign) = before.iter().find(|one| one.evidence.begins_incident()) {
+            outage.first_sign = sign.clone();
+        }
+    }
     outage.recovery = find_recovery(incident, &outage);
     incident.outage = Some(outage);
 }
