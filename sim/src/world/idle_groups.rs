@@ -79,6 +79,8 @@ struct RoleInputs {
     group: AvailabilityGroupWorld,
     /// Read only during a manual failover.
     destination: Option<NodeId>,
+    /// Whether a return to the primary waits for the role.
+    is_return_delayed: bool,
 }
 
 /// Returns the node that a role is headed for, as long as it is moving, starting or stopping.
@@ -86,6 +88,17 @@ pub(crate) fn pending_destination(estate: &Estate, world: &World, role: GroupId)
     let state = &world.groups[role];
     let is_pending = state.moving.is_some() || world.group_state(estate, role) == GroupState::Pending;
     is_pending.then(|| state.moving.map_or(state.owner, |moving| moving.to))
+}
+
+/// Returns whether a role is moving, starting or stopping, or has a restart pending. A much later retry does not count.
+pub(crate) fn is_role_busy(estate: &Estate, world: &World, role: GroupId) -> bool {
+    let is_busy = |resource: &ResourceId| {
+        let state = &world.resources[*resource];
+        state.going_down || state.state == ResourceState::Failed && !state.parked && state.timer.is_some()
+    };
+    world.groups[role].arriving
+        || pending_destination(estate, world, role).is_some()
+        || estate.groups[role].resources.iter().any(is_busy)
 }
 
 impl RoleInputs {
@@ -108,6 +121,7 @@ impl RoleInputs {
             is_commit_blocked: resource.faults.is_commit_blocked,
             group: stored,
             destination: stored.failover_request.and_then(|_| pending_destination(estate, world, role)),
+            is_return_delayed: stored.is_move_to_primary_pending && is_role_busy(estate, world, role),
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::engine::context::StepContext;
 use crate::engine::resources::replicas::{self, availability_group_view};
 use crate::model::availability_group::AvailabilityGroup;
 use crate::model::ids::{GroupId, NodeId};
-use crate::world::idle_groups::IdleGroups;
+use crate::world::idle_groups::{IdleGroups, is_role_busy};
 use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
 use crate::world::{MoveCause, ResourceState};
@@ -49,16 +49,8 @@ fn role_accepts_commands(cx: &StepContext<'_>, role: GroupId) -> bool {
         && !state.arriving
 }
 
-/// Returns whether a role is not moving, starting or stopping, and has no restart pending. A much later retry
-/// may still be scheduled.
 fn is_role_idle(cx: &StepContext<'_>, role: GroupId) -> bool {
-    let restarts = |resource: &_| {
-        let state = &cx.world.resources[*resource];
-        state.state == ResourceState::Failed && !state.parked && state.timer.is_some()
-    };
-    ownership::has_group_settled(cx, role)
-        && !cx.world.waiting.has(role)
-        && !cx.estate.groups[role].resources.iter().any(restarts)
+    !is_role_busy(cx.estate, cx.world, role) && !cx.world.waiting.has(role)
 }
 
 fn advance_failover_request(

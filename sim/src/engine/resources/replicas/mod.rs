@@ -13,7 +13,7 @@ use crate::engine::context::StepContext;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::ids::ReplicaId;
 use crate::world::ResourceState;
-use crate::world::idle_groups::{IdleGroups, pending_destination};
+use crate::world::idle_groups::{IdleGroups, is_role_busy, pending_destination};
 
 /// Returns a read-only view of an availability group in the current simulation state.
 pub(crate) fn availability_group_view<'a>(
@@ -69,6 +69,7 @@ fn update_group(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
 fn is_self_contained(view: AvailabilityGroupView<'_>) -> bool {
     let AvailabilityGroupView { estate, world, group } = view;
     let state = world.availability_group(group.resource);
+    let role = estate.resources[group.resource].group;
     let is_settled = match world.resources[group.resource].state {
         ResourceState::Online => view.replica_node(state.primary) == view.owner_node(),
         _ => !group.has_ssisdb(),
@@ -78,10 +79,10 @@ fn is_self_contained(view: AvailabilityGroupView<'_>) -> bool {
             let target = request.target_replica;
             request.has_begun
                 && view.is_replica_up(target)
-                && pending_destination(estate, world, estate.resources[group.resource].group)
-                    == Some(view.replica_node(target))
+                && pending_destination(estate, world, role) == Some(view.replica_node(target))
         })
-        && !state.is_move_to_primary_pending
+        && (!state.is_move_to_primary_pending
+            || state.primary_was_available && is_role_busy(estate, world, role))
         && state.primary_was_available == view.is_primary_available()
         && group
             .replicas
