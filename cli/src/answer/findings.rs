@@ -12,7 +12,7 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, quote_argument, singular_or_plural};
+use crate::text::phrases::{join_list, natural_key, quote_argument, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 12;
 /// Maximum number of warnings or notes per rule that are listed individually.
@@ -62,13 +62,16 @@ pub(crate) fn listed_findings(reports: &[Report]) -> Vec<ListedFinding<'_>> {
         // Syntax errors are all listed, because each needs its own correction.
         let lists_all = positions.len() <= limit || code.starts_with("SYN");
         let (mut fixes, mut objects) = (BTreeSet::new(), BTreeSet::new());
-        let (shown, rest): (Vec<usize>, Vec<usize>) = positions.into_iter().partition(|at| {
+        let (shown, mut rest): (Vec<usize>, Vec<usize>) = positions.into_iter().partition(|at| {
             let Finding { help, object, .. } = findings[*at].1;
             if fixes.len() < limit && fixes.insert(help) {
                 objects.insert(object);
             }
             lists_all || objects.contains(object)
         });
+        if rest.is_sorted_by_key(|at| &findings[*at].1.object) {
+            rest.sort_by_cached_key(|at| natural_key(&findings[*at].1.object));
+        }
         listed.extend(shown.iter().map(|at| (*at, None)));
         if let (Some(last), false) = (shown.last(), rest.is_empty()) {
             let examples = rest

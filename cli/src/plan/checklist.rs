@@ -298,8 +298,8 @@ fn step_section(shown: ShownStep<'_>) -> Vec<String> {
 fn undo_section(shown: ShownStep<'_>) -> Vec<String> {
     let step = shown.first();
     let noun = if shown.fold.is_some() { "steps" } else { "step" };
-    let mut blocks =
-        vec![format!("### Roll back {noun} {}: {}", shown.number(), escape_markdown(&step.undo))];
+    let undo = if shown.fold.is_some() { shown.undo_summary() } else { &step.undo };
+    let mut blocks = vec![format!("### Roll back {noun} {}: {}", shown.number(), escape_markdown(undo))];
     let checks = shown.sentences(|step| condition_lines("Check first. ", &step.undo_requires));
     blocks.extend((!checks.is_empty()).then(|| bullet_list("[ ] ", checks)));
     if step.no_way_back.is_none() {

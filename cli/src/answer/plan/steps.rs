@@ -52,7 +52,7 @@ fn step_row(step: ShownStep<'_>, plan: &Plan) -> Vec<String> {
         interrupts += ", plus redo";
     }
     // HOW says that a fold is manual, and its title needs the room.
-    let undo = if step.fold.is_some() { &first.undo_summary } else { &first.undo };
+    let undo = if step.fold.is_some() { step.undo_summary() } else { &first.undo };
     vec![
         step.number(),
         truncate_chars(step.title(), 70),

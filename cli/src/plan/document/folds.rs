@@ -72,6 +72,12 @@ fn title(work: &[Work], count: usize, is_on_way_back: bool) -> String {
             Work::SetMode { replica, to } => modes.push((replica, *to)),
         }
     }
+    if let [(replica, _), rest @ ..] = &modes[..]
+        && rest.iter().all(|(other, _)| other == replica)
+    {
+        let modes = Vec::from_iter(modes.iter().map(|(_, to)| describe_mode(*to)));
+        return format!("Set {replica} to {} in {count} groups", modes.join(" and "));
+    }
     let changes = modes.chunk_by(|one, next| one.1 == next.1).map(|alike| {
         format!(
             "{} to {}",
@@ -164,6 +170,16 @@ impl<'a> ShownStep<'a> {
             Some(Some(time)) => format!("each ({})", display_duration(time)),
             Some(None) => "each (no fixed time)".to_owned(),
             None => self.first().interruption.clone(),
+        }
+    }
+
+    /// Says how its steps are taken back, without who does it.
+    pub(crate) fn undo_summary(self) -> &'a str {
+        let first = &self.first().undo_summary;
+        if self.steps.iter().all(|step| step.undo_summary == *first) {
+            first
+        } else {
+            "back to the old modes"
         }
     }
 

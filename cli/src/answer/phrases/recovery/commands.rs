@@ -55,7 +55,7 @@ impl Instruction {
 
 /// Returns the steps that an answer shows. A series is one step, and a long one shows only its first command.
 pub(super) fn to_steps(instructions: &[Instruction]) -> Vec<StepV1> {
-    const MAX_SHOWN_COMMANDS: usize = 5;
+    const MAX_SHOWN_COMMANDS: usize = 6;
     let to_step = |alike: &[Instruction]| {
         let Instruction { series: Some(clause), call: Some((server, _)), .. } = &alike[0] else {
             return alike[0].to_step();
