@@ -67,8 +67,9 @@ impl AvailabilityGroupView<'_> {
             (
                 is_unreachable(one),
                 !self.has_all_commits(one),
-                needs_grant(one),
+                self.has_all_commits(one) && needs_grant(one),
                 self.risk_of_going_on_with(one),
+                needs_grant(one),
             )
         })?;
         let can_lose_data = !self.has_all_commits(replica);

@@ -15,6 +15,8 @@ use crate::world::{ClusterService, Machine, World};
 pub(super) struct Candidates<'a> {
     pub(super) estate: &'a Estate,
     pub(super) world: &'a World,
+    /// The state in which the recovery began.
+    pub(super) start: (&'a Estate, &'a World),
 }
 
 impl<'a> Candidates<'a> {
@@ -142,13 +144,29 @@ impl<'a> Candidates<'a> {
                 && view.check_manual_failover(*one, is_forced).is_ok()
                 && self.may_run_on(role, view.replica_node(*one))
         });
-        replicas.sort_by_key(|one| view.risk_of_going_on_with(*one));
+        // A replica that was resumed since the primary failed has received nothing.
+        let at_start = self.at_start(view);
+        let best = self.best_survivor(view);
+        replicas.sort_by_key(|&one| {
+            let loses_data = !view.has_all_commits(one);
+            (loses_data, loses_data && Some(one) != best, at_start.risk_of_going_on_with(one))
+        });
         let failover = |replica| Action::Failover {
             availability_group: view.group.resource,
             to: Some(view.replica_node(replica)),
             allow_data_loss: is_forced,
         };
         replicas.into_iter().map(failover).collect()
+    }
+
+    /// Returns the replica whose data loss an answer states.
+    pub(super) fn best_survivor(self, view: AvailabilityGroupView<'a>) -> Option<ReplicaId> {
+        Some(self.at_start(view).recovery_procedure()?.replica)
+    }
+
+    fn at_start(self, view: AvailabilityGroupView<'a>) -> AvailabilityGroupView<'a> {
+        let (estate, world) = self.start;
+        AvailabilityGroupView { estate, world, group: view.group }
     }
 
     /// Returns the nodes on which quorum can be forced, the best first: those with the best replica of one of

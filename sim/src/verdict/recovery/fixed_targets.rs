@@ -17,7 +17,7 @@ impl Search<'_> {
     /// Makes the fixes that bring roles back, and no others.
     pub(super) fn start_after_fixes(&mut self, path: &mut Path, allows_loss: bool) {
         // An availability group may need no more than its failover cluster instance.
-        for has_replicas in [false, true] {
+        for has_replicas in [false, true].into_iter().filter(|has_replicas| *has_replicas || !allows_loss) {
             for choice in 0..MAX_TARGETS {
                 let state = self.candidates(path);
                 let mut roles = self.roles_without_primary(path);
@@ -63,11 +63,15 @@ impl Candidates<'_> {
         let mut nodes = match self.group_in(role) {
             Some(view) => {
                 let mut replicas = view.group.replicas.clone();
-                replicas.retain(|one| allows_loss || view.has_all_commits(*one));
-                // A partner that has all the data is a better bet than the primary that has just failed.
-                replicas.sort_by_key(|&one| {
-                    (!view.has_all_commits(one), one == view.primary(), view.risk_of_going_on_with(one))
+                replicas.retain(|&one| {
+                    if allows_loss {
+                        self.best_survivor(view) == Some(one) && !view.has_all_commits(one)
+                    } else {
+                        view.has_all_commits(one)
+                    }
                 });
+                // A partner that has all the data is a better bet than the primary that has just failed.
+                replicas.sort_by_key(|&one| (one == view.primary(), view.risk_of_going_on_with(one)));
                 replicas.into_iter().map(|one| view.replica_node(one)).collect()
             }
             None => Vec::from_iter(members.iter()),
@@ -77,7 +81,7 @@ impl Candidates<'_> {
     }
 
     fn next_fix(self, role: GroupId, node: NodeId) -> Option<TargetFix> {
-        let Candidates { estate, world } = self;
+        let Candidates { estate, world, .. } = self;
         let mut objections = Readiness::of(estate, world, role, node).objections;
         if objections.contains(&Objection::NotPossibleOwner) {
             return self.allow_installed_node(role, node);

@@ -118,7 +118,11 @@ impl<'a> Search<'a> {
     }
 
     pub(super) fn candidates<'b>(&'b self, path: &'b Path) -> Candidates<'b> {
-        Candidates { estate: self.sequel.estate_version(path.end.estate), world: &path.end }
+        Candidates {
+            estate: self.sequel.estate_version(path.end.estate),
+            world: &path.end,
+            start: (self.estate, self.start),
+        }
     }
 
     pub(super) fn offline_roles(&self, world: &World) -> BTreeSet<GroupId> {
@@ -232,8 +236,8 @@ impl<'a> Search<'a> {
         self.fail_over(path, true, false);
         self.start_after_fixes(path, false);
         if allows_loss {
-            self.fail_over(path, true, true);
             self.start_after_fixes(path, true);
+            self.fail_over(path, true, true);
         }
         if path.steps.len() > step_count {
             self.take(path, self.candidates(path).replica_resumes());

@@ -80,6 +80,33 @@ fn a_fix_that_is_not_simulated_still_comes_before_the_loss() {
 }
 
 #[test]
+fn a_forced_failover_goes_to_the_replica_whose_loss_is_stated() {
+    let replica = |node: &str, keys: &str| {
+        format!(
+            "[[replica]]\navailability-group = 'AG'\nreplica-server-name = '{node}'\nfailover-mode = 'MANUAL'\n\
+             availability-mode = 'ASYNCHRONOUS_COMMIT'\n{keys}\n"
+        )
+    };
+    for (on_n2, target) in
+        [("granted-to-system = []", "N2"), ("synchronization-state = 'NOT SYNCHRONIZING'", "N3")]
+    {
+        let estate = "windows-server = '2022'
+            sql-server = '2022'
+            node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
+            group = [{ name = 'Sales', owner-node = 'N1' }]
+            resource = [{ name = 'AG', type = 'SQL Server Availability Group', group = 'Sales' }]\n"
+            .to_owned()
+            + &replica("N1", "")
+            + &replica("N2", &format!("estimated-data-loss = 1\n{on_n2}"))
+            + &replica("N3", "estimated-data-loss = 20");
+        let answer = ask(&estate, "what-if", &["lose", "N1"]);
+        let actions = recoveries(&answer).last().unwrap()["actions"].to_string();
+        assert!(actions.contains(&format!("to={target}")), "{actions}");
+        assert!(answer["answer"].to_string().contains(&format!("failover to {target} can lose")), "{on_n2}");
+    }
+}
+
+#[test]
 fn a_sweep_puts_data_at_risk_only_where_no_fix_helps() {
     let sweep = ask(&clustered_primary(r"start-type = 'Manual', missing-folders = ['T:\A']"), "sweep", &[]);
     let loss_after = |fault: &str| {
