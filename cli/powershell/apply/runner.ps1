@@ -105,8 +105,10 @@ function Invoke-Plan {
             Invoke-Step $s $due
             if ($Step) { break }
         }
-        elseif (-not $Undo) { $Result.steps[$s.Id - 1].outcome = 'already'
-            if ($due -and -not $Preview) { $Run.Position = $due[-1].Number } }
+        else {
+            if (-not $Undo) { $Result.steps[$s.Id - 1].outcome = 'already' }
+            if ($due -and -not $Preview) { $Run.Position, $Run.Standing = $due[-1].Number, $s.Id | ForEach-Object { $_ - [int][bool]$Undo } }
+        }
     }
     if ($Preview) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan $settings }
 }

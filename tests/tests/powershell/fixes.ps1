@@ -8,11 +8,11 @@ function Invoke-Callboard {
 
 function Export-Cluster([string] $Name) { $null = ./collect.ps1 -All -Folder (New-Item -ItemType Directory $Name).FullName }
 
-# Collects the cluster, and gives the causes of its report.
-function Get-Cause([string] $Name) {
-    Export-Cluster $Name
+function Read-Cause([string] $Name) {
     (& $env:CALLBOARD_PROGRAM report $Name --fail-on new --format json 2>$null | ConvertFrom-Json).clusters[0].causes
 }
+
+function Get-Cause([string] $Name) { Export-Cluster $Name; Read-Cause $Name }
 
 function Assert-Go([string] $Name) {
     Invoke-Callboard gate plan.json --approved (Get-Content -Raw plan.json | ConvertFrom-Json).hash --current $Name
@@ -75,8 +75,8 @@ function Test-FaultyCluster([object[]] $Faults, [int] $MaxRepairs) {
     $plan = Get-Content -Raw plan.json | ConvertFrom-Json
     if (-not $plan.steps -and $Faults.'left-to' -contains 'decision') { return 0 }
     Invoke-Callboard apply plan.json --backend script
-    Set-Content planned.toml $plan.origin.desired.'estate.toml'
-    $left = (& $env:CALLBOARD_PROGRAM report planned.toml --fail-on new --format json 2>$null | ConvertFrom-Json).clusters[0].causes
+    $plan.origin.desired.PSObject.Properties | ForEach-Object { $null = New-Item -Force "planned/$($_.Name)" -Value $_.Value }
+    $left = Read-Cause planned/estate.toml
     Test-Plan $Faults $before $left
     ($Faults.Count - 1)..0 | Where-Object { $Faults[$_].'by-hand' } | Select-Object -First $MaxRepairs | ForEach-Object { Test-RepairByHand $Faults $_ }
 }

@@ -1,5 +1,6 @@
 //! CLU016: a resource must have the dependencies that its type requires.
 
+use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
@@ -26,10 +27,16 @@ fn check_required_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
             let message =
                 format!("{kind} `{}` cannot come online, because it depends on no {missing}", name.value);
             let article = if missing.starts_with('I') { "an" } else { "a" };
-            findings
+            let finding = findings
                 .report(&name.value, written.depends_on.place().unwrap_or(name.place), message)
                 .about(missing)
                 .help(format!("add {article} {missing} of the same role to its dependencies"));
+            let members = facts.group.into_iter().flat_map(|role| survey.resources_in(role));
+            if let [only] =
+                Vec::from_iter(members.filter(|one| survey.resources[*one].kind.name() == missing))[..]
+            {
+                finding.suggest(Edit::depend(resource, &survey.resources[only].name.value));
+            }
         }
     }
 }

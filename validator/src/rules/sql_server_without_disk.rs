@@ -1,6 +1,7 @@
 //! CLU035: SQL Server should depend on a disk, if its role has one.
 
 use super::wording::quoted_list;
+use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
@@ -33,6 +34,11 @@ fn check_sql_server_has_disk(survey: &Survey, findings: &mut Findings<'_>) {
             quoted_list(disks.iter().map(|disk| &survey.resources[*disk].name.value))
         );
         let place = survey.document.resource[sql].value.depends_on.place().unwrap_or(name.place);
-        findings.report(&name.value, place, message).help("make it depend on each disk that holds its files");
+        let finding = findings
+            .report(&name.value, place, message)
+            .help("make it depend on each disk that holds its files");
+        if let [only] = disks[..] {
+            finding.suggest(Edit::depend(sql, &survey.resources[only].name.value));
+        }
     }
 }

@@ -154,7 +154,16 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
                 targets.into_iter().take(MAX_TARGETS).map(|(_, edits)| [edits, policy.clone()].concat());
             [policy.clone()].into_iter().chain(targets).collect()
         }
-        _ => Vec::new(),
+        // These follow from facts, which have corrections of their own.
+        (
+            _,
+            Damage::Outage(_)
+            | Damage::NotWorking(_)
+            | Damage::WrongConfiguration(..)
+            | Damage::BrokenChain(_)
+            | Damage::Refusal
+            | Damage::DataLoss,
+        ) => Vec::new(),
     }
 }
 
@@ -219,9 +228,23 @@ fn for_policy(estate: &Estate, role: GroupId, cause: Option<&OfflineCause>) -> V
             GroupOutageCause::TooFewSynchronizedSecondaries { required, .. } => {
                 Some(Edit::RequiredSecondaries(outage.availability_group, required.saturating_sub(1)))
             }
-            _ => None,
+            GroupOutageCause::NoQuorum
+            | GroupOutageCause::ForcedQuorum
+            | GroupOutageCause::NoFailoverTarget(_) => None,
         },
-        _ => None,
+        None
+        | Some(
+            OfflineCause::NoQuorum
+            | OfflineCause::NoPossibleOwner(_)
+            | OfflineCause::CandidateNodesPaused(_)
+            | OfflineCause::ResourceHung(_)
+            | OfflineCause::NoAddressInSubnet(_)
+            | OfflineCause::ResourcesFailed { .. }
+            | OfflineCause::StoppedByPropertyChange(..)
+            | OfflineCause::DerivedFromFinalState(_)
+            | OfflineCause::OutOfReach(_)
+            | OfflineCause::KeepsFailing { .. },
+        ) => None,
     });
     // These two hide behind any other cause.
     if group.failover_threshold == Some(0) && !edits.contains(&raise(0)) {

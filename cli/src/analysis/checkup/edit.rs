@@ -5,7 +5,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_validator::change::{ClusterDescription, Key, Repair};
-use callboard_validator::finding::Finding;
+use callboard_validator::finding::{Finding, Subject};
 use serde_json::{Value as Json, json};
 
 use crate::analysis::shared_objects::Gaps;
@@ -163,15 +163,16 @@ impl Edit {
                 Some(repair) => !repair.is_reachable(estate),
                 None => !is_fixed_by_settings(estate, flaw),
             },
+            Edit::StartType(node, ..) => !estate.cluster.nodes[node].starts_up,
+            // No step changes what a client does.
+            Edit::Suggestion(ref finding) => finding.subject == Subject::Client,
             Edit::Replace(_)
             | Edit::Install(..)
             | Edit::RequiredSecondaries(..)
             | Edit::RelaxAntiAffinity => true,
-            Edit::Suggestion(_)
-            | Edit::ResetOwners(_)
+            Edit::ResetOwners(_)
             | Edit::Automatic(_)
             | Edit::GrantPermissions(_)
-            | Edit::StartType(..)
             | Edit::FailoverThreshold(..)
             | Edit::RestartAndFailOver(_)
             | Edit::AutoStart(_)
@@ -192,7 +193,8 @@ fn is_fixed_by_settings(estate: &Estate, flaw: &Flaw) -> bool {
             .iter()
             .any(|disk| disk.name == flaw.subject && estate.groups[disk.group].is_available_storage)
     };
-    matches!(flaw.kind, FlawKind::AgentDisabled | FlawKind::SystemDiskNotRequired)
+    flaw.kind == FlawKind::AgentDisabled && estate.cluster.nodes[flaw.node].starts_up
+        || flaw.kind == FlawKind::SystemDiskNotRequired
         || matches!(flaw.kind, FlawKind::SystemDiskStaysBehind | FlawKind::DataDiskStaysBehind)
             && is_unassigned()
 }

@@ -17,6 +17,7 @@ mod problem;
 mod repairs;
 mod search;
 mod settings;
+pub(crate) mod ssis_plan;
 mod symptom;
 mod takeover;
 
@@ -119,6 +120,9 @@ impl Checkup {
         }
         checkup.add_defects(stated.as_ref(), known.is_quick, stop);
         problem::sort(&mut checkup.problems, &checkup.exam.estate);
+        if let Some(stated) = &stated {
+            checkup.try_ssis_plan(stated, stop);
+        }
         checkup
     }
 

@@ -180,9 +180,23 @@ impl Checkup {
             if !exam.is_worse_than(&self.exam) {
                 self.fixed = next;
                 left = exam.diagnosis.defects.clone();
+                let gone = kind.iter().filter(|defect| !left.iter().any(|one| is_same_fault(one, defect)));
+                let edits = Vec::from_iter(gone.flat_map(|defect| candidate(&self.exam.estate, defect)));
+                self.plan_for_effects(&edits, &exam);
             }
         }
         Some(left)
+    }
+
+    /// Gives a repair to the problems without a cure that it has ended too.
+    fn plan_for_effects(&mut self, edits: &[Edit], after: &Exam) {
+        for problem in self.problems.iter_mut().filter(|one| !matches!(one.remedy, Remedy::Change(_))) {
+            if !edits.is_empty()
+                && problem.symptoms.iter().all(|one| self.exam.shows(one) && !after.shows(one))
+            {
+                problem.remedy = planned(edits.to_vec(), Reach::Alone);
+            }
+        }
     }
 
     /// Returns the edits that have removed a defect: its own, or else the cures for its role.

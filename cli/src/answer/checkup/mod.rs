@@ -137,6 +137,7 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV
             remedies::describe(&estate.anew(), problem, &mut described);
         }
     }
+    remedies::add_ssis_plan(&exam.estate, problem, &mut described);
     let codes: BTreeSet<&str> = problem.findings(exam).map(|finding| finding.code).collect();
     described.findings = codes.into_iter().map(str::to_owned).collect();
     for symptom in &problem.symptoms {

@@ -77,6 +77,15 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
     }
 }
 
+/// Points to `--change ssis`, if its plan would end the problem.
+pub(super) fn add_ssis_plan(estate: &Estate, problem: &Problem, described: &mut ProblemV1) {
+    if problem.is_ended_by_ssis_plan
+        && let Some((last, layout)) = described.fix.last_mut().zip(ssis_layout(estate))
+    {
+        *last += &format!("; `callboard plan --change ssis --ssis {layout}` has the steps");
+    }
+}
+
 /// Returns the command of a cure that is one repair. A plan has those of the others.
 fn only_command(estate: &Naming<'_>, edits: &[Edit]) -> Option<String> {
     if let [Edit::GrantPermissions(replica)] = edits {
@@ -256,9 +265,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         } else {
             "give SSIS the same configuration on every node"
         };
-        let plan = ssis_layout(estate)
-            .map(|layout| format!("; `callboard plan --change ssis --ssis {layout}` has the steps"));
-        return step.to_owned() + &plan.unwrap_or_default();
+        return step.to_owned();
     }
     let harm = match problem.lead() {
         Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {

@@ -2,11 +2,12 @@
 
 use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::record_text::source_text;
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_validator::change::ssis::Layout;
 
 use super::wording::format_node;
+use crate::analysis::checkup::ssis_plan::present_layout;
 use crate::answer::Statement;
 use crate::json::parts::CommandV1;
 use crate::text::phrases::quote_argument;
@@ -56,14 +57,10 @@ pub(crate) fn describe_why_unserved(estate: &Estate, unserved: UnservedStore) ->
 
 /// Returns the word of `plan --ssis` for the layout that SSIS has. That plan takes a failover cluster instance.
 pub(crate) fn ssis_layout(estate: &Estate) -> Option<&'static str> {
-    let engines = estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. }));
-    let roles = Vec::from_iter(engines.map(|engine| engine.group));
-    Some(match estate.intended.as_slice() {
-        _ if roles.is_empty() => return None,
-        [] => "not-clustered",
-        [ssis] if roles.contains(&estate.resources[ssis.resource].group) => "same-role",
-        [_] => "own-role",
-        _ => return None,
+    Some(match present_layout(estate)? {
+        Layout::SameRole => "same-role",
+        Layout::OwnRole => "own-role",
+        Layout::NotClustered => "not-clustered",
     })
 }
 

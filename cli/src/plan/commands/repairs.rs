@@ -23,7 +23,8 @@ pub(crate) fn repair_command(repair: &Repair) -> String {
     let command = match Commands::of(repair, false) {
         Commands::Windows { by_hand, .. } => by_hand,
         Commands::Sql(work) => {
-            Vec::from_iter(work.statements.into_iter().filter_map(|one| one.statement)).join("; ")
+            let comment = work.notes().map(|notes| format!(" -- {notes}")).unwrap_or_default();
+            Vec::from_iter(work.statements.into_iter().filter_map(|one| one.statement)).join("; ") + &comment
         }
     };
     match repair.sequel() {

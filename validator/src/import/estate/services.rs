@@ -34,6 +34,12 @@ impl<'a> ClusteredInstance<'a> {
         owners.is_empty() || owners.iter().any(|owner| same_name(owner, node))
     }
 
+    /// Returns whether another node has a stand-alone instance whose services have the same names.
+    fn has_namesake_on(&self, node: &str) -> bool {
+        let engine = self.inventory.get(ObjectKind::Service, &[node, &self.services[0]]);
+        !self.may_run_on(node) && engine.is_some_and(|one| one.text_fact("start-type") == Some("Automatic"))
+    }
+
     fn nodes(&self) -> impl Iterator<Item = &'a InventoryObject> {
         self.inventory
             .objects_of_kind(ObjectKind::Node)
@@ -100,8 +106,10 @@ impl EstateBuilder<'_> {
             let name = service.name();
             let mut section = EstateSection::from_object("[[node.service]]", service);
             let mut missing = service.list_fact("MissingFolders").map(<[String]>::to_vec);
-            if let Some(instance) =
-                instances.iter().find(|one| one.services.iter().any(|own| same_name(own, name)))
+            if let Some(instance) = instances
+                .iter()
+                .find(|one| one.services.iter().any(|own| same_name(own, name)))
+                .filter(|one| !one.has_namesake_on(node))
             {
                 if !instance.may_run_on(node) || !instance.is_worth_listing(name) {
                     continue;

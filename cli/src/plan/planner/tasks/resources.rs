@@ -234,6 +234,7 @@ pub(super) fn resource_start_tasks(differences: &Differences, stopped: &[String]
         if !contains_name(stopped, name) && differences.desired_value(&state).is_none()
             || matches!(witness_kind(&differences.desired, name), Some(Witness::Share(_) | Witness::Cloud))
                 && !contains_name(stopped, name)
+                && differences.desired_value(&Setting::Witness).is_some()
         {
             continue;
         }
