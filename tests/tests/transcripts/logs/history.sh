@@ -340,7 +340,7 @@ told
 #> Impact   role Sales failed over from N1 to another server
 #> Unknown  why SQL Server, the Cluster service or the whole node was frozen
 #>          when the other server took over, which can be minutes earlier: a frozen server writes its log late
-#> Note     the longest outage (2 s): failure of unknown cause at 2026-03-10 06:00:02
+#> Note     the longest outage on record (2 s): failure of unknown cause at 2026-03-10 06:00:02
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A replica is rehearsed as a replica, and a verb that only stands in is named as that
