@@ -26,12 +26,16 @@ pub(crate) fn describe(complaint: &'static Complaint, facts: Option<&Facts<'_>>)
 /// Returns what a symptom adds to the answer about an incident: the causes that the cluster's facts prove, or else
 /// the way to its usual causes. It asks for no logs.
 pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_>>) -> Answer {
-    if let Some(facts) =
-        facts.filter(|facts| complaint.causes().any(|cause| facts.inquiry.judge(cause).holds()))
-    {
-        return judged_causes(complaint, facts).0;
-    }
     let mut answer = Answer::default();
+    if let Some(facts) = facts {
+        let judged = complaint.causes().map(|cause| (cause, facts.inquiry.judge(cause)));
+        let proven = Vec::from_iter(judged.filter(|(_, standing)| standing.holds()));
+        if !proven.is_empty() {
+            answer.head(found(complaint));
+            facts.add_causes(&mut answer, &proven);
+            return answer;
+        }
+    }
     if complaint.collect != Collection::Logs {
         let command = CommandV1::callboard(ask(&complaint.name, facts.map(|facts| facts.path)));
         answer.add(
@@ -78,6 +82,10 @@ fn ask(name: &str, cluster: Option<&str>) -> String {
     format!("explain {name}{path}")
 }
 
+fn found(complaint: &Complaint) -> Headline {
+    Headline::new(ToneV1::Bad, "FOUND").saying(format!("your files show why {}", complaint.title))
+}
+
 fn from_reference(headline: Headline) -> Answer {
     let mut answer = Answer::new(headline);
     answer.basis = format!("Source: the built-in symptom reference; {NOTHING_READ}.");
@@ -102,7 +110,7 @@ fn judged_causes(complaint: &Complaint, facts: &Facts<'_>) -> (Answer, Vec<Judge
     let judged = Vec::from_iter(complaint.causes().map(|cause| (cause, facts.inquiry.judge(cause))));
     let mut answer = Answer::default();
     if judged.iter().any(|(_, standing)| standing.holds()) {
-        answer.head(Headline::new(ToneV1::Bad, "FOUND").saying(format!("your files show why {title}")));
+        answer.head(found(complaint));
     } else {
         answer.head(
             Headline::new(ToneV1::Unknown, "NO CAUSE FOUND")

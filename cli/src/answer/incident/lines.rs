@@ -67,7 +67,7 @@ fn next(step: &StepV1) -> Statement {
     Statement::next(Priority::Proceed, &step.text).with_commands(step.commands.clone())
 }
 
-/// Describes what logs show. `known` is their most telling known error, if no incident has a cause.
+/// Describes what logs show. `known` is the message that the user asks about, or their most telling known error.
 pub(crate) fn describe_logs(
     logs: &LogAnalysisV1,
     tables: LogTables,
@@ -84,7 +84,16 @@ pub(crate) fn describe_logs(
         if let Some(known) = known.filter(|_| incident.error.is_none()) {
             let title =
                 Statement::verbatim(LabelV1::Message, format_title(known.found.matches[0], &known.text));
-            answer.add_group([title].into_iter().chain(known_message::cause_and_fix(&known.found)).collect());
+            // The general advice on a message can be to fetch the very logs that show its cause.
+            let advice = if incident.cause == Cause::Unknown.name() {
+                known_message::cause_and_fix(&known.found)
+            } else {
+                vec![Statement::new(
+                    LabelV1::Note,
+                    "for its usual cause and fix, repeat this command without the logs",
+                )]
+            };
+            answer.add_group([title].into_iter().chain(advice).collect());
         }
     } else {
         answer = without_incident(logs, known);

@@ -48,6 +48,8 @@ pub(super) fn split<'a>(words: &'a [String], io: &Io<'_>) -> Arguments<'a> {
         && input::missing_file_error(&owned(&text)).is_none()
         && paths.iter().any(|path| has_logs(path, io))
     {
+        // People keep all that they have collected in one folder.
+        let cluster = cluster.or_else(|| paths.iter().copied().find(|path| has_export(path, io)));
         return Arguments { subject: owned(&paths), question: Some(question), cluster };
     }
     match paths[..] {
@@ -96,15 +98,20 @@ fn describes_cluster(word: &str, io: &Io<'_>) -> bool {
         input::shipped_logs(word).is_none()
     } else if path.is_dir() {
         let is_log_folder = inputs::list_possible_logs(&path).iter().any(|name| is_of_log_folder(name));
-        let files = files_below(&path, &FileCommand::Import.extensions());
-        let has_export =
-            || files.iter().any(|file| is_export(&portable_file_name(file), FileNameOrigin::Named, io));
-        path.join(ESTATE_FILE_NAME).is_file() || !is_log_folder && has_export()
+        path.join(ESTATE_FILE_NAME).is_file() || !is_log_folder && has_export(word, io)
     } else {
         // A pipe can be read only once.
         path.is_file()
             && (inputs::has_extension(word, &["toml"]) || is_export(word, FileNameOrigin::Typed, io))
     }
+}
+
+fn has_export(folder: &str, io: &Io<'_>) -> bool {
+    let path = path_from_portable_name(folder);
+    path.is_dir()
+        && files_below(&path, &FileCommand::Import.extensions())
+            .iter()
+            .any(|file| is_export(&portable_file_name(file), FileNameOrigin::Named, io))
 }
 
 fn is_of_log_folder(name: &str) -> bool {

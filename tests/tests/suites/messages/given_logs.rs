@@ -128,3 +128,13 @@ fn a_crash_of_windows_alone_is_an_incident() {
     let told = Folder::default().add("N1", 0, SystemLog("EventLog", 6008, "It was unexpected.")).told(&[]);
     assert!(told.starts_with("1 INCIDENT  Windows went down"), "{told}");
 }
+
+#[test]
+fn a_question_does_not_bring_back_the_request_for_logs() {
+    let mut folder = Folder::of_failover(LEASE);
+    folder.add("N1", 0, KINDS[1].0);
+    for question in ["19407", "unexpected-failover"] {
+        let told = folder.told(&[question]);
+        assert!(told.starts_with("1 FAILOVER") && !told.contains("cluster.log"), "{told}");
+    }
+}

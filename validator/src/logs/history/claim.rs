@@ -327,7 +327,7 @@ impl Episode<'_> {
         let latest_ms = left_ms.max(incident.first_cause_observation.millis()) + MAX_CAUSE_DELAY_MS;
         let signs = Vec::from_iter(of_cluster.iter().copied().filter(|one| !one.is_recovery()));
         if let Some(other) = Incident::of(&signs) {
-            add_view_of_cluster(&mut incident, other, latest_ms);
+            add_view_of_cluster(&mut incident, other, latest_ms, handover.kind);
         }
         let mut seen = BTreeSet::from([incident.cause]);
         if incident.cause == Cause::StartFailed {
@@ -343,13 +343,18 @@ impl Episode<'_> {
 
 /// Combines the cause that error logs show with the one in the logs of the cluster, which see more. What
 /// those show after `latest_ms` did not cause the handover.
-fn add_view_of_cluster(incident: &mut Incident, other: Incident, latest_ms: i64) {
+fn add_view_of_cluster(incident: &mut Incident, other: Incident, latest_ms: i64, kind: RoleKind) {
     let own = incident.cause;
     let is_confirmed = other.cause == own || other.consequences.contains(&own);
     let is_guess = own == Cause::Unknown || own.is_planned() && !incident.is_cause_certain && !is_confirmed;
+    // The cluster stops an instance that has failed its health check.
+    let is_terminated = kind == RoleKind::Instance
+        && own == Cause::SqlStopped
+        && matches!(other.cause, Cause::HealthCheckTimeout | Cause::SqlUnhealthy)
+        && other.first_cause_observation.millis() < incident.first_cause_observation.millis();
     let is_root = other.first_cause_observation.millis() <= latest_ms
         && !other.cause.prevents_failover()
-        && (is_guess || own.is_consequence_of(other.cause));
+        && (is_guess || is_terminated || own.is_consequence_of(other.cause));
     let shown = [other.cause].into_iter().chain(other.consequences).filter(|cause| *cause != Cause::Unknown);
     incident.consequences = shown.chain(std::mem::take(&mut incident.consequences)).collect();
     if is_root {
