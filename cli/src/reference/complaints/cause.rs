@@ -120,6 +120,8 @@ pub(crate) enum Need {
     Permissions,
     Sessions,
     Accounts,
+    /// The collector reads only those of the names that are online.
+    ComputerObjects,
     BackupJob,
     Folders,
     Certificate,

@@ -101,7 +101,10 @@ fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
         assert!(!validated.contains("SYN00"), "row {at}: {validated}");
         let folder = format!("export{at}");
         if row.get("is-queried").is_none() {
-            script += &format!("Copy-Item {at}.toml current.toml; {}", collect(&files, &folder, ""));
+            script += &format!(
+                "Copy-Item {at}.toml current.toml; {}",
+                collect(&files, &folder, "$env:COMPUTERNAME = 'N1'")
+            );
             continue;
         }
         std::fs::create_dir(files.path(&folder)).unwrap();

@@ -62,6 +62,8 @@ fn the_state_of_a_cause_follows_its_fact_and_the_question() {
         (missing("login"), "login shop_app fails after the failover", "login", "not-checked"),
         (SOUND.replace("quorum = {", "# {"), "event 1135", "CLU007", "not listed"),
         (missing("job"), "Msg 18470", "login", "not-checked"),
+        (missing("database"), "a cross-database query fails on the new primary", "other-database", "holds"),
+        (with("[[directory.account]]\nname = 'DB1$'"), "name-offline", "computer-object", "not-checked"),
         (no_witness.clone(), "the whole cluster went down", "witness", "holds"),
         (no_witness, "the witness is offline", "witness", "symptom"),
         (no_quorum.clone(), "cluster-down", "voters", "holds"),

@@ -8,6 +8,7 @@ use callboard_sim::model::flaw::{CheckedNodes, FlawKind};
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::platform::Platform;
 use callboard_sim::model::replica_health::ReplicaCheck;
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::placement::possible_owners;
 use callboard_validator::finding::{NotChecked, SkipReason};
@@ -77,7 +78,12 @@ impl<'a> Coverage<'a> {
             FlawCheck::Replica(check) => self.replicas(roles, |one| one.health.checked.contains(&check)),
             FlawCheck::LogBackups => self.replicas(roles, |one| one.log_backups.is_some()),
             FlawCheck::Cluster => self.is_whole,
-            _ => roles.iter().flat_map(|role| self.nodes_of(*role).iter()).all(|node| {
+            FlawCheck::Nothing => false,
+            FlawCheck::Services
+            | FlawCheck::Agent
+            | FlawCheck::Folders
+            | FlawCheck::Certificate
+            | FlawCheck::Directory => roles.iter().flat_map(|role| self.nodes_of(*role).iter()).all(|node| {
                 let name = &self.estate.cluster.nodes[node].name;
                 self.evidence.was_read(&CauseId::from_flaw(kind, "", name, name))
             }),
@@ -118,7 +124,9 @@ impl<'a> Coverage<'a> {
             Sign::OlderRelease => {
                 self.replicas(roles, |one| one.product_version.is_some() || one.release.is_some())
             }
-            Sign::Behind => self.secondaries(roles, |one| has_state(one) && one.has_measured_lag()),
+            Sign::Behind => {
+                self.secondaries(roles, |one| has_state(one) && (one.has_measured_lag() || !gets_data(one)))
+            }
             Sign::SendQueue => {
                 self.primaries(roles, has_health)
                     || self.secondaries(roles, |one| has_state(one) && is_synchronized(one))
@@ -147,6 +155,7 @@ impl<'a> Coverage<'a> {
             Need::Accounts => self.replicas(roles, |one| one.account.is_some()),
             Need::BackupJob => self
                 .groups(roles, |group| group.replicas.iter().any(|id| estate.replicas[*id].has_backup_job)),
+            Need::ComputerObjects => roles.iter().all(|role| self.has_computer_objects(*role)),
             Need::Folders => self.is_checked(roles, |on| on.folders),
             Need::Certificate => self.is_checked(roles, |on| on.certificate),
             Need::Disks => self.is_checked(roles, |on| on.data),
@@ -155,6 +164,17 @@ impl<'a> Coverage<'a> {
             Need::Configuration => !estate.contents.is_empty(),
             Need::Clients => !estate.clients.is_empty(),
         }
+    }
+
+    fn has_computer_objects(&self, role: GroupId) -> bool {
+        let accounts = &self.estate.domain.stated;
+        !accounts.is_empty()
+            && self.estate.groups[role].resources.iter().all(|id| {
+                let ResourceKind::NetworkName { dns_name } = &self.estate.resources[*id].kind else {
+                    return true;
+                };
+                accounts.iter().any(|one| one.name.eq_ignore_ascii_case(&format!("{dns_name}$")))
+            })
     }
 
     /// Whether something was checked on every node that the roles can move to.

@@ -49,10 +49,11 @@ impl Inquiry<'_> {
     }
 
     /// Those of the primaries count too, because people ask after the failover. An object that the group is not known
-    /// to need counts if the user names it.
+    /// to need counts if the user names it, or if an export hardly ever shows such a need.
     pub(super) fn find_gaps(&self, kind: ServerObjectKind) -> Vec<Proof<'_>> {
         let estate = self.estate;
         let mut proofs = Vec::new();
+        let is_need_hidden = matches!(kind, ServerObjectKind::LinkedServer | ServerObjectKind::Credential);
         for group in &estate.availability_groups {
             let orphaned = group
                 .server_objects
@@ -65,7 +66,7 @@ impl Inquiry<'_> {
                 gaps.extend(
                     Gap::find(estate, id, Cost::NoneKnown)
                         .into_iter()
-                        .filter(|gap| self.question.names(&gap.name)),
+                        .filter(|gap| is_need_hidden || self.question.names(&gap.name)),
                 );
                 for gap in
                     gaps.into_iter().filter(|gap| gap.kind == kind && !orphaned.contains(gap.name.as_str()))
