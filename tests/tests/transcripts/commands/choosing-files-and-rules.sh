@@ -196,7 +196,7 @@ callboard validate 'prod\estate.toml' --only CLU009 | head -1
 
 ## Help and the version go to standard output, and a usage error to standard error
 "$PROGRAM" --help 2> /dev/null | head -1
-#> Simulates a Windows failover cluster from files, without touching it
+#> Validates and simulates a Windows failover cluster from its export, or from an estate file
 "$PROGRAM" --nonsense 2>&1 > /dev/null | head -1
 #> error: unexpected argument '--nonsense' found
 

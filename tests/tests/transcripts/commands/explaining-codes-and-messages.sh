@@ -174,7 +174,7 @@ found quorum
 #> event 1177       the Cluster service stopped because quorum was lost
 #> event 5396       the Cluster service stopped because other nodes were started with forced quorum
 found cluster
-#> 147 MESSAGES  mention "cluster". Which one did you get?
+#> 148 MESSAGES  mention "cluster". Which one did you get?
 #> ID                           MEANING
 #> setup: cluster verification  SQL Server Setup finds no successful cluster validation
 #> setup: resource offline      SQL Server Setup could not bring a cluster resource online
@@ -191,7 +191,7 @@ found cluster
 #> SQL error 41093              a replica went offline because its cluster resource did
 #> SQL error 41105              the cluster does not know the resource type for availability groups
 #> SQL error 41131              the cluster could not bring the availability group online
-#> ... and 132 more rows (-v)
+#> ... and 133 more rows (-v)
 
 ## A few words find a title only if it has all of them
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }

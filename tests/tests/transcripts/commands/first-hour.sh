@@ -3,12 +3,22 @@ for line in rollback double-hop 'new scenario' 'new clustr' 'validate x --strict
     callboard $line | grep tip:
 done
 callboard validate shipped:ssis-same-rol
-#>
+#>   tip: '.\apply.ps1 -Undo' rolls a plan back, and so does 'callboard apply PLAN --backend powershell --undo'
+#>   tip: a similar subcommand exists: 'hop'
+#>   tip: 'callboard what-if ESTATE lose NODE --save-scenario FILE.toml' writes a scenario
+#>   tip: a similar subcommand exists: 'cluster'
+#>   tip: use '--fail-on warning'
+#>   tip: use '--show timeline'
+#>   tip: use '--change patch'
+#>   tip: use '--format junit'
+#> error: no shipped file or folder is named `shipped:ssis-same-rol`; did you mean `shipped:ssis-same-role`?
+#> [exit 2]
 
 ## A move takes its node by position, as Move-ClusterGroup does
 callboard what-if shipped:ssis-same-role move SQLG N2 | head -1
 callboard what-if shipped:replica-pair failover Sales N2 | head -1
-#>
+#> YES  you can move role SQLG to N2
+#> YES  you can fail over Sales to N2
 
 ## An example goes by its listed name, under its old name and as a copy too, and a cluster by its own
 callboard report shipped:k2d --format brief | head -1
@@ -17,33 +27,50 @@ head -2 copy.toml
 sed -i 2d copy.toml
 callboard report copy.toml --format brief | head -1
 callboard lesson failover-threshold | head -1
-#>
+#> Nothing to fix: ssis-own-role survives the loss of any one server or the witness; review 3 warnings.
+#> # SSIS is clustered in its own role, with its own disk and name.
+#> name = "ssis-own-role"
+#> Nothing to fix: "CLU1" survives the loss of any one server or the witness; review 3 warnings.
+#> The failover threshold
 
 ## A warning about the input is a line of a text answer, and on standard error for programs
 callboard example replica-pair -o pair.toml > log
 printf '[[resource]]\nname = "Backup"\ntype = "Vendor Agent"\ngroup = "Sales"\n' >> pair.toml
 callboard what-if pair.toml lose N2 --save-scenario test.toml | sed -n '1p; /Vendor/p; /^Wrote/p'
 for format in json lines brief; do "$PROGRAM" what-if pair.toml lose N2 --format $format 2>&1 > log; done
-#>
+#> YES, IF  nothing else fails: the cluster survives when N2 loses power
+#> Caution  the resource type `Vendor Agent` is simulated only as a start time and a stop time
+#> Wrote test.toml.
+#> warning: the resource type `Vendor Agent` is simulated only as a start time and a stop time
+#> warning: the resource type `Vendor Agent` is simulated only as a start time and a stop time
+#> warning: the resource type `Vendor Agent` is simulated only as a start time and a stop time
 
 ## A fault in an export is named once, also by a command that does not look for problems
 callboard example tutorial/after.json -o export.json > log
 sed -i '/"Name":"SQL2"/s/"State":"Up"/"State":"Paused"/' export.json
 callboard report export.json | sed -n '1p; /is [Pp]aused/p'
 callboard sweep export.json --only witness | sed -n '1p; /is [Pp]aused/p'
-#>
+#> BROKEN NOW  SALESCLU has 1 active problem
+#> Problem  broken now: server SQL2 is paused, so no role can fail over to it
+#> Warning  Sales cannot fail over automatically, because its partner SQL2 is on a node that is Paused (CLU042)
+#> SWEPT  0 of 2 single faults would interrupt a role
+#> Caution  in the export, node `SQL2` is Paused
 
 ## A plan says what it adds and removes, and `apply` repeats its outage
 callboard plan shipped:ssis-same-role shipped:ssis-before --override test -o plan.json | labelled Change Outage
 callboard apply plan.json | labelled Outage
-#>
+#> Change   Change the node N1, the node N2 and the role SQLG (removes SSIS; changes 11 settings)
+#> Outage   SSIS is offline for about 15 s
+#> Outage   SSIS is offline for about 15 s
 
 ## After the change, `gate` asks for no script
 hash=$(callboard plan shipped:tutorial/before.json --change fix -o plan.json | awk '/^Approve/ { print $2 }')
 callboard gate plan.json --approved "$hash" --current shipped:tutorial/after.json | labelled Verdict Next
-#>
+#> GO  the export matches the end of the plan: nothing is left to do
+#> Next     nothing to do
 
 ## Only -v shows the ids of sources
 callboard hop shipped:ssis-own-role --show limits | tail -1
 callboard hop shipped:ssis-own-role -v | tail -1
-#>
+#> not simulated: SID filtering and unreachable domain controllers, Kerberos ticket lifetimes
+#> not simulated: SID filtering and unreachable domain controllers (chains:T-10), Kerberos ticket lifetimes (delegation:D-66)

@@ -5,7 +5,7 @@ callboard lesson
 #> double-hop        The double hop
 #> checkpoint-order  The order of steps around a registry checkpoint
 #> owners            Possible owners and preferred owners
-#> budget            The failover threshold
+#> failover-threshold The failover threshold
 #> quorum            Quorum: which nodes keep running
 #> no-failover       Why the availability group did not fail over
 #>

@@ -36,7 +36,7 @@ for name in 'A\u200BB' '##[error]' 'A\u00A0B'; do
   printf 'resource = [{ name = "Data", type = "Physical Disk", group = "%s" }]\n' "$name" >> estate.toml
   callboard what-if estate.toml offline Data --format lines | tail -1
 done
-#> t=1000 group="A\u{200b}B" node=N1 action=offline rule=wsfc:W-GRP-01
+#> warning: estate.toml:4: this value has the invisible character U+200B; it usually comes with pasted text: type the value again
 #> t=1000 group="\u{23}#[error]" node=N1 action=offline rule=wsfc:W-GRP-01
 #> t=1000 group="A\u{a0}B" node=N1 action=offline rule=wsfc:W-GRP-01
 

@@ -122,7 +122,6 @@ callboard merge shard.json | without_next
 
 ## A redacted copy comes with what to keep, what to check, and how to translate back
 callboard redact shipped:m3 -o copy
-#> Wrote copy and copy.private.json.
 #> REDACTED  the copy to share is in copy: 1 file with 8 names replaced
 #>
 #> To do    review the copy before you send it: it still shows versions, topology, settings and times
@@ -132,6 +131,7 @@ callboard redact shipped:m3 -o copy
 #>
 #> Next     keep copy.private.json private: it contains the real names
 #> Your own files were not changed.
+#> Wrote copy and copy.private.json.
 
 ## A step of a check list has a box for what changes, the menu path and the command
 cat > now.toml <<'END'
@@ -157,7 +157,7 @@ printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief
 #> yes: 26 steps, no outage, takes about 30 s, can be rolled back
-#> Next     save the plan, and write its script:
+#> Next     save the plan (--scenarios FOLDER adds your tests), and write its script:
 #>            callboard plan now.toml desired.toml -o plan.json
 #>            callboard apply plan.json --backend script
 

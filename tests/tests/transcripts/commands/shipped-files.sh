@@ -8,7 +8,7 @@ callboard explain shipped:lessons/budget | grep '^title'
 
 ## A slash at the end asks for the folder and not for the estate of the same name
 callboard explain shipped:k2d | head -1
-#> # K2D: as K2, but SSIS is in a role of its own, with its own disk, address and name.
+#> # SSIS is clustered in its own role, with its own disk and name.
 callboard explain shipped:k2d/
 #> error: no shipped file is named `shipped:k2d/`; it is a folder of MsDtsSrvr.ini.xml, n1.reg, n2.reg
 #> [exit 2]
@@ -18,11 +18,11 @@ callboard explain shipped:two-subnet
 #> error: no shipped file is named `shipped:two-subnet`; did you mean `shipped:two-subnets`?
 #> [exit 2]
 callboard explain shipped:xyzzyplugh
-#> error: no shipped file is named `shipped:xyzzyplugh`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:exports, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
+#> error: no shipped file is named `shipped:xyzzyplugh`; `callboard example` lists the examples, and these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:exports, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
 #> [exit 2]
 # Lessons have a command of their own.
 callboard explain shipped:checkpoint-ordr
-#> error: no shipped file is named `shipped:checkpoint-ordr`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:exports, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
+#> error: no shipped file is named `shipped:checkpoint-ordr`; `callboard example` lists the examples, and these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:exports, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
 #> [exit 2]
 
 ## The name `shipped:` alone is the whole library
@@ -42,21 +42,21 @@ callboard explain shipped:k2d/MsDtsSrvr.ini.xml | cmp - "$PROJECT/scenarios/esta
 
 ## A path of the project that is not on the disk is read from the library, with a remark
 callboard validate scenarios/estates/m3.toml --only CLU009 | head -2
-#> note: `scenarios/estates/m3.toml` is not there; reading `shipped:estates/m3.toml` instead
-#> NO ERRORS  in shipped:estates/m3.toml
+#> NO ERRORS  in shipped:m3
+#>
 callboard validate scenarios/estates/k2d --only SSIS021 | head -2
-#> note: `scenarios/estates/k2d` is not there; reading 3 shipped files instead
 #> NO ERRORS  in 3 files
+#>
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | head -2
-#> note: `scenarios/conformance/estates/m3.toml` is not there; reading `shipped:estates/m3.toml` instead
-#> NO ERRORS  in shipped:estates/m3.toml
+#> NO ERRORS  in shipped:m3
+#>
 
 ## A moved file is read from the disk where the project's folder is at hand
 mkdir -p scenarios/estates
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > scenarios/estates/m3.toml
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | head -2
-#> note: `scenarios/conformance/estates/m3.toml` is not there; reading `scenarios/estates/m3.toml` instead
 #> 1 WARNING  in scenarios/estates/m3.toml
+#>
 
 ## A folder whose name only contains `scenarios` is not the project's
 callboard validate my-scenarios/estates/m3.toml
