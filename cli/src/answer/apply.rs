@@ -45,6 +45,11 @@ impl ApplyAnswer {
         let write = CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
         ApplyAnswer::new(Applied::Rehearsed, format!("rehearsed again, and nothing blocks the plan: {steps}"))
             .with([Statement::verbatim(LabelV1::Change, &plan.title)])
+            .with(
+                plan.interruptions
+                    .is_empty()
+                    .then(|| Statement::verbatim(LabelV1::Outage, plan.interruption_lines().join(" "))),
+            )
             .with(describe_outages(plan).into_iter().map(|clause| Statement::new(LabelV1::Outage, clause)))
             .with([Statement::next(Priority::Proceed, "write the script and the checklist")
                 .with_commands([write])])

@@ -1,11 +1,12 @@
 //! The answer of `diff`: which results improve and which get worse.
 
-use callboard_sim::impact::readiness::Gravity;
+use callboard_sim::impact::readiness::{Gravity, Objection};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::time::Millis;
 use callboard_validator::words::names::same_name;
 
-use super::phrases::wording::{format_access_verdict, format_node, simulation_disclaimer, spell_out_states};
+use super::phrases::wording::{format_access_verdict, format_nodes, simulation_disclaimer, spell_out_states};
 use super::phrases::{data_loss, validation};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement, broken_chains, checkup};
@@ -176,15 +177,36 @@ fn describe_objections(
     selects: fn(&ExclusiveObjection) -> bool,
 ) -> Vec<String> {
     let Some((file, estate)) = input else { return Vec::new() };
-    let describe = |one: &ExclusiveObjection| {
+    let mut alike: Vec<(GroupId, String, NodeSet)> = Vec::new();
+    let mut unavailable = NodeSet::EMPTY;
+    let mut clauses = Vec::new();
+    for one in own.objections.iter().filter(|one| selects(one)) {
         let why = describe_objection(estate, &one.objection);
-        let node = format_node(estate, one.node);
+        let node = NodeSet::of(one.node);
+        if matches!(one.objection, Objection::NodeDown | Objection::NodePaused) {
+            if !unavailable.contains(one.node) {
+                clauses.push(format!(
+                    "only in {file}, no role can move to {}: {why}",
+                    format_nodes(estate, node)
+                ));
+            }
+            unavailable = unavailable.union(node);
+        } else if let Some((.., nodes)) =
+            alike.iter_mut().find(|(role, known, _)| *role == one.role && *known == why)
+        {
+            *nodes = nodes.union(node);
+        } else {
+            alike.push((one.role, why, node));
+        }
+    }
+    clauses.extend(Groups::of(estate).fold(alike.into_iter().map(|(role, why, nodes)| {
+        let nodes = format_nodes(estate, nodes);
         Line::clause(
-            &estate.groups[one.role].name,
-            format!("{GROUP} on {node} has an obstacle only in {file}: {why}"),
+            &estate.groups[role].name,
+            format!("{GROUP} on {nodes} has an obstacle only in {file}: {why}"),
         )
-    };
-    Groups::of(estate).fold(own.objections.iter().filter(|one| selects(one)).map(describe))
+    })));
+    clauses
 }
 
 /// Describes the causes that only one file has, unless an obstacle or a finding has named them.
@@ -402,7 +424,12 @@ fn describe_setting_of(
     match key {
         Some(key) if a == b => format!("{object}: {} changes", truncate_chars(key, max_chars)),
         Some(key) => format!("{object}: {} = {} -> {}", truncate_chars(key, max_chars), value(a), value(b)),
-        None => format!("{object} is {}", if a.is_some() { "removed" } else { "added" }),
+        // Such an entry records a difference, so it is added when a login goes missing.
+        None => match object.strip_prefix("server-object ") {
+            Some(name) if a.is_some() => format!("{name}: no longer listed as missing or different"),
+            Some(name) => format!("{name}: now missing or different on a replica"),
+            None => format!("{object} is {}", if a.is_some() { "removed" } else { "added" }),
+        },
     }
 }
 

@@ -74,7 +74,7 @@ pub(crate) fn what_if_answer(
     answer.assumed.extend(workstation);
     answer.state_first(MAX_SSIS_SERVICES, LabelV1::Effect, clauses);
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
-        answer.add(risks::describe_no_new_risk(estate));
+        answer.add(risks::describe_remaining_risk(estate, lost_nodes));
     }
     if !answer.has_advice() && !lost_nodes.is_empty() {
         let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();

@@ -21,10 +21,10 @@ const INDENT_WIDTH: usize = 3;
 /// Writes the name and title of each lesson on one line, then how to start a lesson.
 pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>, out: &mut dyn Write) -> io::Result<()> {
     for (name, lesson) in lessons {
-        writeln!(out, "{name:17} {}", lesson.title)?;
+        writeln!(out, "{name:19} {}", lesson.title)?;
     }
     writeln!(out, "\nTo start one: callboard lesson NAME")?;
-    writeln!(out, "For the lab in a browser: callboard lesson double-hop --format html -o lab.html")
+    writeln!(out, "For the lab in a browser: callboard lesson double-hop -o lab.html")
 }
 
 /// Writes the beginning of a lesson: its title, introduction and glossary.

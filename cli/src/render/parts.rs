@@ -76,13 +76,32 @@ fn with_typed_names(mut parts: PartsV1) -> PartsV1 {
     parts
 }
 
-/// Whether an answer fits the default console of Windows.
+/// Whether an answer fits the default console of Windows, above the line that names the written file.
 pub(crate) fn fits_console(parts: &PartsV1) -> bool {
     const COLUMNS: usize = 120;
     const ROWS: usize = 30;
     let mut text = Vec::new();
     let printed = print_parts(parts, Detail::Short, &mut LayoutWriter::with_width(&mut text, COLUMNS));
-    printed.is_ok() && text.iter().filter(|byte| **byte == b'\n').count() <= ROWS
+    // The console itself breaks a long command.
+    let rows: usize =
+        String::from_utf8_lossy(&text).lines().map(|line| line.width().div_ceil(COLUMNS).max(1)).sum();
+    printed.is_ok() && rows < ROWS
+}
+
+/// Cuts the closing table of an answer that would push its verdict off the console. A table that fits, or that is not
+/// to blame, stays whole.
+pub(crate) fn with_fitting_table(parts: &PartsV1) -> PartsV1 {
+    let mut shorter = parts.clone();
+    while !fits_console(&shorter) {
+        match shorter.blocks.last_mut() {
+            Some(BlockV1::Table { table }) if table.rows.len() > 1 => {
+                table.rows.pop();
+                table.more += 1;
+            }
+            Some(BlockV1::Table { .. } | BlockV1::Lines { .. }) | None => return parts.clone(),
+        }
+    }
+    shorter
 }
 
 pub(crate) fn print_parts(parts: &PartsV1, detail: Detail, layout: &mut LayoutWriter<'_>) -> io::Result<()> {

@@ -46,6 +46,7 @@ impl DataLossRiskV1 {
             .filter(|one| one.data_loss != DataLoss::None)
             .collect();
         let mut clauses = limited(describe_cases(estate, &risky));
+        let further_cases = 1..clauses.len();
         let stranded = describe_stranded_groups(swept);
         let has_stranded = !stranded.is_empty();
         clauses.extend(stranded);
@@ -72,9 +73,12 @@ impl DataLossRiskV1 {
         if clauses.is_empty() {
             clauses.push("no failover after a single failure loses committed data".to_owned());
         }
-        // The table has a column for data loss, so good news needs no line.
-        let weight = if worst.is_some() { Weight::Normal } else { Weight::Verbose };
-        answer.add_all(clauses.iter().map(|clause| Statement::new(LabelV1::Data, clause).weighing(weight)));
+        // The table has a column for data loss, so neither good news nor a second case needs a line.
+        for (at, clause) in clauses.iter().enumerate() {
+            let weight =
+                if worst.is_none() || further_cases.contains(&at) { Weight::Verbose } else { Weight::Normal };
+            answer.add(Statement::new(LabelV1::Data, clause).weighing(weight));
+        }
         DataLossRiskV1 {
             loss: worst.unwrap_or(DataLoss::None).name(),
             sentences: clauses.iter().map(|clause| to_sentence(clause)).collect(),

@@ -125,7 +125,7 @@ pub(crate) fn describe_not_compared(kinds: &[ServerObjectKind]) -> String {
         names.truncate(MAX_NAMED_KINDS - 1);
         names.push("other server objects".to_owned());
     }
-    format!("whether {} match on all replicas (run the replica query)", join_list(names, "and"))
+    format!("whether {} match on all replicas", join_list(names, "and"))
 }
 
 fn list_hosts(hosts: &[String]) -> String {

@@ -31,6 +31,9 @@ pub(crate) fn describe_objection(estate: &Estate, objection: &Objection) -> Stri
         Objection::Unread(_, key) => format!("`{key}` was not collected"),
         Objection::Unfit(_, why) => why.to_string(),
         Objection::ManualFailover => "manual failover only".to_owned(),
+        Objection::NoRestart(flaw) if flaw.kind.stops_reconnect() => {
+            format!("the replica would not reconnect after a restart: {}", describe_flaw(estate, flaw))
+        }
         Objection::NoRestart(flaw) => {
             format!("SQL Server would not restart: {}", describe_flaw(estate, flaw))
         }

@@ -63,11 +63,10 @@ pub(crate) fn repair_local_system_login_statement(fault: LoginFault) -> String {
 }
 
 /// Returns all statements that let the cluster in on a replica.
-pub(crate) fn admit_local_system_statements(
-    replica: &Replica,
-    permissions: impl Iterator<Item = SystemPermission>,
-) -> String {
-    let grant = grant_to_local_system_statement(permissions);
+pub(crate) fn admit_local_system_statements(replica: &Replica) -> String {
+    let all = SystemPermission::NAMED.iter().map(|(_, permission)| *permission);
+    let missing = replica.missing_permissions.clone().filter(|known| !known.is_empty());
+    let grant = grant_to_local_system_statement(missing.unwrap_or_else(|| all.collect()).into_iter());
     match replica.system_login_fault() {
         Some(fault) => format!("{}; {grant}", repair_local_system_login_statement(fault)),
         None => grant,

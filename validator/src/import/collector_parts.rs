@@ -8,8 +8,10 @@ use callboard_sim::model::version::ssis_versions_of_service;
 use serde::{Deserialize, Serialize};
 
 use super::estate::{is_built_in, resource_type_of};
+use super::health::is_node_down;
 use super::hosts::host_of_server_name;
 use super::inventory::{Inventory, InventoryObject};
+use super::notes::Notes;
 use super::record::ObjectKind;
 use crate::words::accounts::same_account;
 use crate::words::names::{folded, same_name};
@@ -103,6 +105,26 @@ impl UnreadPart {
     fn subject(&self) -> Option<&str> {
         let (lead, _) = self.reason.split_once(": ")?;
         ["The instance ", "The folders of ", "The account "].iter().find_map(|words| lead.strip_prefix(words))
+    }
+
+    /// Returns the server that did not answer.
+    fn host(&self) -> Option<&str> {
+        let (lead, _) = self.reason.split_once(": ")?;
+        lead.strip_prefix("The node ").or_else(|| self.subject().map(host_of_server_name))
+    }
+}
+
+/// Notes the parts that were not read because their node is down. Their errors need no other explanation.
+pub(super) fn note_down_nodes<'a>(
+    unread: impl Iterator<Item = &'a UnreadPart>,
+    inventory: &Inventory,
+    notes: &mut Notes,
+) {
+    for one in unread {
+        if let Some(node) = one.host().filter(|node| is_node_down(inventory, node)) {
+            notes.gaps_of_down_nodes.insert(one.to_string(), node.to_owned());
+            notes.script_errors.retain(|(_, error)| error.message != one.reason);
+        }
     }
 }
 

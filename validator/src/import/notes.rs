@@ -1,6 +1,6 @@
 //! The findings and remarks that accompany an imported estate.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A message of the import to the user, with the file and line of the cluster export that it is about.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,6 +32,9 @@ pub struct Notes {
     /// The texts of the findings about something unread that no verdict on this cluster needs.
     #[doc(hidden)]
     pub harmless_gaps: BTreeSet<String>,
+    /// The texts of the findings about something unread on a node that is down, each with that node.
+    #[doc(hidden)]
+    pub gaps_of_down_nodes: BTreeMap<String, String>,
     /// The errors of the query and the collector, each after the name of its file.
     #[doc(hidden)]
     pub script_errors: Vec<(String, super::script_errors::ScriptError)>,

@@ -5,6 +5,7 @@ use callboard_sim::model::availability_group::SynchronizationState;
 
 use super::databases::WARNING_PROPERTIES;
 use super::health::is_node_down;
+use super::hosts::host_of_server_name;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
 use super::record::ObjectKind;
@@ -45,7 +46,7 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
     let group = inventory.get(ObjectKind::AvailabilityGroup, &[replica.parent_name()]);
     let primary = group.and_then(|group| group.text_fact(PRIMARY_REPLICA_PROPERTY));
     let is_secondary = primary.is_some_and(|primary| !same_name(primary, replica.name()));
-    let host = replica.name().split('\\').next().unwrap_or_default();
+    let host = host_of_server_name(replica.name());
     let has_reason = is_node_down(inventory, host) || replica.text_fact("connect-error").is_some();
     for key in WARNING_PROPERTIES {
         let Some(text) = replica.text_fact(key) else { continue };

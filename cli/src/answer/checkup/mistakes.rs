@@ -325,7 +325,7 @@ fn describe_obstacle(estate: &Naming<'_>, unfit: &IneligibleReplica) -> String {
     let name = display_host(&estate.replicas[unfit.replica].server_name);
     match unfit.obstacle {
         FailoverObstacle::SystemAccountLacksPermissions => {
-            format!("the cluster lacks permissions on replica {name}")
+            format!(r"NT AUTHORITY\SYSTEM lacks permissions on {name}")
         }
         FailoverObstacle::NoListenerAddress => format!("its listener has no address in the subnet of {name}"),
         FailoverObstacle::NotAPossibleOwner => {

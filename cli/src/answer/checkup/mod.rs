@@ -19,6 +19,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
+use callboard_sim::verdict::diagnosis::{Damage, Defect};
 
 pub(crate) use self::causes::{describe_causes, describe_first_doubt, fold_causes};
 pub(crate) use self::doubts::deciding_facts;
@@ -27,7 +28,7 @@ use self::naming::Naming;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan};
 use super::phrases::actions::describe_action;
-use super::phrases::wording::{format_node, format_site};
+use super::phrases::wording::{format_node, format_nodes, format_site};
 use super::{Answer, Headline, Priority, Statement};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::analysis::findings::role_of_finding;
@@ -37,7 +38,7 @@ use crate::answer::phrases::takeover;
 use crate::json::checkup::{FoldedProblemsV1, ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
-use crate::text::phrases::quote_argument;
+use crate::text::phrases::{quote_argument, singular_or_plural};
 
 /// The most problems of one kind in a short answer.
 const MAX_LISTED: usize = 3;
@@ -138,6 +139,7 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV
         }
     }
     remedies::add_ssis_plan(&exam.estate, problem, &mut described);
+    add_premise(exam, problem, &mut described);
     let codes: BTreeSet<&str> = problem.findings(exam).map(|finding| finding.code).collect();
     described.findings = codes.into_iter().map(str::to_owned).collect();
     for symptom in &problem.symptoms {
@@ -152,6 +154,33 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV
     described.text = join_problem(&described);
     described.advice = statements::fix(&described).to_sentence();
     described
+}
+
+/// Failures are simulated as if every server and replica were ready. Where one is not, a failover to it needs that premise.
+fn add_premise(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
+    let Symptom::Harm(_, harm) = problem.lead() else { return };
+    let estate = &exam.estate;
+    let mut unready = NodeSet::EMPTY;
+    for defect in &exam.diagnosis.defects {
+        if let Defect::NodeDown(node) | Defect::NodePaused(node) = *defect {
+            unready = unready.union(NodeSet::of(node));
+        } else if let Defect::ReplicaWithoutData(replica) | Defect::ReplicaBehind(replica) = *defect
+            && problem.lead().role(estate)
+                == Some(estate.resources[estate.replicas[replica].availability_group].group)
+        {
+            unready = unready.union(estate.replica_nodes(replica));
+        }
+    }
+    if unready.is_empty() {
+        return;
+    }
+    let verb = singular_or_plural(unready.iter().count(), "is", "are");
+    let premise = format!("once {} {verb} ready", format_nodes(estate, unready));
+    if !matches!(harm.damage, Damage::Outage(_)) {
+        described.summary = format!("{premise}: {}", described.summary);
+    } else if let Some(result) = &mut described.result {
+        *result += &format!(", {premise}");
+    }
 }
 
 fn join_problem(problem: &ProblemV1) -> String {

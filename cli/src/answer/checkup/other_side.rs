@@ -18,7 +18,7 @@ use crate::answer::phrases::validation::finding_clause;
 use crate::answer::phrases::wording::format_resources;
 use crate::json::checkup::ProblemV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, join_list, to_sentence};
+use crate::text::phrases::{display_host, to_sentence};
 use crate::text::side_effects::{Cure, describe_copy_side_effect};
 
 /// The rules on what a failover leaves behind, the most serious first.
@@ -122,25 +122,6 @@ pub(super) fn describe_warnings(warnings: &[&Finding]) -> Vec<String> {
 
 /// Says which kinds of object were not read on every replica.
 pub(super) fn describe_unread(estate: &Estate) -> Option<Statement> {
-    let mut kinds: BTreeSet<ServerObjectKind> = BTreeSet::new();
-    let mut servers = BTreeSet::new();
-    for group in estate.availability_groups.iter().filter(|group| group.replicas.len() > 1) {
-        for replica in group.replicas.iter().map(|id| &estate.replicas[*id]) {
-            for kind in group.kinds_left_behind().filter(|kind| !replica.compared.contains(kind)) {
-                kinds.insert(kind);
-                servers.insert(display_host(&replica.server_name));
-            }
-        }
-    }
-    if kinds.is_empty() {
-        return None;
-    }
-    let statement = replicas::not_compared(&Vec::from_iter(kinds));
-    let was_any_read = estate.replicas.iter().any(|replica| !replica.compared.is_empty());
-    Some(statement.with_remarks(was_any_read.then(|| {
-        format!(
-            "no complete, current list from {}; run the replica query there, with the rights that it names",
-            join_list(servers, "and")
-        )
-    })))
+    let kinds = BTreeSet::from_iter(replicas::missing_lists(estate).into_iter().map(|(_, kind)| kind));
+    (!kinds.is_empty()).then(|| replicas::not_compared(estate, &Vec::from_iter(kinds)))
 }

@@ -90,10 +90,7 @@ pub(super) fn add_ssis_plan(estate: &Estate, problem: &Problem, described: &mut 
 fn only_command(estate: &Naming<'_>, edits: &[Edit]) -> Option<String> {
     if let [Edit::GrantPermissions(replica)] = edits {
         let replica = &estate.replicas[*replica];
-        return Some(tsql::admit_local_system_statements(
-            replica,
-            replica.missing_permissions.as_ref()?.iter().copied(),
-        ));
+        return replica.missing_permissions.is_some().then(|| tsql::admit_local_system_statements(replica));
     }
     // Each group has databases of its own.
     let repair = edits
@@ -177,7 +174,7 @@ fn describe_edit(estate: &Naming<'_>, edit: &Edit, all: &[Edit]) -> String {
         Edit::Synchronous(replica) => format!("set {} to synchronous commit", name_replica(estate, *replica)),
         Edit::Automatic(replica) => format!("set {} to automatic failover", name_replica(estate, *replica)),
         Edit::GrantPermissions(replica) => {
-            format!(r"grant NT AUTHORITY\SYSTEM its three permissions on {}", name_replica(estate, *replica))
+            format!(r"grant NT AUTHORITY\SYSTEM its permissions on {}", name_replica(estate, *replica))
         }
         Edit::RequiredSecondaries(group, count) => format!(
             "set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of {} to {count}",

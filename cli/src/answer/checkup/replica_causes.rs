@@ -3,6 +3,7 @@
 use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::replica_health::UnusableState;
 use callboard_sim::verdict::diagnosis::Defect;
 
@@ -17,10 +18,11 @@ pub(super) struct Cause {
 pub(super) fn find(estate: &Estate, defect: &Defect) -> Vec<Cause> {
     let Some(replica) = defect.replica().map(|id| &estate.replicas[id]) else { return Vec::new() };
     match defect {
-        Defect::ReplicaWithoutData(_) => {
+        Defect::ReplicaWithoutData(id) => {
             let unusable =
                 UnusableState::ALL.into_iter().filter_map(|state| unusable_databases(replica, state));
-            unusable.chain(lost_connection(replica)).chain(suspension(replica)).collect()
+            let connection = stopped_server(estate, *id).or_else(|| lost_connection(replica));
+            unusable.chain(connection).chain(suspension(replica)).collect()
         }
         Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_) => Vec::from_iter(send_queue(replica)),
         _ => Vec::new(),
@@ -48,6 +50,14 @@ fn unusable_databases(replica: &Replica, state: UnusableState) -> Option<Cause> 
     Some(Cause {
         clause: format!("{noun} {database} {verb} {} there", state.name()),
         fix: format!("{step}; do not force a failover, after which it would not start"),
+    })
+}
+
+fn stopped_server(estate: &Estate, replica: ReplicaId) -> Option<Cause> {
+    let is_down = estate.replica_nodes(replica).iter().all(|node| !estate.cluster.nodes[node].starts_up);
+    is_down.then(|| Cause {
+        clause: "its server is down".to_owned(),
+        fix: "check that it catches up once the server runs".to_owned(),
     })
 }
 

@@ -1,7 +1,7 @@
 //! The statements about a problem: what is wrong, why, and its fix.
 
 use super::{MAX_LISTED, fix_command};
-use crate::answer::{Answer, Priority, Statement};
+use crate::answer::{Answer, Priority, Statement, Weight};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::{CommandV1, LabelV1};
@@ -60,7 +60,12 @@ pub(crate) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
 /// Adds to the answer of a plan what it fixes, and what it leaves to the reader.
 pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     let [broken, open] = problems.shown().map(|list| list.iter().filter(|one| !one.is_planned()));
-    let cure = |one| vec![summary(LabelV1::Cures, "", one), fix(one).without_advice()];
+    // The table of steps shows the fix itself.
+    let cure = |one: &ProblemV1| {
+        let solved = summary(LabelV1::Cures, "", one).with_remarks(side_effects(one));
+        let alone = ProblemV1 { price: Vec::new(), ..one.clone() };
+        vec![solved, fix(&alone).without_advice().weighing(Weight::Verbose)]
+    };
     answer.add_first(MAX_LISTED, problems.planned().map(cure).collect());
     answer.add_first(MAX_LISTED, broken.map(|one| in_full(BROKEN_NOW, one)).collect());
     answer.add_first(MAX_LISTED, open.map(|one| in_full("needs a manual fix: ", one)).collect());
@@ -116,7 +121,7 @@ pub(super) fn fix(one: &ProblemV1) -> Statement {
     let fix = Statement::new(LabelV1::Fix, format!("{lead}{}", one.fix.join("; then ")))
         .with_commands(one.command.iter().map(CommandV1::on_server))
         .with_remarks(one.result.iter().map(|result| format!("{result} (simulated)")))
-        .with_remarks(one.price.iter().map(|price| format!("side effect: {price}")));
+        .with_remarks(side_effects(one));
     match one.remedy {
         // The next step for such a fix is its plan.
         RemedyV1::Change => fix.simulated(),
@@ -125,4 +130,8 @@ pub(super) fn fix(one: &ProblemV1) -> Statement {
             fix.not_simulated().with_advice(AdviceV1::default()).claiming_next(Priority::Advice)
         }
     }
+}
+
+fn side_effects(one: &ProblemV1) -> impl Iterator<Item = String> {
+    one.price.iter().map(|price| format!("side effect: {price}"))
 }

@@ -27,6 +27,8 @@ pub(crate) enum Subject {
     },
     /// The service of a SQL Server instance.
     Instance(String),
+    /// The permissions of NT AUTHORITY\SYSTEM on an instance.
+    SystemPermissions(String),
 }
 
 impl Subject {

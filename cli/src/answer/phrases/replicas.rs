@@ -1,6 +1,8 @@
 //! Explains why an availability group stays down or refuses an action, and what an administrator must do.
 
-use callboard_sim::model::availability_group::{SynchronizationState, SystemPermission};
+use std::collections::BTreeSet;
+
+use callboard_sim::model::availability_group::{Replica, SynchronizationState};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::model::server_object::ServerObjectKind;
@@ -13,9 +15,9 @@ use callboard_sim::world::reason::Reason;
 
 use super::wording::{format_node, format_nodes, format_resource, format_role, quoted_group_name};
 use crate::analysis::recovery::{Detour, Workaround, is_by_cluster};
-use crate::answer::Statement;
+use crate::answer::{Statement, Subject};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{display_duration, join_list};
+use crate::text::phrases::{display_duration, display_host, join_list};
 use crate::text::side_effects::{HOW_TO_COMPARE, describe_not_compared};
 use crate::text::tsql;
 
@@ -137,9 +139,7 @@ fn repair_command(estate: &Estate, unfit: &IneligibleReplica) -> Option<CommandV
     let replica = &estate.replicas[unfit.replica];
     match unfit.obstacle {
         FailoverObstacle::SystemAccountLacksPermissions => {
-            let all = || SystemPermission::NAMED.iter().map(|(_, permission)| *permission).collect();
-            let missing: Vec<SystemPermission> = replica.missing_permissions.clone().unwrap_or_else(all);
-            Some(CommandV1::on_server(tsql::admit_local_system_statements(replica, missing.into_iter())))
+            Some(CommandV1::on_server(tsql::admit_local_system_statements(replica)))
         }
         FailoverObstacle::NotAPossibleOwner
         | FailoverObstacle::ManualFailoverMode
@@ -296,7 +296,11 @@ fn advice_after_refusal(
         alternative.map(|ready| format!("fail over to {}{tool} instead", format_node(estate, ready)));
     let Some(unfit) = refusal.ineligible_replicas.first() else { return instead.map(Statement::to_do) };
     let choices: Vec<String> = instead.into_iter().chain([replica_repair_advice(estate, unfit)]).collect();
-    Some(Statement::to_do(choices.join(", or ")).with_commands(repair_command(estate, unfit)))
+    let advice = Statement::to_do(choices.join(", or ")).with_commands(repair_command(estate, unfit));
+    let is_only_grant =
+        choices.len() == 1 && unfit.obstacle == FailoverObstacle::SystemAccountLacksPermissions;
+    let server = estate.replicas[unfit.replica].server_name.clone();
+    Some(if is_only_grant { advice.about(Subject::SystemPermissions(server)) } else { advice })
 }
 
 /// Returns the advice to fail over in SQL Server, for when the cluster refuses to move an availability group
@@ -331,6 +335,36 @@ pub(crate) fn resume_replicas_advice(
 }
 
 /// Says which kinds of object were not compared between the replicas.
-pub(crate) fn not_compared(kinds: &[ServerObjectKind]) -> Statement {
-    Statement::new(LabelV1::NotChecked, describe_not_compared(kinds)).with_detail(HOW_TO_COMPARE)
+pub(crate) fn not_compared(estate: &Estate, kinds: &[ServerObjectKind]) -> Statement {
+    let question = describe_not_compared(kinds);
+    if estate.replicas.iter().all(|replica| replica.compared.is_empty()) {
+        let clause = format!("{question} (run the replica query)");
+        return Statement::new(LabelV1::NotChecked, clause).with_detail(HOW_TO_COMPARE);
+    }
+    let mut missing = missing_lists(estate);
+    missing.retain(|(_, kind)| kinds.contains(kind));
+    let servers = BTreeSet::from_iter(missing.iter().map(|(replica, _)| display_host(&replica.server_name)));
+    let have_all_answered = missing.iter().all(|(replica, _)| !replica.compared.is_empty());
+    let advice = if have_all_answered {
+        "check the rights that the replica query names"
+    } else {
+        "run the replica query there"
+    };
+    let servers = join_list(servers, "and");
+    Statement::new(
+        LabelV1::NotChecked,
+        format!("{question}: no complete, current list from {servers}; {advice}"),
+    )
+}
+
+/// Lists each kind of server object that stays behind in a failover, with the replicas on which it was not read.
+pub(crate) fn missing_lists(estate: &Estate) -> Vec<(&Replica, ServerObjectKind)> {
+    let mut missing = Vec::new();
+    for group in estate.availability_groups.iter().filter(|group| group.replicas.len() > 1) {
+        for replica in group.replicas.iter().map(|id| &estate.replicas[*id]) {
+            let kinds = group.kinds_left_behind().filter(|kind| !replica.compared.contains(kind));
+            missing.extend(kinds.map(|kind| (replica, kind)));
+        }
+    }
+    missing
 }

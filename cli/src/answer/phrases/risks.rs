@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::{Risk, services};
+use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::network::LinkSelection;
@@ -87,6 +88,15 @@ pub(crate) fn describe_risks(
     clauses
 }
 
+/// Returns whether a further failure could only keep offline the roles that are `down` anyway.
+pub(crate) fn is_only_about(risk: &Risk, down: &BTreeSet<GroupId>) -> bool {
+    let harmed = [&risk.offline, &risk.roles_losing_data, &risk.roles_breaking_chains];
+    risk.lasts
+        && !risk.stops_cluster
+        && risk.wrong.is_empty()
+        && harmed.iter().all(|roles| roles.is_subset(down))
+}
+
 /// Ranks a risk: one that outlasts the run first, then by its harm.
 fn weight(risk: &Risk) -> (bool, bool, bool, bool) {
     (risk.lasts, risk.stops_cluster, !risk.roles_losing_data.is_empty(), !risk.offline.is_empty())
@@ -168,8 +178,56 @@ pub(crate) fn risk_to_json(estate: &Estate, risk: &Risk) -> RiskV1 {
     }
 }
 
-/// Says that no further failure has become more dangerous, and names those that were tried.
-pub(crate) fn describe_no_new_risk(estate: &Estate) -> Statement {
+/// Says which availability groups have lost their last current secondary, or their last replica in a second site.
+fn describe_lost_copies(estate: &Estate, lost: NodeSet) -> Option<String> {
+    let mut without_secondary = BTreeSet::new();
+    let mut in_one_site = BTreeSet::new();
+    let is_in_one_site = |copies: &[NodeSet]| {
+        estate
+            .cluster
+            .sites
+            .iter()
+            .filter(|site| copies.iter().any(|nodes| !nodes.intersection(site.nodes).is_empty()))
+            .count()
+            < 2
+    };
+    for group in &estate.availability_groups {
+        let current = group.replicas.iter().filter(|id| {
+            estate.replicas[**id].synchronization_state != SynchronizationState::NotSynchronizing
+        });
+        let before = Vec::from_iter(current.map(|id| estate.replica_nodes(*id)));
+        let left = Vec::from_iter(
+            before.iter().map(|nodes| nodes.difference(lost)).filter(|nodes| !nodes.is_empty()),
+        );
+        let role =
+            group.replicas.first().map(|id| estate.resources[estate.replicas[*id].availability_group].group);
+        if before.len() > 1 && left.len() == 1 {
+            without_secondary.extend(role);
+        } else if !is_in_one_site(&before) && is_in_one_site(&left) {
+            in_one_site.extend(role);
+        }
+    }
+    let losses = [
+        (without_secondary, "no secondary that receives data"),
+        (in_one_site, "no replica in a second site"),
+    ];
+    let clauses =
+        Vec::from_iter(losses.iter().filter(|(roles, _)| !roles.is_empty()).map(|(roles, loss)| {
+            format!(
+                "{} {} {loss}",
+                format_roles(estate, roles),
+                singular_or_plural(roles.len(), "has", "have")
+            )
+        }));
+    (!clauses.is_empty())
+        .then(|| format!("without {}, {}", format_nodes(estate, lost), clauses.join(", and ")))
+}
+
+/// States the risk of a run after which no further failure causes a new outage. The `lost` nodes stay down.
+pub(crate) fn describe_remaining_risk(estate: &Estate, lost: NodeSet) -> Statement {
+    if let Some(clause) = describe_lost_copies(estate, lost) {
+        return Statement::new(LabelV1::Risk, clause);
+    }
     let parts = if estate.cluster.stated_sites().count() > 1 { "a node, a site" } else { "a node" };
     Statement::new(LabelV1::Risk, "no new single point of failure")
         .with_detail(format!("one more failure of {parts} or the witness was simulated"))

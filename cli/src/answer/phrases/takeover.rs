@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::readiness::{Gravity, MetObjection, Objection};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::{FlawEffect, TakeoverCondition};
+use callboard_sim::model::flaw::{FlawEffect, FlawKind, TakeoverCondition};
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::verdict::{HarmKind, HarmedObject, RunEffects};
 
 use super::wording::{format_node, format_nodes, format_role};
-use crate::answer::{Answer, Statement};
+use crate::answer::{Answer, Statement, Weight};
 use crate::json::parts::LabelV1;
 use crate::text::takeover::{describe_flaw, describe_objection_on, describe_remedy};
 
@@ -34,6 +34,15 @@ pub(crate) fn add_objections(answer: &mut Answer, estate: &Estate, effects: &Run
                 vec![Statement::new(LabelV1::Problem, format!("{lead}: {problem}")), remedy]
             }
             (Gravity::Doubt, _) => vec![Statement::new(LabelV1::Caution, problem), remedy],
+            // A missing SPN is the same on every node, and a role that stays offline has no clients to warn of.
+            (Gravity::Caution, Objection::Flaw(_, flaw))
+                if flaw.kind == FlawKind::ListenerWithoutSpn
+                    || objection.meaning().condition == TakeoverCondition::ClientsConnect
+                        && harms.contains(&(HarmKind::RoleOffline, HarmedObject::Role(*role))) =>
+            {
+                answer.add(Statement::new(LabelV1::Warning, problem).weighing(Weight::Verbose));
+                continue;
+            }
             (Gravity::Caution, Objection::NoRestart(flaw)) if !flaw.kind.stops_reconnect() => {
                 let clause = format!("the new primary would not restart: {}", describe_flaw(estate, flaw));
                 vec![Statement::new(LabelV1::Warning, clause)]

@@ -229,17 +229,14 @@ impl AssessedRun<'_> {
         let until = if needs_repair { "until that is repaired" } else { "afterwards" };
         let in_upgrade = (self.effects().availability_group_effects.rolling_upgrade.as_ref())
             .map(|one| upgrade::risks_beyond_manual_failover(estate, one, found));
+        let down = BTreeSet::from_iter(self.effects().roles_left_offline.iter().map(|lost| lost.impact.role));
+        let mut worth_saying = in_upgrade.unwrap_or_else(|| found.clone());
+        worth_saying.retain(|risk| !risks::is_only_about(risk, &down));
         let mut unread = self.assessment.unknown_settings.iter();
         let is_certain = unread.all(|one| one.influence != SettingInfluence::DecidesFurtherFailureRisk);
         answer.state(
             LabelV1::Risk,
-            risks::describe_risks(
-                estate,
-                in_upgrade.as_ref().unwrap_or(found),
-                self.run.last.working_members(),
-                until,
-                is_certain,
-            ),
+            risks::describe_risks(estate, &worth_saying, self.run.last.working_members(), until, is_certain),
         );
         answer.risks = found.iter().map(|risk| risks::risk_to_json(estate, risk)).collect();
     }

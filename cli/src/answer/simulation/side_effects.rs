@@ -67,16 +67,16 @@ pub(crate) fn add_side_effects(answer: &mut Answer, estate: &Estate, effects: &R
     };
     let lasting = availability.side_effects.iter().filter(|one| !is_said_elsewhere(one));
     for (effect, clause) in describe_together(estate, lasting) {
-        answer.add(to_statement(effect, clause));
+        answer.add(to_statement(estate, effect, clause));
     }
     for (effect, clause) in describe_together(estate, availability.passing_side_effects.iter()) {
-        answer.add(to_statement(effect, format!("meanwhile, {clause}")));
+        answer.add(to_statement(estate, effect, format!("meanwhile, {clause}")));
     }
     let all = availability.side_effects.iter().chain(&availability.passing_side_effects);
     answer.add_all(all.flat_map(|one| advice_on(&one.effect)).take(2 * MAX_CURES));
 }
 
-fn to_statement(effect: &SideEffect, clause: String) -> Statement {
+fn to_statement(estate: &Estate, effect: &SideEffect, clause: String) -> Statement {
     match effect {
         SideEffect::NotWorking(_)
         | SideEffect::JobsDisabled(_)
@@ -91,7 +91,7 @@ fn to_statement(effect: &SideEffect, clause: String) -> Statement {
         | SideEffect::ReadersLoseReplica(_)
         | SideEffect::LogHeld(_)
         | SideEffect::OtherDifferences(_) => Statement::new(LabelV1::Note, clause),
-        SideEffect::NotCompared(kinds) => replicas::not_compared(kinds),
+        SideEffect::NotCompared(kinds) => replicas::not_compared(estate, kinds),
     }
 }
 

@@ -252,8 +252,10 @@ fn write_report(
     };
     let Some(file) = outputs.main else { return Ok(io.out.write_all(&bytes)?) };
     let detail = Detail::of(args.verbose);
+    let is_cut = !args.verbose && fleet.is_none() && report.plan.is_none();
+    let parts = if is_cut { render::parts::with_fitting_table(&answer.parts) } else { answer.parts.clone() };
     render::parts::print_answer(
-        &answer.parts,
+        &parts,
         &|layout| render::answer::print_answer(&answer, &[], layout),
         detail,
         io,

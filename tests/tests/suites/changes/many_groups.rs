@@ -226,8 +226,8 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     let [report, loss] = ["report @current.toml -o @report.html", "what-if @current.toml lose N1"]
         .map(|command| change.run(command).out);
     for shown in [&plan.out, &report, &loss] {
-        assert!(shown.contains("its three permissions on replica N2 of the 5 groups"), "{shown}");
-        assert_eq!(shown.matches("its three permissions").count(), 1, "{shown}");
+        assert!(shown.contains("its permissions on replica N2 of the 5 groups"), "{shown}");
+        assert_eq!(shown.matches("its permissions").count(), 1, "{shown}");
         assert!(!shown.contains("CLU043"), "{shown}");
     }
     assert_eq!(loss.matches("\nCause").count(), 1, "{loss}");

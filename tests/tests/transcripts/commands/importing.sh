@@ -78,8 +78,13 @@ callboard import nodes.txt --windows-server 2019 --show findings,not-understood 
 #> findings
 #>   nodes.txt:6: node `N2` is Paused
 #>   nodes.txt:12: node `N8` is Paused
-callboard what-if nodes.txt --windows-server 2019 pause N1 | grep '^warning'
-#>
+callboard what-if nodes.txt --windows-server 2019 pause N1 --format lines | grep '^warning'
+#> warning: nodes.txt:6: node `N2` is Paused
+#> warning: nodes.txt:7: node `N3` is Paused
+#> warning: nodes.txt:8: node `N4` is Paused
+#> warning: nodes.txt:9: node `N5` is Paused
+#> warning: nodes.txt:10: node `N6` is Paused
+#> warning: 2 more: callboard import nodes.txt
 
 ## An export can come from standard input, and the name of its estate works as an argument
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\nN2   Up\n' > nodes.txt

@@ -34,9 +34,9 @@ callboard validate estate.toml --only SYN002 --format json | grep '"message"'
 for name in 'A\u200BB' '##[error]' 'A\u00A0B'; do
   printf 'windows-server = "2019"\nnode = [{ name = "N1" }]\ngroup = [{ name = "%s" }]\n' "$name" > estate.toml
   printf 'resource = [{ name = "Data", type = "Physical Disk", group = "%s" }]\n' "$name" >> estate.toml
-  callboard what-if estate.toml offline Data --format lines | tail -1
+  callboard what-if estate.toml offline Data --format lines | grep '^t=' | tail -1
 done
-#> warning: estate.toml:4: this value has the invisible character U+200B; it usually comes with pasted text: type the value again
+#> t=1000 group="A\u{200b}B" node=N1 action=offline rule=wsfc:W-GRP-01
 #> t=1000 group="\u{23}#[error]" node=N1 action=offline rule=wsfc:W-GRP-01
 #> t=1000 group="A\u{a0}B" node=N1 action=offline rule=wsfc:W-GRP-01
 

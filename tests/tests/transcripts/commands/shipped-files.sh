@@ -41,20 +41,20 @@ callboard explain shipped:k2d/MsDtsSrvr.ini.xml | cmp - "$PROJECT/scenarios/esta
 #> same
 
 ## A path of the project that is not on the disk is read from the library, with a remark
-callboard validate scenarios/estates/m3.toml --only CLU009 | head -2
+callboard validate scenarios/estates/m3.toml --only CLU009 | sed -n '1p; /is not there/p'
 #> NO ERRORS  in shipped:m3
 #>
-callboard validate scenarios/estates/k2d --only SSIS021 | head -2
+callboard validate scenarios/estates/k2d --only SSIS021 | sed -n '1p; /is not there/p'
 #> NO ERRORS  in 3 files
 #>
-callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | head -2
+callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n '1p; /is not there/p'
 #> NO ERRORS  in shipped:m3
 #>
 
 ## A moved file is read from the disk where the project's folder is at hand
 mkdir -p scenarios/estates
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > scenarios/estates/m3.toml
-callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | head -2
+callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n '1p; /is not there/p'
 #> 1 WARNING  in scenarios/estates/m3.toml
 #>
 

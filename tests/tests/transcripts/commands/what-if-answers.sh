@@ -286,7 +286,7 @@ callboard what-if shipped:k2d restart SSIS --show timeline | grep MsDtsServer130
   printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\ngroup = [{ name = 'Shop' }]\n"
   for n in 1 2 3 4 5 6 7; do printf "[[resource]]\nname = 'R$n'\ntype = 'Vendor $n'\ngroup = 'Shop'\n"; done
 } > estate.toml
-callboard what-if estate.toml pause N2 | grep '^warning'
+callboard what-if estate.toml pause N2 | labelled Caution
 #>
 
 ## The name of a node is quoted from 32 characters on

@@ -130,11 +130,18 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
         text.replace(char::is_control, " ").chars().take(MAX_WARNING_LENGTH).collect()
     };
     let findings = notes.findings_not_in_estate();
-    let findings = findings.iter().map(|note| {
+    let mut down_nodes = BTreeSet::new();
+    let findings = findings.iter().filter_map(|note| {
         if notes.harmless_gaps.contains(&note.text) {
-            (note, format!("{}; correct that, and collect again", note.text.trim_end_matches('.')), false)
+            Some((
+                note,
+                format!("{}; correct that, and collect again", note.text.trim_end_matches('.')),
+                false,
+            ))
+        } else if let Some(node) = notes.gaps_of_down_nodes.get(&note.text) {
+            down_nodes.insert(node).then(|| (note, format!("`{node}` is down, and was not read"), true))
         } else {
-            (note, note.text.clone(), true)
+            Some((note, note.text.clone(), true))
         }
     });
     let exclusions = notes.exclusions.iter().map(|note| (note, note.text.clone(), false));

@@ -2,7 +2,6 @@
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::fitness::Unfitness;
-use callboard_sim::model::availability_group::SystemPermission;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId};
@@ -53,13 +52,10 @@ pub(super) fn command(estate: &Estate, fix: &TargetFix) -> Option<(String, Strin
             let command = format!("Set-Service -Name {} -StartupType Manual", literal(&service.name));
             (estate.cluster.nodes[service.node].name.clone(), command)
         }
-        TargetFix::GrantPermissions(replica, _) => {
-            let all = SystemPermission::NAMED.iter().map(|(_, permission)| *permission);
-            (
-                estate.replicas[replica].server_name.clone(),
-                tsql::admit_local_system_statements(&estate.replicas[replica], all),
-            )
-        }
+        TargetFix::GrantPermissions(replica, _) => (
+            estate.replicas[replica].server_name.clone(),
+            tsql::admit_local_system_statements(&estate.replicas[replica]),
+        ),
         TargetFix::AllowOwner(resource, node) => {
             let resource = &estate.resources[resource];
             let owners = resource.possible_owners.union(NodeSet::of(node));
