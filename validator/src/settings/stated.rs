@@ -73,6 +73,11 @@ impl SettingsReader<'_> {
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
                     self.add_array_of_tables(key, table_header(header, key), tables, &mut object);
                 }
+                // `looked-for` already says that these paths are absent, as they are again after a rollback.
+                Node::Array(entries)
+                    if entries.is_empty()
+                        && matches!(key, "file" | "folder")
+                        && table.get("looked-for").is_some() => {}
                 // Unread keys get a placeholder, because they would otherwise look like defaults.
                 Node::Array(unread) if key == "unknown" => {
                     for key in unread.iter().filter_map(Tree::text) {

@@ -11,13 +11,13 @@ use callboard_sim::model::verb::RequestAction;
 use callboard_sim::second_hop::table::Row;
 use callboard_sim::second_hop::target::StoreTarget;
 
-use crate::answer::phrases::packages::{advise_ssis_plan, describe_why_unserved};
+use crate::answer::phrases::packages::{advise_ssis_plan, describe_why_unserved, ssis_layout};
 use crate::answer::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::phrases::{display_host, join_list, truncate_chars};
+use crate::text::phrases::{display_host, join_list, quote_argument, truncate_chars};
 
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_STORE_NAME: usize = 60;
@@ -144,7 +144,10 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
         _ => return,
     };
     answer.add(Statement::new(LabelV1::Cause, cause));
-    if (reply.unserved.is_some() || lacks_instance)
+    if lacks_instance && ssis_layout(estate) == Some("not-clustered") {
+        let clause = "choose a layout: outside the cluster, a correct ServerName still leaves the double hop";
+        answer.suggest(Priority::Fix, clause, format!("compare {}", quote_argument(path)));
+    } else if (reply.unserved.is_some() || lacks_instance)
         && let Some(advice) = advise_ssis_plan(path, estate)
     {
         answer.add(advice.claiming_next(Priority::Fix));

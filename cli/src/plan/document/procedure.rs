@@ -165,7 +165,7 @@ pub(super) fn describe_checkpoint_order_effects(
         ""
     };
     let lost = format!(
-        "Edit the registry before you add the checkpoint{whose}. Otherwise the checkpoint resets the value \
+        "The plan edits the registry before it adds the checkpoint{whose}. Otherwise the checkpoint resets the value \
          on {node} when {resource} comes online: {restored}."
     );
     let also_safe = format!(

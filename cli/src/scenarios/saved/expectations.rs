@@ -33,6 +33,8 @@ pub(super) struct SavedExpectations {
     pub(super) works: Vec<String>,
     pub(super) loses_no_data: bool,
     pub(super) clients: Vec<(String, Request)>,
+    /// The requests that fail before the first step, and that a change may be meant to repair.
+    pub(super) refused_clients: Vec<(String, Request)>,
     pub(super) tolerated: Vec<String>,
 }
 
@@ -111,6 +113,8 @@ impl SavedExpectations {
                 };
                 if before == RequestVerdict::Allowed && can_expect(assessed, ImpactCheck::Access(same)) {
                     self.clients.push((info.name.clone(), request));
+                } else if before != RequestVerdict::Allowed && store == StoreName::Msdb {
+                    self.refused_clients.push((info.name.clone(), request));
                 }
             }
         }

@@ -82,7 +82,12 @@ fn expectation_lines(expected: &SavedExpectations) -> Vec<String> {
     lines.extend(entries("downtime", expected.downtime.iter().map(downtime_entry).collect()));
     lines.extend(names("works", &expected.works, "These must work at the end, wherever they run."));
     lines.extend(expected.loses_no_data.then(|| r#"data-loss = "none""#.to_owned()));
-    lines.extend(entries("client", expected.clients.iter().map(client_entry).collect()));
+    let mut clients = Vec::from_iter(expected.clients.iter().map(client_entry));
+    if !expected.refused_clients.is_empty() {
+        clients.push("# Not working today. Remove the # to require it of a change:".to_owned());
+        clients.extend(expected.refused_clients.iter().map(|one| format!("# {}", client_entry(one))));
+    }
+    lines.extend(entries("client", clients));
     let tolerated = entries("tolerate", expected.tolerated.iter().map(|one| tolerated_entry(one)).collect());
     lines.extend(tolerated.map(|list| {
         format!("# The rules that the cluster breaks today; see `callboard explain CODE`. A repair passes too.\n{list}")

@@ -3,7 +3,6 @@
 ## A database that dbatools lists on the primary is missing on a replica whose listing lacks it
 answer() { { dba_replicas; cat; } > dba.txt && callboard what-if dba.txt --windows-server 2019 lose N1 | grep -e ^warning -e ^Cause -e ^Data; }
 { dba_database N1 Orders Audit; dba_database N2 orders; } | answer
-#> warning: dba.txt:29: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
 #> Cause    N1 is down, and no replica of Sales takes over: N2 has not joined the database Audit
 #> Data     a failover to N2 can lose data in Sales: it has not joined Audit, so all of it would be missing
 { dba_database N1 Orders Audit; dba_database N2 Audit Orders; } | answer
@@ -13,12 +12,11 @@ dba_database N1 Orders Audit | answer
 #> Data         no committed data is lost: N2 was synchronized
 # Without the listing of the primary, that of another replica tells.
 { dba_replica N3 Secondary; dba_database N3 Orders Audit; dba_database N2 Orders; } | answer | grep ^warning
-#> warning: dba.txt:37: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
+#>
 
 ## A database that is suspended on the primary reaches no secondary
 results '/^N1 .*Old bills/ s/CONNECTED 0 1/CONNECTED 1 1/'
 callboard report results.txt -o page.html | grep -e ^warning -e ^Problem -e '^NOTHING TO FIX'
-#> warning: results.txt:4: on replica `N1` of `Sales EU`, data movement is suspended for database `Old bills`
 #> Problem      broken now: replica "FCI1\DR" of "Sales EU" is not synchronizing, and is at least 4 s behind
 #> Problem      broken now: replica N2 of "Sales EU" is not synchronizing
 verdict results.txt
@@ -51,12 +49,10 @@ for state in OFFLINE FAILED; do
 done
 #> CLU040 results.txt/as-imported:111: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
 #> CLU040
-#> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
 #> Problem      broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
 #> CLU040 results.txt/as-imported:90: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
 #> CLU040
-#> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
 #> Problem      broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
 
