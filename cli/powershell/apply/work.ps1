@@ -164,7 +164,8 @@ function Invoke-Work($Change, $Way) {
     }
     $isShown = if ($Change.Read) { Test-Shown $Change $Way } else { [bool]$all }
     if ($Change.Read -and $all) { $remark += " If that takes you more than $ConfirmationMinutes min, first run this script again, so that it repeats its checks." }
-    if (($open -or -not $isShown) -and (Test-Needed $Way.Work)) { Request-Work $Change $Way.Work $open $remark }
+    if (-not (Test-Needed $Way.Work)) { Say '          Skipped: there are no packages to copy.' }
+    elseif ($open -or -not $isShown) { Request-Work $Change $Way.Work $open $remark }
     $Change.Mark = if (-not $Undo) { 'done' }
     Save-Mark
 }

@@ -133,7 +133,6 @@ second 's/CONNECTED 0 1/CONNECTED NULL 0/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` has not joined database `Old bills`
 #> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
-#> [[import-warning]]  source = "changed.txt:6"  text = "replica `N2` of `Sales EU` has not joined database `Old bills`"
 callboard validate imported/estate.toml | without_next | grep -A 1 CLU040
 #> Warning  CLU040 imported/estate.toml:159: replica `N2` of `Sales EU` has not joined the database `Old bills`
 #> Fix      seed or restore each database there, and join it to the group
@@ -141,7 +140,6 @@ second 's/CONNECTED 0 1/CONNECTED 1 1/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`
 #> [[replica]]    estimated-data-loss = 0  suspended-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
-#> [[import-warning]]  source = "changed.txt:6"  text = "on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`"
 second 's/ CONNECTED/ DISCONNECTED/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` is DISCONNECTED
@@ -247,7 +245,6 @@ import dbatools.txt | grep -v 'has no key'
 #> [[resource]]  name = "Sales_saleslsn"  type = "Network Name"  group = "Sales"  depends-on = "[Sales_192.0.2.40]"  dns-name = "saleslsn"
 #> [[replica]]  availability-group = "Sales"  replica-server-name = "N1"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  synchronization-state = "SYNCHRONIZED"
 #> [[replica]]  availability-group = "Sales"  replica-server-name = "N2"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  missing-databases = ["Audit"]  synchronization-state = "NOT SYNCHRONIZING"
-#> [[import-warning]]  source = "dbatools.txt:44"  text = "replica `N2` of `Sales` has not joined database `Audit`"
 
 ## A witness that only Get-ClusterQuorum names is in the estate, with the type that is shown or assumed
 quorum() { { nodes; printf '\nQuorumResource : %s\nQuorumType     : %s\n' "$1" "$2"; } > paste.txt && rm -rf imported && callboard import paste.txt | grep -i assumed:; tables | grep type; }
