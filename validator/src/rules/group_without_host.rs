@@ -34,7 +34,8 @@ fn check_common_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {
             });
             // The wrong list stays the same fault if its resource changes its role.
             let members = survey.resources_in(group).map(|one| &survey.resources[one]);
-            let stopped = members.filter(|one| facts.owner.is_some_and(|owner| !one.owners.contains(&owner)));
+            let owner = facts.owner.unwrap_or_default();
+            let stopped = members.filter(|one| !one.owners.contains(&owner));
             let first = stopped.map(|one| CauseId::new(CauseKind::Rule(RULE.code)).of(&one.name.value)).min();
             finding.caused_by(first);
             for resource in survey.resources_in(group) {

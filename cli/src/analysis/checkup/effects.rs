@@ -241,6 +241,9 @@ impl<'a> Suspect<'a> {
             {
                 Fit::Exact
             }
+            Damage::Refusal if self.effect == Some(RuleEffect::Refusal) && harm.unserved.is_none() => {
+                Fit::Exact
+            }
             Damage::Refusal => Fit::possible_if(matches!(
                 self.effect,
                 Some(RuleEffect::Refusal | RuleEffect::WrongConfiguration)

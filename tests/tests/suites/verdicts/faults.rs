@@ -24,7 +24,7 @@ pub(crate) struct Fault {
     pub(crate) twice: Option<String>,
     /// A patch for the sound cluster that takes the facts away which would show the fault.
     pub(crate) unread: Option<String>,
-    /// What `report -v` says of it, without quotes.
+    /// What `report -v` says of it, without quotes. After `|` follows how it reads as the cause of an outage.
     pub(crate) words: String,
     /// Whether it changes a setting that a plan was made for. Each flaw states it.
     pub(crate) makes_plan_stale: Option<bool>,
@@ -69,7 +69,8 @@ impl Fault {
     }
 
     pub(crate) fn is_named_in(&self, report: &str) -> bool {
-        report.replace('"', "").contains(&self.words)
+        let report = report.replace('"', "");
+        self.words.split('|').any(|words| report.contains(words))
     }
 }
 
