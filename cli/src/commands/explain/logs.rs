@@ -32,7 +32,7 @@ use crate::report;
 /// sample of each error.
 const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
 
-/// The symptoms that an incident with its reason answers in full.
+/// The symptoms that the story of an outage answers in full.
 const ABOUT_OUTAGES: [&str; 2] = ["no-failover", "unexpected-failover"];
 
 /// All that was found in an input, which need not be a log.
@@ -89,8 +89,8 @@ impl LogFindings {
             self.found = found;
             return Ok(false);
         }
-        let is_explained =
-            lead.is_some_and(|one| one.problem.is_some() || one.limit.is_some() || !one.reasons.is_empty());
+        // The replay has judged the role that went down. The symptom would add the problems of other roles.
+        let is_explained = lead.is_some_and(|one| !one.changes.is_empty() || !one.reasons.is_empty());
         let is_open = |one: &&Complaint| !is_explained || !ABOUT_OUTAGES.contains(&one.name.as_str());
         self.reply = complaint.filter(is_open).map(|one| query.beside_logs(one, io));
         if is_message {
