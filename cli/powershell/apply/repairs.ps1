@@ -20,7 +20,7 @@ function Test-Repaired([hashtable]$Part) {
     $now = $Part.Setting.Now
     $course = $Part.Setting.Course
     # A restart is no repair, but an undo has no reason to repeat one that this script never began.
-    if ($course.Count -gt 1) { return $Undo -and -not ($course | Where-Object { Get-Own $_.Number }) }
+    if (@($course.To | Select-Object -Unique).Count -gt 1) { return $Undo -and -not ($course | Where-Object { Get-Own $_.Number }) }
     if ($null -eq $now -or -not $Part.To -or $Part.Also -or -not ($Part.From -or $Part.Setting.IsSql)) { return $false }
     if ($Part.AtLeast) { return ($now -as [long]) -ge $Part.AtLeast }
     if ($Part.MoreNames) { return -not ($Part.To -split ', ' | Where-Object { $now -split ', ' -notcontains $_ }) }

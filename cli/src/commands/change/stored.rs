@@ -295,6 +295,13 @@ impl LoadedPlan {
     }
 
     fn replan_advice(&self) -> Statement {
+        // Its desired estate holds the fix that is now known to do harm.
+        if self.rehearsed_plan.is_fix && !self.regenerated_json.gate.open {
+            return Statement::next(
+                Priority::Proceed,
+                "make a new plan with `--change fix`, from a fresh export",
+            );
+        }
         let replan =
             CommandV1::callboard(format!("plan {} -o new-plan.json", quote_argument(&self.file_name)));
         Statement::next(Priority::Proceed, "plan again from the estates in the plan file")

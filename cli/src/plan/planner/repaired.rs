@@ -13,7 +13,7 @@ use callboard_validator::words::names::same_name;
 
 use super::Plan;
 use super::step::{SettingChange, run_until_stable};
-use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::{Checkup, Edit};
 use crate::json::plan::Leeway;
 
 /// The most settings for which the export is examined with their old value.
@@ -162,11 +162,23 @@ impl<'a> RepairJudge<'a> {
             }
             _ if self.changes.contains_key(&setting.identity()) => Meaning::Drift,
             Setting::State(resource) if *actual == Value::ONLINE => self.judge_start(resource),
+            Setting::Property(node, _)
+                if setting.key() == Some(Key::NodeWeight) && self.has_vote_back(node, actual) =>
+            {
+                Meaning::Repair
+            }
             Setting::Resource(name) if self.is_witness(name) => self.try_old_value(&Setting::Witness),
             Setting::Node(_) | Setting::Role(_) | Setting::Owner(_) | Setting::State(_) => Meaning::Drift,
             Setting::Resource(_) if *actual == Value::None => Meaning::Drift,
             _ => self.try_old_value(setting),
         }
+    }
+
+    /// A node beside other voters should have a vote, even where quorum holds without it.
+    fn has_vote_back(&self, node: &str, weight: &Value) -> bool {
+        let start = &self.plan.initial_cluster;
+        *weight == Value::Number(1)
+            && start.node(node).is_ok_and(|id| !Edit::Vote(id).is_decision(start.estate()))
     }
 
     fn is_witness(&self, resource: &str) -> bool {

@@ -163,6 +163,14 @@ fn the_gate_accepts_repairs_in_any_order_and_names_the_first_open_step() {
 }
 
 #[test]
+fn the_gate_accepts_a_vote_that_is_back_and_no_other_setting() {
+    let layout = Layout::named("instance");
+    let then = ["no failover", "node = [{ name = 'N3', node-weight = 0 }]"];
+    let (code, text) = layout.gate("fix", &then, &["no failover", "cluster.same-subnet-threshold = 30"]);
+    assert!(code != 0 && text.contains("SameSubnetThreshold") && !text.contains("NodeWeight"), "{text}");
+}
+
+#[test]
 fn no_refusal_asks_for_a_fault_to_be_put_back() {
     let cases: [(&str, &str, &[&str]); 3] = [
         ("fix", "paused node", &["paused for a restart"]),
