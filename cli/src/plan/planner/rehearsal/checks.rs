@@ -1,7 +1,7 @@
 //! Checks one state of a cluster: validation findings, the estate's promises, client access and quorum votes.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
@@ -203,10 +203,11 @@ impl Checks {
     /// already had.
     pub(crate) fn without_preexisting_problems(mut self, before: &Checks) -> Checks {
         // Each earlier finding excuses only one, because not every rule tells its findings about one object apart.
-        let mut earlier: Vec<&Finding> = before.findings.iter().collect();
+        // Both lists have the same order, so the match is usually the first that is left.
+        let mut earlier = VecDeque::from_iter(&before.findings);
         self.findings.retain(|new| {
             let known = earlier.iter().position(|old| old.severity == new.severity && old.covers(new));
-            known.map(|at| earlier.swap_remove(at)).is_none()
+            known.and_then(|at| earlier.remove(at)).is_none()
         });
         self.broken_promises = &self.broken_promises - &before.broken_promises;
         self.client_refusals = &self.client_refusals - &before.client_refusals;

@@ -1,8 +1,10 @@
 //! Orders the tasks of many availability groups so that like work comes together, and is shown and rehearsed as one.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting};
+use callboard_validator::words::names::folded;
 
 use super::Task;
 use crate::plan::planner::series::{self, GroupOrder, Work};
@@ -60,6 +62,7 @@ fn arrange_run(run: &[Task]) -> Vec<Task> {
             by_group.entry((natural_key(&name.to_lowercase()), name)).or_default().push(task);
         }
     }
+    join_logins(&mut arranged);
     let mut by_work: Vec<(Vec<Option<Work>>, Vec<&Task>)> = Vec::new();
     for mut tasks in by_group.into_values() {
         let rest = tasks.split_off(tasks.iter().take_while(|task| work_of(task).is_none()).count());
@@ -72,4 +75,22 @@ fn arrange_run(run: &[Task]) -> Vec<Task> {
     }
     arranged.extend(by_work.into_iter().flat_map(|(_, alike)| alike).cloned());
     arranged
+}
+
+/// Lets the logins that different groups need on one instance be one series, as those of one group are.
+fn join_logins(tasks: &mut [Task]) {
+    let mut seen = BTreeSet::new();
+    // A second copy of a login may be dropped later, so no series can end with it.
+    let servers = Vec::from_iter(tasks.iter().map(|task| {
+        let work = replica_task(task)?;
+        let ReplicaOperation::Supply(gap) = &work.operation else { return None };
+        let is_login = gap.kind == ServerObjectKind::Login && gap.difference != Difference::Disabled;
+        (is_login && seen.insert((folded(&gap.name), folded(&gap.replica))))
+            .then(|| (folded(&gap.replica), work.availability_group.clone()))
+    }));
+    for (task, pair) in tasks.iter_mut().zip(servers.windows(2)) {
+        if let [Some((server, group)), Some((next_server, next_group))] = pair {
+            task.precedes_like_login |= server == next_server && group != next_group;
+        }
+    }
 }
