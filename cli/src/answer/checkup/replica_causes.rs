@@ -7,6 +7,7 @@ use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::replica_health::UnusableState;
 use callboard_sim::verdict::diagnosis::Defect;
 
+use super::naming::Naming;
 use crate::text::phrases::{display_host, join_list};
 use crate::text::printable;
 
@@ -15,14 +16,14 @@ pub(super) struct Cause {
     pub(super) fix: String,
 }
 
-pub(super) fn find(estate: &Estate, defect: &Defect) -> Vec<Cause> {
+pub(super) fn find(estate: &Naming<'_>, defect: &Defect) -> Vec<Cause> {
     let Some(replica) = defect.replica().map(|id| &estate.replicas[id]) else { return Vec::new() };
     match defect {
         Defect::ReplicaWithoutData(id) => {
             let unusable =
                 UnusableState::ALL.into_iter().filter_map(|state| unusable_databases(replica, state));
             let connection = stopped_server(estate, *id).or_else(|| lost_connection(replica));
-            unusable.chain(connection).chain(suspension(replica)).collect()
+            unusable.chain(connection).chain(suspension(replica, estate.is_own())).collect()
         }
         Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_) => Vec::from_iter(send_queue(replica)),
         _ => Vec::new(),
@@ -74,7 +75,8 @@ fn lost_connection(replica: &Replica) -> Option<Cause> {
     })
 }
 
-fn suspension(replica: &Replica) -> Option<Cause> {
+/// Several groups have no databases in common, so `names_databases` is false for them.
+fn suspension(replica: &Replica, names_databases: bool) -> Option<Cause> {
     let reason = replica.health.suspend_reason.as_deref();
     let databases = &replica.suspended_databases;
     if reason.is_none() && databases.is_empty() {
@@ -93,7 +95,7 @@ fn suspension(replica: &Replica) -> Option<Cause> {
     };
     let mut clause = "data movement is suspended".to_owned();
     clause.extend(reason.map(|reason| format!(" ({})", printable(reason))));
-    if !databases.is_empty() {
+    if names_databases && !databases.is_empty() {
         clause += &format!(" for {}", join_list(databases.iter().map(|name| display_host(name)), "and"));
     }
     Some(Cause {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::Setting;
+use callboard_validator::change::{Repair, Setting};
 
 use crate::answer::Answer;
 use crate::json::answer::TableV1;
@@ -14,6 +14,7 @@ use crate::plan::planner::health::HealthyState;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::step::PlanStep;
 use crate::text::count_with_noun;
+use crate::text::like_groups::MIN_FOLDED_GROUPS;
 use crate::text::phrases::truncate_chars;
 
 const MAX_LISTED_STEPS: usize = 50;
@@ -31,17 +32,42 @@ pub(super) fn add_tables(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let in_json = document.steps.iter().map(to_json).collect();
     let mut shown = Vec::new();
     let mut awaited = BTreeSet::new();
-    for step in document.shown_steps() {
-        let conditions = || step.steps.iter().map(|one| &plan.steps[one.id - 1].conditions);
+    let steps = document.shown_steps();
+    let runs = steps.chunk_by(|one, next| {
+        resumed_server(*one, plan).is_some_and(|server| resumed_server(*next, plan) == Some(server))
+    });
+    for alike in runs.flat_map(|run| run.chunks(if run.len() < MIN_FOLDED_GROUPS { 1 } else { run.len() })) {
+        let conditions =
+            || alike.iter().flat_map(|step| step.steps).map(|one| &plan.steps[one.id - 1].conditions);
         // What an earlier wait has brought about is only checked again.
         let before = &awaited_secondaries(conditions().flat_map(|one| &one.preconditions)) - &awaited;
         let after = awaited_secondaries(conditions().flat_map(|one| &one.postconditions));
-        shown.extend(wait_row(&before).into_iter().chain([step_row(step, plan)]).chain(wait_row(&after)));
+        shown.extend(wait_row(&before).into_iter().chain([joint_row(alike, plan)]).chain(wait_row(&after)));
         awaited.extend(before.into_iter().chain(after));
     }
     answer.table = TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], in_json, MAX_LISTED_STEPS);
     answer.tables =
         Some(vec![TableV1::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS)]);
+}
+
+/// Returns the instance on which a step resumes the databases of a group, and interrupts nothing.
+fn resumed_server<'a>(step: ShownStep<'_>, plan: &'a Plan) -> Option<&'a str> {
+    let step = step.first();
+    let Setting::Repair(repair) = &plan.steps[step.id - 1].step.last_change().setting else { return None };
+    let is_plain = step.interrupts.is_empty() && step.no_way_back.is_none();
+    (is_plain && matches!(**repair, Repair::ResumeDatabases { .. })).then(|| repair.place())
+}
+
+/// Steps that resume many groups share a row. The checklist keeps each, because it has databases of its own.
+fn joint_row(alike: &[ShownStep<'_>], plan: &Plan) -> Vec<String> {
+    let mut row = step_row(alike[0], plan);
+    if let [first, .., last] = alike
+        && let Some(server) = resumed_server(*first, plan)
+    {
+        row[0] = format!("{}-{}", first.number(), last.number());
+        row[1] = format!("Resume data movement of {} groups on {server}", alike.len());
+    }
+    row
 }
 
 fn step_row(step: ShownStep<'_>, plan: &Plan) -> Vec<String> {

@@ -115,11 +115,38 @@ fn other_names_change_the_length_of_no_answer_with_any_fault() {
 fn slow_every_command_says_once_what_holds_for_all_groups() {
     let texts = answers(&estate(11, &[]), &faulty(11, &[&[MANUAL, NO_GRANT]]), &["--change dr-test"]);
     let [_, checklist, gate, what_if, fix, diff] = &texts[..] else { panic!("{texts:?}") };
-    for text in [gate, what_if, fix, diff] {
+    assert!(gate.contains("likewise for the other 10 groups") && !gate.contains("G7"), "{gate}");
+    for text in [what_if, fix, diff] {
         assert!(
             text.contains("the 11 groups") && !text.contains("G7") && !text.contains("more (-v)"),
             "{text}"
         );
     }
     assert!(checklist.find("[G2] FAILOVER").unwrap() < checklist.find("[G10] FAILOVER").unwrap());
+}
+
+#[test]
+fn groups_with_suspended_databases_of_their_own_are_one_problem_and_one_row() {
+    let estate = (1..=3).fold(faulty(3, &[&[SUSPENDED]]), |text, number| {
+        text.replacen(
+            "# N2",
+            &format!("\nsuspend-reason = 'SUSPEND_FROM_USER'\nsuspended-databases = ['D{number}']"),
+            1,
+        )
+    });
+    let change = Change::between(&estate, "");
+    let shown = change.plan("--change fix").0.out;
+    assert!(shown.contains("replica N2 of G1, G2 and G3 is not synchronizing"), "{shown}");
+    assert!(shown.contains("1-3  Resume data movement of 3 groups on N2"), "{shown}");
+    let checklist = change.run("plan @plan.json --format checklist").out;
+    assert!(checklist.contains("ALTER DATABASE [D3] SET HADR RESUME"), "{checklist}");
+}
+
+#[test]
+fn a_group_whose_problem_differs_is_not_folded() {
+    let change = Change::between(&faulty(3, &[&[MANUAL], &[FAULTS[3]]]), "");
+    let shown = change.run("what-if @current.toml lose N1").out;
+    for fix in ["set replica N2 of G1 and G3 to automatic", "set replica N1 of G2 to automatic"] {
+        assert!(shown.contains(fix), "{shown}");
+    }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_validator::change::Repair;
 
 use super::Differences;
+use crate::text::phrases::natural_key;
 use crate::text::repairs::RepairWords;
 
 impl Differences {
@@ -13,6 +14,12 @@ impl Differences {
         let left = BTreeSet::from_iter(Repair::all(desired).iter().map(Repair::identity));
         let mut all = Repair::all(self.current.estate());
         all.retain(|repair| !left.contains(&repair.identity()) && repair.is_reachable(desired));
+        let group = |repair: &Repair| {
+            if let Repair::ResumeDatabases { group, .. } = repair { Some(natural_key(group)) } else { None }
+        };
+        for run in all.chunk_by_mut(|one, next| group(one).is_some() && group(next).is_some()) {
+            run.sort_by_cached_key(group);
+        }
         all
     }
 

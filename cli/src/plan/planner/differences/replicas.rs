@@ -80,10 +80,11 @@ fn differing_read_only_keys(old: &Replica, new: &Replica) -> Vec<Key> {
         && !is_data_movement_suspended(old)
         && !is_data_movement_suspended(new)
         && old.synchronization_state != new.synchronization_state;
+    let is_resumed = is_data_movement_suspended(old) && !is_data_movement_suspended(new);
     let all = [
         (Key::SynchronizationState, has_other_state),
         (Key::CatchUpTime, old.catch_up_time != new.catch_up_time),
-        (Key::EstimatedDataLoss, old.estimated_data_loss != new.estimated_data_loss),
+        (Key::EstimatedDataLoss, !is_resumed && old.estimated_data_loss != new.estimated_data_loss),
         (Key::RedoTime, new.redo_time.is_some() && old.redo_time != new.redo_time),
     ];
     all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
