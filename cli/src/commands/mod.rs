@@ -83,7 +83,7 @@ fn report_cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error
     if let Some(error) = Error::unreadable(report, name) {
         return error;
     }
-    if inputs::has_extension(name, &["json"]) && self::report::is_plan_file(Path::new(name), io) {
+    if inputs::has_extension(name, &["json"]) && report::is_plan_file(Path::new(name), io) {
         let why = "it is a plan, which `report`, `apply` and `gate` take; to test the cluster that it leads to, use \
                    `plan --scenarios`, or run its script on `serve`";
         return Error::Unreadable { name: name.to_owned(), why: why.to_owned() };

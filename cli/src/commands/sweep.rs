@@ -120,8 +120,9 @@ enum NextFaultTiming {
     /// After the recovery from the previous fault.
     Settled,
     /// At every step of the recovery from the previous fault.
-    #[value(alias = "stormy")]
     During,
+    /// The earlier name of `during`.
+    Stormy,
     /// During and after the recovery from the previous fault.
     #[default]
     Both,
@@ -131,7 +132,7 @@ impl From<NextFaultTiming> for Mode {
     fn from(mode: NextFaultTiming) -> Mode {
         match mode {
             NextFaultTiming::Settled => Mode::Settled,
-            NextFaultTiming::During => Mode::Stormy,
+            NextFaultTiming::During | NextFaultTiming::Stormy => Mode::Stormy,
             NextFaultTiming::Both => Mode::Both,
         }
     }

@@ -88,8 +88,7 @@ pub(crate) fn fits_console(parts: &PartsV1) -> bool {
     printed.is_ok() && rows < ROWS
 }
 
-/// Cuts the closing table of an answer that would push its verdict off the console. A table that fits, or that is not
-/// to blame, stays whole.
+/// Cuts the closing table of a report that would push its verdict off the console. If that does not help, it stays whole.
 pub(crate) fn with_fitting_table(parts: &PartsV1) -> PartsV1 {
     let mut shorter = parts.clone();
     while !fits_console(&shorter) {
@@ -98,7 +97,11 @@ pub(crate) fn with_fitting_table(parts: &PartsV1) -> PartsV1 {
                 table.rows.pop();
                 table.more += 1;
             }
-            Some(BlockV1::Table { .. } | BlockV1::Lines { .. }) | None => return parts.clone(),
+            Some(BlockV1::Table { .. }) => {
+                shorter.blocks.pop();
+                shorter.closing += " The table of failures is left out.";
+            }
+            Some(BlockV1::Lines { .. }) | None => return parts.clone(),
         }
     }
     shorter

@@ -136,12 +136,12 @@ fn describe_exposure(Exam { estate, diagnosis, .. }: &Exam) -> Option<String> {
         join_list(losses.map(|loss| name_loss(estate, &loss.fault)), "or")
     };
     let clauses: Vec<String> =
-        [("does not", list(&mut diagnosis.exposed())), ("may not", list(&mut diagnosis.endangered()))]
+        [("needs", list(&mut diagnosis.exposed())), ("may need", list(&mut diagnosis.endangered()))]
             .into_iter()
             .filter(|(_, names)| !names.is_empty())
-            .map(|(verb, names)| format!("{verb} survive the loss of {names}"))
+            .map(|(verb, names)| format!("the loss of {names} {verb} manual recovery"))
             .collect();
-    (!clauses.is_empty()).then(|| format!("until that is repaired, the cluster {}", clauses.join(", and ")))
+    (!clauses.is_empty()).then(|| format!("until what is broken now is repaired, {}", clauses.join(", and ")))
 }
 
 impl Losses {

@@ -84,7 +84,7 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str, unused:
             singular_or_plural(replicas.len(), "is", "are")
         ),
         SideEffect::LogHeld(replicas) => format!(
-            "the transaction logs of {primary} keep growing until {} {} back or removed from {groups}",
+            "the transaction logs of {primary} keep growing at least until {} {} back or removed from {groups}",
             list_hosts(replicas),
             singular_or_plural(replicas.len(), "is", "are")
         ),

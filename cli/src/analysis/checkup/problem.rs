@@ -93,9 +93,8 @@ fn is_evidence(
             is_runtime_state_rule(warning.code)
                 && warning.name_of(Subject::Node) == Some(&estate.cluster.nodes[*node].name)
         }
-        Symptom::Defect(Defect::WitnessOffline(witness)) => {
-            is_runtime_state_rule(warning.code)
-                && warning.name_of(Subject::Resource) == Some(&estate.resources[*witness].name)
+        Symptom::Defect(Defect::WitnessOffline(witness)) if is_runtime_state_rule(warning.code) => {
+            warning.name_of(Subject::Resource) == Some(&estate.resources[*witness].name)
         }
         Symptom::Defect(Defect::Offline(..)) => is_runtime_state_rule(warning.code) && has_same_victim,
         Symptom::Defect(Defect::ReplicaWithoutData(replica)) if is_runtime_state_rule(warning.code) => {

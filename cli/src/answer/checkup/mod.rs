@@ -28,7 +28,7 @@ use self::naming::Naming;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan};
 use super::phrases::actions::describe_action;
-use super::phrases::wording::{format_node, format_nodes, format_site};
+use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Headline, Priority, Statement};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::analysis::findings::role_of_finding;
@@ -38,7 +38,7 @@ use crate::answer::phrases::takeover;
 use crate::json::checkup::{FoldedProblemsV1, ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
-use crate::text::phrases::{quote_argument, singular_or_plural};
+use crate::text::phrases::quote_argument;
 
 /// The most problems of one kind in a short answer.
 const MAX_LISTED: usize = 3;
@@ -171,15 +171,21 @@ fn add_premise(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
             unready = unready.union(estate.replica_nodes(replica));
         }
     }
-    if unready.is_empty() {
-        return;
+    let lacks_witness = exam.diagnosis.defects.iter().any(|one| matches!(one, Defect::WitnessOffline(_)));
+    if let Some(result) = described.result.as_mut().filter(|_| lacks_witness || !unready.is_empty()) {
+        *result += " if nothing else is broken";
     }
-    let verb = singular_or_plural(unready.iter().count(), "is", "are");
-    let premise = format!("once {} {verb} ready", format_nodes(estate, unready));
-    if !matches!(harm.damage, Damage::Outage(_)) {
-        described.summary = format!("{premise}: {}", described.summary);
-    } else if let Some(result) = &mut described.result {
-        *result += &format!(", {premise}");
+    let target = if let Damage::NotWorking(gaps) = &harm.damage {
+        let hosts =
+            estate.replicas.pairs().filter(|(_, one)| gaps.iter().any(|gap| gap.replica == one.server_name));
+        hosts.flat_map(|(id, _)| estate.replica_nodes(id).iter()).find(|node| unready.contains(*node))
+    } else if let Damage::WrongConfiguration(_, node, _) = &harm.damage {
+        unready.contains(*node).then_some(*node)
+    } else {
+        None
+    };
+    if let Some(node) = target {
+        described.summary = format!("once {} is ready: {}", format_node(estate, node), described.summary);
     }
 }
 

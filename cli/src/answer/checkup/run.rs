@@ -1,5 +1,7 @@
 //! Adds the problems of an estate to the answer about a run, each according to its part in that run.
 
+use callboard_sim::verdict::diagnosis::Defect;
+
 use super::statements::{self, BROKEN_NOW};
 use super::{MAX_LISTED, describe_problem, describe_problems, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
@@ -22,6 +24,7 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
     let mut is_fix_next = false;
     for problem in &checkup.problems {
         match harms.involvement(&checkup.exam.estate, problem) {
+            Involvement::Complication | Involvement::AlreadyBroken if repeats_defect(checkup, problem) => {}
             Involvement::Cause(caused) => {
                 let words = describe_problem(&checkup.exam, problem);
                 withdraw_shallower(answer, problem, &words, &caused);
@@ -40,7 +43,7 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
     warnings.extend(fold_problems(&checkup.exam, &complications, |problem, words| {
         // A target that cannot take over blocks the recovery, so its fix is needed at once.
         let fix = matches!(problem.lead(), Symptom::UnfitTarget(_)).then(|| statements::fix(&words));
-        Vec::from_iter([warning("a separate problem: ", &words.text)].into_iter().chain(fix))
+        Vec::from_iter([warning("in addition: ", &words.text)].into_iter().chain(fix))
     }));
     let has_more = unrelated > 0 || !warnings.is_empty();
     answer.add_first(
@@ -96,4 +99,22 @@ fn withdraw_untried_grants(answer: &mut Answer, checkup: &Checkup, problem: &Pro
             answer.withdraw(LabelV1::ToDo, &Subject::SystemPermissions(server));
         }
     }
+}
+
+/// Returns whether the line of something that is broken now covers a problem: that of a server covers its replicas, and
+/// any covers a finding that its own repair clears.
+fn repeats_defect(checkup: &Checkup, problem: &Problem) -> bool {
+    let estate = &checkup.exam.estate;
+    if let Symptom::Defect(Defect::ReplicaWithoutData(replica)) = problem.lead() {
+        return estate.replica_nodes(*replica).iter().all(|node| !estate.cluster.nodes[node].starts_up);
+    }
+    let repairs = |one: &Problem| {
+        let Remedy::Change(cure) = &one.remedy else { return Vec::new() };
+        Vec::from_iter(cure.edits.iter().filter_map(|edit| edit.repair(estate)))
+    };
+    let own = repairs(problem);
+    let mut defects = checkup.problems.iter().filter(|one| matches!(one.lead(), Symptom::Defect(_)));
+    matches!(problem.lead(), Symptom::Finding(_))
+        && !own.is_empty()
+        && defects.any(|defect| own.iter().all(|repair| repairs(defect).contains(repair)))
 }

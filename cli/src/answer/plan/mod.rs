@@ -125,7 +125,8 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
     // The table shows the title of a single step, and line 1 announces a rolling patch and a fixed time.
     let shown_if = |is_news| if is_news { Weight::Normal } else { Weight::Verbose };
     let change = Statement::verbatim(LabelV1::Change, &document.title);
-    answer.add(change.weighing(shown_if(document.steps.len() > 1 && !plan.is_patch_night())));
+    let is_announced = plan.is_patch_night() || document.origin.problems.is_some();
+    answer.add(change.weighing(shown_if(document.steps.len() > 1 && !is_announced)));
     let time = Statement::new(LabelV1::Time, document.describe_total_time());
     let has_time = document.steps.iter().any(|step| !step.is_manual());
     answer.add(time.weighing(shown_if(has_time && headline::fixed_time(document).is_none())));

@@ -108,5 +108,8 @@ fn examine(path: &str, io: &mut Io<'_>) -> Result<(Checkup, Vec<NotChecked>), Er
     })?;
     let describe = || ClusterDescription::read(files, &name);
     let checkup = Checkup::new(estate, &report.findings, Known::default(), describe, &io.stop);
+    if let Some(pending) = &mut io.notices {
+        pending.is_condition_answered = true;
+    }
     Ok((checkup, report.not_checked))
 }

@@ -234,16 +234,11 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     }
     assert_eq!(loss.matches("\nCause").count(), 1, "{loss}");
     assert!(loss.contains("can lose data in the 5 groups") && !loss.contains("more (-v)"), "{loss}");
-    assert_eq!(file["steps"].as_array().unwrap().len(), 5);
-    assert!(
-        plan.out.contains("1-5  Change the permissions of SYSTEM on N2, once for 5 groups"),
-        "{}",
-        plan.out
-    );
+    assert_eq!(file["steps"].as_array().unwrap().len(), 1);
+    assert!(plan.out.contains("1  Grant SYSTEM its permissions on N2"), "{}", plan.out);
     let checklist = change.run("plan @plan.json --format checklist").out;
     assert_eq!(checklist.matches("GRANT CONNECT SQL").count(), 1, "{checklist}");
     let page = change.run("report @plan.json -o -").out;
-    assert!(page.contains("once for 5 groups"));
     assert_eq!(page.matches("GRANT CONNECT SQL").count(), 1);
 }
 

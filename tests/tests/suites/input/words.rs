@@ -205,8 +205,7 @@ fn what_is_doubtful_is_said_by_every_command() {
         ] {
             let said =
                 with(plain, typed, &command.replace(" E", &format!(" {K2D}")).split(' ').collect::<Vec<_>>());
-            let is_warned =
-                (labelled(&said.out, &["Warning"]) + &labelled(&said.err, &["warning:"])).contains(warning);
+            let is_warned = labelled(&said.out, &["Warning", "Caution"]).contains(warning);
             assert!(said.code < 2 && is_warned, "{command}, {typed}: {}", said.err);
         }
     }

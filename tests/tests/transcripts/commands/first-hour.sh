@@ -74,3 +74,39 @@ callboard hop shipped:ssis-own-role --show limits | tail -1
 callboard hop shipped:ssis-own-role -v | tail -1
 #> not simulated: SID filtering and unreachable domain controllers, Kerberos ticket lifetimes
 #> not simulated: SID filtering and unreachable domain controllers (chains:T-10), Kerberos ticket lifetimes (delegation:D-66)
+
+## A plan is not taken for a damaged estate
+callboard plan shipped:tutorial/before.json --change fix -o plan.json > log
+callboard hop plan.json
+#>
+
+## On the way to clustered SSIS, `hop` advises no layout that keeps the failure, and a saved test offers to require the cure
+callboard hop shipped:erp.json | labelled Next
+callboard what-if shipped:erp.json lose ERPDB01 --save-scenario test.toml > log
+grep -A 1 'Not working today' test.toml
+#>
+
+## The loss of the only DR replica is a risk
+callboard what-if shipped:two-data-centers lose N3 | labelled Risk
+#>
+
+## With a suspended partner, no line promises a failover to it, or warns of a role that is already down
+callboard example two-data-centers -o e.toml > log
+sed -i '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZING"\nsuspended-databases = ["Orders"]' e.toml
+printf '[[server-object]]\nkind = "job"\nname = "Nightly"\navailability-group = "Orders AG"\nmissing-on = ["N2"]\n' >> e.toml
+callboard what-if e.toml lose N1 | labelled Risk Warning
+#>
+
+## A report of several faults fits the console, and -v has its whole table
+callboard example other-side -o e.toml > log
+sed -i '/^name = "N2"/a state = "Paused"' e.toml
+test "$(callboard report e.toml | fold -w 120 | wc -l)" -le 30 || echo too long
+callboard report e.toml | grep -c 'other components'
+callboard report e.toml -v | sed '/^in whole/q' | grep -c 'other components'
+#>
+
+## A missing GRANT is printed once
+callboard example replica-pair -o e.toml > log
+sed -i '/^replica-server-name = "N2"/a granted-to-system = ["CONNECT SQL"]' e.toml
+callboard what-if e.toml failover Sales | grep GRANT
+#>
