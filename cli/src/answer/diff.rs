@@ -80,7 +80,7 @@ pub(crate) fn diff_answer(
     let old_remarks =
         describe_objections(estates.first(), before, |one| one.gravity < Gravity::Harm && one.is_fault());
     let remarks = [new_remarks.clone(), old_remarks, describe_redo(estates)].concat();
-    let other_causes = causes
+    let mut other_causes = causes
         .map(|causes| {
             [
                 describe_causes(b, &causes.new, after, changes),
@@ -89,6 +89,10 @@ pub(crate) fn diff_answer(
             .concat()
         })
         .unwrap_or_default();
+    // Line 1 gives the reason for its verdict.
+    if summary.better_case_count + summary.worse_case_count == 0 {
+        results.append(&mut other_causes);
+    }
     if results.is_empty() && remarks.is_empty() && other_causes.is_empty() || !diff.differences.is_empty() {
         results.push(describe_cases(diff, summary));
     }

@@ -239,7 +239,10 @@ pub(super) fn find_overlaps(estate: &Estate, drafts: &[Draft]) -> Vec<Vec<usize>
                 || facts.iter().any(Suspect::spoils_failover);
         let nodes = draft.symptoms.iter().fold(NodeSet::EMPTY, |all, one| all.union(one.nodes(estate)));
         let nodes = if nodes.is_empty() { estate.cluster.all_nodes() } else { nodes };
-        Some((lead.victim(estate).filter(|_| spoils || harms_later)?, nodes, spoils))
+        // A client is refused by the role that its facts concern.
+        let is_refusal = matches!(lead.victim(estate), Some(HarmedObject::Client(_)));
+        let victim = facts.first().filter(|_| is_refusal).and_then(|one| one.victim).or(lead.victim(estate));
+        Some((victim.filter(|_| spoils || harms_later)?, nodes, spoils))
     };
     let all = Vec::from_iter(drafts.iter().map(reach));
     let overlap = |one: usize, other: usize| {

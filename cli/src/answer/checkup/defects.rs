@@ -21,6 +21,8 @@ use crate::json::checkup::ProblemV1;
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
 use crate::text::powershell::string_literal_for_console as literal;
 
+pub(super) const HOP_ADVICE: &str = "choose one of the fixes that `callboard hop` simulates";
+
 /// Fills in `summary`, `fix` and `command`.
 pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut ProblemV1) {
     problem.summary = summarize(estate, defect);
@@ -150,7 +152,7 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
             format!("correct the configuration of {}, and restart it", format_resource(estate, *service))
         }
         Defect::BrokenLink(_, link) => links::advise(link),
-        Defect::BrokenChains(_) => "choose one of the fixes that `callboard hop` simulates".to_owned(),
+        Defect::BrokenChains(_) => HOP_ADVICE.to_owned(),
         Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
         Defect::NodePaused(node) if awaits_restart(estate, *node) => {
             format!("restart {}, which has a restart pending, and then resume it", format_node(estate, *node))

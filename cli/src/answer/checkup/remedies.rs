@@ -2,6 +2,7 @@
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::decisions::served::UnservedCause;
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::model::verb::Action;
@@ -11,7 +12,7 @@ use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::change::Repair;
 use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
 
-use super::defects::name_replica;
+use super::defects::{HOP_ADVICE, name_replica};
 use super::naming::Naming;
 use super::other_side;
 use crate::analysis::checkup::{Cure, Edit, Problem, Reach, Remedy, Symptom};
@@ -282,6 +283,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
                 Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
                     format!("add a listener IP address in the subnet of {node}")
                 }
+                Obstacle::Objection(Objection::ClientsRefused) => help.unwrap_or(HOP_ADVICE.to_owned()),
                 Obstacle::Objection(_) => help.unwrap_or(format!("set {node} up like the role's owner node")),
                 Obstacle::Replica(..) => help.unwrap_or(format!("allow the role's resources on {node}")),
                 Obstacle::ResourceFails(_)
@@ -296,9 +298,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         Symptom::Finding(_) | Symptom::Defect(_) | Symptom::Setting(_) => None,
     };
     let of_harm = harm.and_then(|harm| match (harm.victim, &harm.damage) {
-        (_, Damage::BrokenChain(_) | Damage::Refusal) if help.is_none() => {
-            Some("choose one of the fixes that `callboard hop` simulates".to_owned())
-        }
+        (_, Damage::BrokenChain(_) | Damage::Refusal) if help.is_none() => Some(HOP_ADVICE.to_owned()),
         (HarmedObject::Cluster, _) => {
             Some("add a server, so that quorum survives any single failure".to_owned())
         }

@@ -19,8 +19,8 @@ take scenarios/estates/replica-pair.toml
 sed -i 's/^name = "N2"/&\nsubnet = "198.51.100.0\/24"/; $a granted-to-system = []' replica-pair.toml
 callboard report replica-pair.toml | labelled Problem Cause Fix
 #> Problem      Sales stays offline if N1 fails
-#> Cause        the cluster lacks permissions on replica N2
-#> Fix          grant NT AUTHORITY\SYSTEM its three permissions on replica N2 of Sales:
+#> Cause        NT AUTHORITY\SYSTEM lacks permissions on N2
+#> Fix          grant NT AUTHORITY\SYSTEM its permissions on replica N2 of Sales:
 #>                GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
 #>              this removes the cause, but a failover also needs the other problems fixed (simulated)
 #> Problem      N2 cannot take over Sales, even by a forced failover
@@ -99,12 +99,14 @@ sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Man
 callboard report k2.toml | labelled Problem Cause Fix
 #> Problem  SQLG stays offline if N1 fails
 #> Cause    the possible owners of SSIS are limited to N1
-#> Fix      give the role a second server that has its storage, its subnet or a replica of it (not simulated)
+#> Fix      add N2 as a possible owner of SSIS
+#>          this removes the cause, but a failover also needs the other problems fixed (simulated)
+#> Problem  client C1 loses access to packages if N1 fails
+#> Cause    while N2 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
+#> Fix      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
 #> Problem  the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
 #> Fix      set the startup type to Manual on every possible owner
 #>          this clears the warning and makes no failover worse (simulated)
-#> Problem  while N2 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
-#> Fix      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
 
 ## A group that waits for its clustered instance has the problem of that instance
 take scenarios/estates/clustered-replica.toml
@@ -160,29 +162,24 @@ END
 pair
 cat calls.toml >> e.toml
 for two in calls.toml e.toml; do grep -v Billing $two > one.toml; changes one.toml $two; changes $two one.toml; done
-#> WORSE  of 2 clusters, 1 has a new problem and 1 is unknown
-#> Problem  new in calls: authentication fails at the hop from Front to Billing, and 1 more
+#> WORSE  of 1 cluster, 1 has a new problem; 1 is still broken
+#> Problem  new in Shop: authentication fails at the hop from Front to Billing
 #> [exit 1]
-#> WORSE  of 2 clusters, 1 has a new problem and 1 is unknown
-#> Problem  new in one: SQL1 cannot pass the user's credentials to SQL2 (double hop), so Anna reaches Stock as NT AUTHORITY\ANONYMOUS LOGON
+#> BETTER  of 1 cluster, 1 has improved; 1 is still broken
+#> WORSE  of 1 cluster, 1 has a new problem; 1 is still broken
+#> Problem  new in Shop: 2 authentication paths fail
+#> Cause    authentication fails at the hop from Front to Billing
 #> [exit 1]
-#> WORSE  of 2 clusters, 1 has a new problem and 1 is unknown
-#> Problem  new in e.toml: 2 authentication paths fail
-#> Cause    authentication fails at the hop from Front to Billing, and 1 more
-#> [exit 1]
-#> WORSE  of 2 clusters, 1 has a new problem and 1 is unknown
-#> Problem  new in one.toml: 1 authentication path fails
-#> Cause    authentication fails at the hop from Front to Stock
-#> [exit 1]
+#> BETTER  of 1 cluster, 1 has improved; 1 is still broken
 
 ## A node that is back is only better, unless a setting has become worse too
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }, { name = "N3" }/'
 sed 's/, state = "Down"//' e.toml > up.toml
 sed 's/name = "Disk",/& online-time = "90s",/' up.toml > slow.toml
 for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard diff $files | labelled Verdict; done
-#> BETTER  Files on N2 has an obstacle only in e.toml: the node is down
-#> WORSE  Files on N2 has an obstacle only in e.toml: the node is down
-#> PARTLY WORSE  Files on N2 has an obstacle only in e.toml: the node is down
+#> BETTER  only in e.toml, no role can move to N2: the node is down
+#> WORSE  only in e.toml, no role can move to N2: the node is down
+#> PARTLY WORSE  only in e.toml, no role can move to N2: the node is down
 
 ## A failover threshold of 0 is worse in diff, although the group did not fail over before
 pair 's/AUTOMATIC/MANUAL/'
