@@ -88,12 +88,14 @@ impl TextQuery<'_> {
         if let Some(complaint) = Complaint::named(self.text) {
             return Some(Recognition::Sure(complaint));
         }
-        if !self.is_free_text || !found.may_be_description(self.text) {
+        let may_be_description = found.may_be_description(self.text);
+        if !self.is_free_text || !may_be_description && !found.is_loose(self.text) {
             return None;
         }
         let is_topic = found.quality == MatchQuality::Topic
             && self.text.split_whitespace().count() <= MAX_WORDS_OF_TOPIC;
-        complaints::recognize(self.text).filter(|one| !is_topic || matches!(one, Recognition::Sure(_)))
+        complaints::recognize(self.text)
+            .filter(|one| may_be_description && !is_topic || matches!(one, Recognition::Sure(_)))
     }
 }
 

@@ -173,6 +173,15 @@ impl MessageSearchResult {
             && !ErrorCodeQuery::new(&words).has_stated_code()
     }
 
+    /// Whether the query only has a few words of a longer message, as "cannot connect to the listener" has of WinRM's.
+    pub(crate) fn is_loose(&self, query: &str) -> bool {
+        const MAX_LOOSE_WORDS: usize = 7;
+        matches!(self.quality, MatchQuality::Close | MatchQuality::OuterOnly)
+            && self.matched_word_count <= MAX_LOOSE_WORDS
+            && !query.contains(" '")
+            && !ErrorCodeQuery::new(&split_words(query)).has_stated_code()
+    }
+
     /// Whether the cause and the fix of a match apply to the query.
     pub(crate) fn advice_applies(&self, entry: &Entry) -> bool {
         self.quality != MatchQuality::Topic && !self.void_advice.contains(&entry.id)

@@ -4,7 +4,7 @@
 
 use callboard::messages::entries;
 use callboard::messages::find::find;
-use callboard_tests::callboard;
+use callboard_tests::{callboard, fresh};
 use serde_json::Value;
 
 pub(super) const SOUND: &str = include_str!("sound.toml");
@@ -46,6 +46,27 @@ fn each_listed_name_gets_its_symptom_and_a_sound_cluster_no_cause() {
         assert_eq!(answer["parts"]["word"], "NO CAUSE FOUND", "{answer}");
     }
     assert!(explain(&["quorum"]).contains("MESSAGES"));
+}
+
+#[test]
+fn a_plain_phrase_beats_a_few_words_of_a_message() {
+    assert_eq!(ask(&["cannot connect to the listener"])["symptom"]["name"], "listener-unreachable");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn no_example_is_lost_to_a_message_that_only_resembles_it() {
+    let table: toml::Table = fresh::read("cli/messages/symptoms.toml").parse().unwrap();
+    let mut lost = Vec::new();
+    for symptom in table["symptom"].as_array().unwrap() {
+        for example in ["plain", "vague"].into_iter().flat_map(|key| symptom[key].as_array().unwrap()) {
+            let answer = ask(&[example.as_str().unwrap()]);
+            if answer["quality"] != "full" && answer["offered"].is_null() {
+                lost.push(format!("{example}: {} {}", answer["quality"], answer["parts"]["clause"]));
+            }
+        }
+    }
+    assert!(lost.is_empty(), "{}", lost.join("\n"));
 }
 
 #[test]
