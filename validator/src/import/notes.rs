@@ -44,7 +44,7 @@ pub struct Notes {
     /// The instances that have a replica in the cluster.
     #[doc(hidden)]
     pub instances: super::ClusterInstances,
-    /// What was left out on purpose.
+    /// What was left out on purpose, or is open and decides no verdict.
     #[doc(hidden)]
     pub exclusions: Vec<Note>,
 }

@@ -7,7 +7,7 @@ use super::databases::WARNING_PROPERTIES;
 use super::health::is_node_down;
 use super::hosts::host_of_server_name;
 use super::inventory::{Inventory, InventoryObject};
-use super::notes::Notes;
+use super::notes::{Note, Notes};
 use super::record::ObjectKind;
 use super::replicas::PRIMARY_REPLICA_PROPERTY;
 use crate::syntax::nearest::join_names;
@@ -50,9 +50,14 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
     let has_reason = is_node_down(inventory, host) || replica.text_fact("connect-error").is_some();
     for key in WARNING_PROPERTIES {
         let Some(text) = replica.text_fact(key) else { continue };
-        let is_recorded = key == not_joined || key == suspended || key == disconnected && has_reason;
+        let is_recorded = key == not_joined || key == suspended || key == disconnected;
         if is_secondary && is_recorded {
             notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
+            if key == disconnected && !has_reason {
+                notes
+                    .exclusions
+                    .push(Note { place: replica.facts[key].at.clone(), text: format!("why {text}") });
+            }
         } else {
             notes.push_finding(&replica.facts[key].at, text.to_owned());
         }
