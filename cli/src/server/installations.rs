@@ -99,6 +99,13 @@ impl<'a> Installation<'a> {
             .ids()
             .filter(|node| *node == self.node || self.resource().is_some());
         all.extend(nodes.flat_map(|node| texts(Installation { node, ..self }.value(Key::MissingFolders))));
+        for [service, path] in
+            &self.cluster.description().unsimulated_state(Kind::Node, self.host()).tempdb_folders
+        {
+            if same_name(service, &engine_service_name(self.instance)) && !all.contains(&path.as_str()) {
+                all.push(path);
+            }
+        }
         if all.is_empty() && self.is_stated() {
             all.push(DEFAULT_FOLDER);
         }

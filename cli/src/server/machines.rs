@@ -255,7 +255,13 @@ pub(super) fn execute_machine_request(
     };
     cluster.write(&setting, &to)?;
     let is_repaired = to != Value::None;
-    repairs_by(cluster, &setting).iter().try_for_each(|repair| cluster.set_repaired(repair, is_repaired))
+    for repair in repairs_by(cluster, &setting) {
+        cluster.set_repaired(&repair, is_repaired)?;
+        if let Repair::CreateFolder { node, service, path } = repair {
+            cluster.unsimulated_state_mut(Kind::Node, &node)?.tempdb_folders.push([service, path]);
+        }
+    }
+    Ok(())
 }
 
 /// Returns the repairs whose keys in the estate a command on a folder or service outdates.

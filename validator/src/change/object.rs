@@ -72,6 +72,10 @@ pub struct UnsimulatedState {
     pub last_restart_time: Option<String>,
     /// Whether a node waits for a restart.
     pub is_restart_pending: bool,
+    /// The tempdb folders that a command has created on a node, each after its service. An estate names those of a
+    /// stand-alone instance only while they are missing.
+    #[doc(hidden)]
+    pub tempdb_folders: Vec<[String; 2]>,
 }
 
 impl ClusterObject {

@@ -33,10 +33,38 @@ impl Object<'_> {
     /// Returns the text from which its SID or its target is made.
     pub(super) fn identity(self, viewer: Viewer<'_>) -> String {
         if self.difference == Some(Difference::Differs) {
-            format!("{}-on-{}", self.name, viewer.instance.name)
+            local_identity(self.name, &viewer.instance.name)
         } else {
             self.name.to_owned()
         }
+    }
+}
+
+fn local_identity(name: &str, instance: &str) -> String {
+    format!("{name}-on-{instance}")
+}
+
+/// Returns the SID that the databases of a group have for a login: that of a replica on which it fits. For another
+/// group, the login of that very instance can be the one that differs.
+fn user_sid(member: Member<'_>, login: &ServerObject) -> String {
+    let estate = member.view.estate;
+    // A single group can have thousands of logins, and needs no search.
+    if estate.availability_groups.len() == 1 {
+        return sid(&login.name);
+    }
+    let all = estate.availability_groups.iter().flat_map(|group| group.server_objects.iter());
+    let differences = all
+        .filter(|one| one.kind == login.kind && same_name(&one.name, &login.name))
+        .flat_map(|one| &one.differences);
+    let odd = Vec::from_iter(
+        differences
+            .filter(|(_, how)| *how == Difference::Differs)
+            .map(|(id, _)| &estate.replicas[*id].server_name),
+    );
+    let fitting = member.view.group.replicas.iter().find(|id| login.difference_on(**id).is_none());
+    match fitting.filter(|id| odd.contains(&&estate.replicas[**id].server_name)) {
+        Some(&id) => sid(&local_identity(&login.name, &Member { id, ..member }.instance().name)),
+        None => sid(&login.name),
     }
 }
 
@@ -222,8 +250,10 @@ pub(super) fn backups(viewer: Viewer<'_>) -> Table {
 
 /// Returns the users of a database: its owner, and one for each login that its group needs.
 pub(super) fn users(group: Option<Member<'_>>) -> Table {
-    let logins = group.into_iter().flat_map(|member| needed(member, ServerObjectKind::Login));
-    let users = logins.map(|login| (login.name.as_str(), sid(&login.name)));
+    let users = group.into_iter().flat_map(|member| {
+        needed(member, ServerObjectKind::Login)
+            .map(move |login| (login.name.as_str(), user_sid(member, login)))
+    });
     table!([("dbo", sid(ADMINISTRATOR))].into_iter().chain(users), |(name, sid)| {
         name: name,
         sid: sid,
