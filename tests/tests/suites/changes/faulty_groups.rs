@@ -65,8 +65,9 @@ fn answers(healthy: &str, faulty: &str, plans: &[&str]) -> Vec<String> {
     for options in plans {
         let (said, plan) = change.plan(options);
         let hash = plan["hash"].as_str().unwrap();
-        let refusal = change.run(&format!("gate @plan.json --approved {hash} --current @desired.toml")).err;
-        texts.extend([said.out, change.run("plan @plan.json --format checklist").out, refusal]);
+        // Manual failover everywhere is a stage of a rolling patch, so this can be a GO.
+        let gate = change.run(&format!("gate @plan.json --approved {hash} --current @desired.toml"));
+        texts.extend([said.out, change.run("plan @plan.json --format checklist").out, gate.out + &gate.err]);
     }
     let commands = [
         "what-if @desired.toml lose N1",
