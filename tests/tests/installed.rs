@@ -176,7 +176,7 @@ fn files_of_other_programs_are_skipped_and_counted() {
     );
     let folder = folder.to_str().unwrap();
     let run = callboard(&["run", folder]);
-    assert!(run.code == 0 && run.err.contains("skipped 1 file of other programs"), "{}{}", run.out, run.err);
+    assert!(run.code == 0 && run.out.contains("skipped 1 file of other programs"), "{}{}", run.out, run.err);
     let validate = callboard(&["validate", folder, "--format", "json"]);
     assert!(
         validate.code == 0 && validate.err.contains("skipped 2 files"),

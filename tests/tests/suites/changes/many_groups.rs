@@ -229,11 +229,14 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     assert!(plan.out.contains("the 5 groups") && !plan.out.contains("CLU043"), "{}", plan.out);
     for shown in [&report, &loss] {
         assert!(shown.contains("its permissions on replica N2 of the 5 groups"), "{shown}");
-        assert_eq!(shown.matches("its permissions").count(), 1, "{shown}");
+        assert_eq!(shown.matches("its permissions on replica").count(), 1, "{shown}");
         assert!(!shown.contains("CLU043"), "{shown}");
     }
     assert_eq!(loss.matches("\nCause").count(), 1, "{loss}");
-    assert!(loss.contains("can lose data in the 5 groups") && !loss.contains("more (-v)"), "{loss}");
+    assert!(
+        loss.contains("loses no committed data in the 5 groups") && !loss.contains("more (-v)"),
+        "{loss}"
+    );
     assert_eq!(file["steps"].as_array().unwrap().len(), 1);
     assert!(plan.out.contains("1  Grant SYSTEM its permissions on N2"), "{}", plan.out);
     let checklist = change.run("plan @plan.json --format checklist").out;

@@ -4,6 +4,8 @@
 
 use callboard::io::Io;
 use callboard_tests::changes::Change;
+use callboard_tests::fresh::read;
+use callboard_tests::manual::Manual;
 use callboard_tests::{Overlay, callboard, callboard_on};
 use serde_json::Value;
 
@@ -160,32 +162,35 @@ fn no_answer_is_typed_in_vain() {
     assert!(prompts.contains("callboard new cluster --servers=A --role=clustered-instance\n"), "{prompts}");
 }
 
-/// `commands::` runs the commands of the tutorial. This is the step that its reader skips.
+/// `commands::` runs the commands of the tutorial. This is the step that its reader skips, as serve.md shows it.
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
     let change = Change::between("", "");
+    let block_with = |page: &str, words: &str| {
+        Manual::parse(&read(page)).blocks.into_iter().find(|block| block.text.contains(words)).unwrap().text
+    };
+    change.write("failover.toml", &block_with("docs/tutorial.md", "expect.downtime"));
     for line in [
         "import shipped:tutorial/before.json -o @sales",
         "import shipped:tutorial/after.json -o @shipped",
-        "plan @sales --change fix -o @plan.json",
+        "plan @sales --change fix --scenarios @failover.toml -o @plan.json",
         "apply @plan.json --backend script",
     ] {
         assert_eq!(change.run(line).code, 0, "{line}");
     }
-    if !holds(
-        &change,
-        "$env:CALLBOARD_CLUSTER = 'sales/estate.toml'; Open-Cluster state; ./apply.ps1 -RunSql",
-    ) {
+    let rehearsal = block_with("docs/serve.md", "./apply.ps1 -Undo");
+    if !holds(&change, &format!("Set-Alias callboard '{}'\n{rehearsal}", callboard_tests::program())) {
         return;
     }
-    assert_eq!(change.run("serve @sales/estate.toml --state @state --export @after").code, 0);
+    assert_eq!(change.run("run @failover.toml --estate @after").code, 0);
+    assert_eq!(change.run("serve @sales --state @mock.state --export @undone").code, 0);
     let steps = |from: &str| {
         let plan: Value =
             serde_json::from_str(&change.run(&format!("plan {from} @shipped --format json")).out).unwrap();
         plan["steps"].as_array().unwrap().len()
     };
-    assert_eq!([steps("@sales"), steps("@after")], [1, 0]);
+    assert_eq!([steps("@sales"), steps("@after"), steps("@undone")], [1, 0, 1]);
 }
 
 #[test]

@@ -70,7 +70,16 @@ impl Case {
                 .replace("shipped:estates/k2.toml", "shipped:ssis-same-role")
                 .replace("shipped:estates/k2d.toml", "shipped:ssis-own-role")
                 .replace("shipped:estates/k2-before.toml", "shipped:ssis-before")
-                .replace("shipped:estates/stand-alone.toml", "shipped:ssis-not-clustered");
+                .replace("shipped:estates/stand-alone.toml", "shipped:ssis-not-clustered")
+                .replace("shipped:estates/k2d-rates.toml", "shipped:ssis-with-rates")
+                .replace("shipped:exports/erp.json", "shipped:erp.json");
+            let words = command.split(' ').map(|word| match word.strip_prefix("shipped:estates/") {
+                Some(file) => {
+                    format!("shipped:{}", file.trim_start_matches("double-hop/").trim_end_matches(".toml"))
+                }
+                None => word.to_owned(),
+            });
+            let command = Vec::from_iter(words).join(" ");
             let stands_alone =
                 |line: &str| line.get("Unknown  ".len()..).is_some_and(|rest| rest.trim() == command);
             assert!(text.lines().any(stands_alone), "{}: {command}\n{text}", self.question);

@@ -343,7 +343,7 @@ fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
     assert_eq!(items(&folder.report("prod", "out.json")["clusters"]).len(), 1);
     folder.edit("prod/SQL01B.txt", 0, |text| without_lines(text, "shop_app"));
     assert_ne!(word(&folder.report("prod", "out.json")), "NOTHING TO FIX");
-    let warning = String::from_utf8(folder.run("what-if prod lose SQL01A").stderr).unwrap();
+    let warning = String::from_utf8(folder.run("what-if prod lose SQL01A").stdout).unwrap();
     assert!(warning.contains("callboard import prod -o prod"), "{warning}");
 }
 
