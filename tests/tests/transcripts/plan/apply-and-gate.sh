@@ -63,6 +63,7 @@ ls
 #> READY  rehearsed again, and nothing blocks the plan: 2 steps
 #>
 #> Change   Change the role Cluster Group and the role G (changes 2 settings)
+#> Outage   Nothing is interrupted.
 #> Note     the export matches the plan; next is step 1 of 2: Set RestartDelay of App to 100
 #>          the age of the export is unknown: it records no time
 #>

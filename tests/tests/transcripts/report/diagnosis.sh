@@ -49,7 +49,7 @@ callboard plan e.toml --change patch | labelled Problem Cause
 #> BROKEN NOW  "e" has 1 active problem
 #> Problem      broken now: replica N2 of Sales is not synchronizing
 #> Fix          find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
-#> Risk         until that is repaired, the cluster does not survive the loss of N1
+#> Risk         until what is broken now is repaired, the loss of N1 needs manual recovery
 #>              the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                            RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
 #> N1 is lost                         forced failover to N2  until you act     possible
@@ -71,8 +71,8 @@ diagnose
 #> Problem      Files stays offline if N1 fails
 #> Cause        the possible owners of IP are limited to N1
 #> Fix          add N2 as a possible owner of IP
-#>              with this fix, Files is back within about 40 s of a failure (simulated)
-#> Risk         until that is repaired, the cluster does not survive the loss of N1 or the witness
+#>              with this fix, Files is back within about 40 s of a failure if nothing else is broken (simulated)
+#> Risk         until what is broken now is repaired, the loss of N1 or the witness needs manual recovery
 #> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                                                       RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
 #> N1 is lost                                                    manual     until you act     possible
@@ -87,7 +87,7 @@ pair 's/"Cloud Witness"/&, state = "Failed"/'
 diagnose | labelled Verdict Problem Risk
 #> BROKEN NOW  "e" has 1 active problem
 #> Problem      broken now: the witness Witness is not online, so it has no vote
-#> Risk         until that is repaired, the cluster does not survive the loss of N1 or N2
+#> Risk         until what is broken now is repaired, the loss of N1 or N2 needs manual recovery
 
 ## A role whose resources all have one owner is meant for one node
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/'

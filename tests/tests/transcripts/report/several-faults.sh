@@ -79,7 +79,7 @@ callboard report replica-pair.toml | labelled Problem Cause Fix Risk
 #> Problem      broken now: replica N2 of Sales has not joined Stock
 #>              data movement is suspended (SUSPEND_FROM_USER) for Orders
 #> Fix          seed or restore Stock on N2, and join the AG there; then ask why somebody suspended it, then run ALTER DATABASE with SET HADR RESUME on N2 (not simulated)
-#> Risk         until that is repaired, the cluster does not survive the loss of N1
+#> Risk         until what is broken now is repaired, the loss of N1 needs manual recovery
 #>              replication or CDC waits for replica N2 of Sales, and reads no changes of Stock until it synchronizes
 
 ## A node whose own SSIS service lists other stores is a problem

@@ -73,7 +73,7 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #>          while N2 is unavailable, Orders would stay offline if N1 failed
 #> To do    start SQL Server on N2; the cluster will not do it for you
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
-#> Note     the transaction logs of N1 keep growing until N2 is back or removed from Orders
+#> Note     the transaction logs of N1 keep growing at least until N2 is back or removed from Orders
 #>          the cluster has 1 more problem; `callboard report` lists all
 #>
 #> Next     see all problems and their fixes:

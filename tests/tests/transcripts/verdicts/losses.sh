@@ -19,8 +19,8 @@ verdict estate.toml lose LAN | labelled Verdict Caution Problem Outage
 verdict estate.toml lose Data lasts=1s | labelled Verdict Caution Problem Outage
 #> NO  you must recover manually if all nodes lose Data
 #> Problem      role Sales ("SQL Server") stays offline until you act
-#> NO  you must recover manually if network LAN fails
-#> Problem      role Sales ("SQL Server") stays offline until you act
+#> NO  the cluster does not survive if network LAN fails
+#> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until you act
 #> YES  the cluster survives if all nodes lose Data for 1 s
 #> Outage   Data in Sales is offline for about 1 s, back on N1
 

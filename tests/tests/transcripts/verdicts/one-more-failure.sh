@@ -83,5 +83,5 @@ callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
 #>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
-#>          It was not checked whether logins, jobs and other server objects match on all replicas (run the replica query).
+#>          It was not checked whether logins, jobs and other server objects match on all replicas.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
