@@ -54,9 +54,10 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
         if is_secondary && is_recorded {
             notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
             if key == disconnected && !has_reason {
-                notes
-                    .exclusions
-                    .push(Note { place: replica.facts[key].at.clone(), text: format!("why {text}") });
+                notes.exclusions.push(Note {
+                    place: replica.facts[key].at.clone(),
+                    text: format!("{text}, for a reason that was not read"),
+                });
             }
         } else {
             notes.push_finding(&replica.facts[key].at, text.to_owned());
