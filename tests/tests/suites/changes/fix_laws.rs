@@ -110,7 +110,7 @@ fn slow_one_script_repairs_four_faults_and_leaves_a_repair_by_hand() {
 #[ignore = "long: in .ci/full"]
 fn only_decisions_remain_and_no_repair_by_hand_makes_a_plan_stale() {
     let layouts = ["groups", "instance"].map(Layout::named);
-    let seeds = 0..u64::from(all_cases(12).cases);
+    let seeds = 0..u64::from(all_cases(24).cases);
     assert_laws(&Vec::from_iter(seeds.map(|seed| layouts[seed as usize % 2].draw(seed))), 4);
 }
 

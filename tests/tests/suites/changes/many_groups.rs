@@ -156,12 +156,13 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
         Invoke-Block 0
         Assert-Refused { Invoke-Block 1 N2 } 'Nothing was changed'
         Invoke-Sqlcmd -ServerInstance N3 'ALTER DATABASE D6 SET HADR SUSPEND'
-        Assert-Refused { Invoke-Block 1 } 'Nothing was changed'
+        Assert-Refused { Invoke-Block 1 } 'Nothing was changed: G6 is not ready'
         Assert-Same (Get-Owner) N1
         Invoke-Sqlcmd -ServerInstance N3 'ALTER DATABASE D6 SET HADR RESUME'; Start-Sleep 600
         $env:CALLBOARD_SQL_FAULTS = 'N3=no-alter-any-availability-group'
         Assert-Refused { Invoke-Block 1 } 'permission|ALTER ANY'
         $env:CALLBOARD_SQL_FAULTS = ''
+        Invoke-Sqlcmd -ServerInstance N3 'ALTER AVAILABILITY GROUP G2 FAILOVER'; Start-Sleep 600
         Invoke-Block 1
         Assert-Same (Get-Owner) N3
         $People['^The cluster is in the middle of this DR test'] = { }
