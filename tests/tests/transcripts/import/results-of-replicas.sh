@@ -201,8 +201,7 @@ callboard report unread | labelled 'Not checked'
 #> BETTER  only in before, Sales would not work on N2: login "billing_app" is missing
 #> UNKNOWN  whether closed is better: it lacks facts that before has
 #> UNKNOWN  whether before is worse: it has a problem that was not checked in closed
-#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
-#> Not checked  no complete, current list from N2; run the replica query there, with the rights that it names
+#> Not checked  whether logins, jobs and other server objects match on all replicas: no complete, current list from N2; run the replica query there
 #> Not checked  log backups on N2
 #> Not checked  database settings, SYSTEM's permissions, endpoints, database states and open transactions on N1; `callboard import --query` reads them
 

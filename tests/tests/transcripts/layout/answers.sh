@@ -80,20 +80,18 @@ callboard report shipped:contoso
 #> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>              with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Data         if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
-#>              if network "Head office LAN" fails: a failover to SQL3 can lose about 25 s of data in Orders
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
-#> FAILURE                                               RECOVERY                 DOWNTIME (RTO)    DATA LOSS (RPO)
-#> SQL1 is lost                                          Online, but not working  until you act     none
-#> site "Head office" is lost                            forced failover to SQL3  until you act     about 4 s
-#> SQL2 is lost                                          automatic                about 35 s        none
-#> SQL3, the witness or site Branch is lost              automatic                none              none
-#> network "Head office LAN" fails                       forced failover to SQL3  until you act     about 25 s
-#> one of 4 disks fails                                  manual                   until you act     since last backup
-#> "Import service" hangs                                manual                   until you act     none
-#> "Network of SQL1" or "Cluster service of SQL1" fails  Online, but not working  until you act     none
-#> one of 15 other components fails                      automatic                up to about 80 s  none
+#> FAILURE                                   RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
+#> SQL1 is lost                              Online, but not working  until you act   none
+#> site "Head office" is lost                forced failover to SQL3  until you act   about 4 s
+#> SQL2 is lost                              automatic                about 35 s      none
+#> SQL3, the witness or site Branch is lost  automatic                none            none
+#> network "Head office LAN" fails           forced failover to SQL3  until you act   about 25 s
+#> one of 4 disks fails                      manual                   until you act   since last backup
+#> "Import service" hangs                    manual                   until you act   none
+#> ... and 2 more rows (-v)
 #>
 #> Next         plan the fix:
 #>                callboard plan shipped:contoso --change fix
@@ -133,7 +131,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
-#>          It was not checked whether logins, jobs and other server objects match on all replicas (run the replica query).
+#>          It was not checked whether logins, jobs and other server objects match on all replicas.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>

@@ -25,7 +25,7 @@ promise = [
   { resource = 'Site', is = 'Failed', within = '20min', after = 'any-one-fault' },
 ]
 END
-callboard sweep estate.toml --only resources --show promises | grep 'kept \|BROKEN'
+callboard sweep estate.toml --only resources --show promises | grep 'kept \|BROKEN\|MISSED'
 #> OBJECTIVE MISSED  0 of 1 single fault would leave a role offline; the longest downtime is 20 min
 #>   kept   Site is Online within 1200s after any-one-fault
 #>   BROKEN Site is Online within 1199s after any-one-fault
