@@ -78,35 +78,38 @@ callboard hop shipped:ssis-own-role -v | tail -1
 ## A plan is not taken for a damaged estate
 callboard plan shipped:tutorial/before.json --change fix -o plan.json > log
 callboard hop plan.json
-#>
+#> error: cannot read `plan.json`: it is a plan, which `report`, `apply` and `gate` take; to test the cluster that it leads to, use `plan --scenarios`, or run its script on `serve`
+#> [exit 2]
 
 ## On the way to clustered SSIS, `hop` advises no layout that keeps the failure, and a saved test offers to require the cure
 callboard hop shipped:erp.json | labelled Next
 callboard what-if shipped:erp.json lose ERPDB01 --save-scenario test.toml > log
 grep -A 1 'Not working today' test.toml
-#>
+#> Next     choose a layout: outside the cluster, a correct ServerName still leaves the double hop:
+#>            callboard compare shipped:erp.json
+#>     # Not working today. Remove the # to require it of a change:
+#>     # { client = "WORKSTATION", request = "list", store = "msdb", verdict = "allowed" },
 
 ## The loss of the only DR replica is a risk
 callboard what-if shipped:two-data-centers lose N3 | labelled Risk
-#>
+#> Risk     without N3, Orders has no replica in a second site
 
 ## With a suspended partner, no line promises a failover to it, or warns of a role that is already down
 callboard example two-data-centers -o e.toml > log
 sed -i '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZING"\nsuspended-databases = ["Orders"]' e.toml
 printf '[[server-object]]\nkind = "job"\nname = "Nightly"\navailability-group = "Orders AG"\nmissing-on = ["N2"]\n' >> e.toml
 callboard what-if e.toml lose N1 | labelled Risk Warning
-#>
+#> Warning  broken now: replica N2 of Orders is not synchronizing, because data movement is suspended for Orders
+#>          in addition: once N2 is ready: if N1 fails, Orders is Online on N2, but not working, because job Nightly is missing
 
-## A report of several faults fits the console, and -v has its whole table
-callboard example other-side -o e.toml > log
-sed -i '/^name = "N2"/a state = "Paused"' e.toml
-test "$(callboard report e.toml | fold -w 120 | wc -l)" -le 30 || echo too long
-callboard report e.toml | grep -c 'other components'
-callboard report e.toml -v | sed '/^in whole/q' | grep -c 'other components'
-#>
+## A long report loses the last rows of its table, which -v has
+callboard report shipped:contoso | grep -o 'other components\|more rows'
+#> more rows
+callboard report shipped:contoso -v | sed '/^in whole/q' | grep -o 'other components\|more rows'
+#> other components
 
 ## A missing GRANT is printed once
 callboard example replica-pair -o e.toml > log
 sed -i '/^replica-server-name = "N2"/a granted-to-system = ["CONNECT SQL"]' e.toml
 callboard what-if e.toml failover Sales | grep GRANT
-#>
+#>            GRANT ALTER ANY AVAILABILITY GROUP, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
