@@ -130,6 +130,7 @@ pub(crate) enum Need {
     Cloud,
     /// The configuration file of SSIS.
     Configuration,
+    /// The real users, for whom an assumed workstation proves nothing.
     Clients,
 }
 

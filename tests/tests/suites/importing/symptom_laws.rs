@@ -16,6 +16,9 @@ use crate::verdicts::faults::Fault;
 /// A faulty cluster is asked about its own symptoms, and about one in so many of the others.
 const OTHER_SYMPTOMS: usize = 4;
 
+/// The keys of `causes.toml` that give a cause a fact.
+const FACT_KEYS: [&str; 5] = ["label", "faults", "sign", "log-waits", "import-warning"];
+
 fn read(path: &str) -> Table {
     fresh::read(path).parse().unwrap()
 }
@@ -26,6 +29,10 @@ fn text<'a>(table: &'a Value, key: &str) -> &'a str {
 
 fn lists(table: &Value, key: &str, id: &str) -> bool {
     text(table, key).split_whitespace().any(|one| one == id)
+}
+
+fn is_true_in(row: &Value, id: &str) -> bool {
+    lists(row, "holds", id) || lists(row, "possible", id)
 }
 
 /// Writes the cluster of a row as `current.toml`, and keeps a copy under its position.
@@ -51,19 +58,22 @@ fn judge(files: &Change, at: usize, row: &Value, fixture: &Table) -> Vec<String>
     let symptoms = read("cli/messages/symptoms.toml");
     let mut limits = vec![row, &fixture[text(row, "layout")]];
     limits.extend(row.get("is-queried").map(|_| &fixture["query"]));
+    let is_sound = text(row, "holds").is_empty() && text(row, "possible").is_empty();
     let mut wrong = Vec::new();
     for (position, symptom) in symptoms["symptom"].as_array().unwrap().iter().enumerate() {
         let is_own =
-            symptom["causes"].as_array().unwrap().iter().any(|id| lists(row, "holds", id.as_str().unwrap()));
-        if !is_own && !text(row, "holds").is_empty() && !(at + position).is_multiple_of(OTHER_SYMPTOMS) {
+            symptom["causes"].as_array().unwrap().iter().any(|id| is_true_in(row, id.as_str().unwrap()));
+        if !is_own && !is_sound && !(at + position).is_multiple_of(OTHER_SYMPTOMS) {
             continue;
         }
         let name = text(symptom, "name");
-        let said = files.run(&format!("explain {name} @export{at} --format json"));
+        let question = row.get("question").and_then(Value::as_str).filter(|_| is_own).unwrap_or(name);
+        let said = files.run(&format!("explain {question} @export{at} --format json"));
         if said.err.contains("does not use your cluster") {
             return vec![format!("row {at}: {}", said.err)];
         }
         let answer: Json = said.out.parse().unwrap();
+        assert_eq!(answer["symptom"]["name"], name, "{question}");
         let is_of_other_role = said.out.contains("no role of the kind");
         let judged = answer["causes"].as_array().unwrap();
         assert_eq!(answer["parts"]["word"] == "FOUND", judged.iter().any(|one| one["state"] == "holds"));
@@ -74,7 +84,9 @@ fn judge(files: &Change, at: usize, row: &Value, fixture: &Table) -> Vec<String>
                 && causes[id].get("is-precondition").is_none()
                 && row.get("is-partial").is_none()
                 && !(is_of_other_role || limits.iter().any(|one| lists(one, "unread", id)));
-            if (cause["state"] == "holds") != is_true || cause["state"] == "not-checked" && is_read {
+            let is_open = cause["state"] == "not-checked";
+            let is_dismissed = lists(row, "possible", id) && !is_open;
+            if (cause["state"] == "holds") != is_true || is_open && is_read || is_dismissed {
                 wrong.push(format!(
                     "row {at} ({}), {name}: {id} is {} {}",
                     text(row, "holds"),
@@ -101,10 +113,8 @@ fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
         assert!(!validated.contains("SYN00"), "row {at}: {validated}");
         let folder = format!("export{at}");
         if row.get("is-queried").is_none() {
-            script += &format!(
-                "Copy-Item {at}.toml current.toml; {}",
-                collect(&files, &folder, "$env:COMPUTERNAME = 'N1'")
-            );
+            let before = format!("{}; {}", fixture["before"].as_str().unwrap(), text(row, "before"));
+            script += &format!("Copy-Item {at}.toml current.toml; {}", collect(&files, &folder, &before));
             continue;
         }
         std::fs::create_dir(files.path(&folder)).unwrap();
@@ -116,6 +126,30 @@ fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
         let wrong = Vec::from_iter(rows.into_iter().flat_map(|(at, row)| judge(&files, at, row, &fixture)));
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
+}
+
+#[test]
+fn each_cause_with_a_fact_has_a_row_or_a_reason() {
+    let fixture = read("tests/tests/fixtures/true-causes.toml");
+    let causes = read("cli/messages/causes.toml");
+    let (rows, unseen) = (fixture["row"].as_array().unwrap(), &fixture["unseen"]);
+    let mut wrong = Vec::new();
+    for (id, cause) in &causes {
+        let has_fact = FACT_KEYS.iter().any(|key| cause.get(*key).is_some());
+        let is_precondition = cause.get("is-precondition").is_some();
+        let has_row =
+            rows.iter().any(|row| lists(row, if is_precondition { "possible" } else { "holds" }, id));
+        match (has_fact && !has_row, text(unseen, id).trim().is_empty()) {
+            (true, true) => wrong.push(format!("{id} needs a row, or a reason under [unseen]")),
+            (false, false) => wrong.push(format!("{id} needs no reason under [unseen]")),
+            (true, false) | (false, true) => {}
+        }
+    }
+    let listed = rows.iter().flat_map(|row| ["holds", "possible", "unread"].map(|key| text(row, key)));
+    let ids =
+        listed.flat_map(str::split_whitespace).chain(unseen.as_table().unwrap().keys().map(String::as_str));
+    wrong.extend(ids.filter(|id| !causes.contains_key(*id)).map(|id| format!("{id} is no cause")));
+    assert!(wrong.is_empty(), "true-causes.toml:\n{}", wrong.join("\n"));
 }
 
 #[test]

@@ -11,6 +11,7 @@ use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::placement::possible_owners;
+use callboard_sim::verdict::diagnosis::{Defect, Diagnosis};
 use callboard_validator::finding::{NotChecked, SkipReason};
 
 use crate::analysis::checkup::Exam;
@@ -19,6 +20,7 @@ use crate::reference::complaints::{Cause, Need, Sign, all_causes};
 
 pub(super) struct Coverage<'a> {
     estate: &'a Estate,
+    diagnosis: &'a Diagnosis,
     skipped: &'a [NotChecked],
     evidence: Evidence,
     /// Whether the import has left nothing open that could hide a fault.
@@ -35,6 +37,7 @@ impl<'a> Coverage<'a> {
         });
         Coverage {
             estate: &exam.estate,
+            diagnosis: &exam.diagnosis,
             skipped,
             evidence: Evidence::of(&read),
             is_whole: read.estate.import_warnings.is_empty(),
@@ -66,8 +69,30 @@ impl<'a> Coverage<'a> {
                 self.is_whole
                     && !self.skipped.iter().any(|one| one.code == code && one.why == SkipReason::Unknown)
             }
+            // The lists themselves show this, whatever else makes a failover doubtful.
+            CauseKind::NotPossibleOwner if roles.iter().all(|role| self.has_several_owners(*role)) => {
+                self.is_whole
+            }
             other => self.evidence.was_read(&CauseId::new(other)),
         }
+    }
+
+    fn has_several_owners(&self, role: GroupId) -> bool {
+        let group = self.estate.availability_group_in_role(role);
+        possible_owners(self.estate, role).len() > 1
+            && group.and_then(|one| one.initial_possible_owners).is_none_or(|owners| owners.len() > 1)
+    }
+
+    /// Whether the votes after each loss are known. A doubt whether a role works on its new node changes none.
+    fn has_votes(&self) -> bool {
+        let mut doubts = self.diagnosis.losses.iter().filter_map(|loss| loss.doubt.as_ref());
+        self.is_whole
+            && !self.diagnosis.defects.contains(&Defect::NoQuorum)
+            && doubts.all(|doubt| {
+                doubt.facts.is_empty()
+                    && !doubt.evidence.is_empty()
+                    && doubt.evidence.iter().all(|one| one.doubted_role(self.estate).is_some())
+            })
     }
 
     fn has_flaw(&self, kind: FlawKind, roles: &[GroupId]) -> bool {
@@ -109,7 +134,7 @@ impl<'a> Coverage<'a> {
             Sign::NamedNodeBarred | Sign::SeveralAddresses => true,
             Sign::VotersDown => false,
             Sign::NoTarget | Sign::NoQuorum | Sign::NameOffline | Sign::ReplicaDown => has_states,
-            Sign::FragileQuorum => self.evidence.was_read(&CauseId::new(CauseKind::Quorum)),
+            Sign::FragileQuorum => self.has_votes(),
             Sign::ManualFailover | Sign::NoDatabaseFailover | Sign::Synchronous => {
                 self.groups(roles, |_| true)
             }
@@ -162,7 +187,7 @@ impl<'a> Coverage<'a> {
             Need::Builds => self.is_checked(roles, |on| on.build),
             Need::Cloud => estate.cluster.platform != Platform::OnPremises,
             Need::Configuration => !estate.contents.is_empty(),
-            Need::Clients => !estate.clients.is_empty(),
+            Need::Clients => estate.clients.iter().any(|client| !client.is_assumed),
         }
     }
 
