@@ -40,6 +40,9 @@ pub(crate) struct Cause {
     pub(super) restates: Option<Pattern>,
     #[serde(deserialize_with = "read_faults")]
     pub(crate) faults: Vec<CauseKind>,
+    /// The faults that its rules report too, and that do not prove it.
+    #[serde(deserialize_with = "read_faults")]
+    pub(crate) other_faults: Vec<CauseKind>,
     /// Whether the warnings of its rules are about something harmless.
     pub(crate) errors_only: bool,
     pub(crate) sign: Option<Sign>,

@@ -135,6 +135,7 @@ pub(super) fn is_harmless(fact: &Fact<'_>, cause: &Cause) -> bool {
 fn reports(finding: &Finding, cause: &Cause) -> bool {
     // A warning that somebody has accepted still does its harm.
     let is_fault = finding.severity != Severity::Info || finding.acknowledged.is_some();
-    is_fault && cause.faults.contains(&CauseKind::Rule(finding.code))
+    let is_other = finding.stated_causes.iter().any(|id| cause.other_faults.contains(&id.kind));
+    is_fault && !is_other && cause.faults.contains(&CauseKind::Rule(finding.code))
         || finding.flaw.is_some_and(|kind| cause.faults.contains(&CauseKind::Flaw(kind)))
 }
