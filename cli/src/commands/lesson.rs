@@ -127,7 +127,7 @@ fn print_lesson_list(format: LessonFormat, io: &mut Io<'_>) -> Result<Exit, Erro
     match format {
         LessonFormat::Json => write_json(&LessonV1::list(lessons), io.out)?,
         LessonFormat::Text => {
-            render::lesson::list(lessons.map(|(name, lesson)| (lessons::listed_name(name), lesson)), io.out)?
+            render::lesson::list(lessons.map(|(name, lesson)| (lessons::listed_name(name), lesson)), io.out)?;
         }
         LessonFormat::Html => return Err(no_interactive_page_error()),
     }

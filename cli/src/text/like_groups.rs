@@ -79,7 +79,8 @@ impl Groups {
             let list = lists.iter().find(|(_, known)| names.iter().all(|name| known.contains(name)));
             match list.filter(|_| names.len() >= min_groups) {
                 Some(&(all, _)) => {
-                    by_place.extend([(places[0], Class { members, groups: Some(SomeGroups { names, all }) })])
+                    by_place
+                        .extend([(places[0], Class { members, groups: Some(SomeGroups { names, all }) })]);
                 }
                 None => by_place.extend(places.into_iter().zip(members.into_iter().map(single))),
             }

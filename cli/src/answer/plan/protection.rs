@@ -22,7 +22,7 @@ pub(crate) fn protection_lines(plan: &Plan) -> Vec<Line> {
         let of = |cluster: &LiveCluster| cluster.availability_group(name).map(describe);
         match (of(&plan.initial_cluster), describe(group)) {
             (Some(old), new) if old == new => {
-                lines.push(Line::sentence(name, format!("{GROUP}, today and afterwards: {new}")))
+                lines.push(Line::sentence(name, format!("{GROUP}, today and afterwards: {new}")));
             }
             (old, new) => {
                 lines.extend(old.map(|old| Line::sentence(name, format!("{GROUP} today: {old}"))));

@@ -140,7 +140,7 @@ impl PropertyAssignment {
             }
             PropertyOwner::Service { node, service } => {
                 list(estate, "node", node, &|node: &mut Tree| {
-                    list(node, Key::Services.name(), service, &put)
+                    list(node, Key::Services.name(), service, &put);
                 });
             }
             PropertyOwner::Account(account) => {

@@ -64,8 +64,7 @@ impl<'a> Question<'a> {
 
     /// Whether it names what only other causes break, such as a linked server where this one breaks jobs.
     pub(super) fn is_about_other_feature(&self, cause: &Cause) -> bool {
-        let is_named =
-            |cause: &Cause| cause.about.iter().any(|term| self.terms.iter().any(|own| *own == term.as_str()));
+        let is_named = |cause: &Cause| cause.about.iter().any(|term| self.terms.contains(&term.as_str()));
         !cause.about.is_empty()
             && !is_named(cause)
             && self.complaint.is_some_and(|one| one.causes().any(is_named))
