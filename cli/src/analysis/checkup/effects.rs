@@ -8,6 +8,7 @@ use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_sim::world::reason::Reason;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
@@ -226,11 +227,35 @@ impl<'a> Suspect<'a> {
                 Fit::Unrelated
             }
         };
-        if fit == Fit::Possible && have_same_mechanism(estate, self.symptom, effect) {
+        if fit == Fit::Possible
+            && have_same_mechanism(estate, self.symptom, effect)
+            && !self.is_behind_other_flaw(effect)
+        {
             Fit::Exact
         } else {
             fit
         }
+    }
+
+    /// A start ends at its first flaw, which is then the one that the simulation ran into.
+    fn is_behind_other_flaw(&self, effect: &Symptom) -> bool {
+        use OfflineCause::{FailoverThresholdReached, KeepsFailing, ResourcesFailed};
+        let (Symptom::UnfitTarget(target), Symptom::Harm(_, harm)) = (self.symptom, effect) else {
+            return false;
+        };
+        let Damage::Outage(Some(
+            ResourcesFailed { failure, .. }
+            | KeepsFailing { failure, .. }
+            | FailoverThresholdReached { failure, .. },
+        )) = &harm.damage
+        else {
+            return false;
+        };
+        target
+            .objection
+            .as_ref()
+            .and_then(Objection::flaw)
+            .is_some_and(|own| failure.reason != (Reason::CannotStart { flaw: own.kind }))
     }
 
     fn fit_to_harm(&self, estate: &Estate, harm: &Consequence) -> Fit {

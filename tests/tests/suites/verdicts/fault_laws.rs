@@ -136,6 +136,8 @@ fn check_pairs_of_faults(count: usize) {
         a.layout == b.layout
             && (a.is_problem() || b.is_problem())
             && !(is_agent(a) && is_agent(b))
+            // One of three nodes that has no SQL Server and is no possible owner does not belong to the instance.
+            && [a.name.as_str(), b.name.as_str()] != ["service-missing", "possible owners"]
             && ![a, b].iter().any(|one| one.setup[1].contains("windows-server"))
     };
     let commute = |pair @ [a, b]: &[&Fault; 2]| {

@@ -135,9 +135,12 @@ impl<'a> FlawSearch<'a> {
             if is_read && are_disks_known && document.system_folders.value().is_some() {
                 self.flaws.checked_starts.push(at);
             }
-            // A rolling upgrade keeps the nodes of the other version off the possible owners.
-            if let Some(on_owner) = on_owner.filter(|_| survey.possible_owners_of_role(role).contains(&node))
-            {
+            // A rolling upgrade keeps the nodes of the other version off the possible owners of the instance or its name.
+            let is_kept_off = survey.resources_in(role).map(|one| &survey.resources[one]).any(|one| {
+                matches!(one.kind, ResourceType::SqlServer | ResourceType::NetworkName)
+                    && !one.owners.contains(&node)
+            });
+            if let Some(on_owner) = on_owner.filter(|_| !is_kept_off) {
                 let first = self.flaws.found.len();
                 self.check_build(at, &service.product_version, &on_owner.product_version);
                 if let Some((own, running)) = service.account.located().zip(on_owner.account.text())
