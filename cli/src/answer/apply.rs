@@ -43,14 +43,15 @@ impl ApplyAnswer {
     pub(crate) fn rehearsed(plan: &PlanV1, file: &str) -> ApplyAnswer {
         let steps = count_with_noun(plan.steps.len(), "step");
         let write = CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
+        let sentences = if plan.interruptions.is_empty() {
+            plan.interruption_lines()
+        } else {
+            plan.untimed_interruptions().collect()
+        };
         ApplyAnswer::new(Applied::Rehearsed, format!("rehearsed again, and nothing blocks the plan: {steps}"))
             .with([Statement::verbatim(LabelV1::Change, &plan.title)])
-            .with(
-                plan.interruptions
-                    .is_empty()
-                    .then(|| Statement::verbatim(LabelV1::Outage, plan.interruption_lines().join(" "))),
-            )
             .with(describe_outages(plan).into_iter().map(|clause| Statement::new(LabelV1::Outage, clause)))
+            .with(sentences.into_iter().map(|sentence| Statement::verbatim(LabelV1::Outage, sentence)))
             .with([Statement::next(Priority::Proceed, "write the script and the checklist")
                 .with_commands([write])])
     }

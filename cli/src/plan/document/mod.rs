@@ -127,16 +127,17 @@ impl PlanV1 {
     /// Returns a sentence for each resource or service that the plan interrupts, and one that lists the steps
     /// that are not simulated. If there are neither, the only sentence is "Nothing is interrupted."
     pub(crate) fn interruption_lines(&self) -> Vec<String> {
-        let restart = "SSIS restarts outside the cluster, so its clients must connect again.";
-        let others = self
-            .restarts_ssis
-            .then(|| restart.to_owned())
-            .into_iter()
-            .chain(self.unsimulated_steps_sentence());
+        let others = self.untimed_interruptions();
         let lines = self
             .groups
             .fold(self.interruptions.iter().map(PlanInterruptionV1::to_line).chain(others.map(Line::from)));
         if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
+    }
+
+    /// Returns a sentence for each kind of interruption that the simulation does not measure.
+    pub(crate) fn untimed_interruptions(&self) -> impl Iterator<Item = String> {
+        let restart = "SSIS restarts outside the cluster, so its clients must connect again.";
+        self.restarts_ssis.then(|| restart.to_owned()).into_iter().chain(self.unsimulated_steps_sentence())
     }
 
     pub(crate) fn unsimulated_steps_sentence(&self) -> Option<String> {
