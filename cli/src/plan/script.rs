@@ -20,10 +20,11 @@ const WORK_FUNCTIONS: [&str; 2] =
 const FIX_FUNCTIONS: &str = include_str!("../../powershell/apply/repairs.ps1");
 const DR_TEST_FUNCTIONS: &str = include_str!("../../powershell/apply/dr-test.ps1");
 /// Groups of functions that only a plan calls.
-const OPTIONAL_FUNCTIONS: [&str; 4] = [
+const OPTIONAL_FUNCTIONS: [&str; 5] = [
     include_str!("../../powershell/apply/files.ps1"),
     include_str!("../../powershell/apply/registry.ps1"),
     include_str!("../../powershell/apply/releases.ps1"),
+    include_str!("../../powershell/apply/services.ps1"),
     include_str!("../../powershell/apply/updates.ps1"),
 ];
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
