@@ -248,7 +248,7 @@ fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) 
         let clause = format!(
             "a shipped file has an error: copy it, correct the copy, and refer to the copy in {name}"
         );
-        answer.suggest(Priority::Proceed, &clause, format!("example {}", quote_argument(file)));
+        answer.suggest(Priority::Objection, &clause, format!("example {}", quote_argument(file)));
     } else if let Some((name, _)) = &only
         && grave.clone().any(|finding| !finding.suggestion.is_empty())
     {
