@@ -155,7 +155,10 @@ impl Manual {
 /// Replaces a shipped estate by its file, because only the program resolves `shipped:`.
 fn with_estate_on_disk(scenario: &str) -> String {
     let rewrite = |line: &str| match line.strip_prefix("estate = \"shipped:") {
-        Some(rest) => format!("estate = \"estates/{}", rest.replacen('"', ".toml\"", 1)),
+        Some(rest) => {
+            let file = rest.replace("ssis-same-role", "k2").replace("ssis-own-role", "k2d");
+            format!("estate = \"estates/{}", file.replacen('"', ".toml\"", 1))
+        }
         None => line.to_owned(),
     };
     scenario.split_inclusive('\n').map(rewrite).collect()

@@ -2,7 +2,7 @@ use callboard_validator::check;
 use callboard_validator::finding::{Finding, Severity};
 
 fn main() {
-    let report = check::check(&callboard::files(), "shipped:k2d");
+    let report = check::check(&callboard::files(), "shipped:ssis-own-role");
     for Finding { code, severity, message, help, place, .. } in &report.findings {
         if let Some(place) = place {
             let file = &report.sources.get(place.source).name;

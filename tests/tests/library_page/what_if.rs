@@ -6,7 +6,7 @@ use callboard_validator::what_if::{self, WhatIfError};
 fn main() {
     let words = ["node-power-off", "N2"].map(str::to_owned).to_vec();
     let actions = [RequestedAction { words, ..RequestedAction::default() }];
-    let chain = match what_if::read(&callboard::files(), "shipped:k2d", &actions, None) {
+    let chain = match what_if::read(&callboard::files(), "shipped:ssis-own-role", &actions, None) {
         Ok(chain) => chain,
         Err(WhatIfError::Words(wrong)) => panic!("{}", wrong[0].message),
         Err(error) => panic!("{error:?}"),

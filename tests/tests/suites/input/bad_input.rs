@@ -197,7 +197,7 @@ fn usage_errors_name_what_would_have_done() {
     says(&callboard(&["explain", "SSIS0006"]), 2, "did you mean SSIS006?");
     says(&callboard(&["schema", "estat"]), 2, "did you mean estate?");
     says(&callboard(&["validate"]), 2, "Usage");
-    says(&callboard(&["--help"]), 0, "Simulates a Windows failover cluster");
+    says(&callboard(&["--help"]), 0, "simulates a Windows failover cluster");
     says(&callboard(&["run", "scenarios/estates/k2.toml"]), 2, "is not a scenario");
 }
 

@@ -224,7 +224,10 @@ fn an_answer_without_a_page_is_drawn_from_its_parts() {
     let mut program = std::process::Command::new(callboard_tests::program());
     program.args(["validate", "shipped:contoso"]).env("CALLBOARD_ANSWER_HTML", &file).output().unwrap();
     let html = std::fs::read_to_string(file).unwrap();
-    let parts = json(&["validate", "shipped:contoso"])["answer"]["parts"].take();
+    // JSON keeps the path of an example, while people get its listed name.
+    let parts = json(&["validate", "shipped:contoso"])["answer"]["parts"].to_string();
+    let parts: serde_json::Value =
+        serde_json::from_str(&parts.replace("estates/contoso.toml", "contoso")).unwrap();
     assert!(
         text(&html).contains(&format!("{} {}", string(&parts["word"]), string(&parts["clause"]))),
         "{html}"

@@ -149,7 +149,7 @@ to_do what-if shipped:k2 ad-loss then restart SQLV1
 two_sites
 sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
 to_do what-if sites.toml restart AG1
-#> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica A2 of AG1:
+#> Fix      grant NT AUTHORITY\SYSTEM its permissions on replica A2 of AG1:
 #>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
 #>          together with the other fixes, AG1 is back within about 30 s of a failure (simulated)
 #> Recover  follow these steps; AG1 is then online with no data loss (simulated):
@@ -157,7 +157,7 @@ to_do what-if sites.toml restart AG1
 #>              GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
 #>          2 fail over AG1 to A2; run on A2:
 #>              ALTER AVAILABILITY GROUP [AG1] FAILOVER
-#> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica DR1 of AG1:
+#> Fix      grant NT AUTHORITY\SYSTEM its permissions on replica DR1 of AG1:
 #>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
 #>          together with the other fixes, DR1 can then run AG1 (simulated)
 

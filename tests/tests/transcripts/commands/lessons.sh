@@ -2,15 +2,15 @@
 
 ## Without a name the lessons are listed
 callboard lesson
-#> double-hop        The double hop
-#> checkpoint-order  The order of steps around a registry checkpoint
-#> owners            Possible owners and preferred owners
-#> failover-threshold The failover threshold
-#> quorum            Quorum: which nodes keep running
-#> no-failover       Why the availability group did not fail over
+#> double-hop          The double hop
+#> checkpoint-order    The order of steps around a registry checkpoint
+#> owners              Possible owners and preferred owners
+#> failover-threshold  The failover threshold
+#> quorum              Quorum: which nodes keep running
+#> no-failover         Why the availability group did not fail over
 #>
 #> To start one: callboard lesson NAME
-#> For the lab in a browser: callboard lesson double-hop --format html -o lab.html
+#> For the lab in a browser: callboard lesson double-hop -o lab.html
 
 ## A question shows who is where and what is done, and its answer only what is watched
 callboard lesson owners --answers > page

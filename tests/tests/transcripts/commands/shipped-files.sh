@@ -43,20 +43,20 @@ callboard explain shipped:k2d/MsDtsSrvr.ini.xml | cmp - "$PROJECT/scenarios/esta
 ## A path of the project that is not on the disk is read from the library, with a remark
 callboard validate scenarios/estates/m3.toml --only CLU009 | sed -n '1p; /is not there/p'
 #> NO ERRORS  in shipped:m3
-#>
+#> Note     `scenarios/estates/m3.toml` is not there; reading `shipped:m3` instead
 callboard validate scenarios/estates/k2d --only SSIS021 | sed -n '1p; /is not there/p'
 #> NO ERRORS  in 3 files
-#>
+#> Note     `scenarios/estates/k2d` is not there; reading 3 shipped files instead
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n '1p; /is not there/p'
 #> NO ERRORS  in shipped:m3
-#>
+#> Note     `scenarios/conformance/estates/m3.toml` is not there; reading `shipped:m3` instead
 
 ## A moved file is read from the disk where the project's folder is at hand
 mkdir -p scenarios/estates
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > scenarios/estates/m3.toml
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n '1p; /is not there/p'
 #> 1 WARNING  in scenarios/estates/m3.toml
-#>
+#> Note     `scenarios/conformance/estates/m3.toml` is not there; reading `scenarios/estates/m3.toml` instead
 
 ## A folder whose name only contains `scenarios` is not the project's
 callboard validate my-scenarios/estates/m3.toml

@@ -287,7 +287,12 @@ callboard what-if shipped:k2d restart SSIS --show timeline | grep MsDtsServer130
   for n in 1 2 3 4 5 6 7; do printf "[[resource]]\nname = 'R$n'\ntype = 'Vendor $n'\ngroup = 'Shop'\n"; done
 } > estate.toml
 callboard what-if estate.toml pause N2 | labelled Caution
-#>
+#> Caution  the resource type `Vendor 1` is simulated only as a start time and a stop time
+#>          the resource type `Vendor 2` is simulated only as a start time and a stop time
+#>          the resource type `Vendor 3` is simulated only as a start time and a stop time
+#>          the resource type `Vendor 4` is simulated only as a start time and a stop time
+#>          the resource type `Vendor 5` is simulated only as a start time and a stop time
+#>          2 more; `callboard validate` shows them
 
 ## The name of a node is quoted from 32 characters on
 for name in node-with-a-name-of-31-LETTERS1 node-with-a-name-of-32-LETTERS12; do

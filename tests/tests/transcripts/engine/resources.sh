@@ -128,7 +128,7 @@ callboard what-if estate.toml service-kill S | without_next
 #> NO  something stops working if S crashes
 #> Problem  the cluster refuses `service-kill`, because the service is not running
 #> Warning  S is already offline
-#>          a separate problem: the service Feed of S is not installed on N1 (CLU021)
+#>          in addition: the service Feed of S is not installed on N1 (CLU021)
 #> Note     the cluster has 1 more problem; `callboard report` lists all
 
 ## A service that crashes on the side that has lost does not harm its successor

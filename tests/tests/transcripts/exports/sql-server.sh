@@ -28,7 +28,7 @@ callboard what-if imported/estate.toml lose N1 | labelled Verdict Data Outage Ca
 #> YES, IF  nothing else fails: the cluster survives when N1 loses power
 #> Data         no committed data is lost: N2 was synchronized
 #> Outage       "Sales EU" is offline for about 35 s, N1 -> N2; "SQL Server (DR)" stays online
-#> Note         the transaction logs of N2 keep growing until N1 is back or removed from "Sales EU"
+#> Note         the transaction logs of N2 keep growing at least until N1 is back or removed from "Sales EU"
 callboard report imported/estate.toml -o report.html | labelled Verdict Caution Unknown Note Table
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
 #> Unknown      whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing
