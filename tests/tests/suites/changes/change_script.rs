@@ -319,7 +319,7 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
         &change,
         r#"
         . "$env:TESTS/checker/compat.ps1"
-        $optional = 'dr-test', 'registry', 'releases' | ForEach-Object { [IO.File]::ReadAllText("$env:TESTS/../../../cli/powershell/apply/$_.ps1") }
+        $optional = 'dr-test', 'registry', 'releases', 'repairs', 'services' | ForEach-Object { [IO.File]::ReadAllText("$env:TESTS/../../../cli/powershell/apply/$_.ps1") }
         Assert-Same (Find-Incompatible ((Get-Content -Raw apply.ps1) + ($optional -join "`n"))).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
     );
 }
