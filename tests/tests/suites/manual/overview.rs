@@ -91,7 +91,7 @@ fn the_manual_calls_examples_by_their_listed_names() {
 fn every_listed_example_can_be_copied_and_read() {
     assert!(!callboard(&["example"]).out.contains("m4w"));
     let list = callboard(&["example", "--all"]).out;
-    let names = list.lines().filter_map(|line| line.split_once("  ")).map(|(name, _)| name);
+    let names = list.lines().filter_map(|line| line.trim_start().split_once("  ")).map(|(name, _)| name);
     let folder = tempfile::tempdir().unwrap();
     let copies = names.map(|name| {
         let file = if name.ends_with(".json") { name.replace('/', "-") } else { format!("{name}.toml") };
