@@ -79,7 +79,7 @@ function Invoke-Plan {
     if ($Plan.Refusal) { throw $Plan.Refusal }
     Assert-Place
     $settings = @((New-SettingTable $Changes).Values)
-    if ($Plan.HasWork) { Read-Mark $Changes }
+    if ($Plan.HasWork -or $Plan.IsFix) { Read-Mark $Changes }
     if ($Plan.IsDrTest) { Open-Test }
     if ($Plan.IsFix) { Skip-Repaired $settings; $settings = @((New-SettingTable $Changes).Values) }
     $made = $Run.Position = Find-Position $settings
@@ -292,7 +292,9 @@ function Find-Position($Settings) {
     if ($Plan.IsFix) { $best = @(Select-PastRepair $best) }
     # If several still fit, as after a failed drain, the changes in doubt are made again, or rolled back.
     $made = if ($Undo) { $best[-1] } else { $best[0] }
-    if ($Plan.HasWork) { Update-Position $Changes $made $fitting } else { $made }
+    if ($Plan.HasWork) { return Update-Position $Changes $made $fitting }
+    if ($Plan.IsFix) { Save-Mark }
+    $made
 }
 
 function Compare-Fact($Facts) {

@@ -14,18 +14,24 @@ const RUNNER: &str = include_str!("../../powershell/apply/runner.ps1");
 const POSITION_FUNCTIONS: &str = include_str!("../../powershell/apply/position.ps1");
 const SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
 // Configuration Manager limits the size of a script, so it has the following only if its plan needs them.
+const PROGRESS_FUNCTIONS: &str = include_str!("../../powershell/apply/progress.ps1");
 /// The functions for work that no cmdlet does or shows.
 const WORK_FUNCTIONS: [&str; 2] =
     [include_str!("../../powershell/apply/work.ps1"), include_str!("../../powershell/apply/sql.ps1")];
 const FIX_FUNCTIONS: &str = include_str!("../../powershell/apply/repairs.ps1");
 const DR_TEST_FUNCTIONS: &str = include_str!("../../powershell/apply/dr-test.ps1");
-/// Groups of functions that only a plan calls.
-const OPTIONAL_FUNCTIONS: [&str; 5] = [
+/// Groups of functions that the runner does not call. Each may call those that follow it.
+const OPTIONAL_FUNCTIONS: [&str; 10] = [
     include_str!("../../powershell/apply/files.ps1"),
     include_str!("../../powershell/apply/registry.ps1"),
     include_str!("../../powershell/apply/releases.ps1"),
     include_str!("../../powershell/apply/services.ps1"),
     include_str!("../../powershell/apply/updates.ps1"),
+    include_str!("../../powershell/apply/addresses.ps1"),
+    include_str!("../../powershell/apply/resources.ps1"),
+    include_str!("../../powershell/apply/witness.ps1"),
+    include_str!("../../powershell/apply/checks.ps1"),
+    include_str!("../../powershell/apply/accounts.ps1"),
 ];
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
@@ -35,15 +41,7 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
     for line in RUNNER.lines() {
         match line {
             "#PLAN#" => lines.push(data.clone()),
-            "#OPTIONAL#" => {
-                if has_work(plan) {
-                    lines.extend(WORK_FUNCTIONS.map(str::to_owned));
-                }
-                lines.extend(plan.origin.dr_test.is_some().then(|| DR_TEST_FUNCTIONS.to_owned()));
-                lines.extend(plan.origin.problems.is_some().then(|| FIX_FUNCTIONS.to_owned()));
-                let called = OPTIONAL_FUNCTIONS.into_iter().filter(|part| is_called(part, &data));
-                lines.extend(called.map(str::to_owned));
-            }
+            "#OPTIONAL#" => lines.extend(optional_parts(plan, &data).into_iter().map(str::to_owned)),
             "#POSITION#" => lines.push(POSITION_FUNCTIONS.to_owned()),
             "#SETTINGS#" => lines.push(SETTING_FUNCTIONS.to_owned()),
             _ => lines.push(line.to_owned()),
@@ -68,15 +66,32 @@ pub(crate) fn test_end_in(progress: &str) -> Option<&str> {
     progress.lines().find_map(|line| line.strip_prefix("finished="))
 }
 
-/// Returns true if a plan names one of the functions that a part of the script defines.
-fn is_called(part: &str, plan: &str) -> bool {
-    let mut names = part.lines().filter_map(|line| line.strip_prefix("function ")?.split(['(', ' ']).next());
-    names.any(|name| plan.contains(name))
+/// Returns the parts of the script that a plan needs beside the runner. `data` is that plan in PowerShell.
+fn optional_parts(plan: &PlanV1, data: &str) -> Vec<&'static str> {
+    let is_fix = plan.origin.problems.is_some();
+    let mut parts = Vec::from_iter((has_work(plan) || is_fix).then_some(PROGRESS_FUNCTIONS));
+    if has_work(plan) {
+        parts.extend(WORK_FUNCTIONS);
+    }
+    parts.extend(plan.origin.dr_test.is_some().then_some(DR_TEST_FUNCTIONS));
+    parts.extend(is_fix.then_some(FIX_FUNCTIONS));
+    for part in OPTIONAL_FUNCTIONS {
+        if is_called(part, data) || parts.iter().any(|caller| is_called(part, caller)) {
+            parts.push(part);
+        }
+    }
+    parts
+}
+
+/// Returns true if some code names one of the functions that a part of the script defines.
+fn is_called(part: &str, code: &str) -> bool {
+    let definitions =
+        part.lines().filter_map(|line| line.strip_prefix("function ").or(line.strip_prefix("filter ")));
+    definitions.filter_map(|line| line.split(['(', ' ']).next()).any(|name| code.contains(name))
 }
 
 fn has_work(plan: &PlanV1) -> bool {
     plan.sql.is_some()
-        || plan.origin.problems.is_some()
         || plan.steps.iter().any(|step| signoff(step).is_some() || step.changes.iter().any(is_work))
 }
 
@@ -416,4 +431,21 @@ fn effect_entries(change: &PlanChangeV1) -> Vec<String> {
             format!("{texts}; Read = {{ {} }}", read_call(fact))
         })
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_part_calls_one_that_the_script_may_lack() {
+        let fixed = [RUNNER, POSITION_FUNCTIONS, SETTING_FUNCTIONS];
+        for (at, part) in OPTIONAL_FUNCTIONS.iter().enumerate() {
+            let mut others = fixed.iter().chain(&OPTIONAL_FUNCTIONS[at + 1..]);
+            assert!(!others.any(|caller| is_called(part, caller)), "{part}");
+        }
+        for part in WORK_FUNCTIONS {
+            assert!(!is_called(part, FIX_FUNCTIONS) && !is_called(part, PROGRESS_FUNCTIONS), "{part}");
+        }
+    }
 }

@@ -283,6 +283,14 @@ fn the_runner_is_the_same_in_every_script_and_names_are_legible() {
     assert!(scripts[..2].iter().all(|script| script.len() < 50_000));
 }
 
+#[test]
+fn a_small_fix_without_sql_fits_configuration_manager() {
+    for fault in ["node = [{ name = 'N2', state = 'Paused' }]", "group = [{ name = 'SQLG', priority = 0 }]"] {
+        let script = Change::of("k2", fault, "").handed_over("--change fix").read("apply.ps1");
+        assert!(script.contains("IsFix     = $true") && script.len() < 50_000, "{fault}: {}", script.len());
+    }
+}
+
 /// Runs a script on the German cluster, with the functions for collect, import, edit, plan, apply, gate and undo.
 fn holds_in_german(script: &str) {
     let functions =
@@ -319,7 +327,7 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
         &change,
         r#"
         . "$env:TESTS/checker/compat.ps1"
-        $optional = 'dr-test', 'registry', 'releases', 'repairs', 'services' | ForEach-Object { [IO.File]::ReadAllText("$env:TESTS/../../../cli/powershell/apply/$_.ps1") }
+        $optional = 'accounts', 'addresses', 'checks', 'dr-test', 'registry', 'releases', 'repairs', 'resources', 'services', 'witness' | ForEach-Object { [IO.File]::ReadAllText("$env:TESTS/../../../cli/powershell/apply/$_.ps1") }
         Assert-Same (Find-Incompatible ((Get-Content -Raw apply.ps1) + ($optional -join "`n"))).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
     );
 }
