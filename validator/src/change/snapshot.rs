@@ -114,7 +114,17 @@ impl LiveCluster {
         let wanted = world.resources[id].wanted;
         let online = world.resources[id].state == ResourceState::Online
             || wanted && resource.starts_online && estate.is_alternative(id);
-        let state = if online { "Online" } else { "Offline" };
+        // A witness that is only Offline would come back, with its vote, at the next move of the core role.
+        let is_unreachable = resource.starts_failed
+            && !world.witness_reachable
+            && estate.cluster.witness.is_some_and(|witness| witness.resource == id);
+        let state = if online {
+            "Online"
+        } else if is_unreachable {
+            "Failed"
+        } else {
+            "Offline"
+        };
         writer.set(Key::ResourceState, State::Text(state), State::Text("Online"));
         // The default persistent state of an address in another subnet depends on the rest of its role, so it
         // is always written.
@@ -124,7 +134,8 @@ impl LiveCluster {
             }
             _ => false,
         };
-        let default = if may_stand_by && !online { State::Omitted } else { State::Flag(online) };
+        let default =
+            if may_stand_by && !online { State::Omitted } else { State::Flag(online || is_unreachable) };
         writer.set(Key::ResourcePersistentState, State::Flag(wanted), default);
     }
 }
