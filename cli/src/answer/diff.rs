@@ -1,7 +1,9 @@
 //! The answer of `diff`: which results improve and which get worse.
 
+use callboard_sim::impact::cause::CauseKind;
 use callboard_sim::impact::readiness::{Gravity, Objection};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::TakeoverCondition;
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::time::Millis;
 use callboard_validator::words::names::same_name;
@@ -11,6 +13,7 @@ use super::phrases::{data_loss, validation};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement, broken_chains, checkup};
 use crate::analysis::checkup::causes::{Cause, Part};
+use crate::analysis::checkup::of_replica;
 use crate::analysis::difference::causes::{CauseChanges, ExclusiveCauses};
 use crate::analysis::difference::comparison::UnmatchedItemKind;
 use crate::analysis::difference::estates::NO_FAULT;
@@ -35,6 +38,7 @@ use crate::text::{count_with_noun, printable};
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 const MAX_LISTED: usize = 3;
+const SERVER_OBJECT: &str = "server-object ";
 const REDO_TOLERANCE: Millis = Millis::seconds(10);
 
 /// Builds the answer for two clusters or two sets of runs. `estates` has both with their paths, or none for runs.
@@ -69,14 +73,23 @@ pub(crate) fn diff_answer(
     let knows_less = before.knows_more() || is_corrected && !after.import_warnings.is_empty();
     let findings = validation::describe_finding_changes(changes, a, b);
     let mut results = [
+        describe_objections(estates.last(), after, prevents_takeover),
         only_in(b, &after.gaps, groups),
-        describe_objections(estates.last(), after, |one| one.gravity == Gravity::Harm),
+        describe_objections(estates.last(), after, |one| {
+            one.gravity == Gravity::Harm && !prevents_takeover(one)
+        }),
         findings,
         only_in(a, &before.gaps, groups),
         describe_objections(estates.first(), before, |one| one.gravity == Gravity::Harm),
     ]
     .concat();
-    let new_remarks = describe_objections(estates.last(), after, |one| one.gravity < Gravity::Harm);
+    let new_remarks = describe_objections(estates.last(), after, |one| {
+        let is_told = estates
+            .last()
+            .zip(causes)
+            .is_some_and(|((_, estate), causes)| is_wrong_mode(estate, one, &causes.new));
+        one.gravity < Gravity::Harm && !is_told
+    });
     let old_remarks =
         describe_objections(estates.first(), before, |one| one.gravity < Gravity::Harm && one.is_fault());
     let remarks = [new_remarks.clone(), old_remarks, describe_redo(estates)].concat();
@@ -164,6 +177,24 @@ pub(crate) fn diff_answer(
     answer.finish()
 }
 
+/// A role that stays offline outweighs anything that it would lack once it runs.
+fn prevents_takeover(one: &ExclusiveObjection) -> bool {
+    one.gravity == Gravity::Harm && one.objection.meaning().condition <= TakeoverCondition::HasData
+}
+
+/// Returns whether an objection is a mode of a replica that is also among the causes, and is named as one.
+fn is_wrong_mode(estate: &Estate, one: &ExclusiveObjection, causes: &ExclusiveCauses) -> bool {
+    let modes = [
+        (Objection::ManualFailover, CauseKind::ManualFailover),
+        (Objection::Asynchronous, CauseKind::Asynchronous),
+    ];
+    let kind = modes.into_iter().find(|(objection, _)| *objection == one.objection).map(|(_, kind)| kind);
+    let replica = estate
+        .availability_group_in_role(one.role)
+        .and_then(|group| estate.replica_able_to_run_on(group, one.node));
+    kind.zip(replica).is_some_and(|(kind, replica)| causes.ids.contains(&of_replica(estate, kind, replica)))
+}
+
 fn describe_replica_gaps(ReplicaGaps { group, gaps }: &ReplicaGaps) -> Line {
     Line::clause(
         group,
@@ -178,7 +209,7 @@ fn only_in(file: &str, gaps: &[ReplicaGaps], groups: &Groups) -> Vec<String> {
 fn describe_objections(
     input: Option<&(String, Box<Estate>)>,
     own: &Exclusive,
-    selects: fn(&ExclusiveObjection) -> bool,
+    selects: impl Fn(&ExclusiveObjection) -> bool,
 ) -> Vec<String> {
     let Some((file, estate)) = input else { return Vec::new() };
     let mut alike: Vec<(GroupId, String, NodeSet)> = Vec::new();
@@ -397,7 +428,14 @@ fn open_answer(diff: &DiffV1, groups: &Groups) -> Answer {
             Some((groups, (_, rest))) => {
                 describe_setting_of(&format!("{rest} of {}", groups.each()), setting, 60)
             }
-            None => describe_changed_setting(setting, 60),
+            None => match setting.holder.as_ref().filter(|(_, rest)| rest.starts_with(SERVER_OBJECT)) {
+                Some((group, rest)) => describe_setting_of(
+                    &format!("{} of {}", truncate_chars(rest, 60), quoted_name(group)),
+                    setting,
+                    60,
+                ),
+                None => describe_changed_setting(setting, 60),
+            },
         };
         answer.add(Statement::verbatim(LabelV1::Change, text));
     }
@@ -429,7 +467,7 @@ fn describe_setting_of(
         Some(key) if a == b => format!("{object}: {} changes", truncate_chars(key, max_chars)),
         Some(key) => format!("{object}: {} = {} -> {}", truncate_chars(key, max_chars), value(a), value(b)),
         // Such an entry records a difference, so it is added when a login goes missing.
-        None => match object.strip_prefix("server-object ") {
+        None => match object.strip_prefix(SERVER_OBJECT) {
             Some(name) if a.is_some() => format!("{name}: no longer listed as missing or different"),
             Some(name) => format!("{name}: now missing or different on a replica"),
             None => format!("{object} is {}", if a.is_some() { "removed" } else { "added" }),

@@ -23,7 +23,7 @@ pub struct ProblemsV1 {
     #[serde(default)]
     pub not_compared: Option<String>,
     /// `broken_now` and `mistakes` as answers show them: what several availability groups have is one entry, without a
-    /// `role`. Missing if no two entries are alike.
+    /// `role`, and repetitions are left out. Missing if that changes nothing.
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub folded: Option<FoldedProblemsV1>,
@@ -57,6 +57,11 @@ impl ProblemsV1 {
         self.folded
             .as_ref()
             .map_or([&self.broken_now, &self.mistakes], |folded| [&folded.broken_now, &folded.mistakes])
+    }
+
+    /// Counts what is broken now, and the mistakes, without repetitions.
+    pub(crate) fn counts(&self) -> [usize; 2] {
+        [&self.broken_now, &self.mistakes].map(|list| list.iter().filter(|one| !one.is_repetition).count())
     }
 
     pub(crate) fn status(&self) -> StatusV1 {
@@ -137,6 +142,10 @@ pub struct ProblemV1 {
     /// The role that suffers; null if it is the whole cluster, or no role.
     #[serde(default)]
     pub role: Option<String>,
+    /// Whether an entry of `broken_now` covers it, as a server that is down covers its replicas.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_repetition: bool,
 }
 
 /// The kind of a remedy.

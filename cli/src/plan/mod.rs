@@ -14,4 +14,4 @@ pub(crate) mod planner;
 pub(crate) mod script;
 pub(crate) mod stored;
 
-pub(crate) use self::commands::repairs::repair_command;
+pub(crate) use self::commands::repairs::{joint_repair_command, repair_command};

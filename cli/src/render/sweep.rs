@@ -60,7 +60,7 @@ pub(crate) fn print_section(
 fn print_availability_promises(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\npromises")?;
     if answer.promises.is_empty() {
-        writeln!(out, "  no promises to test: add [[promise]] to the file")?;
+        writeln!(out, "  no recovery objectives to test: add [[promise]] to the file")?;
     }
     let mut examples = sweep.examples.iter();
     for promise in &answer.promises {

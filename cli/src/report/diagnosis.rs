@@ -116,8 +116,9 @@ impl DiagnosisV1 {
                 }
             }
             StatusV1::BrokenNow => {
-                let active = count_with_noun(self.problems.broken_now.len(), "active problem");
-                match self.problems.mistakes.len() {
+                let [active, mistakes] = self.problems.counts();
+                let active = count_with_noun(active, "active problem");
+                match mistakes {
                     0 => format!("{name} has {active}"),
                     more => format!("{name} has {active}, and {more} more in its configuration"),
                 }

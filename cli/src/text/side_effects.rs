@@ -31,13 +31,22 @@ pub(crate) fn keyword(effect: &SideEffect) -> &'static str {
     }
 }
 
+/// Says how a group fares on a replica with these gaps. Without a job, its databases still serve their clients.
+pub(crate) fn describe_state(gaps: &[Gap]) -> &'static str {
+    if gaps.iter().all(|gap| gap.kind == ServerObjectKind::Job) { "not working fully" } else { "not working" }
+}
+
 /// Describes a side effect as a clause. `groups` names those that have it, and `primary` is their primary.
 /// `unused` has the [`unused_differences`] of that replica.
 pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str, unused: &[Gap]) -> String {
     let primary = display_host(primary);
     match effect {
         SideEffect::NotWorking(gaps) => {
-            format!("{groups} is Online on {primary}, but not working: {}", describe_gaps_with_harm(gaps))
+            format!(
+                "{groups} is Online on {primary}, but {}: {}",
+                describe_state(gaps),
+                describe_gaps_with_harm(gaps)
+            )
         }
         SideEffect::JobsDisabled(jobs) => format!(
             "{} {} on {primary}, where {} disabled",

@@ -2,7 +2,7 @@
 //!
 //! `exam` lists the `symptom`s of one estate, `candidates` is the table of the `edit`s that may cure a
 //! symptom, `search` keeps those that do in a simulation, and `problem` joins the symptoms of one problem.
-//! `repairs` adds the edits for what is broken now.
+//! `repairs` adds the edits for what is broken now, and `repetitions` marks the problems that only repeat that.
 //! `settings` and `effects` trace outages to wrong facts, and `causes` lists and compares those facts.
 
 pub(crate) mod attribution;
@@ -15,6 +15,7 @@ mod exam;
 pub(crate) mod inquiry;
 mod problem;
 mod repairs;
+mod repetitions;
 mod search;
 mod settings;
 pub(crate) mod ssis_plan;
@@ -37,7 +38,7 @@ pub(crate) use self::effects::Fit;
 pub(crate) use self::exam::Exam;
 pub(crate) use self::problem::Problem;
 use self::search::Search;
-pub(crate) use self::settings::WrongSetting;
+pub(crate) use self::settings::{WrongSetting, of_replica};
 pub(crate) use self::symptom::Symptom;
 use super::findings::is_problem;
 
@@ -120,6 +121,7 @@ impl Checkup {
         }
         checkup.add_defects(stated.as_ref(), known.is_quick, stop);
         problem::sort(&mut checkup.problems, &checkup.exam.estate);
+        repetitions::mark(&mut checkup.problems, &checkup.exam.estate);
         if let Some(stated) = &stated {
             checkup.try_ssis_plan(stated, stop);
         }

@@ -27,6 +27,8 @@ pub(crate) struct Problem {
     is_broken_now: bool,
     /// Whether the plan of `--change ssis` would end it, although the fix plan does not.
     pub(crate) is_ended_by_ssis_plan: bool,
+    /// Whether something that is broken now says the same, so that answers leave it out.
+    pub(crate) is_repetition: bool,
 }
 
 impl Problem {
@@ -34,7 +36,7 @@ impl Problem {
         let lead = &symptoms[0];
         let is_broken_now =
             matches!(lead, Symptom::Defect(_)) || lead.gaps().iter().any(|gap| lead.locks_out(estate, gap));
-        Problem { symptoms, remedy, is_broken_now, is_ended_by_ssis_plan: false }
+        Problem { symptoms, remedy, is_broken_now, is_ended_by_ssis_plan: false, is_repetition: false }
     }
 
     /// Returns the fewest symptoms that state all of its facts, beginning with the one that explains the lead best.

@@ -101,7 +101,7 @@ impl WrongSetting {
     }
 }
 
-pub(super) fn of_replica(estate: &Estate, kind: CauseKind, replica: ReplicaId) -> CauseId {
+pub(crate) fn of_replica(estate: &Estate, kind: CauseKind, replica: ReplicaId) -> CauseId {
     let replica = &estate.replicas[replica];
     CauseId::new(kind).of(&estate.resources[replica.availability_group].name).on(&replica.server_name)
 }

@@ -1,6 +1,6 @@
 //! Summarizes a comparison as table rows: one for each object and kind of change.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::availability_group::DataLoss;
@@ -130,9 +130,22 @@ impl ComparisonSummary {
             ..ComparisonSummary::default()
         };
         let mut rows: BTreeMap<(DifferenceKind, String), ChangeRow> = BTreeMap::new();
+        let normal =
+            comparison.differences.iter().filter(|(cases, _)| cases.iter().any(|when| when == NO_FAULT));
+        let broken = normal.flat_map(|(_, difference)| difference.stops.iter().chain(&difference.starts));
+        let offline =
+            BTreeSet::from_iter(broken.filter(|one| !one.is_wrong.contains(&true)).map(|one| &one.object));
         for (cases, difference) in &comparison.differences {
             let when = cases.iter().max_by_key(|when| weight(when)).map_or("", String::as_str);
             let mut changes = change_rows(difference, is_service, when, cases.len());
+            // No fault interrupts what is offline before it, which must not read as "no outage".
+            changes.retain(|row| {
+                !offline.contains(&row.object_name)
+                    || !row
+                        .compared_values
+                        .iter()
+                        .any(|one| matches!(one, ComparedValue::OutageTime(Some(Millis::ZERO))))
+            });
             for row in &mut changes {
                 if row.direction() == ChangeDirection::Worse && is_uncovered(&row.object_name) {
                     row.kind = DifferenceKind::OtherChange;

@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
-use callboard_sim::model::ids::{NodeId, ReplicaId};
+use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::change::Repair;
 use callboard_validator::words::names::same_name;
 
 use super::naming::Naming;
@@ -18,8 +19,8 @@ use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
 use crate::json::checkup::ProblemV1;
+use crate::plan::repair_command;
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
-use crate::text::powershell::string_literal_for_console as literal;
 
 pub(super) const HOP_ADVICE: &str = "choose one of the fixes that `callboard hop` simulates";
 
@@ -51,7 +52,7 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
     problem.command = match defect {
         Defect::Offline(..) => Some("Get-ClusterLog -TimeSpan 60".to_owned()),
         Defect::NodePaused(node) => {
-            Some(format!("Resume-ClusterNode -Name {}", literal(&estate.cluster.nodes[*node].name)))
+            Some(repair_command(&Repair::ResumeNode { node: estate.cluster.nodes[*node].name.clone() }))
         }
         _ => None,
     };
@@ -261,4 +262,22 @@ pub(super) fn describe_stalled_capture(estate: &Estate, defects: &[Defect]) -> V
         }
     }
     clauses
+}
+
+/// Names each Agent that was taken offline beside a running instance. That may be on purpose, so it is no defect.
+pub(super) fn describe_idle_agents(estate: &Estate) -> Vec<String> {
+    let instances = estate
+        .resources
+        .iter()
+        .filter(|one| one.starts_online && matches!(one.kind, ResourceKind::SqlServer { .. }));
+    let is_idle = |id: &&ResourceId| {
+        let agent = &estate.resources[**id];
+        agent.kind == ResourceKind::SqlServerAgent
+            && !agent.starts_online
+            && !agent.starts_failed
+            && !agent.persistent_state
+    };
+    let idle = instances.flat_map(|one| &one.dependents).filter(is_idle);
+    idle.map(|id| format!("{} was taken offline, so none of its jobs run", format_resource(estate, *id)))
+        .collect()
 }

@@ -25,7 +25,7 @@ use crate::answer::phrases::wording::{
 };
 use crate::json::checkup::ProblemV1;
 use crate::text::phrases::{display_host, join_list, quoted_name};
-use crate::text::side_effects::describe_gaps;
+use crate::text::side_effects::{describe_gaps, describe_state};
 use crate::text::takeover::{describe_flaw, describe_objection};
 
 /// Fills in `summary`, `cause`, `further_causes` and `breaks_promise`.
@@ -235,10 +235,11 @@ fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String 
             )
         }
         (HarmedObject::Role(role), Damage::NotWorking(gaps)) => format!(
-            "if {lost} fails, {} {} Online on {}, but not working",
+            "if {lost} fails, {} {} Online on {}, but {}",
             estate.subject(role),
             verb("is", "can be"),
-            other_side::name_replica(gaps)
+            other_side::name_replica(gaps),
+            describe_state(gaps)
         ),
         (_, Damage::BrokenChain(chain)) => {
             format!("authentication breaks if {lost} fails: {}", describe_chain_change(estate, chain))

@@ -48,9 +48,13 @@ pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
     let (broken_now, mistakes): (Vec<&Problem>, Vec<&Problem>) =
         checkup.problems.iter().partition(|one| one.is_broken_now());
     let others = checkup.other_warnings();
-    let fold = |list: &[&Problem]| fold_problems(exam, list, |_, words| words);
-    let folded = (exam.estate.availability_groups.len() > 1)
-        .then(|| FoldedProblemsV1 { broken_now: fold(&broken_now), mistakes: fold(&mistakes) });
+    let fold = |list: &[&Problem]| {
+        let news = Vec::from_iter(list.iter().copied().filter(|one| !one.is_repetition));
+        fold_problems(exam, &news, |_, words| words)
+    };
+    let folded = (exam.estate.availability_groups.len() > 1
+        || checkup.problems.iter().any(|one| one.is_repetition))
+    .then(|| FoldedProblemsV1 { broken_now: fold(&broken_now), mistakes: fold(&mistakes) });
     ProblemsV1 {
         folded: folded.filter(|all| all.broken_now.len() + all.mistakes.len() < checkup.problems.len()),
         broken_now: broken_now.into_iter().map(|one| describe_problem(exam, one)).collect(),
@@ -77,6 +81,7 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
             |naming, one| naming.finding(one),
         ),
     );
+    answer.state_first(MAX_LISTED, LabelV1::Warning, defects::describe_idle_agents(estate));
     answer.add_all(other_side::describe_unread(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unread_backups(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unchecked(estate));
@@ -124,7 +129,7 @@ fn describe_problem(exam: &Exam, problem: &Problem) -> ProblemV1 {
 }
 
 fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV1 {
-    let mut described = ProblemV1::default();
+    let mut described = ProblemV1 { is_repetition: problem.is_repetition, ..ProblemV1::default() };
     match problem.lead() {
         Symptom::Defect(defect) => {
             defects::describe(estate, defect, &mut described);
@@ -172,8 +177,9 @@ fn add_premise(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
         }
     }
     let lacks_witness = exam.diagnosis.defects.iter().any(|one| matches!(one, Defect::WitnessOffline(_)));
-    if let Some(result) = described.result.as_mut().filter(|_| lacks_witness || !unready.is_empty()) {
-        *result += " if nothing else is broken";
+    let needs_premise = (lacks_witness || !unready.is_empty()) && problem.lead().gaps().is_empty();
+    if let Some(result) = described.result.as_mut().filter(|_| needs_premise) {
+        *result += ", once nothing else is broken";
     }
     let target = if let Damage::NotWorking(gaps) = &harm.damage {
         let hosts =
@@ -205,9 +211,10 @@ fn join_problem(problem: &ProblemV1) -> String {
 
 /// Says in a few words how many problems there are, and of which kind.
 pub(crate) fn describe_status(problems: &ProblemsV1) -> String {
-    let mistakes = count_with_noun(problems.mistakes.len(), "problem");
+    let [_, count] = problems.counts();
+    let mistakes = count_with_noun(count, "problem");
     match problems.status() {
-        StatusV1::BrokenNow if problems.mistakes.is_empty() => "something is broken now".to_owned(),
+        StatusV1::BrokenNow if count == 0 => "something is broken now".to_owned(),
         StatusV1::BrokenNow => format!("something is broken now, and the configuration has {mistakes}"),
         StatusV1::Mistakes => format!("the configuration has {mistakes} to fix"),
         StatusV1::Unknown => "no problem found, but some facts are missing".to_owned(),

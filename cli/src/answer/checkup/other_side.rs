@@ -19,7 +19,7 @@ use crate::answer::phrases::wording::format_resources;
 use crate::json::checkup::ProblemV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_host, to_sentence};
-use crate::text::side_effects::{Cure, describe_copy_side_effect};
+use crate::text::side_effects::{Cure, describe_copy_side_effect, describe_state};
 
 /// The rules on what a failover leaves behind, the most serious first.
 const RULES: [&str; 6] = ["CLU058", "CLU059", "CLU061", "CLU060", "CLU062", "CLU063"];
@@ -34,7 +34,7 @@ pub(super) fn describe_unfit(
     IncompleteReplica { role, replica, gaps }: &IncompleteReplica,
 ) -> String {
     let verb = if is_primary(estate, *replica) { "is" } else { "would be" };
-    format!("{} {verb} Online on {}, but not working", estate.subject(*role), name_replica(gaps))
+    format!("{} {verb} Online on {}, but {}", estate.subject(*role), name_replica(gaps), describe_state(gaps))
 }
 
 pub(super) fn name_replica(gaps: &[Gap]) -> String {

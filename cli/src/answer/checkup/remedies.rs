@@ -21,7 +21,7 @@ use crate::answer::phrases::packages::ssis_layout;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::{format_node, format_resources};
 use crate::json::checkup::{ProblemV1, RemedyV1};
-use crate::plan::repair_command;
+use crate::plan::joint_repair_command;
 use crate::text::phrases::{display_host, quoted_name, rough_duration};
 use crate::text::repairs::RepairWords;
 use crate::text::takeover::describe_fix;
@@ -87,18 +87,17 @@ pub(super) fn add_ssis_plan(estate: &Estate, problem: &Problem, described: &mut 
     }
 }
 
-/// Returns the command of a cure that is one repair. A plan has those of the others.
+/// Returns the command of a cure that can be run in one place. A plan has those of the others.
 fn only_command(estate: &Naming<'_>, edits: &[Edit]) -> Option<String> {
     if let [Edit::GrantPermissions(replica)] = edits {
         let replica = &estate.replicas[*replica];
         return replica.missing_permissions.is_some().then(|| tsql::admit_local_system_statements(replica));
     }
+    let mut repairs = edits.iter().map(|edit| edit.repair(estate)).collect::<Option<Vec<Repair>>>()?;
+    repairs.dedup();
     // Each group has databases of its own.
-    let repair = edits
-        .first()?
-        .repair(estate)
-        .filter(|one| estate.is_own() || !matches!(one, Repair::ResumeDatabases { .. }))?;
-    edits.iter().all(|edit| edit.repair(estate).as_ref() == Some(&repair)).then(|| repair_command(&repair))
+    let is_printable = |one: &Repair| estate.is_own() || !matches!(one, Repair::ResumeDatabases { .. });
+    repairs.iter().all(is_printable).then(|| joint_repair_command(&repairs)).flatten()
 }
 
 fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
@@ -123,6 +122,10 @@ fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
             )
         }
         Symptom::Harm(_, harm) => match (harm.victim, cure.outage) {
+            // A copied login or job does not change the time of a failover.
+            (HarmedObject::Role(role), _) if !lead.gaps().is_empty() => {
+                format!("{lead_in}{} then works there", estate.again(role))
+            }
             (HarmedObject::Role(role), Some(outage)) => {
                 format!(
                     "{fixes}, {} is back within {} of a failure",

@@ -1,7 +1,5 @@
 //! Adds the problems of an estate to the answer about a run, each according to its part in that run.
 
-use callboard_sim::verdict::diagnosis::Defect;
-
 use super::statements::{self, BROKEN_NOW};
 use super::{MAX_LISTED, describe_problem, describe_problems, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
@@ -24,11 +22,12 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
     let mut is_fix_next = false;
     for problem in &checkup.problems {
         match harms.involvement(&checkup.exam.estate, problem) {
-            Involvement::Complication | Involvement::AlreadyBroken if repeats_defect(checkup, problem) => {}
+            Involvement::Complication | Involvement::AlreadyBroken | Involvement::Unrelated
+                if problem.is_repetition => {}
             Involvement::Cause(caused) => {
                 let words = describe_problem(&checkup.exam, problem);
                 withdraw_shallower(answer, problem, &words, &caused);
-                withdraw_untried_grants(answer, checkup, problem);
+                withdraw_untried_advice(answer, checkup, problem);
                 is_fix_next |= words.remedy == RemedyV1::Change;
                 causes.push(problem);
             }
@@ -91,30 +90,15 @@ fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1,
     }
 }
 
-fn withdraw_untried_grants(answer: &mut Answer, checkup: &Checkup, problem: &Problem) {
+fn withdraw_untried_advice(answer: &mut Answer, checkup: &Checkup, problem: &Problem) {
     let (Remedy::Change(cure) | Remedy::Decision(cure)) = &problem.remedy else { return };
     for edit in &cure.edits {
         if let Edit::GrantPermissions(replica) = edit {
             let server = checkup.exam.estate.replicas[*replica].server_name.clone();
             answer.withdraw(LabelV1::ToDo, &Subject::SystemPermissions(server));
+        } else if let Edit::AllowOwner(_, node) = edit {
+            let node = checkup.exam.estate.cluster.nodes[*node].name.clone();
+            answer.withdraw(LabelV1::ToDo, &Subject::BarredNode(node));
         }
     }
-}
-
-/// Returns whether the line of something that is broken now covers a problem: that of a server covers its replicas, and
-/// any covers a finding that its own repair clears.
-fn repeats_defect(checkup: &Checkup, problem: &Problem) -> bool {
-    let estate = &checkup.exam.estate;
-    if let Symptom::Defect(Defect::ReplicaWithoutData(replica)) = problem.lead() {
-        return estate.replica_nodes(*replica).iter().all(|node| !estate.cluster.nodes[node].starts_up);
-    }
-    let repairs = |one: &Problem| {
-        let Remedy::Change(cure) = &one.remedy else { return Vec::new() };
-        Vec::from_iter(cure.edits.iter().filter_map(|edit| edit.repair(estate)))
-    };
-    let own = repairs(problem);
-    let mut defects = checkup.problems.iter().filter(|one| matches!(one.lead(), Symptom::Defect(_)));
-    matches!(problem.lead(), Symptom::Finding(_))
-        && !own.is_empty()
-        && defects.any(|defect| own.iter().all(|repair| repairs(defect).contains(repair)))
 }

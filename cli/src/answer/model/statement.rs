@@ -29,6 +29,8 @@ pub(crate) enum Subject {
     Instance(String),
     /// The permissions of NT AUTHORITY\SYSTEM on an instance.
     SystemPermissions(String),
+    /// A node that is not a possible owner.
+    BarredNode(String),
 }
 
 impl Subject {

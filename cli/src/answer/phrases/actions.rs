@@ -69,7 +69,14 @@ fn phrase_of(estate: &Estate, action: &Action) -> Phrase {
             Event(format!("the Cluster service crashes on {}", node(target)))
         }
         Action::Interruption { fault, lasts } => {
-            Event(format!("{} for {}", describe_action(estate, fault), lasts.human_readable()))
+            // A node notices a lost link at once. Lost packets would have to outlast the heartbeat threshold.
+            let event =
+                if let Action::NetworkCut(LinkSelection::Adapters { node: target, on: None }) = &**fault {
+                    format!("all adapters of {} lose their link", node(target))
+                } else {
+                    describe_action(estate, fault)
+                };
+            Event(format!("{event} for {}", lasts.human_readable()))
         }
         Action::Pause(target) => Order(format!("pause {}", node(target))),
         Action::Resume { node: target, .. } => Order(format!("resume {}", node(target))),
@@ -260,6 +267,10 @@ pub(crate) fn describe_connection(estate: &Estate, reach: &LinkSelection) -> Str
 
 pub(crate) fn service_name(estate: &Estate, service: ServiceTarget) -> String {
     match service {
+        // The resource of a group restarts by itself, and the instance behind it does not.
+        ServiceTarget::Resource(group) if estate.resources[group].is_availability_group() => {
+            format!("the SQL Server of {}", wording::format_resource(estate, group))
+        }
         ServiceTarget::Resource(resource) => wording::format_resource(estate, resource),
         ServiceTarget::Service(id) => format!(
             "{} on {}",

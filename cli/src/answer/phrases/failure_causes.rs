@@ -85,10 +85,13 @@ pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         {
             group.map(|group| replicas::sql_failover_advice(estate, group))
         }
-        (CommandFailureCause::NotAPossibleOwner(to, _), _) => Some(Statement::to_do(format!(
-            "choose another node, or prepare {} and make it a possible owner",
-            node(*to)
-        ))),
+        (CommandFailureCause::NotAPossibleOwner(to, _), _) => Some(
+            Statement::to_do(format!(
+                "choose another node, or prepare {} and make it a possible owner",
+                node(*to)
+            ))
+            .about(Subject::BarredNode(estate.cluster.nodes[*to].name.clone())),
+        ),
         (CommandFailureCause::CandidateNodesPaused(paused), _) => {
             Some(replicas::advice_to_resume(estate, *paused))
         }

@@ -7,6 +7,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::unknown::ImportWarning;
+use callboard_validator::import::down_node_warning;
 use callboard_validator::words::resource_types::ResourceType;
 
 use super::links;
@@ -16,7 +17,11 @@ use crate::text::phrases::{display_host, join_list};
 use crate::text::printable;
 
 pub(crate) fn import_warnings(estate: &Estate) -> impl Iterator<Item = Statement> {
-    estate.import_warnings.iter().filter(|warning| warning.could_decide).map(state_import_warning)
+    estate
+        .import_warnings
+        .iter()
+        .filter(|warning| warning.could_decide)
+        .map(|warning| state_import_warning(estate, warning))
 }
 
 /// Names what an import could not read and no verdict needs, or has left out on purpose.
@@ -54,10 +59,13 @@ pub(crate) fn describe_unchecked(estate: &Estate) -> Option<String> {
         checks.remove(&ReplicaCheck::Connect);
     }
     let are_all_read = estate.replicas.iter().all(|replica| !replica.compared.is_empty());
-    let advice = if are_all_read
-        && checks.iter().all(|check| matches!(check, ReplicaCheck::Connect | ReplicaCheck::Permissions))
-    {
+    let is_about_rights =
+        checks.iter().all(|check| matches!(check, ReplicaCheck::Connect | ReplicaCheck::Permissions));
+    let advice = if are_all_read && is_about_rights {
         "a Windows group or a certificate may give them, so see sys.server_permissions"
+    } else if checks.iter().eq([&ReplicaCheck::Connect]) {
+        // It is the account of another replica that must have them.
+        "that takes the result of `callboard import --query` from every replica"
     } else {
         "`callboard import --query` reads them"
     };
@@ -69,10 +77,16 @@ pub(crate) fn new_import_warnings<'a>(
     estate: &'a Estate,
     earlier: &'a Estate,
 ) -> impl Iterator<Item = Statement> + 'a {
-    estate.import_warnings_since(earlier).map(state_import_warning)
+    estate.import_warnings_since(earlier).map(|warning| state_import_warning(estate, warning))
 }
 
-fn state_import_warning(warning: &ImportWarning) -> Statement {
+fn state_import_warning(estate: &Estate, warning: &ImportWarning) -> Statement {
+    // The answer names such a node as a problem, and the export has nothing to look up.
+    let mut down = estate.cluster.nodes.iter().filter(|node| !node.starts_up);
+    if let Some(node) = down.find(|node| warning.text == down_node_warning(&node.name)) {
+        let clause = format!("{} could not be read, so collect again once it runs", display_host(&node.name));
+        return Statement::new(LabelV1::Caution, clause);
+    }
     let clause = format!("import warning at {}: {}", warning.source, warning.text);
     Statement::new(LabelV1::Caution, printable(&clause))
 }

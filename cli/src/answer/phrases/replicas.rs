@@ -240,8 +240,15 @@ pub(crate) fn explain_failed_action(
     };
     let is_given =
         |number| refusal.ineligible_replicas.iter().any(|one| sql_error_of(one.obstacle) == Some(number));
+    // The error for "no secondary is ready" is about synchronization, so it does not fit one that has all data.
+    let has_other_error = refusal.sql_server_reason == Some(Reason::NoReadySecondary)
+        && refusal.ineligible_replicas.first().is_some_and(|one| {
+            sql_error_of(one.obstacle).is_some() || one.obstacle == FailoverObstacle::NodePaused
+        });
     let clause = match refusal.sql_server_reason.map(Reason::sql_error) {
-        Some(Some(number)) if !is_given(number) => format!("SQL Server refuses ({number}): {why}"),
+        Some(Some(number)) if !is_given(number) && !has_other_error => {
+            format!("SQL Server refuses ({number}): {why}")
+        }
         Some(_) => format!("SQL Server refuses: {why}"),
         None => format!("{what}, because {why}"),
     };

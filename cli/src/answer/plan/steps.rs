@@ -77,8 +77,8 @@ fn step_row(step: ShownStep<'_>, plan: &Plan) -> Vec<String> {
     if step.steps.iter().any(|one| is_followed_by_redo(&plan.steps[one.id - 1].step)) {
         interrupts += ", plus redo";
     }
-    // HOW says that a fold is manual, and its title needs the room.
-    let undo = if step.fold.is_some() { step.undo_summary() } else { &first.undo };
+    // HOW already says that the step is manual.
+    let undo = if step.fold.is_some() || first.is_manual() { step.undo_summary() } else { &first.undo };
     vec![
         step.number(),
         truncate_chars(step.title(), 70),

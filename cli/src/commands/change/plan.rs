@@ -323,7 +323,10 @@ pub(in crate::commands) fn list_remaining_problems(
     let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
     let problems = answer::checkup::describe_problems(&checkup);
     let all = std::mem::take(&mut checkup.problems);
-    let [blocking, others] = split_by_blocking(plan, &checkup.exam.estate, all).map(|selected| {
+    let [mut blocking, others] = split_by_blocking(plan, &checkup.exam.estate, all);
+    // What blocks the plan is named with its fix, even if another problem covers it.
+    blocking.iter_mut().for_each(|problem| problem.is_repetition = false);
+    let [blocking, others] = [blocking, others].map(|selected| {
         checkup.problems = selected;
         answer::checkup::describe_problems(&checkup)
     });

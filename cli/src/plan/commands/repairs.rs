@@ -20,17 +20,37 @@ pub(super) enum Commands {
 
 /// Returns what a person can paste to make a repair.
 pub(crate) fn repair_command(repair: &Repair) -> String {
+    if let Repair::ResumeNode { node } = repair {
+        return format!("Resume-ClusterNode -Name {} -Failback NoFailback", literal(node));
+    }
     let command = match Commands::of(repair, false) {
         Commands::Windows { by_hand, .. } => by_hand,
-        Commands::Sql(work) => {
-            let comment = work.notes().map(|notes| format!(" -- {notes}")).unwrap_or_default();
-            Vec::from_iter(work.statements.into_iter().filter_map(|one| one.statement)).join("; ") + &comment
-        }
+        Commands::Sql(work) => join_statements(vec![work]),
     };
     match repair.sequel() {
         Some(sequel) => format!("{command}; {}", repair_command(&sequel)),
         None => command,
     }
+}
+
+/// Returns one command for some repairs; `None` if they are several, and not all T-SQL for one instance.
+pub(crate) fn joint_repair_command(repairs: &[Repair]) -> Option<String> {
+    let (first, further) = repairs.split_first()?;
+    if further.is_empty() {
+        return Some(repair_command(first));
+    }
+    let work_of = |repair: &Repair| match Commands::of(repair, false) {
+        Commands::Sql(work) if repair.place() == first.place() && repair.sequel().is_none() => Some(work),
+        Commands::Sql(_) | Commands::Windows { .. } => None,
+    };
+    repairs.iter().map(work_of).collect::<Option<_>>().map(join_statements)
+}
+
+/// A comment takes the rest of its line, so all notes come last.
+fn join_statements(all: Vec<SqlWork>) -> String {
+    let comments = Vec::from_iter(all.iter().filter_map(SqlWork::notes).map(|notes| format!(" -- {notes}")));
+    let statements = all.into_iter().flat_map(|work| work.statements).filter_map(|one| one.statement);
+    Vec::from_iter(statements).join("; ") + &comments.concat()
 }
 
 impl Commands {

@@ -123,6 +123,8 @@ pub(super) fn find_obstacle(
             FailoverObstacle::ManualFailoverModeOnPrimary,
         ),
         (needs_partner && !view.possible_owners().contains(node), FailoverObstacle::NotAPossibleOwner),
+        // A role that can run nowhere is left offline on any node, even a paused one.
+        (needs_partner && view.world.nodes[node].paused, FailoverObstacle::NodePaused),
     ];
     checks.into_iter().find(|(applies, _)| *applies).map(|(_, obstacle)| IneligibleReplica {
         obstacle,

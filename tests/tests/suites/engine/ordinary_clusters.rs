@@ -339,7 +339,7 @@ fn ssis_outside_the_cluster_finds_a_package_in_any_of_its_folders() {
 #[test]
 fn a_short_interruption_of_the_standby_node_is_a_point_of_failure() {
     let estate = Changed::of("ag2w");
-    estate.says("sweep", "the network of N2 fails for 1 s");
+    estate.says("sweep", "all adapters of N2 lose their link for 1 s");
     assert_eq!(estate.ask("what-if|network-cut|N2")["run"]["role_outages"], json!([]));
 }
 

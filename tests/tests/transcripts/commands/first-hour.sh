@@ -100,7 +100,7 @@ sed -i '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZIN
 printf '[[server-object]]\nkind = "job"\nname = "Nightly"\navailability-group = "Orders AG"\nmissing-on = ["N2"]\n' >> e.toml
 callboard what-if e.toml lose N1 | labelled Risk Warning
 #> Warning  broken now: replica N2 of Orders is not synchronizing, because data movement is suspended for Orders
-#>          in addition: once N2 is ready: if N1 fails, Orders is Online on N2, but not working, because job Nightly is missing
+#>          in addition: once N2 is ready: if N1 fails, Orders is Online on N2, but not working fully, because job Nightly is missing
 
 ## A long report loses the last rows of its table, which -v has
 callboard report shipped:contoso | grep -o 'other components\|more rows'
@@ -113,3 +113,70 @@ callboard example replica-pair -o e.toml > log
 sed -i '/^replica-server-name = "N2"/a granted-to-system = ["CONNECT SQL"]' e.toml
 callboard what-if e.toml failover Sales | grep GRANT
 #>            GRANT ALTER ANY AVAILABILITY GROUP, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+
+## A stopped endpoint is one problem, with one command
+callboard example replica-pair -o e.toml > log
+sed -i '/^replica-server-name = "N2"/a endpoint-stopped = true\nsynchronization-state = "NOT SYNCHRONIZING"\nsuspended-databases = ["Orders"]\nsuspend-reason = "SUSPEND_FROM_USER"' e.toml
+callboard report e.toml | labelled Verdict Problem Fix
+
+#> BROKEN NOW  "Replica pair" has 1 active problem
+#> Problem      broken now: replica N2 of Sales is not synchronizing
+#> Fix          start the endpoint of N2; then resume data movement of Orders on N2:
+#>                ALTER ENDPOINT [Hadr_endpoint] STATE = STARTED; ALTER DATABASE [Orders] SET HADR RESUME -- If the endpoint has another name, use that of sys.database_mirroring_endpoints.
+#>              this resolves it (simulated)
+## A server that is down covers its replica, unless that has a fault of its own
+callboard example two-data-centers -o e.toml > log
+sed -i '/^name = "N3"/a state = "Down"' e.toml
+sed -i '/^replica-server-name = "N3"/a synchronization-state = "NOT SYNCHRONIZING"' e.toml
+callboard report e.toml | labelled Verdict Problem
+sed -i '/^replica-server-name = "N3"/a suspended-databases = ["Orders"]' e.toml
+callboard report e.toml | labelled Verdict Problem
+
+#> BROKEN NOW  "Two data centers" has 1 active problem
+#> Problem      broken now: server N3 is down
+#> BROKEN NOW  "Two data centers" has 2 active problems
+#> Problem      broken now: server N3 is down
+#> Problem      broken now: replica N3 of Orders is not synchronizing, and is at least 4 s behind
+## A failed witness stays failed throughout a plan, as it does in `what-if`
+callboard example replica-pair -o e.toml > log
+sed -i '/^type = "File Share Witness"/a state = "Failed"' e.toml
+callboard plan e.toml --change patch | labelled Risk
+
+#> Risk     While N2 is paused or down, the whole cluster could stop if N1 fails, and a forced failover could lose data.
+#>          While N1 is paused or down, Sales could stop working if N2 fails, and a forced failover could lose data.
+## A synchronized replica is not refused with error 41142
+callboard example replica-pair -o e.toml > log
+sed -i '/^replica-server-name = "N2"/a granted-to-system = ["CONNECT SQL"]' e.toml
+sed -i '/^name = "N2"/a state = "Paused"' e.toml
+callboard what-if e.toml failover Sales | labelled Problem Cause | grep -o '411[0-9]*'
+#> 41131
+
+## `diff` leads with the fault that stops a failover, not with one that follows it
+callboard example replica-pair -o a.toml > log
+sed '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZING"' a.toml > b.toml
+printf '[[server-object]]\nkind = "job"\nname = "Nightly"\navailability-group = "Sales"\nmissing-on = ["N2"]\n' >> b.toml
+callboard diff a.toml b.toml | labelled Verdict Change
+
+#> WORSE  Sales on N2 has an obstacle only in b.toml: the replica is not synchronized
+#> Change   replica Sales AG N2: synchronization-state = not stated -> NOT SYNCHRONIZING
+#>          job Nightly of "Sales": now missing or different on a replica
+## `diff` names a wrong mode once, and finds no "no outage" in a witness that has failed
+callboard example replica-pair -o a.toml > log
+sed '/^type = "File Share Witness"/a state = "Failed"
+/^replica-server-name = "N2"/,$ s/"AUTOMATIC"/"MANUAL"/' a.toml > b.toml
+callboard diff a.toml b.toml | grep 'manual\|  Witness  '
+
+#>          only in b.toml, replica N2 is set to manual failover
+#> worse    Witness     Online on N2   Failed on N2    normal operation, and 14 other cases
+#> differs  Witness     Failed on N1   Failed on N2    witness-loss
+## A paused partner is not called the owner of the role
+callboard example replica-pair -o e.toml > log
+sed -i '/^name = "N2"/a state = "Paused"' e.toml
+callboard what-if e.toml lose N1 | labelled Cause
+
+#> Cause    N1 is down, and no replica of Sales takes over: N2 is paused
+## An Agent that was taken offline is a warning
+callboard example second-node -o e.toml > log
+sed -i '/^type = "SQL Server Agent"/a state = "Offline"' e.toml
+callboard report e.toml | labelled Warning
+#> Warning  "SQL Server Agent" was taken offline, so none of its jobs run

@@ -38,15 +38,15 @@ callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Ap
 #> Time     about 8 s, not counting manual work and waits in steps 1, 2, 4, 5, 7 and 8
 #> #  STEP                                             HOW           INTERRUPTS  ROLLBACK
 #> 1  Drain N2                                         manual        -           resume it
-#> 2  Update and restart N2                            manual on N2  -           remove it, by hand
+#> 2  Update and restart N2                            manual on N2  -           remove it
 #>    wait until N2 is in sync, if it hosts a replica
 #> 3  Resume N2                                        script        -           drain it again, by hand
 #> 4  Drain N3                                         manual        -           resume it
-#> 5  Update and restart N3                            manual on N3  -           remove it, by hand
+#> 5  Update and restart N3                            manual on N3  -           remove it
 #>    wait until N3 is in sync, if it hosts a replica
 #> 6  Resume N3                                        script        -           drain it again, by hand
 #> 7  Drain N1                                         manual        AG (2 s)    resume it
-#> 8  Update and restart N1                            manual on N1  -           remove it, by hand
+#> 8  Update and restart N1                            manual on N1  -           remove it
 #>    wait until N1 is in sync, if it hosts a replica
 #> 9  Resume N1                                        script        -           drain it again, by hand
 sed '/^name = "Role"/,/^$/s/owner-node.*/owner-node = "N2"\npreferred-owners = ["N2"]/' ag3.toml > new.toml
@@ -166,7 +166,7 @@ checkpoint = [{ resource = 'App', key = 'SOFTWARE\App' }]
 END
 echo '<DtsServiceConfiguration/>' > a.xml
 callboard plan now.toml new.toml --override 'SSIS is configured later' --show order | sed -n '/^[0-9]/p; /^order/,$p'
-#> 1  Install Agent on N1                                 manual on N1                  -           remove it, by hand
+#> 1  Install Agent on N1                                 manual on N1                  -           remove it
 #> 2  Create the resource App in the role Other, offline  script                        -           remove it
 #> 3  Create the resource SSIS in the role ETL, offline   script                        -           remove it
 #> 4  Bring SSIS online                                   script                        -           stop it

@@ -10,22 +10,22 @@ with "kind = 'login', differs-on"
 #> To do    Before you start, save what neither the plan nor its rollback restores: the old login app on N2, with its SID, password and permissions, and the databases and jobs that it owns. Script the object in Management Studio, or export it with dbatools.
 #> Rollback step 1 can be rolled back only in part
 #> #  STEP                                         HOW     INTERRUPTS  ROLLBACK
-#> 1  Drop login "app" on N2, and copy it from N1  manual  -           only from your script, by hand
+#> 1  Drop login "app" on N2, and copy it from N1  manual  -           only from your script
 with "kind = 'linked-server', differs-on"
 #> READY  1 step, no outage, no full rollback
 #> To do    Before you start, save what neither the plan nor its rollback restores: the old linked server app on N2, with its target and passwords. Script the object in Management Studio, or export it with dbatools.
 #> Rollback step 1 can be rolled back only in part
 #> #  STEP                                                 HOW     INTERRUPTS  ROLLBACK
-#> 1  Drop linked server "app" on N2, and copy it from N1  manual  -           only from your script, by hand
+#> 1  Drop linked server "app" on N2, and copy it from N1  manual  -           only from your script
 with "kind = 'login', missing-on"
 #> READY  1 step, no outage, can be rolled back
 #> #  STEP                            HOW           INTERRUPTS  ROLLBACK
-#> 1  Copy login "app" from N1 to N2  manual on N2  -           it stays, by hand
+#> 1  Copy login "app" from N1 to N2  manual on N2  -           it stays
 with "kind = 'login', disabled-on"
 #> READY  1 step, no outage, can be rolled back
 #> To do    The plan turns back on what may be off on purpose, so ask first: login "app" on N2.
 #> #  STEP                      HOW           INTERRUPTS  ROLLBACK
-#> 1  Enable login "app" on N2  manual on N2  -           disable it, by hand
+#> 1  Enable login "app" on N2  manual on N2  -           disable it
 callboard plan now.toml --change fix --format json | grep -oE -m 1 'ALTER LOGIN .app. DISABLE'
 #> ALTER LOGIN [app] DISABLE
 
@@ -49,7 +49,7 @@ callboard plan now.toml --change fix | labelled Verdict 'To do' Next
 sed 's/owner-node = "N1"/owner-node = "N2"/' now.toml > moved.toml
 callboard plan now.toml moved.toml | labelled Verdict Problem Cause Next
 #> NOT READY  blocked by a safety check; do not run this plan
-#> Problem  From step 1 on, Sales is Online on N2, but not working
+#> Problem  From step 1 on, Sales is Online on N2, but not working fully
 #> Cause    job "cdc.Orders_capture" is missing there, so its work is not done. That can be fixed only after the failover, on N2: USE [Orders]; EXEC sys.sp_cdc_add_job @job_type = N'capture'
 #> Next     plan the fix:
 #>            callboard plan now.toml --change fix

@@ -77,9 +77,9 @@ END
 sed "s/Old/New/; s/'N2'\]/'N2', 'N3']/; s/{ name = 'N2' }/&, { name = 'N3', service = [{ name = 'Agent' }] }/" now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
 #> UNKNOWN  whether the plan is safe: 3 steps, outage unknown, can be rolled back
-#> 1  Connect the network New     manual  -              remove it, by hand
+#> 1  Connect the network New     manual  -              remove it
 #> 2  Add the node N3             script  -              evict it
-#> 3  Disconnect the network Old  manual  not simulated  add it again, by hand
+#> 3  Disconnect the network Old  manual  not simulated  add it again
 
 ## A role without a stated owner stays on a node that was paused, and leaves one that is to be
 cat > up.toml <<'END'
@@ -309,14 +309,14 @@ callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
 #> READY  11 steps, restarts SSIS, can be rolled back
 #> 1   Stop MsDtsServer130 on N1                                 script on N1  SSIS on N1  start it
 #> 2   Stop MsDtsServer130 on N2                                 script on N2  SSIS on N2  start it
-#> 3   Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  manual on N2  -           back to LocalSystem, by hand
+#> 3   Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  manual on N2  -           back to LocalSystem
 #> 4   Point SSIS on N1 to C:\new.xml                            script on N1  -           the old value
 #> 5   Start MsDtsServer130 on N1                                script on N1  -           stop it
 #> 6   Point SSIS on N2 to C:\new.xml                            script on N2  -           the old value
 #> 7   Start MsDtsServer130 on N2                                script on N2  -           stop it
 #> 8   Set the registry value Note on N3                         script on N3  -           remove it
 #> 9   Stop MsDtsServer130 on N3                                 script on N3  SSIS on N3  start it
-#> 10  Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE    manual on N3  -           back to LocalSystem, by hand
+#> 10  Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE    manual on N3  -           back to LocalSystem
 #> 11  Start MsDtsServer130 on N3                                script on N3  -           stop it
 
 ## A plan carries the registry keys of SSIS and of checkpoints, and no others

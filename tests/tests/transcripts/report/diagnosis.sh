@@ -57,7 +57,7 @@ callboard plan e.toml --change patch | labelled Problem Cause
 #> the network of N1 fails            forced failover to N2  until you act     possible
 #> network "Cluster Network 1" fails  manual                 until you act     none
 #> disk Disk is lost                  manual                 until you act     since last backup
-#> AG crashes                         manual                 until you act     none
+#> the SQL Server of AG crashes       manual                 until you act     none
 #> one of 4 other components fails    automatic              up to about 35 s  none
 #> Problem  the step "Fail AG over to N2" cannot be done
 #> Cause    SQL Server refuses (41142): N2 is NOT SYNCHRONIZING; Sales stays online on N1
@@ -71,7 +71,7 @@ diagnose
 #> Problem      Files stays offline if N1 fails
 #> Cause        the possible owners of IP are limited to N1
 #> Fix          add N2 as a possible owner of IP
-#>              with this fix, Files is back within about 40 s of a failure if nothing else is broken (simulated)
+#>              with this fix, Files is back within about 40 s of a failure, once nothing else is broken (simulated)
 #> Risk         until what is broken now is repaired, the loss of N1 or the witness needs manual recovery
 #> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                                                       RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
@@ -79,7 +79,7 @@ diagnose
 #> the witness is lost                                           manual     until you act     none
 #> network "Cluster Network 1" fails or the network of N1 fails  manual     until you act     none
 #> disk Disk is lost                                             manual     until you act     since last backup
-#> AG crashes                                                    manual     until you act     none
+#> the SQL Server of AG crashes                                  manual     until you act     none
 #> one of 3 other components fails                               automatic  up to about 30 s  none
 
 ## A failed witness is broken now
@@ -123,7 +123,7 @@ diagnose
 #> N2 or the witness is lost                                     automatic  none              none
 #> network "Cluster Network 1" fails or the network of N1 fails  manual     until you act     none
 #> disk Disk is lost                                             manual     until you act     since last backup
-#> AG crashes                                                    manual     until you act     none
+#> the SQL Server of AG crashes                                  manual     until you act     none
 #> one of 4 other components fails                               automatic  up to about 35 s  none
 
 ## Synchronous commit to another site is a decision, and is not planned

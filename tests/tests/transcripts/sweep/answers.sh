@@ -121,7 +121,7 @@ END
 callboard sweep estate.toml --only directory --textbook -v | sed '2,/^promises/{/^promises/!d;}; s/ in [0-9]* kB//'
 #> SWEPT  0 of 4 single faults would interrupt a role
 #> promises
-#>   no promises to test: add [[promise]] to the file
+#>   no recovery objectives to test: add [[promise]] to the file
 #>
 #> outages by fault, longest first
 #>   none: no single fault interrupts anything

@@ -122,6 +122,11 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
     (files, unknown)
 }
 
+/// Returns the one import warning that stands for all that could not be read on a node which is down.
+pub fn down_node_warning(node: &str) -> String {
+    format!("`{node}` is down, and was not read")
+}
+
 /// Adds the findings that no other key records, so that a report of the estate is that of its exports.
 pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
     let Some(estate) = files.0.get_mut(ESTATE_FILE_NAME) else { return };
@@ -139,7 +144,7 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
                 false,
             ))
         } else if let Some(node) = notes.gaps_of_down_nodes.get(&note.text) {
-            down_nodes.insert(node).then(|| (note, format!("`{node}` is down, and was not read"), true))
+            down_nodes.insert(node).then(|| (note, down_node_warning(node), true))
         } else {
             Some((note, note.text.clone(), true))
         }

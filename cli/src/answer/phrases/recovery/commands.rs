@@ -12,12 +12,14 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind};
 use callboard_sim::verdict::recovery::{Path, Way, WayBack};
 use callboard_sim::world::{Machine, World};
+use callboard_validator::change::Repair;
 
 use super::{fixes, phrases};
 use crate::answer::phrases::failure_causes::availability_group_of_role;
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_resources};
 use crate::json::advice::AdviceCommandV1;
 use crate::json::parts::{CommandV1, StepV1};
+use crate::plan::repair_command;
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
 use crate::text::phrases::{natural_key, to_sentence};
 use crate::text::powershell::string_literal_for_console as literal;
@@ -183,10 +185,9 @@ fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
             };
             Some((name(node), command))
         }
-        Action::Resume { node, .. } => Some((
-            name(node),
-            format!("Resume-ClusterNode -Name {} -Failback NoFailback", literal(&name(node))),
-        )),
+        Action::Resume { node, .. } => {
+            Some((name(node), repair_command(&Repair::ResumeNode { node: name(node) })))
+        }
         Action::ServiceKill(target) => {
             let (node, service) = windows_service(estate, world, target)?;
             let process = format!(
