@@ -40,6 +40,13 @@ impl StoreTarget {
         if configured.is_empty() && !has_msdb {
             stores.extend(estate.stores.ids().filter(is_msdb));
         }
+        // Clustered SSIS without any instance still has its folders, even if its configuration is unread or wrong.
+        if configured.is_empty() && stores.is_empty() && !estate.intended.is_empty() {
+            let exists = |store: &StoreId| {
+                matches!(estate.stores[*store].kind, StoreKind::Folder { exists: true, .. })
+            };
+            stores.extend(estate.stores.ids().filter(exists));
+        }
         // Beside a known instance, another name is taken for a server outside the estate.
         let unresolved =
             (!has_msdb && configured.contains(&None)).then_some(StoreTarget::Msdb(SqlTarget::Nothing));

@@ -12,7 +12,7 @@ use callboard_sim::trade_off::subject::Ssis;
 
 use self::table::Column;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer};
-use super::{Answer, Headline, Statement};
+use super::{Answer, Headline, Statement, Weight};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::comparison::{CellV1, ComparisonV1, EstateV1, ValuePerEstateV1, ValueV1};
 use crate::json::parts::{LabelV1, ToneV1};
@@ -80,7 +80,14 @@ pub(crate) fn comparison_answer(
         answer.state(LabelV1::Result, [format!("with SSIS {place}{label}, {strengths}")]);
         answer.table.columns.push(heading.to_owned());
     }
-    answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
+    if answer.has_label(LabelV1::Warning) && !answer.unknown.is_empty() {
+        // Faults and missing facts need the room, and bear more on the figures.
+        answer.add_all(
+            result.notes.iter().map(|note| Statement::new(LabelV1::Note, note).weighing(Weight::Verbose)),
+        );
+    } else {
+        answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
+    }
     answer.add(Statement::to_do(
         "pick what matters more to you; Microsoft recommends SSIS on each node, outside the cluster",
     ));

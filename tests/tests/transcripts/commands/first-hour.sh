@@ -180,3 +180,13 @@ callboard example second-node -o e.toml > log
 sed -i '/^type = "SQL Server Agent"/a state = "Offline"' e.toml
 callboard report e.toml | labelled Warning
 #> Warning  "SQL Server Agent" was taken offline, so none of its jobs run
+
+## `hop` answers for clustered SSIS in a cluster without SQL Server, whose configuration was not read
+cat > e.toml <<'END'
+windows-server = "2019"
+node = [{ name = "N1", service = [{ name = "MsDtsServer130" }] }, { name = "N2", service = [{ name = "MsDtsServer130" }] }]
+group = [{ name = "ISG" }]
+resource = [{ name = "SSIS", type = "Generic Service", group = "ISG", service-name = "MsDtsServer130" }]
+END
+callboard hop e.toml | grep -o 'the registry of N1 was not collected'
+#> the registry of N1 was not collected
