@@ -80,17 +80,16 @@ pub(crate) fn comparison_answer(
         answer.state(LabelV1::Result, [format!("with SSIS {place}{label}, {strengths}")]);
         answer.table.columns.push(heading.to_owned());
     }
-    if answer.has_label(LabelV1::Warning) && !answer.unknown.is_empty() {
-        // Faults and missing facts need the room, and bear more on the figures.
-        answer.add_all(
-            result.notes.iter().map(|note| Statement::new(LabelV1::Note, note).weighing(Weight::Verbose)),
-        );
+    // Faults and missing facts need the room, and must be dealt with before any choice.
+    let is_crowded = answer.has_label(LabelV1::Warning) && !answer.unknown.is_empty();
+    let weight = if is_crowded { Weight::Verbose } else { Weight::Normal };
+    if is_crowded {
+        answer.add_all(result.notes.iter().map(|note| Statement::new(LabelV1::Note, note).weighing(weight)));
     } else {
         answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
     }
-    answer.add(Statement::to_do(
-        "pick what matters more to you; Microsoft recommends SSIS on each node, outside the cluster",
-    ));
+    let choice = "pick what matters more to you; Microsoft recommends SSIS on each node, outside the cluster";
+    answer.add(Statement::to_do(choice).weighing(weight));
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
     answer.assumed.extend(
         inputs.filter(|input| input.assumed).map(|input| format!("{} = {}", input.name, input.value)),
@@ -99,7 +98,10 @@ pub(crate) fn comparison_answer(
         .named()
         .any(|(_, column)| column.measured.estate().clients.iter().any(|client| client.is_assumed))
     {
-        answer.state(LabelV1::Assumed, ["an administrator manages SSIS from a workstation".to_owned()]);
+        answer.add(
+            Statement::new(LabelV1::Assumed, "an administrator manages SSIS from a workstation")
+                .weighing(weight),
+        );
     }
     answer.assumed.sort();
     answer.assumed.dedup();
