@@ -9,11 +9,12 @@ use base64::engine::general_purpose::STANDARD;
 use callboard_sim::model::time::Millis;
 use minijinja::syntax::SyntaxConfig;
 use minijinja::value::Serde;
-use minijinja::{Environment, UndefinedBehavior, Value};
+use minijinja::{Environment, UndefinedBehavior, Value, escape_formatter};
 use serde::Serialize;
 use serde_json::Value as Json;
 
 use crate::json::parts::LabelV1;
+use crate::library::with_listed_names;
 use crate::text::phrases::{display_duration, join_list, rough_duration};
 use crate::text::{count_with_noun, printable_lines};
 
@@ -107,6 +108,11 @@ fn template_environment() -> Environment<'static> {
         serde_json::from_value(label.clone().into()).map_or(label, LabelV1::title)
     });
     environment.add_filter("json", to_script_safe_json);
+    // A page shows an example by its listed name, as a terminal does. The data for its script keeps the path.
+    environment.set_formatter(|out, state, value| match value.as_str().filter(|_| !value.is_safe()) {
+        Some(text) => escape_formatter(out, state, &Value::from(with_listed_names(text.to_owned()))),
+        None => escape_formatter(out, state, value),
+    });
     for (name, source) in SHARED_TEMPLATES {
         environment.add_template(name, source).expect("the built-in templates are well-formed");
     }

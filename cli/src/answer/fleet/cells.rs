@@ -6,6 +6,7 @@ use callboard_validator::words::names::folded;
 
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
+use crate::library::listed_name;
 use crate::text::count_with_noun;
 
 /// Names each cluster. Namesakes get a node, or their path if they share their nodes too.
@@ -15,6 +16,9 @@ pub(crate) fn labels(clusters: &[ClusterRowV1]) -> Vec<String> {
         first_nodes.entry(folded(&cluster.name)).or_default().push(cluster.nodes.first());
     }
     let label = |cluster: &ClusterRowV1| {
+        if let Some(example) = cluster.path.as_deref().and_then(listed_name) {
+            return example.to_owned();
+        }
         let namesakes = &first_nodes[&folded(&cluster.name)];
         let node = cluster.nodes.first();
         let is_distinct = namesakes.iter().filter(|other| **other == node).count() == 1;

@@ -190,3 +190,11 @@ resource = [{ name = "SSIS", type = "Generic Service", group = "ISG", service-na
 END
 callboard hop e.toml | grep -o 'the registry of N1 was not collected'
 #> the registry of N1 was not collected
+
+## Examples have their listed names in a report of several, and on pages
+callboard report shipped:ssis-own-role shipped:ssis-same-role | grep -o '^ssis-[a-z-]*' | sort
+#> ssis-own-role
+#> ssis-same-role
+callboard hop shipped:ssis-own-role -o hop.html > log
+grep -o 'Simulated from [^;]*' hop.html
+#> Simulated from shipped:ssis-own-role
