@@ -31,10 +31,27 @@ fn with_limit(scenario: &str, millis: u64) -> String {
     scenario.to_string()
 }
 
+/// An interrupted role may be saved without a limit only if no limit could pass, because its databases are upgraded.
+fn has_open_downtime(change: &Change, scenario: &str, role: &str) -> bool {
+    let mut scenario: toml::Table = scenario.parse().unwrap();
+    let works = scenario["expect"].get("works").and_then(toml::Value::as_array);
+    if !works.is_some_and(|names| names.contains(&role.into())) {
+        return false;
+    }
+    let limit: toml::Table =
+        format!("downtime = [{{ object = '{role}', at-most = '24h' }}]").parse().unwrap();
+    scenario["expect"].as_table_mut().unwrap().extend(limit);
+    change.write("limited.toml", &scenario.to_string());
+    let said = change.run("run @limited.toml -v");
+    assert!(said.code == 1 && said.out.contains("a database upgrade of unknown length"), "{said:?}");
+    true
+}
+
 fn assert_limits_are_monotonic(change: &Change, file: &str, answer: &Value) {
     let roles = answer["roles"].as_array().into_iter().flatten();
     let time = |role: &Value| role["offline_ms"].as_u64().unwrap() + role["redo_ms"].as_u64().unwrap_or(0);
     let saved = change.read(file);
+    let roles = roles.filter(|role| !has_open_downtime(change, &saved, role["role"].as_str().unwrap()));
     let Some(shown) = roles.map(time).max().filter(|_| saved.contains("at-most")) else { return };
     let passes = [0, shown / 3, shown - 1, shown, 2 * shown, 86_400_000].map(|limit| {
         change.write("limited.toml", &with_limit(&saved, limit));
