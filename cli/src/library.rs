@@ -59,7 +59,7 @@ pub(crate) const EXPORTS: [(&str, &str, &str); 3] = [
 /// Returns the name under which a file is listed, if it is one of the SSIS layouts.
 pub(crate) fn listed_name(path: &str) -> Option<&'static str> {
     let path = path.strip_prefix(BUILT_IN_FILE_PREFIX)?;
-    SSIS_LAYOUTS.iter().find(|(_, file, _)| *file == path).map(|(name, ..)| *name)
+    SSIS_LAYOUTS.iter().find(|(name, file, _)| [*name, *file].contains(&path)).map(|(name, ..)| *name)
 }
 
 /// Returns the earlier name of each SSIS layout, with the one under which it is listed.

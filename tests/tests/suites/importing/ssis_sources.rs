@@ -16,6 +16,7 @@ use crate::changes::serve::holds;
 
 /// The examples that differ, each with what only one source shows.
 const NOT_SEEN: &[(&str, &str)] = &[
+    ("SSIS001-1", "only the export has the registry and the start types"),
     ("SSIS004-1", "a command line is never collected"),
     ("SSIS009-4", "the typed estate asks for the names of another release"),
     ("SSIS012-1", "only the export shows that the file on the witness disk is missing"),
