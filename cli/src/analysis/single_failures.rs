@@ -1,7 +1,7 @@
 //! The recovery, the downtime and the data loss of each single failure, with like failures folded.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::fitness::Unfitness;
@@ -45,6 +45,8 @@ pub(crate) enum RecoveryMode {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum DataRisk {
     OfFailover(DataLoss),
+    /// The new primary has not joined this many databases, which outweighs any lag.
+    Databases(usize),
     /// The only usable copy is gone, unless the fault can be repaired.
     SinceBackup,
 }
@@ -206,7 +208,9 @@ impl Risks<'_> {
             return (recovery, DataRisk::SinceBackup);
         }
         let downtimes = self.sweep.availability_groups.downtimes.iter();
-        let worst = downtimes.filter(|one| single_faults(one).any(is_own)).max_by_key(|one| one.data_loss);
+        let own = Vec::from_iter(downtimes.filter(|one| single_faults(one).any(is_own)));
+        let lost = |one: &AvailabilityGroupDowntime| unjoined_databases(&self.sweep.vocabulary.estate, one);
+        let worst = own.iter().max_by_key(|one| (lost(one).len(), one.data_loss));
         let has_groups = self.sweep.vocabulary.estate.resources.iter().any(|one| one.is_availability_group());
         let is_open = self.is_uncertain || has_groups && recovery == RecoveryMode::Unknown;
         let least = if is_open { DataLoss::Unknown } else { DataLoss::None };
@@ -217,8 +221,22 @@ impl Risks<'_> {
             }
             _ => recovery,
         };
-        (recovery, DataRisk::OfFailover(loss))
+        let databases =
+            own.iter().flat_map(|one| lost(one).iter().map(|name| (one.availability_group, name)));
+        match BTreeSet::from_iter(databases).len() {
+            0 => (recovery, DataRisk::OfFailover(loss)),
+            count => (recovery, DataRisk::Databases(count)),
+        }
     }
+}
+
+/// Returns the databases that are missing after the failover which ends a downtime.
+pub(crate) fn unjoined_databases<'a>(
+    estate: &'a Estate,
+    downtime: &AvailabilityGroupDowntime,
+) -> &'a [String] {
+    let replica = downtime.required_failover.and_then(|failover| failover.replica);
+    replica.map_or(&[], |one| &estate.replicas[one].missing_databases)
 }
 
 fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &Action> {

@@ -457,12 +457,15 @@ pub(crate) fn describe_changed_setting(setting: &SettingDifferenceV1, max_chars:
     describe_setting_of(&truncate_chars(&setting.object, max_chars), setting, max_chars)
 }
 
-fn describe_setting_of(
-    object: &str,
-    SettingDifferenceV1 { key, a, b, .. }: &SettingDifferenceV1,
-    max_chars: usize,
-) -> String {
-    let value = |value: &Option<String>| truncate_chars(value.as_deref().unwrap_or("not stated"), max_chars);
+fn describe_setting_of(object: &str, setting: &SettingDifferenceV1, max_chars: usize) -> String {
+    let SettingDifferenceV1 { key, a, b, .. } = setting;
+    // An import leaves out what it read as the default, and marks what it did not read as unknown.
+    let absent = match (setting.object.split(' ').next(), key.as_deref()) {
+        (Some("node"), Some("state")) => "Up",
+        (Some("resource"), Some("state")) => "Online",
+        _ => "not set",
+    };
+    let value = |value: &Option<String>| truncate_chars(value.as_deref().unwrap_or(absent), max_chars);
     match key {
         Some(key) if a == b => format!("{object}: {} changes", truncate_chars(key, max_chars)),
         Some(key) => format!("{object}: {} = {} -> {}", truncate_chars(key, max_chars), value(a), value(b)),

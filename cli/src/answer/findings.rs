@@ -155,10 +155,16 @@ pub(crate) fn validation_answer(
         "the facts needed to check {} fully (--show skipped)",
         count_with_noun(unchecked.len(), "rule")
     );
+    // Another run on the same node would miss a node that is down again.
+    let nodes =
+        reports.iter().flat_map(|report| &report.estate).flat_map(|estate| estate.cluster.nodes.iter());
+    let unread = nodes.filter(|node| !node.starts_up && skipped().any(|one| one.object == node.name));
+    let down = BTreeSet::from_iter(unread.map(|node| node.name.clone()));
+    let source = if down.is_empty() { Source::Collector } else { Source::CollectorOn(down) };
     answer.unknown = needed_by
         .into_iter()
         .map(|(fact, codes)| format!("{fact} (needed by {})", join_list(codes, "and")))
-        .map(|fact| Unknown::new(fact, Source::Collector).summarized_as(&subject))
+        .map(|fact| Unknown::new(fact, source.clone()).summarized_as(&subject))
         .collect();
     if skipped().any(|one| one.why == SkipReason::NeedsAnEstate) {
         answer.lacks("whether the file fits its cluster; validate the estate file that refers to it");

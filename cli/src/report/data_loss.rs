@@ -7,7 +7,7 @@ use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::single_failures::stranding_faults;
+use crate::analysis::single_failures::{stranding_faults, unjoined_databases};
 use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
@@ -39,12 +39,13 @@ impl DataLossRiskV1 {
     pub(super) fn from_sweep(swept: &SweepResult, is_uncertain: bool, answer: &mut Answer) -> DataLossRiskV1 {
         let estate = &swept.vocabulary.estate;
         let role = |group| quoted_group_name(estate, group);
-        let risky: Vec<&AvailabilityGroupDowntime> = swept
+        let mut risky: Vec<&AvailabilityGroupDowntime> = swept
             .availability_groups
             .downtimes
             .iter()
             .filter(|one| one.data_loss != DataLoss::None)
             .collect();
+        risky.sort_by_key(|one| unjoined_databases(estate, one).is_empty());
         let mut clauses = limited(describe_cases(estate, &risky));
         let further_cases = 1..clauses.len();
         let stranded = describe_stranded_groups(swept);

@@ -12,6 +12,7 @@ use crate::analysis::single_failures::{DataRisk, FailureRow, RecoveryMode};
 use crate::answer::checkup::name_loss;
 use crate::answer::phrases::wording::format_node;
 use crate::json::answer::TableV1;
+use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, name_few, quoted_name, rough_duration, whole_duration};
 
 type Row<'a> = FailureRow<'a, FailureTimelineV1>;
@@ -85,6 +86,7 @@ fn describe_data(risk: DataRisk) -> String {
             format!("about {}", whole_duration(lag))
         }
         DataRisk::OfFailover(DataLoss::Possible { .. }) => "possible".to_owned(),
+        DataRisk::Databases(count) => count_with_noun(count, "whole database"),
         DataRisk::SinceBackup => "since last backup".to_owned(),
     }
 }

@@ -12,6 +12,7 @@ use callboard_sim::world::World;
 
 use super::actions::describe_action;
 use super::wording::{format_node, format_nodes, quoted_group_name};
+use crate::analysis::single_failures::unjoined_databases;
 use crate::answer::model::fetch::Source;
 use crate::answer::model::{Topic, Unknown};
 use crate::text::count_with_noun;
@@ -119,7 +120,11 @@ pub(crate) fn describe_missing_facts(
     let is_unmeasured = |one: &Failover| {
         one.data_loss == DataLoss::Possible { estimate: None } && missing_databases(estate, one).is_empty()
     };
-    let unmeasured = about(Topic::DataAtRisk, &is_unmeasured, ["how much data in", "is at risk"]);
+    let unmeasured = about(
+        Topic::DataAtRisk,
+        &is_unmeasured,
+        ["how much data in", "is at risk (the last commit time of the secondary is missing)"],
+    );
     about(topic, &|one| one.replica.is_none(), words).into_iter().chain(unmeasured).collect()
 }
 
@@ -222,6 +227,9 @@ pub(crate) fn describe_data_loss(estate: &Estate, downtime: &AvailabilityGroupDo
     match downtime.data_loss {
         DataLoss::None => "no data is at risk".to_owned(),
         DataLoss::Unknown => format!("it is unknown whether {with} has all data"),
+        DataLoss::Possible { .. } if !unjoined_databases(estate, downtime).is_empty() => {
+            format!("a failover to {with} can lose recent commits and each unjoined database")
+        }
         DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
             format!("a failover to {with} can lose about {} of data", whole_duration(lag))
         }

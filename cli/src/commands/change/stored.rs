@@ -200,7 +200,7 @@ impl LoadedPlan {
         }
         let done = match position::completed_step_count(&self.rehearsed_plan, &export) {
             Ok(done) => done,
-            Err(differences) => return Ok(Err(self.refuse_stale_plan(&differences))),
+            Err(differences) => return Ok(Err(self.refuse_stale_plan(&differences, &export))),
         };
         if let Some(node) =
             position::find_blocking_pending_restart(&self.rehearsed_plan, done, &pending_restarts)
@@ -344,7 +344,7 @@ impl LoadedPlan {
         }
     }
 
-    fn refuse_stale_plan(&self, all: &[SettingMismatch]) -> Refusal {
+    fn refuse_stale_plan(&self, all: &[SettingMismatch], export: &LiveCluster) -> Refusal {
         let answer = if all.iter().all(|one| one.actual == Value::Unknown) {
             ApplyAnswer::new(Applied::Stale, "the export does not show how far the plan has come").with([
                 Statement::next(
@@ -357,20 +357,23 @@ impl LoadedPlan {
         };
         let mut lines = Vec::new();
         let mut differences = Vec::new();
-        for SettingMismatch { setting, expected, actual: found, expects_fault, replica, modes } in all {
+        for mismatch in all {
+            let SettingMismatch { setting, expected, actual: found, expects_fault, replica, modes } =
+                mismatch;
+            let [planned, shown] = describe_values(mismatch, export);
             let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
             let difference = if is_secret {
                 format!(": differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
             } else if *expects_fault {
-                format!(": was {expected} when the plan was made, and is now {found}")
+                format!(": was {planned} when the plan was made, and is now {shown}")
             } else {
-                format!(": should be {expected}, is {found}")
+                format!(": should be {planned}, is {shown}")
             };
             lines.push(match replica {
                 Some([group, server]) => Line::example(
                     group,
                     format!("{server} {modes:?}"),
-                    format!("{setting}{difference}{LIKEWISE}"),
+                    format!("Replica {server} of {group}{difference}{LIKEWISE}"),
                 ),
                 None => name_setting(setting).between("", &difference),
             });
@@ -390,6 +393,24 @@ impl LoadedPlan {
             .then(|| Statement::next(Priority::Proceed, "make a new plan from this export"));
         Refusal { answer: answer.with(problems).with(replan), differences }
     }
+}
+
+/// Returns the expected and the found value, as the cluster and SQL Server name them.
+fn describe_values(mismatch: &SettingMismatch, export: &LiveCluster) -> [String; 2] {
+    if let Some(modes) = mismatch.modes {
+        return modes.map(|one| format!("{} and {}", one.availability_mode.name(), one.failover_mode.name()));
+    }
+    if mismatch.replica.is_some() {
+        return ["present", "missing"].map(str::to_owned);
+    }
+    // To a plan, a resource is either online or not.
+    let has_failed = mismatch.actual == Value::OFFLINE
+        && matches!(&mismatch.setting, Setting::State(name)
+            if export.resource(name).is_ok_and(|id| export.estate().resources[id].starts_failed));
+    [
+        mismatch.expected.to_string(),
+        if has_failed { "Failed".to_owned() } else { mismatch.actual.to_string() },
+    ]
 }
 
 fn state_scenarios(results: &[PlanScenarioV1]) -> Vec<Statement> {

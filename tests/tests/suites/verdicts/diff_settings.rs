@@ -41,7 +41,7 @@ fn a_setting_that_no_single_fault_shows_is_in_the_answer() {
     let said = callboard_on(changed("", &of_role("failover-period = 2")), &["diff", A, B]);
     assert!(said.out.starts_with("DIFFERENT  "), "{}", said.out);
     assert!(
-        labelled(&said.out, &["Change"]).contains("role ISG: failover-period = not stated -> 2\n"),
+        labelled(&said.out, &["Change"]).contains("role ISG: failover-period = not set -> 2\n"),
         "{}",
         said.out
     );

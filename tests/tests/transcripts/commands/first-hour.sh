@@ -158,7 +158,7 @@ printf '[[server-object]]\nkind = "job"\nname = "Nightly"\navailability-group = 
 callboard diff a.toml b.toml | labelled Verdict Change
 
 #> WORSE  Sales on N2 has an obstacle only in b.toml: the replica is not synchronized
-#> Change   replica Sales AG N2: synchronization-state = not stated -> NOT SYNCHRONIZING
+#> Change   replica Sales AG N2: synchronization-state = not set -> NOT SYNCHRONIZING
 #>          job Nightly of "Sales": now missing or different on a replica
 ## `diff` names a wrong mode once, and finds no "no outage" in a witness that has failed
 callboard example replica-pair -o a.toml > log
@@ -198,3 +198,24 @@ callboard report shipped:ssis-own-role shipped:ssis-same-role | grep -o '^ssis-[
 callboard hop shipped:ssis-own-role -o hop.html > log
 grep -o 'Simulated from [^;]*' hop.html
 #> Simulated from shipped:ssis-own-role
+
+## `diff` names the state that an import leaves out
+callboard example replica-pair -o a.toml > log
+sed '/^type = "File Share Witness"/a state = "Failed"
+/^name = "N2"/a state = "Paused"' a.toml > b.toml
+callboard diff a.toml b.toml | labelled Change
+#> Change   node N2: state = Up -> Paused
+#>          resource Witness: state = Online -> Failed
+
+## What a node that is down did not show is collected there
+cat > e.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', service = [{ name = 'App' }] }, { name = 'N2', state = 'Down', unknown = ['service'] }]
+group = [{ name = 'G' }]
+resource = [{ name = 'App', type = 'Generic Service', group = 'G', service-name = 'App' }]
+END
+callboard validate e.toml | grep -o 'run the collector on .* and'
+#> run the collector on N2 and
+sed -i s/Down/Up/ e.toml
+callboard validate e.toml | grep -o 'run the collector on .* and'
+#> run the collector on any node and

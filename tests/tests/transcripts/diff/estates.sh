@@ -65,7 +65,7 @@ callboard diff a.toml b.toml --show differences | without_basis
 #> WORSE  b.toml is worse at a failover: SQL depends on no disk, and disks with volumes outside its role do not move with it: Disk S (CLU027)
 #>
 #> Change   resource Disk S: group = Data -> Available Storage
-#>          resource SQL: depends-on = Disk S -> not stated
+#>          resource SQL: depends-on = Disk S -> not set
 #>          role Available Storage is added
 #> Note     not compared, because one file lacks the dependency on the disks: "Disk S" and SQL
 #>

@@ -47,11 +47,11 @@ virtual-server-name = '.harbor'
 packages = 'Load.v2'
 END
 callboard diff old.toml new.toml | labelled Change
-#> Change   estate: sql-server = not stated -> 2016
-#>          node N1: dcom-access = not stated -> harbor\Lee, Otto, ines@harbor.example, HARBOR\eva
-#>          resource SQL: instance-name = not stated -> DWH
-#>          resource SQL: packages = not stated -> Load.v2
-#>          resource SQL: virtual-server-name = not stated -> .harbor
+#> Change   estate: sql-server = not set -> 2016
+#>          node N1: dcom-access = not set -> harbor\Lee, Otto, ines@harbor.example, HARBOR\eva
+#>          resource SQL: instance-name = not set -> DWH
+#>          resource SQL: packages = not set -> Load.v2
+#>          resource SQL: virtual-server-name = not set -> .harbor
 
 ## A node is found by its DNS name, but not by the start of an address or of another text
 cat > estate.toml <<'END'

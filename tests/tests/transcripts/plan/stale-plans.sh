@@ -169,3 +169,31 @@ callboard apply plan.json --current export.toml
 #> Next     run collect.ps1 on each node, and pass the folder to `--current`
 #> The plan was simulated again; your cluster was not touched.
 #> [exit 3]
+
+## A failed resource is not called Offline, and a replica goes by its name
+cat > now.toml <<'END'
+windows-server = '2019'
+sql-server = '2019'
+quorum.quorum-resource = 'Witness'
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Cluster Group' }, { name = 'Sales', owner-node = 'N1', priority = 1000 }]
+resource = [
+  { name = 'Witness', type = 'File Share Witness', group = 'Cluster Group', state = 'Online' },
+  { name = 'Sales', type = 'SQL Server Availability Group', group = 'Sales' },
+]
+replica = [
+  { availability-group = 'Sales', replica-server-name = 'N1', availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC' },
+  { availability-group = 'Sales', replica-server-name = 'N2', availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC' },
+]
+END
+sed s/1000/3000/ now.toml > new.toml
+callboard plan now.toml new.toml -o plan.json > /dev/null
+with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml | labelled Problem; }
+with s/Online/Failed/
+#> Problem  State of Witness: should be Online, is Failed
+with s/Online/Offline/
+#> Problem  State of Witness: should be Online, is Offline
+with "/server-name = 'N2'/s/AUTOMATIC/MANUAL/"
+#> Problem  Replica N2 of Sales: should be SYNCHRONOUS_COMMIT and AUTOMATIC, is SYNCHRONOUS_COMMIT and MANUAL
+with "/server-name = 'N2'/d"
+#> Problem  Replica N2 of Sales: should be present, is missing

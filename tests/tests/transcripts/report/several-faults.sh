@@ -186,3 +186,23 @@ pair 's/AUTOMATIC/MANUAL/'
 sed 's/name = "Sales",/& failover-threshold = 0,/' e.toml > both.toml
 callboard diff e.toml both.toml | labelled Verdict
 #> WORSE  only in both.toml, role Sales does not fail over when AG fails, because its failover threshold is 0 (CLU005)
+
+## A database that the DR replica has not joined is lost whole, however short the lag of another group
+callboard example two-data-centers -o e.toml > log
+cat >> e.toml <<'END'
+missing-databases = ['Billing']
+[[group]]
+name = 'HR'
+owner-node = 'N1'
+[[resource]]
+name = 'HR'
+type = 'SQL Server Availability Group'
+group = 'HR'
+END
+replica() { printf '[[replica]]\navailability-group = "HR"\nreplica-server-name = "%s"\navailability-mode = "%s_COMMIT"\nfailover-mode = "%s"\n' "$@"; }
+{ replica N1 SYNCHRONOUS AUTOMATIC N2 SYNCHRONOUS AUTOMATIC N3 ASYNCHRONOUS MANUAL; echo 'estimated-data-loss = 9'; } >> e.toml
+callboard report e.toml -o page.html > answer
+labelled Data < answer | grep -o 'a failover .*'
+#> a failover to N3 can lose recent commits and each unjoined database in Orders
+sed -n 's/.*is lost *forced failover to N3 *until you act *//p' answer
+#> 1 whole database
