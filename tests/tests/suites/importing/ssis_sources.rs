@@ -16,7 +16,6 @@ use crate::changes::serve::holds;
 
 /// The examples that differ, each with what only one source shows.
 const NOT_SEEN: &[(&str, &str)] = &[
-    ("SSIS001-1", "only the export has the registry and the start types"),
     ("SSIS004-1", "a command line is never collected"),
     ("SSIS009-4", "the typed estate asks for the names of another release"),
     ("SSIS012-1", "only the export shows that the file on the witness disk is missing"),
@@ -32,6 +31,13 @@ fn with_workstation(text: &str) -> String {
     estate.retain(|key, _| {
         !["client", "promise", "acknowledge", "ssis", "call", "service", "timing"].contains(&key)
     });
+    // Of two nodes without a witness one has no vote, and an export shows which.
+    if !estate.contains_key("quorum")
+        && let Some(toml::Value::Array(nodes)) = estate.get_mut("node")
+        && let [_, toml::Value::Table(second)] = &mut nodes[..]
+    {
+        second.entry("dynamic-weight").or_insert(0.into());
+    }
     format!(
         "{estate}\n[[client]]\nname = 'WORKSTATION'\nuser = 'dba'\ngroups = ['BUILTIN\\Administrators']\n"
     )
