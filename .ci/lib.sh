@@ -42,6 +42,18 @@ apt_install() {
 
 has_pester() { here pwsh && pwsh -NoProfile -Command 'Import-Module Pester -MinimumVersion 5.0 -ErrorAction Stop' >/dev/null 2>&1; }
 
+# The packed PowerShell compiles itself at each start; Microsoft's usual build, which conda-forge has, does not. What is
+# left to compile runs too briefly to repay optimization. A short script then takes half the CPU time.
+prefer_precompiled_powershell() {
+    local folder=$PWD/target/tools/powershell
+    here micromamba || return 0
+    [ -x "$folder/bin/pwsh" ] || micromamba create --yes --prefix "$folder" --channel conda-forge powershell=7.6 >/dev/null || return 0
+    cp -r target/tmp/pwsh/modules/Pester "$folder/powershell/Modules"
+    PATH=$folder/bin:$PATH
+    export DOTNET_JITMinOpts=1 DOTNET_TieredCompilation=0
+    export DOTNET_EnableDiagnostics=0 POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
+}
+
 # Puts PowerShell with Pester on the PATH, or fails: too many tests need it.
 require_powershell() {
     local packed=../shared/pwsh/pwsh-linux-x64.tar.xz
@@ -51,6 +63,7 @@ require_powershell() {
         apt_install xz-utils libicu72 libssl3 libgssapi-krb5-2 libstdc++6 zlib1g
         PATH=$PWD/target/tmp/pwsh:$PATH
         has_pester || { mkdir -p target/tmp && tar -C target/tmp -xJf "$packed"; }
+        prefer_precompiled_powershell
     fi
     if ! has_pester; then
         echo "error: the tests need PowerShell 7 with Pester 5 or later." >&2
