@@ -34,7 +34,7 @@ function Test-Account {
 $Setup = @{ 'On (K\d), .*/ACTION=(\w+)' = { param($Node, $Action) Invoke-Command $Node { setup.exe /ACTION=$using:Action /INSTANCENAME=MSSQLSERVER } } }
 
 function Test-AddNode {
-    New-Change 'add a node' '(?s)\[\[node\]\]\nname = "K2"\nnode-id = 2(.*?)(?=\[\[group\]\])', "`$0[[node]]`nname = `"K3`"`nnode-id = 3`$1", '"K2"\]', '"K2", "K3"]'
+    New-Change 'add a node' '(?s)\[\[node\]\]\nname = "K2"\n(.*?)node-id = 2(.*?)(?=\[\[group\]\])', "`$0[[node]]`nname = `"K3`"`n`${1}node-id = 3`$2", '"K2"\]', '"K2", "K3"]'
     Test-RoundTrip $Setup -Then {
         # The undo evicts no node to which SQL Server has moved since.
         $null = Move-ClusterGroup Aufträge -Node K3
