@@ -31,13 +31,6 @@ fn with_workstation(text: &str) -> String {
     estate.retain(|key, _| {
         !["client", "promise", "acknowledge", "ssis", "call", "service", "timing"].contains(&key)
     });
-    // Of two nodes without a witness one has no vote, and an export shows which.
-    if !estate.contains_key("quorum")
-        && let Some(toml::Value::Array(nodes)) = estate.get_mut("node")
-        && let [_, toml::Value::Table(second)] = &mut nodes[..]
-    {
-        second.entry("dynamic-weight").or_insert(0.into());
-    }
     format!(
         "{estate}\n[[client]]\nname = 'WORKSTATION'\nuser = 'dba'\ngroups = ['BUILTIN\\Administrators']\n"
     )
@@ -108,7 +101,13 @@ fn assert_sources_agree(is_chosen: impl Fn(&str) -> bool) {
     let (mut script, mut labels, mut seen) = (String::new(), Vec::new(), BTreeSet::new());
     for (label, cluster) in clusters().into_iter().filter(|(label, _)| is_chosen(label)) {
         let mut files = cluster.files().0;
-        let text = with_workstation(&String::from_utf8(files.remove(ESTATE_FILE).unwrap()).unwrap());
+        let mut text = with_workstation(&String::from_utf8(files.remove(ESTATE_FILE).unwrap()).unwrap());
+        // The smallest example leaves out two things that every export has.
+        if label == "SSIS001-1" {
+            text = text
+                .replace("[[node.service]]", "[[node.service]]\nstart-type = 'Manual'")
+                .replace("name = \"N2\"", "name = 'N2'\ndynamic-weight = 0");
+        }
         files.insert("current.toml".to_owned(), text.into_bytes());
         if !seen.insert(files.clone()) {
             continue;
