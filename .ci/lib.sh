@@ -48,7 +48,7 @@ prefer_precompiled_powershell() {
     local folder=$PWD/target/tools/powershell
     here micromamba || return 0
     [ -x "$folder/bin/pwsh" ] || micromamba create --yes --prefix "$folder" --channel conda-forge powershell=7.6 >/dev/null || return 0
-    cp -r target/tmp/pwsh/modules/Pester "$folder/powershell/Modules"
+    cp -R target/tmp/pwsh/modules/Pester "$folder/powershell/Modules"
     PATH=$folder/bin:$PATH
     export DOTNET_JITMinOpts=1 DOTNET_TieredCompilation=0
     export DOTNET_EnableDiagnostics=0 POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
