@@ -1,8 +1,8 @@
 // Makes callboard.html from the program for WebAssembly: node build.js PROGRAM.wasm PAGE.html
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { deflateRawSync } from "node:zlib";
 
 import { buildSync } from "esbuild";
 
@@ -19,12 +19,15 @@ const bundle = (/** @type {string} */ name) =>
 
 const [program, page] = process.argv.slice(2);
 const notices = LICENSES.map((path) => `${path}\n${read(`node_modules/${path}`)}`);
+// This package has no license file.
+notices.push("xz-decompress: MIT, by Tim Perry. It contains xzwasm (MIT, (c) Steve Sanderson), walloc (MIT, (c) 2020 Igalia, S.L.) and XZ Embedded (public domain).");
 /** @type {Record<string, string>} */
 const parts = {
   style: bundle("page.css"),
   script: bundle("page.js"),
   worker: bundle("worker.js"),
-  program: toText(deflateRawSync(readFileSync(program), { level: 9, memLevel: 9 })),
+  // A third smaller than with Deflate.
+  program: toText(execFileSync("xz", ["--stdout", "--threads=1", "--check=crc32", program], { maxBuffer: Infinity })),
   version: read("../../Cargo.toml").match(/^version = "(.*)"/m)?.[1] ?? "",
   licenses: ["callboard: MIT or Apache-2.0", ...notices].join("\n\n").replaceAll("&", "&amp;").replaceAll("<", "&lt;"),
 };

@@ -1,5 +1,5 @@
 // Runs the program off the main thread. The first message has the program, and each later one a command line.
-import { inflateSync } from "fflate";
+import { XzReadableStream } from "xz-decompress";
 
 import { fromText } from "./packing.js";
 import { run } from "./run.js";
@@ -9,7 +9,8 @@ let program;
 
 /** @param {string} packed */
 async function compile(packed) {
-  return WebAssembly.compile(/** @type {Uint8Array<ArrayBuffer>} */ (inflateSync(fromText(packed))));
+  const unpacked = new XzReadableStream(new Blob([fromText(packed)]).stream());
+  return WebAssembly.compile(await new Response(unpacked).arrayBuffer());
 }
 
 self.onmessage = async (/** @type {MessageEvent<string | import("./program.js").Request>} */ { data }) => {
