@@ -22,6 +22,7 @@ use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
 
 pub(crate) use self::causes::{describe_causes, describe_first_doubt, fold_causes};
+pub(crate) use self::defects::warn_of_new_defects;
 pub(crate) use self::doubts::deciding_facts;
 pub(crate) use self::inquiry::Facts;
 use self::naming::Naming;

@@ -14,8 +14,8 @@ use crate::text::{printable, printable_lines};
 
 /// Tell a pipeline whether an approved plan may run
 ///
-/// The remaining steps are rehearsed from the export, and the plan's scenarios run again. A new problem stops the
-/// plan. The exit code is 0 for go. Anything else is 2, with the reason on standard error.
+/// The remaining steps are rehearsed from the export, and the plan's scenarios run again. A new problem that affects
+/// them stops the plan. The exit code is 0 for go. Anything else is 2, with the reason on standard error.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard gate plan.json --approved HASH --current exports    # HASH: the line Approve of `plan`")]

@@ -6,6 +6,7 @@ use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Valu
 use callboard_validator::files::FileNameOrigin;
 
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
+use crate::answer::checkup::warn_of_new_defects;
 use crate::answer::phrases::origin::new_import_warnings;
 use crate::answer::phrases::plan_reasons::summarize_scenarios;
 use crate::answer::simulation::harms::PLAN_WORDING;
@@ -235,6 +236,7 @@ impl LoadedPlan {
         remarks.extend(worse.iter().map(|(now, _)| now.to_blocker().to_statement(LabelV1::Problem)));
         // Without a result for each, the steps were not completed.
         if !recheck.stops_plan() && worse.is_empty() && results.len() == approved.len() {
+            remarks.extend(warn_of_new_defects(recheck.defects.cluster.estate(), &recheck.defects.all));
             remarks.extend(state_scenarios(&results));
             remarks.extend(
                 texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),

@@ -181,3 +181,35 @@ callboard gate plan.json --approved "$hash" --current now.toml
 #>
 #> Next     run the plan's script
 #> The plan was simulated again; your cluster was not touched.
+
+## What has broken since the plan is a warning, if no step relies on it
+take scenarios/estates/replica-pair.toml
+sed 's/^databases.*/databases = ["Orders", "Stock"]/' replica-pair.toml > now.toml
+threshold() { sed 's/^name = "Sales"/&\nfailover-threshold = 5/' "$1"; }
+approve() { threshold "$1" > new.toml; hash=$(callboard plan "$1" new.toml -o plan.json | sed -n 's/^Approve  *//p'); }
+gate() { sed "\$a $2" "$1" > today.toml; callboard gate plan.json --approved "$hash" --current today.toml | labelled Warning Exit; }
+approve now.toml
+gate now.toml 'redo-time = 12'
+gate now.toml 'synchronization-state = "NOT SYNCHRONIZING"'
+gate now.toml 'redo-time = 1200'
+gate new.toml 'missing-databases = ["Stock"]'
+#> Warning  new since the plan: replica N2 of Sales is not synchronizing
+#> Warning  new since the plan: a failover to replica N2 of Sales would need about 20 min of redo (assumed limit: 5 min)
+#> Warning  new since the plan: replica N2 of Sales has not joined Stock
+sed '$a missing-databases = ["Stock"]' now.toml > broken.toml
+approve broken.toml
+gate now.toml 'missing-databases = ["Stock"]'
+gate now.toml 'missing-databases = ["Orders", "Stock"]'
+callboard apply plan.json --current today.toml | labelled Warning Exit
+#> Warning  new since the plan: replica N2 of Sales has not joined Orders and Stock
+#> Warning  new since the plan: replica N2 of Sales has not joined Orders and Stock
+gate broken.toml '[cluster]\nfix-quorum = 1'
+#> Warning  new since the plan: the cluster runs with forced quorum
+
+## A replica that the plan has taken down is not new
+take scenarios/estates/replica-pair.toml
+sed 's/^name = "N2"/&\nstate = "Down"/; s/owner-node = "N2"/owner-node = "N1"/' replica-pair.toml > down.toml
+hash=$(callboard plan replica-pair.toml down.toml -o plan.json | sed -n 's/^Approve  *//p')
+echo 'synchronization-state = "NOT SYNCHRONIZING"' >> down.toml
+callboard gate plan.json --approved "$hash" --current down.toml | labelled Verdict Warning
+#> GO  the export matches the end of the plan: nothing is left to do

@@ -22,7 +22,7 @@ use callboard_sim::verdict::diagnosis::Defect;
 use self::calls::{FailingCall, FailingCalls};
 pub(crate) use self::comparison::{CauseSet, Comparison};
 pub(crate) use self::evidence::Evidence;
-pub(crate) use self::states::failed_beside;
+pub(crate) use self::states::{failed_beside, states_of};
 use super::effects::{self, Fit, RuleEffect, Suspect};
 use super::{Checkup, Exam, Symptom};
 use crate::analysis::findings::flaws_of_finding;

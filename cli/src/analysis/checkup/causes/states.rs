@@ -46,6 +46,11 @@ pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &D
     vec![Trace { id, part: Part::Whole, origins }]
 }
 
+/// Identifies the states of a defect, whatever explains them.
+pub(crate) fn states_of(estate: &Estate, defect: &Defect) -> Vec<CauseId> {
+    trace(estate, &[], defect).into_iter().map(|one| one.id).collect()
+}
+
 pub(super) fn of_link(estate: &Estate, group: ResourceId, link: &Link) -> CauseId {
     CauseId::new(CauseKind::BrokenLink).of(&estate.resources[group].name).on(&link.partner)
 }

@@ -1,5 +1,6 @@
 //! Rehearses the remaining steps of an approved plan from a fresh export, and keeps what is new since the approval.
 
+mod defects;
 mod novelty;
 mod replay;
 
@@ -8,6 +9,7 @@ use callboard_sim::model::flaw::TakeoverCondition;
 use callboard_validator::change::{ClusterDescription, LiveCluster, Refusal};
 use callboard_validator::words::names::same_name;
 
+use self::defects::NewDefects;
 use self::replay::Replay;
 use super::gate::SafetyGate;
 use super::gate::reasons::{HardPlanBlocker, PlanWarning};
@@ -17,10 +19,10 @@ use super::step::PlanStep;
 use super::{Plan, SimulatedStep};
 
 /// What today's cluster means for a plan. Steps have their numbers in that plan.
-#[derive(Default)]
 pub(crate) struct Recheck {
     /// The blockers, uncertainties and warnings that nobody has approved.
     pub(crate) news: SafetyGate,
+    pub(crate) defects: NewDefects,
     pub(crate) unchecked: Vec<UncheckedTarget>,
     /// Today's cluster before and after the remaining steps; `None` if one is refused, or the plan has no scenarios.
     pub(crate) ends: Option<[ClusterDescription; 2]>,
@@ -38,12 +40,14 @@ impl Recheck {
     pub(crate) fn of(plan: &Plan, done: usize, export: &LiveCluster) -> Result<Recheck, Refusal> {
         let remaining = &plan.steps[done..];
         let has_scenarios = !plan.safety_gate.scenarios.is_empty();
-        let Some(first) = remaining.first() else {
-            let end = has_scenarios.then(|| complete(export, &plan.final_cluster).description().clone());
-            return Ok(Recheck { ends: end.map(|end| [end.clone(), end]), ..Recheck::default() });
-        };
-        let planned = first.step.cluster_before();
-        let today = Replay::of(plan, remaining, complete(export, planned))?;
+        let planned = remaining.first().map_or(&plan.final_cluster, |first| first.step.cluster_before());
+        let cluster = complete(export, planned);
+        let defects = NewDefects::find(plan, done, planned, cluster.clone());
+        if remaining.is_empty() {
+            let ends = has_scenarios.then(|| [cluster.description().clone(), cluster.description().clone()]);
+            return Ok(Recheck { news: SafetyGate::default(), defects, unchecked: Vec::new(), ends });
+        }
+        let today = Replay::of(plan, remaining, cluster)?;
         let mut news = today.gate;
         news.hard_blockers.extend(find_new_upgrades(remaining, &today.steps));
         novelty::drop_approved(&mut news, &plan.safety_gate);
@@ -51,7 +55,8 @@ impl Recheck {
             news.hard_blockers.extend(find_lost_replicas(remaining, &today.steps));
         }
         let ends = has_scenarios.then(|| describe_ends(plan, remaining, &today.steps)).flatten();
-        let mut recheck = Recheck { news, ends, unchecked: find_unchecked_targets(remaining, export) };
+        let mut recheck =
+            Recheck { news, defects, ends, unchecked: find_unchecked_targets(remaining, export) };
         // Halfway, the cluster is worse off than at the start in ways that the plan has foreseen.
         if done > 0 && (recheck.stops_plan() || !recheck.news.warnings.is_empty()) {
             novelty::drop_approved(&mut recheck.news, &Replay::of(plan, remaining, planned.clone())?.gate);
