@@ -205,6 +205,11 @@ callboard apply plan.json --current today.toml | labelled Warning Exit
 #> Warning  new since the plan: replica N2 of Sales has not joined Orders and Stock
 gate broken.toml '[cluster]\nfix-quorum = 1'
 #> Warning  new since the plan: the cluster runs with forced quorum
+sed 's/^databases.*/&\nrequired-synchronized-secondaries-to-commit = 1/' now.toml > strict.toml
+approve strict.toml
+gate strict.toml 'synchronization-state = "NOT SYNCHRONIZING"'
+#> Warning  new since the plan: "Sales AG" of role Sales is offline
+#>          new since the plan: replica N2 of Sales is not synchronizing
 
 ## A replica that the plan has taken down is not new
 take scenarios/estates/replica-pair.toml

@@ -34,9 +34,9 @@ impl NewDefects {
             | Defect::ReplicaFarBehind(id)
             | Defect::LongRedo(id) => healthy_at_start.contains(id) && !healthy_by_plan.contains(id),
             // These are settings, which have been compared with the plan already.
-            Defect::NodeDown(_) | Defect::NodePaused(_) | Defect::WitnessOffline(_) | Defect::Offline(..) => {
-                true
-            }
+            Defect::NodeDown(_) | Defect::NodePaused(_) | Defect::WitnessOffline(_) => true,
+            // So is the state of a resource. But a group can be Online and lack the secondaries for a commit.
+            Defect::Offline(_, resources) => resources.iter().all(|id| !today.resources[*id].starts_online),
             Defect::WrongConfiguration(..) | Defect::BrokenChains(_) => (1..plan.steps.len()).contains(&done),
             Defect::NoQuorum | Defect::ForcedQuorum | Defect::BrokenLink(..) => false,
         };
