@@ -5,6 +5,7 @@
 """
 
 import csv
+import fnmatch
 import gzip
 import io
 import json
@@ -258,6 +259,8 @@ def play(program, command, expected, place):
                 found += [f"{word} is not named" for word in rest if word not in text]
             case "omits":
                 found += [f"{word} is named" for word in rest if word.lower() in text.lower()]
+            case "complains":
+                found += [] if fnmatch.filter(complaint.splitlines(), rest[0]) else [f"no line of standard error is like {rest[0]}"]
             case "has":
                 found += lacking(value, rest)
             case "describes":
@@ -297,10 +300,12 @@ def main(*folders):
 
     def play_block(calls):
         lines = []
+        def unused(_: str, names: list[str]) -> list[str]:
+            return [name for name in names if name.startswith("written-") and name not in str(calls)]
         with tempfile.TemporaryDirectory(prefix="released-") as scratch:
             place = pathlib.Path(scratch)
             for folder in (HERE, *folders):
-                shutil.copytree(folder / "files", place, dirs_exist_ok=True)
+                shutil.copytree(folder / "files", place, ignore=unused, dirs_exist_ok=True)
                 subprocess.run(["chmod", "-R", "u+w", place], check=True)
             for command, expected in calls:
                 try:

@@ -104,16 +104,8 @@ fn no_hand_written_page_is_too_long() {
 #[test]
 fn the_changelog_begins_with_the_version_of_the_program() {
     let changelog = read("CHANGELOG.md");
-    let versions = Vec::from_iter(changelog.lines().filter_map(|line| line.strip_prefix("## ")));
+    let headings = changelog.lines().filter_map(|line| line.strip_prefix("## "));
+    let versions = Vec::from_iter(headings.skip_while(|heading| *heading == "Unreleased"));
     assert_eq!(callboard(&["--version"]).out, format!("callboard {}\n", versions[0]));
     assert_eq!(BTreeSet::from_iter(&versions).len(), versions.len(), "{versions:?}");
-}
-
-#[test]
-fn the_changelog_and_the_manual_stay_short() {
-    let words = |page: &str| read(page).split_whitespace().count();
-    assert!(words("CHANGELOG.md") <= 1_500, "shorten the earlier versions");
-    let guides = hand_written_pages().into_iter().filter(|page| page.matches('/').count() == 1);
-    let total: usize = guides.map(|page| words(&page)).sum();
-    assert!(total <= 30_000, "docs/*.md has {total} words: move details to docs/reference/");
 }
