@@ -4,4 +4,6 @@ pub(crate) mod apply;
 pub(crate) mod gate;
 pub(crate) mod plan;
 mod powershell;
+mod progress;
+mod retest;
 pub(super) mod stored;

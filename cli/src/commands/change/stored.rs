@@ -2,13 +2,11 @@
 
 use std::path::Path;
 
-use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Value};
+use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::files::FileNameOrigin;
 
+use super::retest::state_scenarios;
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
-use crate::answer::checkup::warn_of_new_defects;
-use crate::answer::phrases::origin::new_import_warnings;
-use crate::answer::phrases::plan_reasons::summarize_scenarios;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
 use crate::commands::read_editable_estate;
@@ -17,23 +15,17 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::json::plan::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1};
-use crate::plan::document::RecheckTexts;
-use crate::plan::document::folds::name_setting;
+use crate::json::plan::{PlanV1, SafetyCheckProblemV1};
 use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
-use crate::plan::planner::position;
-use crate::plan::planner::recheck::Recheck;
-use crate::plan::planner::repaired::SettingMismatch;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
 use crate::scenarios::guard;
-use crate::text::line::{LIKEWISE, Line};
 use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::{cluster_exports, inputs};
 
 /// The placeholder for a value that may contain a password.
-const PASSWORD_PLACEHOLDER: &str = "not shown";
+pub(super) const PASSWORD_PLACEHOLDER: &str = "not shown";
 
 /// A change plan that was read from a file and simulated again.
 pub(crate) struct LoadedPlan {
@@ -54,11 +46,14 @@ pub(super) struct Progress {
 /// The reason why a plan may not run.
 pub(super) struct Refusal {
     pub(super) answer: ApplyAnswer,
-    differences: Vec<SettingMismatchV1>,
+    pub(super) differences: Vec<SettingMismatchV1>,
 }
 
 impl Refusal {
-    fn stale(clause: impl Into<String>, statements: impl IntoIterator<Item = Statement>) -> Refusal {
+    pub(super) fn stale(
+        clause: impl Into<String>,
+        statements: impl IntoIterator<Item = Statement>,
+    ) -> Refusal {
         Refusal { answer: ApplyAnswer::new(Applied::Stale, clause).with(statements), differences: Vec::new() }
     }
 
@@ -199,71 +194,13 @@ impl LoadedPlan {
                 statements,
             )));
         }
-        let done = match position::completed_step_count(&self.rehearsed_plan, &export) {
-            Ok(done) => done,
-            Err(differences) => return Ok(Err(self.refuse_stale_plan(&differences, &export))),
-        };
-        if let Some(node) =
-            position::find_blocking_pending_restart(&self.rehearsed_plan, done, &pending_restarts)
-        {
-            let next = Statement::next(Priority::Proceed, format!("restart {node}, and export again"));
-            return Ok(Err(Refusal::stale(
-                format!("the plan relies on {node}, which has a restart pending"),
-                [next],
-            )));
-        }
-        let mut result = self.rehearse_rest(done, &export)?;
+        let mut result = self.judge_export(&export, &pending_restarts)?;
         if let Ok(progress) = &mut result {
             let unshown = other_source::describe_unshown(&export, planned[0]);
             progress.remarks.extend(unshown.map(|phrase| Statement::new(LabelV1::NotChecked, phrase)));
             progress.remarks.push(state_export_age(&age));
         }
         Ok(result)
-    }
-
-    fn rehearse_rest(&self, done: usize, export: &LiveCluster) -> Result<Result<Progress, Refusal>, Error> {
-        let recheck = Recheck::of(&self.rehearsed_plan, done, export)?;
-        let texts = RecheckTexts::of(&recheck, &self.rehearsed_plan, PLAN_WORDING);
-        let mut remarks = Vec::from_iter(texts.blockers.iter().map(|one| one.to_statement(LabelV1::Problem)));
-        remarks.extend(texts.warnings.iter().map(|one| one.to_statement(LabelV1::Warning)));
-        remarks.extend(new_import_warnings(export.estate(), self.rehearsed_plan.initial_cluster.estate()));
-        let PlanV1 { origin, scenarios: approved, .. } = &self.regenerated_json;
-        let results =
-            recheck.ends.as_ref().map(|[start, end]| guard::run_all(&origin.scenarios, start, Some(end)));
-        let results = results.unwrap_or_default();
-        let worse =
-            Vec::from_iter(results.iter().zip(approved).filter(|(now, then)| guard::is_worse(now, then)));
-        remarks.extend(worse.iter().map(|(now, _)| now.to_blocker().to_statement(LabelV1::Problem)));
-        // Without a result for each, the steps were not completed.
-        if !recheck.stops_plan() && worse.is_empty() && results.len() == approved.len() {
-            remarks.extend(warn_of_new_defects(recheck.defects.cluster.estate(), &recheck.defects.all));
-            remarks.extend(state_scenarios(&results));
-            remarks.extend(
-                texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),
-            );
-            return Ok(Ok(Progress { done, remarks }));
-        }
-        let clause = match self.regenerated_json.gate.overridden {
-            Some(_) => "the export shows a new problem, which the override does not cover",
-            None => "the export shows a new problem that affects the plan",
-        };
-        remarks.push(Statement::next(
-            Priority::Proceed,
-            "fix it and export again, or make a new plan from this export",
-        ));
-        Ok(Err(Refusal::stale(clause, remarks)))
-    }
-
-    pub(super) fn describe_progress(&self, done: usize) -> String {
-        match self.regenerated_json.steps.get(done) {
-            Some(next) => format!(
-                "the export matches the plan; next is step {} of {}: {}",
-                next.id,
-                self.regenerated_json.steps.len(),
-                next.title
-            ),
-            None => "the export matches the end of the plan: nothing is left to do".to_owned(),
-        }
     }
 
     /// Lists the service interruptions that simulating the plan again found, but that the
@@ -345,80 +282,6 @@ impl LoadedPlan {
             differences: vec![SettingMismatchV1 { setting: "Commands".to_owned(), expected, found }],
         }
     }
-
-    fn refuse_stale_plan(&self, all: &[SettingMismatch], export: &LiveCluster) -> Refusal {
-        let answer = if all.iter().all(|one| one.actual == Value::Unknown) {
-            ApplyAnswer::new(Applied::Stale, "the export does not show how far the plan has come").with([
-                Statement::next(
-                    Priority::Fetch,
-                    "run collect.ps1 on each node, and pass the folder to `--current`",
-                ),
-            ])
-        } else {
-            ApplyAnswer::new(Applied::Stale, "the cluster has changed since the plan was made")
-        };
-        let mut lines = Vec::new();
-        let mut differences = Vec::new();
-        for mismatch in all {
-            let SettingMismatch { setting, expected, actual: found, expects_fault, replica, modes } =
-                mismatch;
-            let [planned, shown] = describe_values(mismatch, export);
-            let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
-            let difference = if is_secret {
-                format!(": differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
-            } else if *expects_fault {
-                format!(": was {planned} when the plan was made, and is now {shown}")
-            } else {
-                format!(": should be {planned}, is {shown}")
-            };
-            lines.push(match replica {
-                Some([group, server]) => Line::example(
-                    group,
-                    format!("{server} {modes:?}"),
-                    format!("Replica {server} of {group}{difference}{LIKEWISE}"),
-                ),
-                None => name_setting(setting).between("", &difference),
-            });
-            let [expected, found] = [expected, found]
-                .map(|value| if is_secret { PASSWORD_PLACEHOLDER.to_owned() } else { value.to_string() });
-            differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
-        }
-        let problems = self
-            .regenerated_json
-            .groups
-            .fold(lines)
-            .into_iter()
-            .map(|line| Statement::verbatim(LabelV1::Problem, line));
-        let replan = all
-            .iter()
-            .any(|one| one.expects_fault && one.actual != Value::Unknown)
-            .then(|| Statement::next(Priority::Proceed, "make a new plan from this export"));
-        Refusal { answer: answer.with(problems).with(replan), differences }
-    }
-}
-
-/// Returns the expected and the found value, as the cluster and SQL Server name them.
-fn describe_values(mismatch: &SettingMismatch, export: &LiveCluster) -> [String; 2] {
-    if let Some(modes) = mismatch.modes {
-        return modes.map(|one| format!("{} and {}", one.availability_mode.name(), one.failover_mode.name()));
-    }
-    if mismatch.replica.is_some() {
-        return ["present", "missing"].map(str::to_owned);
-    }
-    // To a plan, a resource is either online or not.
-    let has_failed = mismatch.actual == Value::OFFLINE
-        && matches!(&mismatch.setting, Setting::State(name)
-            if export.resource(name).is_ok_and(|id| export.estate().resources[id].starts_failed));
-    [
-        mismatch.expected.to_string(),
-        if has_failed { "Failed".to_owned() } else { mismatch.actual.to_string() },
-    ]
-}
-
-fn state_scenarios(results: &[PlanScenarioV1]) -> Vec<Statement> {
-    let warnings = results.iter().flat_map(|one| &one.warnings);
-    let warnings = warnings.map(|text| Statement::verbatim(LabelV1::Warning, text));
-    summarize_scenarios(results).into_iter().chain(warnings).collect()
 }
 
 fn state_command(lead: &str, command: Option<&PlanCommand<'_>>) -> Statement {

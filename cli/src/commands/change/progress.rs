@@ -1,0 +1,151 @@
+//! Judges a fresh export: how far the plan has come, and whether its remaining steps may run.
+
+use callboard_validator::change::{LiveCluster, Setting, Value};
+
+use super::stored::{LoadedPlan, PASSWORD_PLACEHOLDER, Progress, Refusal};
+use crate::answer::apply::{Applied, ApplyAnswer};
+use crate::answer::checkup::warn_of_new_defects;
+use crate::answer::phrases::origin::new_import_warnings;
+use crate::answer::simulation::harms::PLAN_WORDING;
+use crate::answer::{Priority, Statement};
+use crate::error::Error;
+use crate::json::apply::SettingMismatchV1;
+use crate::json::parts::LabelV1;
+use crate::plan::document::RecheckTexts;
+use crate::plan::document::folds::name_setting;
+use crate::plan::planner::position;
+use crate::plan::planner::recheck::Recheck;
+use crate::plan::planner::repaired::SettingMismatch;
+use crate::text::line::{LIKEWISE, Line};
+
+impl LoadedPlan {
+    /// Judges the export as it is, and needs no state of the run. If it refuses a run that has begun,
+    /// `apply --backend powershell` lets the script wait for restarts, synchronization and redo, and asks again.
+    pub(super) fn judge_export(
+        &self,
+        export: &LiveCluster,
+        pending_restarts: &[String],
+    ) -> Result<Result<Progress, Refusal>, Error> {
+        let done = match position::completed_step_count(&self.rehearsed_plan, export) {
+            Ok(done) => done,
+            Err(differences) => return Ok(Err(self.refuse_stale_plan(&differences, export))),
+        };
+        if let Some(node) =
+            position::find_blocking_pending_restart(&self.rehearsed_plan, done, pending_restarts)
+        {
+            let next = Statement::next(Priority::Proceed, format!("restart {node}, and export again"));
+            return Ok(Err(Refusal::stale(
+                format!("the plan relies on {node}, which has a restart pending"),
+                [next],
+            )));
+        }
+        self.rehearse_rest(done, export)
+    }
+
+    fn rehearse_rest(&self, done: usize, export: &LiveCluster) -> Result<Result<Progress, Refusal>, Error> {
+        let recheck = Recheck::of(&self.rehearsed_plan, done, export)?;
+        let texts = RecheckTexts::of(&recheck, &self.rehearsed_plan, PLAN_WORDING);
+        let mut remarks = Vec::from_iter(texts.blockers.iter().map(|one| one.to_statement(LabelV1::Problem)));
+        remarks.extend(texts.warnings.iter().map(|one| one.to_statement(LabelV1::Warning)));
+        remarks.extend(new_import_warnings(export.estate(), self.rehearsed_plan.initial_cluster.estate()));
+        let tests = self.test_again(done, recheck.ends.as_ref());
+        remarks.extend(tests.problems);
+        if !recheck.stops_plan() && !tests.stops_plan {
+            remarks.extend(warn_of_new_defects(recheck.defects.cluster.estate(), &recheck.defects.all));
+            remarks.extend(tests.remarks);
+            remarks.extend(
+                texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),
+            );
+            return Ok(Ok(Progress { done, remarks }));
+        }
+        let clause = match self.regenerated_json.gate.overridden {
+            Some(_) => "the export shows a new problem, which the override does not cover",
+            None => "the export shows a new problem that affects the plan",
+        };
+        remarks.push(Statement::next(
+            Priority::Proceed,
+            "fix it and export again, or make a new plan from this export",
+        ));
+        Ok(Err(Refusal::stale(clause, remarks)))
+    }
+
+    pub(super) fn describe_progress(&self, done: usize) -> String {
+        match self.regenerated_json.steps.get(done) {
+            Some(next) => format!(
+                "the export matches the plan; next is step {} of {}: {}",
+                next.id,
+                self.regenerated_json.steps.len(),
+                next.title
+            ),
+            None => "the export matches the end of the plan: nothing is left to do".to_owned(),
+        }
+    }
+
+    fn refuse_stale_plan(&self, all: &[SettingMismatch], export: &LiveCluster) -> Refusal {
+        let answer = if all.iter().all(|one| one.actual == Value::Unknown) {
+            ApplyAnswer::new(Applied::Stale, "the export does not show how far the plan has come").with([
+                Statement::next(
+                    Priority::Fetch,
+                    "run collect.ps1 on each node, and pass the folder to `--current`",
+                ),
+            ])
+        } else {
+            ApplyAnswer::new(Applied::Stale, "the cluster has changed since the plan was made")
+        };
+        let mut lines = Vec::new();
+        let mut differences = Vec::new();
+        for mismatch in all {
+            let SettingMismatch { setting, expected, actual: found, expects_fault, replica, modes } =
+                mismatch;
+            let [planned, shown] = describe_values(mismatch, export);
+            let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
+            let difference = if is_secret {
+                format!(": differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
+            } else if *expects_fault {
+                format!(": was {planned} when the plan was made, and is now {shown}")
+            } else {
+                format!(": should be {planned}, is {shown}")
+            };
+            lines.push(match replica {
+                Some([group, server]) => Line::example(
+                    group,
+                    format!("{server} {modes:?}"),
+                    format!("Replica {server} of {group}{difference}{LIKEWISE}"),
+                ),
+                None => name_setting(setting).between("", &difference),
+            });
+            let [expected, found] = [expected, found]
+                .map(|value| if is_secret { PASSWORD_PLACEHOLDER.to_owned() } else { value.to_string() });
+            differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
+        }
+        let problems = self
+            .regenerated_json
+            .groups
+            .fold(lines)
+            .into_iter()
+            .map(|line| Statement::verbatim(LabelV1::Problem, line));
+        let replan = all
+            .iter()
+            .any(|one| one.expects_fault && one.actual != Value::Unknown)
+            .then(|| Statement::next(Priority::Proceed, "make a new plan from this export"));
+        Refusal { answer: answer.with(problems).with(replan), differences }
+    }
+}
+
+/// Returns the expected and the found value, as the cluster and SQL Server name them.
+fn describe_values(mismatch: &SettingMismatch, export: &LiveCluster) -> [String; 2] {
+    if let Some(modes) = mismatch.modes {
+        return modes.map(|one| format!("{} and {}", one.availability_mode.name(), one.failover_mode.name()));
+    }
+    if mismatch.replica.is_some() {
+        return ["present", "missing"].map(str::to_owned);
+    }
+    // To a plan, a resource is either online or not.
+    let has_failed = mismatch.actual == Value::OFFLINE
+        && matches!(&mismatch.setting, Setting::State(name)
+            if export.resource(name).is_ok_and(|id| export.estate().resources[id].starts_failed));
+    [
+        mismatch.expected.to_string(),
+        if has_failed { "Failed".to_owned() } else { mismatch.actual.to_string() },
+    ]
+}
