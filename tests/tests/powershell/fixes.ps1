@@ -1,4 +1,4 @@
-# The laws of suites/changes/fix_laws.rs. Each fault is a table of fixtures/fixes.toml.
+# The laws of suites/changes/fix_laws.rs. Each fault is a table of fixtures/faults.toml.
 $ProgressPreference = 'SilentlyContinue'
 
 function Invoke-Callboard {

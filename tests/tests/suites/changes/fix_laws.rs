@@ -4,56 +4,33 @@
 use std::collections::BTreeSet;
 
 use callboard_tests::cases::all_cases;
-use callboard_tests::changes::{Change, estate};
-use callboard_tests::fresh;
+use callboard_tests::changes::Change;
+use callboard_tests::faults::Fault;
+use callboard_tests::layouts::Layout::{self, GroupOnInstance, TwoGroups};
 use serde_json::Value as Json;
-use toml::{Table, Value};
 
 use crate::changes::serve::session;
 use crate::verdicts::faults::sample;
 
-/// A cluster of `fixtures/fixes.toml`. A fault there has a `patch`, the `words` of its cause as a pattern, whom it is
-/// `left-to`, and its repair `by-hand`. Two faults of one `part` exclude each other.
-struct Layout {
-    file: Table,
-    name: &'static str,
+/// A cluster with the faults that it can have.
+struct Catalogue {
+    layout: Layout,
+    faults: Vec<Fault>,
 }
 
-impl Layout {
-    fn named(name: &'static str) -> Layout {
-        Layout { file: fresh::read("tests/tests/fixtures/fixes.toml").parse().unwrap(), name }
+impl Catalogue {
+    fn of(layout: Layout) -> Catalogue {
+        Catalogue { layout, faults: Fault::of(&[layout]) }
     }
 
-    fn faults(&self) -> Vec<&Value> {
-        let all = self.file["fault"].as_array().unwrap().iter();
-        all.filter(|fault| fault["layouts"].as_array().unwrap().contains(&Value::from(self.name))).collect()
-    }
-
-    fn fault(&self, name: &str) -> Option<&Value> {
-        self.faults().into_iter().find(|fault| fault["name"].as_str() == Some(name))
+    fn fault(&self, name: &str) -> Option<&Fault> {
+        self.faults.iter().find(|fault| fault.name == name)
     }
 
     /// Returns the estate with some faults, each given by its name or as a patch.
     fn with(&self, faults: &[&str]) -> String {
-        let mut patches = vec!["node = false\ngroup = false\nresource = false\nreplica = false"];
-        patches
-            .extend([&self.file["common"], &self.file["layout"][self.name]].map(|one| one.as_str().unwrap()));
-        patches.extend(
-            faults
-                .iter()
-                .map(|name| self.fault(name).map_or(*name, |fault| fault["patch"].as_str().unwrap())),
-        );
-        let mut table: Table = estate("clustered-replica", &patches).parse().unwrap();
-        for (list, key) in [("replica", "replica-server-name"), ("server-object", "name")] {
-            let rows = table.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten();
-            for row in rows.filter_map(Value::as_table_mut) {
-                let name = row.remove("name").unwrap();
-                let (group, own) = name.as_str().unwrap().split_once('/').unwrap();
-                row.insert("availability-group".to_owned(), group.into());
-                row.insert(key.to_owned(), own.into());
-            }
-        }
-        table.to_string()
+        let patches = faults.iter().map(|name| self.fault(name).map_or(*name, |fault| &fault.patch));
+        self.layout.with(&Vec::from_iter(patches))
     }
 
     fn cluster(&self, faults: &[&str]) -> Change {
@@ -65,12 +42,10 @@ impl Layout {
 
     fn draw(&self, seed: u64) -> Change {
         let mut parts = BTreeSet::new();
-        let shuffled = sample(seed, self.faults(), usize::MAX).into_iter();
+        let shuffled = sample(seed, self.faults.iter().collect(), usize::MAX).into_iter();
         let faults =
-            shuffled.filter(|fault| fault.get("part").is_none_or(|part| parts.insert(part.to_string())));
-        self.cluster(&Vec::from_iter(
-            faults.map(|fault| fault["name"].as_str().unwrap()).take(2 + seed as usize % 3),
-        ))
+            shuffled.filter(|fault| fault.part.as_ref().is_none_or(|part| parts.insert(part.clone())));
+        self.cluster(&Vec::from_iter(faults.map(|fault| fault.name.as_str()).take(2 + seed as usize % 3)))
     }
 
     /// Returns all that `gate` says to a plan for some faults, when the cluster has others.
@@ -103,13 +78,13 @@ fn assert_laws(clusters: &[Change], max_repairs: usize) {
 #[ignore = "slow: in .ci/run"]
 fn slow_one_script_repairs_four_faults_and_leaves_a_repair_by_hand() {
     let faults = ["missing tempdb folder", "stopped endpoint", "disabled login", "paused node"];
-    assert_laws(&[Layout::named("groups").cluster(&faults)], 1);
+    assert_laws(&[Catalogue::of(TwoGroups).cluster(&faults)], 1);
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn only_decisions_remain_and_no_repair_by_hand_makes_a_plan_stale() {
-    let layouts = ["groups", "instance"].map(Layout::named);
+    let layouts = Layout::COLLECTABLE.map(Catalogue::of);
     let seeds = 0..u64::from(all_cases(24).cases);
     assert_laws(&Vec::from_iter(seeds.map(|seed| layouts[seed as usize % 2].draw(seed))), 4);
 }
@@ -121,7 +96,7 @@ fn titles(plan: &Json) -> Vec<&str> {
 #[test]
 fn an_instance_gets_one_step_for_all_groups_and_the_plan_says_what_it_turns_on() {
     let faults = ["permissions of SYSTEM", "disabled login", "missing login", "paused node"];
-    let (said, plan) = Layout::named("groups").cluster(&faults).plan("--change fix");
+    let (said, plan) = Catalogue::of(TwoGroups).cluster(&faults).plan("--change fix");
     let verbs = Vec::from_iter(titles(&plan).into_iter().map(|title| title.split(' ').next().unwrap()));
     assert_eq!(verbs, ["Enable", "Grant", "Resume", "Copy"], "{}", said.out);
     let notice = plan["preparations"][0].as_str().unwrap();
@@ -131,14 +106,14 @@ fn an_instance_gets_one_step_for_all_groups_and_the_plan_says_what_it_turns_on()
 #[test]
 fn decisions_get_no_step_and_hold_up_no_other() {
     let faults = ["paused for a restart", "suspended by SQL Server", "two SIDs", "disabled login"];
-    let (said, plan) = Layout::named("groups").cluster(&faults).plan("--change fix");
+    let (said, plan) = Catalogue::of(TwoGroups).cluster(&faults).plan("--change fix");
     assert_eq!(titles(&plan), ["Enable login \"web_app\" on N2"], "{}", said.out);
     assert!(plan["origin"]["problems"].to_string().contains("ALTER USER"), "{}", said.out);
 }
 
 #[test]
 fn no_plan_drops_a_login_that_another_group_uses() {
-    let layout = Layout::named("groups");
+    let layout = Catalogue::of(TwoGroups);
     let replaced = "server-object = [{ name = 'Sales/shop_app', differs-on = [] }]";
     let (said, plan) =
         Change::between(&layout.with(&["two SIDs"]), &layout.with(&["two SIDs", replaced])).plan("");
@@ -152,7 +127,7 @@ fn no_plan_drops_a_login_that_another_group_uses() {
 
 #[test]
 fn the_gate_accepts_repairs_in_any_order_and_names_the_first_open_step() {
-    let layout = Layout::named("groups");
+    let layout = Catalogue::of(TwoGroups);
     let then = ["paused node", "manual failover", "failed witness"];
     for (now, next) in
         [(&then[..1], "step 1 of 2"), (&then[1..], "step 2 of 2"), (&then[..0], "nothing is left")]
@@ -164,7 +139,7 @@ fn the_gate_accepts_repairs_in_any_order_and_names_the_first_open_step() {
 
 #[test]
 fn the_gate_accepts_a_vote_that_is_back_and_no_other_setting() {
-    let layout = Layout::named("instance");
+    let layout = Catalogue::of(GroupOnInstance);
     let then = ["no failover", "node = [{ name = 'N3', node-weight = 0 }]"];
     let (code, text) = layout.gate("fix", &then, &["no failover", "cluster.same-subnet-threshold = 30"]);
     assert!(code != 0 && text.contains("SameSubnetThreshold") && !text.contains("NodeWeight"), "{text}");
@@ -178,7 +153,7 @@ fn no_refusal_asks_for_a_fault_to_be_put_back() {
         ("patch --override accepted", "manual failover", &[]),
     ];
     for (kind, then, now) in cases {
-        let (code, text) = Layout::named("groups").gate(kind, &[then], now);
+        let (code, text) = Catalogue::of(TwoGroups).gate(kind, &[then], now);
         assert!(
             code != 0 && text.contains("when the plan was made") && !text.contains("should be"),
             "{then}: {text}"

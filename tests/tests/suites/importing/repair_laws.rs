@@ -3,18 +3,18 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::changes::Change;
-use callboard_tests::three_nodes::Layout;
+use callboard_tests::faults::{Fault, cluster};
+use callboard_tests::layouts::Layout;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
 use super::collect_all::collect;
 use crate::changes::serve::holds;
-use crate::verdicts::faults::{Fault, Week, cluster, sample};
+use crate::verdicts::faults::{Week, sample};
 
 /// Collects the cluster with each subset of the faults, as the bits of a number, and tries each single repair.
 fn check(seed: u64, layout: Layout, count: usize) -> Vec<String> {
-    let all = Fault::all();
-    let faults =
-        sample(seed, all.iter().filter(|one| one.is_collected && one.layout == layout).collect(), count);
+    let all = Fault::of(&[layout]);
+    let faults = sample(seed, all.iter().filter(|one| one.is_collected).collect(), count);
     let members = |set: usize| (0..count).filter(move |at| set & (1 << at) != 0);
     let files = Change::between("", "");
     files.write("collect.ps1", EXPORT_SCRIPT_TEXT);

@@ -3,15 +3,15 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::changes::Change;
+use callboard_tests::faults::Fault;
 use callboard_tests::fresh;
-use callboard_tests::three_nodes::Layout;
+use callboard_tests::layouts::Layout;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value as Json;
 use toml::{Table, Value};
 
 use super::collect_all::{collect, query};
 use crate::changes::serve::holds;
-use crate::verdicts::faults::Fault;
 
 /// A faulty cluster is asked about its own symptoms, and about one in so many of the others.
 const OTHER_SYMPTOMS: usize = 4;
@@ -38,10 +38,11 @@ fn is_true_in(row: &Value, id: &str) -> bool {
 /// Writes the cluster of a row as `current.toml`, and keeps a copy under its position.
 fn write_cluster(files: &Change, at: usize, row: &Value, common: &Value) {
     let layout = if text(row, "layout") == "group" { Layout::Group } else { Layout::Instance };
-    let faults = Vec::from_iter(Fault::all().into_iter().filter(|one| one.layout == layout));
+    let faults = Fault::of(&[layout]);
+    let setup = layout.setup();
     let fault = row.get("fault").map(|_| faults.iter().find(|one| one.name == text(row, "fault")).unwrap());
-    let mut patches = vec![faults[0].setup[0].as_str(), text(common, "setup"), text(row, "patch")];
-    patches.extend(fault.into_iter().flat_map(|one| [one.setup[1].as_str(), one.patch.as_str()]));
+    let mut patches = vec![setup.as_str(), text(common, "setup"), text(row, "patch")];
+    patches.extend(fault.into_iter().flat_map(|one| [one.setup.as_str(), one.patch.as_str()]));
     let estate = layout.with(&patches).replace("shared.xml", &format!("{at}.xml"));
     files.write("current.toml", &estate);
     files.write(&format!("{at}.toml"), &estate);

@@ -5,12 +5,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::changes::{Change, estate};
+use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::flaws::ask;
+use callboard_tests::layouts::Layout;
 use callboard_tests::pages::{examples, laid_over};
 use callboard_validator::rules::RULES;
 use toml::{Table, Value};
 
-use super::faults::{Fault, Week, cluster, sample};
+use super::faults::{Week, sample};
 
 const SEED: u64 = 94;
 /// The number of pairs that go through `--since` even if their stored reports leave no question.
@@ -38,7 +40,7 @@ fn store(files: &Change, name: &str, text: &str) -> Option<Week> {
 /// Tries each fault from none to one, from one to two, and from one to repaired and to unread.
 fn check_each_fault(count: usize) {
     let mut wrong = Vec::new();
-    for fault in sample(SEED, Fault::all(), count) {
+    for fault in sample(SEED, Fault::of(&Layout::THREE_NODES), count) {
         let with = |patches: &[&str]| cluster(&[&fault], patches);
         let files = Change::between("", "");
         store(&files, "none.toml", &with(&[]));
@@ -129,7 +131,7 @@ fn pairs<T>(all: &[T]) -> impl Iterator<Item = [&T; 2]> {
 }
 
 fn check_pairs_of_faults(count: usize) {
-    let all = Fault::all();
+    let all = Fault::of(&Layout::THREE_NODES);
     let is_agent = |fault: &Fault| fault.name.starts_with("agent-");
     // A release has its own flaws, the states of one Agent are one fault, and no patch may overwrite the other.
     let can_meet = |[a, b]: &[&Fault; 2]| {
@@ -138,7 +140,7 @@ fn check_pairs_of_faults(count: usize) {
             && !(is_agent(a) && is_agent(b))
             // One of three nodes that has no SQL Server and is no possible owner does not belong to the instance.
             && [a.name.as_str(), b.name.as_str()] != ["service-missing", "possible owners"]
-            && ![a, b].iter().any(|one| one.setup[1].contains("windows-server"))
+            && ![a, b].iter().any(|one| one.setup.contains("windows-server"))
     };
     let commute = |pair @ [a, b]: &[&Fault; 2]| {
         are_equal(&cluster(pair, &[&a.patch, &b.patch]), &cluster(pair, &[&b.patch, &a.patch]))

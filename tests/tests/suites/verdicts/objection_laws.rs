@@ -9,13 +9,14 @@ use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_tests::Overlay;
 use callboard_tests::changes::Change;
+use callboard_tests::faults::Fault;
 use callboard_tests::flaws::ask;
-use callboard_tests::three_nodes::Layout::{self, Group, Instance};
-use callboard_tests::three_nodes::{CALL, SSIS_CLIENT};
+use callboard_tests::layouts::Layout::{self, Group, Instance};
+use callboard_tests::layouts::{CALL, SSIS_CLIENT};
 use callboard_validator::check;
 
 use self::Plan::{Current, Stale};
-use super::faults::{Fault, sample};
+use super::faults::sample;
 
 /// What a fault makes of a plan for the sound cluster. Any changed setting makes it stale, however harmless it is.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -295,12 +296,12 @@ fn each_objection_to_the_third_node_gets_the_answers_of_its_row() {
 }
 
 fn check_flaws(count: usize) {
-    let flaws = Fault::all().into_iter().filter(|one| one.flaw().is_some());
+    let flaws = Fault::of(&Layout::THREE_NODES).into_iter().filter(|one| one.flaw().is_some());
     let mut wrong = Vec::new();
     for fault in sample(1, flaws.collect(), count) {
         let plan = if fault.makes_plan_stale.unwrap() { Stale } else { Current };
         let mut trial =
-            Trial::new(fault.layout, fault.setup.each_ref().map(String::as_str), &fault.patch, plan, "N2");
+            Trial::new(fault.layout, [&fault.layout.setup(), &fault.setup], &fault.patch, plan, "N2");
         match trial.find(|one| one.flaw().map(|flaw| flaw.kind) == fault.flaw()) {
             Some(objection) => trial.check(&objection),
             // Only a primary has this flaw, so no move from the stated state meets it.
@@ -316,7 +317,7 @@ fn check_flaws(count: usize) {
 
 #[test]
 fn each_kind_of_flaw_has_a_case_and_some_get_the_answers_of_their_row() {
-    let covered = Vec::from_iter(Fault::all().iter().filter_map(Fault::flaw));
+    let covered = Vec::from_iter(Fault::of(&Layout::THREE_NODES).iter().filter_map(Fault::flaw));
     let missing = Vec::from_iter(FlawKind::ALL.iter().filter(|kind| !covered.contains(kind)));
     assert!(missing.is_empty(), "add {missing:?} to fixtures/faults.toml");
     check_flaws(2);

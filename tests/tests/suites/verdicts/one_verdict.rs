@@ -4,8 +4,8 @@
 
 use callboard_tests::changes::{Change, estate};
 use callboard_tests::flaws::ask;
-use callboard_tests::three_nodes::Layout::{Group, Instance};
-use callboard_tests::three_nodes::{CALL, SSIS_CLIENT};
+use callboard_tests::layouts::Layout::{Group, Instance};
+use callboard_tests::layouts::{CALL, SSIS_CLIENT};
 use callboard_tests::{Said, callboard_on, drawn};
 use serde_json::{Value, json};
 
