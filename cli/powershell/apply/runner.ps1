@@ -13,7 +13,9 @@ param(
     # The longest wait for a replica that is catching up.
     [ValidateRange(0, 10000)][int]$WaitMinutes = 120,
     # Repeat a DR test that has finished. The script prints the number to give.
-    [int]$TestRun
+    [int]$TestRun,
+    # Start none of these steps, such as 3,5.
+    [string[]]$StopBefore
 )
 
 function Text([string]$Escaped) {
@@ -33,7 +35,7 @@ function Text([string]$Escaped) {
 
 #OPTIONAL#
 #==============================================================================
-# THE RUNNER (version 5). It knows nothing of any plan. Start with Invoke-Plan.
+# THE RUNNER (version 6). It knows nothing of any plan. Start with Invoke-Plan.
 # It reads a setting, changes it, and reads it again. Each time it starts, it asks
 # the cluster how far the plan has got. So after a kill, even within a step, the same
 # command continues with the first change that is not made.
@@ -82,7 +84,7 @@ function Invoke-Plan {
     if ($Plan.HasWork -or $Plan.IsFix) { Read-Mark $Changes }
     if ($Plan.IsDrTest) { Open-Test }
     if ($Plan.IsFix) { Skip-Repaired $settings; $settings = @((New-SettingTable $Changes).Values) }
-    $made = $Run.Position = Find-Position $settings
+    $made = $Run.Position = $Result.changes_made = Find-Position $settings
     if ($Plan.IsDrTest) { Register-Test $made }
     $Run.IsWithin = Test-Partly $Changes[$made]
     $Run.Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
@@ -154,6 +156,7 @@ function Invoke-Step($s, $Due) {
         $facts = if ($Undo) { $s.UndoRequires } else { $s.Requires }
         Assert-Fact $facts 3 "The cluster does not meet the conditions for step $($s.Id)." "for step $($s.Id)"
     }
+    if (-not $isBegun -and $StopBefore -split ',' -contains $s.Id) { $Result.stopped_before = $s.Id; Stop-Run 3 'This step was held back.' }
     if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
     $isTimed = $s.IsMove -and -not $Undo -and -not $Preview
     if ($isTimed) { Start-Timer $s }

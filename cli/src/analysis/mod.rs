@@ -1,5 +1,6 @@
 //! Analyses that run the simulator. Each module answers one question and returns data, not text.
 
+pub(crate) mod blind_spots;
 pub(crate) mod chains;
 pub(crate) mod checkup;
 pub mod counter_example;

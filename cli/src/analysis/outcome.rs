@@ -1,6 +1,7 @@
 //! The result of one scenario. [`Outcome::of`] reads, simulates and checks it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::AtomicBool;
 
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::FixedChoices;
@@ -10,9 +11,12 @@ use callboard_sim::run::{Run, RunVerdict};
 use callboard_sim::verdict::Assessment;
 use callboard_validator::finding::Finding;
 
-use callboard_validator::check::{LoadedScenario, RejectedScenario};
+use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
+use callboard_validator::check::{self, LoadedScenario, RejectedScenario};
+use callboard_validator::files::MemoryFiles;
 use callboard_validator::finding::{Report, Severity};
 
+use super::checkup::Checkup;
 use super::recovery::WaysOut;
 
 /// The result of validating and simulating one scenario file.
@@ -42,16 +46,43 @@ pub struct OutcomeContext {
     pub(crate) undecided: BTreeSet<usize>,
     /// The phrases that `what-if` has under "Not checked".
     pub(crate) not_checked: Vec<String>,
-    /// `None` if the roles of `hit-roles` are on their nodes, or the scenario fails where they are.
+    /// `None` if the roles run where they did when the scenario was written.
     pub(crate) relocation: Option<Relocation>,
+    /// A clause for what happened instead of the first unmet expectation about users.
+    pub(crate) event: Option<String>,
+    /// Whether a tested role is down before the first of the steps.
+    pub(crate) starts_broken: bool,
+    /// A clause for each step that fails unexpectedly, by the name of its object.
+    pub(crate) failed_steps: BTreeMap<String, String>,
+    /// The probable mistakes in the test that no rule reports.
+    pub(crate) doubts: Vec<String>,
+    /// The cluster of the run, if that fails and the scenario has no `[change]`.
+    pub(crate) faulty: Option<FaultyEstate>,
 }
 
-/// The result of the second run, with the roles of `hit-roles` on their nodes. It names them, as in `Sales on N1`.
+/// The files of the estate on which a scenario fails.
+#[derive(Debug)]
+pub(crate) struct FaultyEstate {
+    /// The name of the user's estate, for commands.
+    pub(crate) path: String,
+    pub(crate) files: MemoryFiles,
+}
+
+impl FaultyEstate {
+    pub(crate) fn check_up(&self) -> Option<Checkup> {
+        let report = check::estate(&self.files, ESTATE_FILE);
+        let describe = || ClusterDescription::read(&self.files, ESTATE_FILE);
+        Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &AtomicBool::new(false))
+    }
+}
+
+/// The run that an outcome shows, if roles have moved. It names their earlier nodes, as in `Sales on N1`.
 #[derive(Debug)]
 pub(crate) enum Relocation {
-    Passed(String),
-    /// The outcome shows this run, and not the first.
-    Failed(String),
+    /// The run with the roles moved back. If it passes, so does the one with their present nodes.
+    MovedBack(String),
+    /// The run with their present nodes, which fails although the other passes.
+    Present(String),
     Impossible {
         placement: String,
         why: String,
@@ -199,6 +230,11 @@ impl Outcome {
     pub(crate) fn impact(&self, seed: Option<u64>) -> Option<ScenarioImpact> {
         let SimulationResult::Played(simulated) = &self.course else { return None };
         Some(simulated.impact.clone().unwrap_or_else(|| simulated.assess_impact(seed)))
+    }
+
+    /// Whether the scenario passes only because it expects nothing.
+    pub(crate) fn is_untested(&self) -> bool {
+        self.judgements().is_empty() && self.passed()
     }
 
     /// Returns the warnings about the test itself that it does not expect.

@@ -1,8 +1,8 @@
 //! The answers of `apply` and `gate`.
 
-use super::phrases::plan_reasons::describe_outages;
+use super::phrases::plan_reasons::{describe_outages, script_command};
 use super::{Answer, Headline, Priority, Statement};
-use crate::json::parts::{CommandV1, LabelV1, PartsV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, PartsV1, StepV1, ToneV1};
 use crate::json::plan::PlanV1;
 use crate::plan::export_age::{ExportAge, Reading};
 use crate::text::count_with_noun;
@@ -40,9 +40,9 @@ impl ApplyAnswer {
     }
 
     /// Creates the answer for the plan in `file`, which has passed another rehearsal.
-    pub(crate) fn rehearsed(plan: &PlanV1, file: &str) -> ApplyAnswer {
+    pub(crate) fn rehearsed(plan: &PlanV1, file: &str, free_folder: Option<&str>) -> ApplyAnswer {
         let steps = count_with_noun(plan.steps.len(), "step");
-        let write = CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
+        let write = script_command(file, free_folder);
         let sentences = if plan.interruptions.is_empty() {
             plan.interruption_lines()
         } else {
@@ -56,7 +56,7 @@ impl ApplyAnswer {
                 .with_commands([write])])
     }
 
-    pub(crate) fn written(script: &str, plan: &PlanV1) -> ApplyAnswer {
+    pub(crate) fn written(script: &str, plan: &PlanV1, file: &str) -> ApplyAnswer {
         let clause = format!("the script is {script}, with checklist.md and ansible.yml beside it");
         if let Some(notice) = plan.origin.placeholder_notice() {
             let collect =
@@ -65,15 +65,37 @@ impl ApplyAnswer {
             return ApplyAnswer::new(Applied::ScriptWritten, clause)
                 .with([Statement::verbatim(LabelV1::Caution, notice), collect]);
         }
-        let preview =
-            Statement::next(Priority::Proceed, "copy it to a node, and start it in Windows PowerShell")
-                .with_commands([CommandV1::on_server(r".\apply.ps1 -WhatIf")]);
-        ApplyAnswer::new(Applied::ScriptWritten, clause).with([preview])
+        let gate = format!("gate {} --approved HASH --current EXPORT", quote_argument(file));
+        let steps = [
+            StepV1::new(
+                "write the collector, and copy it to a node with apply.ps1",
+                [CommandV1::callboard("import --collector -o collect.ps1")],
+            ),
+            StepV1::new(
+                "take a fresh export there, in Windows PowerShell",
+                [CommandV1::on_server(r".\collect.ps1 -All")],
+            ),
+            StepV1::new("test that export, with the approved hash", [CommandV1::callboard(gate)]),
+            StepV1::new(
+                "after a GO, preview the script on the node",
+                [CommandV1::on_server(r".\apply.ps1 -WhatIf")],
+            ),
+        ];
+        let next =
+            Statement::next(Priority::Proceed, "right before the change, test the cluster as it is then")
+                .with_steps(steps);
+        ApplyAnswer::new(Applied::ScriptWritten, clause).with([next])
     }
 
     pub(crate) fn with(mut self, statements: impl IntoIterator<Item = Statement>) -> ApplyAnswer {
         self.statements.extend(statements);
         self
+    }
+
+    /// Returns the sentences without the advice.
+    pub(crate) fn facts(&self) -> Vec<String> {
+        let facts = self.statements.iter().filter(|one| one.to_advice().is_none());
+        [to_sentence(&self.clause)].into_iter().chain(facts.map(Statement::to_sentence)).collect()
     }
 
     pub(crate) fn sentences(&self) -> Vec<String> {

@@ -21,6 +21,8 @@ use crate::json::runs::RunsV1;
 use crate::render;
 use crate::report::runs::render_runs_page;
 use crate::scenarios::files::{EstateResolver, TypedOnly, find_scenarios};
+use crate::scenarios::relocation::Placement;
+use crate::scenarios::runner::Job;
 use crate::text::phrases::quote_argument;
 
 /// Run scenarios: repeatable failover tests of your cluster
@@ -76,19 +78,24 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let given = args.estate.as_ref().map(|path| read_given_estate(path, io)).transpose()?;
     let mut resolver = EstateResolver::default();
     let mut estates = Vec::new();
-    for (name, _) in &names {
-        estates.push(if given.is_some() { given.clone() } else { resolver.resolve(name, io)? });
+    for (name, origin) in &names {
+        estates.push(if given.is_some() {
+            (given.clone(), resolver.own_placement(name, *origin, io)?)
+        } else {
+            (resolver.resolve(name, io)?, Placement::new())
+        });
     }
     let (progress, all) = (ProgressLine::start("simulating scenarios", io), names.len() as u64);
     let options = RunOptions { seed: args.seed, fail_on: args.fail_on.into() };
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();
-    for (((name, origin), estate), done) in names.into_iter().zip(estates).zip(0..) {
+    for (((name, origin), (estate, written)), done) in names.into_iter().zip(estates).zip(0..) {
         progress.set_position(done, all);
         let is_typed = origin == FileNameOrigin::Typed;
         let files =
             TypedOnly { files: io.files.as_ref(), typed: [is_typed.then_some(&name), given.as_deref()] };
-        match Outcome::on_estate(&files, &name, estate.as_deref(), options) {
+        let job = Job { options, ..Job::new(&files, &name, estate.as_deref()) };
+        match job.run(&written) {
             Ok(outcome) => outcomes.push(outcome),
             Err(report) => {
                 if let Some(error) = Error::unreadable(&report, &name).filter(|_| is_typed) {
@@ -166,7 +173,7 @@ pub(super) fn write_outcomes(
         ),
         _ => view.write_answer(
             format,
-            &answer::runs::scenario_suite_answer(outcomes, unreadable).finish(),
+            &answer::runs::scenario_suite_answer(outcomes, unreadable, seed).finish(),
             result,
             (&["expectations"], &|_, out| render::suite::print_section(outcomes, unreadable, out)),
             io,

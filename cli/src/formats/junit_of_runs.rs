@@ -50,7 +50,8 @@ fn scenario_test_suite(outcome: &Outcome) -> TestSuite {
         suite.add_test_case(test_case_in_file(
             "the rehearsal ends",
             &outcome.path,
-            TestCaseStatus::success(),
+            // Build servers must not count a scenario without expectations as a passed test.
+            TestCaseStatus::skipped(),
         ));
     }
     suite

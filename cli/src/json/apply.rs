@@ -34,6 +34,15 @@ pub(crate) struct ApplyResultV1 {
     /// The steps and conditions that the script could not read, and has to take a person's word for.
     #[serde(default)]
     unverified: Vec<String>,
+    /// The results, warnings and unread facts of the test that `--backend powershell` makes before the script.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) checks: Vec<String>,
+    /// The number of the plan's changes that the script found made when it started.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) changes_made: Option<usize>,
+    /// The step that the script did not start, because of `-StopBefore`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) stopped_before: Option<usize>,
 }
 
 /// A T-SQL statement that has not had its effect yet.
@@ -69,6 +78,24 @@ pub(crate) struct AppliedStepV1 {
 }
 
 impl ApplyResultV1 {
+    /// Adds what an `earlier` run of the script has done in the same call.
+    pub(crate) fn after(mut self, earlier: ApplyResultV1) -> ApplyResultV1 {
+        self.changed |= earlier.changed;
+        self.changes_made = earlier.changes_made;
+        for (step, old) in self.steps.iter_mut().zip(earlier.steps).filter(|(_, old)| old.outcome == "done") {
+            *step = old;
+        }
+        self
+    }
+
+    /// Adds the `refusal` for which the script was told to stop.
+    pub(crate) fn explain_stop(&mut self, refusal: ApplyResultV1, advice: Option<String>) {
+        self.differences = refusal.differences;
+        for line in [refusal.message].into_iter().chain(advice) {
+            self.message.extend(["\n", &line]);
+        }
+    }
+
     /// Creates the result of a call that changed nothing. `done` is the number of steps that were already
     /// complete.
     pub(crate) fn without_changes(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyResultV1 {
@@ -90,6 +117,9 @@ impl ApplyResultV1 {
             differences: Vec::new(),
             statements: Vec::new(),
             unverified: Vec::new(),
+            checks: Vec::new(),
+            changes_made: None,
+            stopped_before: None,
             steps: plan
                 .steps
                 .iter()

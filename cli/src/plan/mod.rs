@@ -4,6 +4,7 @@
 //! combines both into `plan/1`. `script` and `checklist` are rendered from `plan/1` alone. `stored` reads it
 //! back from a file, and `harms` says why an old one is refused.
 
+pub(crate) mod catching_up;
 pub(crate) mod checklist;
 mod commands;
 pub(crate) mod document;
@@ -12,6 +13,7 @@ pub(crate) mod harms;
 pub(crate) mod outcome;
 pub(crate) mod planner;
 pub(crate) mod script;
+pub(crate) mod stops;
 pub(crate) mod stored;
 
 pub(crate) use self::commands::repairs::{joint_repair_command, repair_command};

@@ -41,7 +41,7 @@ pub(crate) fn print_section(
             writeln!(out, "    EXP001 {} ({})", printable(&judgement.text), printable(&judgement.detail))?;
         }
     }
-    let passed = outcomes.len() - failed.len();
+    let passed = outcomes.iter().filter(|one| one.passed() && !one.is_untested()).count();
     let errors =
         if unreadable.is_empty() { String::new() } else { format!(", {} not simulated", unreadable.len()) };
     writeln!(

@@ -49,7 +49,7 @@ pub(crate) fn render_runs_page(
     let runs = Vec::from_iter((0..).zip(sorted).map(|(at, one)| ShownRun::new(one, at < MAX_REPLAYS, seed)));
     let (parts, is_suite) = match (&runs[..], unreadable) {
         ([ShownRun { replay: Some(only), .. }], []) => (only.answer.parts.clone(), false),
-        _ => (scenario_suite_answer(outcomes, unreadable).finish().parts, true),
+        _ => (scenario_suite_answer(outcomes, unreadable, seed).finish().parts, true),
     };
     (TEMPLATE.render(&RunsPage { parts: &parts, is_suite, runs }), parts)
 }
@@ -64,7 +64,7 @@ impl<'a> ShownRun<'a> {
         ShownRun {
             path: &outcome.path,
             title: outcome.title(),
-            verdict: outcome.verdict(),
+            verdict: outcome.result_word(),
             expectations: TableV1::of(&["Result", "Expected", "Found"], rows.collect(), usize::MAX),
             drawing: impact.as_ref().map(|one| {
                 ClusterDrawingV1::from_cluster_state(&one.what_if.scenario.estate, &one.outcome.before)

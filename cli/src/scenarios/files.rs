@@ -1,16 +1,19 @@
 //! Finds scenario files, and the estates that they run on.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use callboard_validator::check::{self, ScenarioReferences};
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, MemoryFiles, OpenFile};
 
+use super::relocation::{Placement, read_placement};
+use super::skipped::warn_of_skipped;
 use crate::cluster_exports;
 use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name, read_to_end, wildcards};
 use crate::error::Error;
 use crate::inputs::{self, FolderScanReader, ResolvedPath};
 use crate::io::Io;
+use crate::notices::{NoticeKind, PendingNotices};
 
 /// Returns the scenario files that the paths stand for. Those in a folder count as [`FileNameOrigin::Named`].
 pub(crate) fn find_scenarios(
@@ -27,13 +30,18 @@ pub(crate) fn find_scenarios(
             ResolvedPath::Folder(files) => files,
         };
         files.retain(|name| inputs::has_extension(name, &["toml"]));
+        let is_scenario = |name: &String| {
+            inputs::read_text(name, FileNameOrigin::Named, io)
+                .map_or(true, |text| check::is_scenario_text(&text))
+        };
+        let scenarios = BTreeSet::from_iter(files.iter().filter(|name| is_scenario(name)).cloned());
+        let skipped = warn_of_skipped(path, &scenarios, io)?;
+        files.retain(|name| !skipped.contains(name));
         let before = found.len();
-        for name in inputs::keep_supported_files(files, io)? {
-            let text = inputs::read_text(&name, FileNameOrigin::Named, io);
-            if text.map_or(true, |text| check::is_scenario_text(&text)) {
-                found.push((name, FileNameOrigin::Named));
-            }
-        }
+        let supported = inputs::keep_supported_files(files, io)?.into_iter();
+        found.extend(
+            supported.filter(|name| scenarios.contains(name)).map(|name| (name, FileNameOrigin::Named)),
+        );
         if found.len() == before {
             return Err(Error::NothingFound { name: portable_file_name(path), what: "scenario" });
         }
@@ -49,12 +57,7 @@ impl EstateResolver {
     /// Returns the estate file for a scenario that names an export or a folder. For any other file, the loader of
     /// scenarios reads the estate or says why it cannot.
     pub(crate) fn resolve(&mut self, scenario: &str, io: &mut Io<'_>) -> Result<Option<String>, Error> {
-        // A pipe can be read only once, unless it is the standard input.
-        let regular_files = FolderScanReader(io.files.as_ref());
-        let is_rereadable =
-            scenario == STANDARD_INPUT || io.confined_to.is_none() && Path::new(scenario).is_file();
-        let files: &dyn Files = if is_rereadable { io.files.as_ref() } else { &regular_files };
-        let named = ScenarioReferences::read(files, scenario).estate;
+        let named = named_estate(scenario, io);
         let Some(named) = named.filter(|name| !inputs::has_extension(name, &["toml"])) else {
             return Ok(None);
         };
@@ -68,6 +71,38 @@ impl EstateResolver {
         }
         Ok(self.0[&named].clone())
     }
+
+    /// Returns where the roles run in the scenario's own estate, for a run on another; nothing if it names none.
+    pub(crate) fn own_placement(
+        &mut self,
+        scenario: &str,
+        origin: FileNameOrigin,
+        io: &mut Io<'_>,
+    ) -> Result<Placement, Error> {
+        let Some(named) = named_estate(scenario, io) else { return Ok(Placement::new()) };
+        if !inputs::has_extension(&named, &["toml"]) && !self.0.contains_key(&named) {
+            // The faults of an old export are no news about the cluster that is tested.
+            let pending = io.notices.replace(PendingNotices::default());
+            self.0.insert(named.clone(), open_export_or_folder(&named, io).ok().flatten());
+            io.notices = pending;
+        }
+        let estate = self.0.get(&named).and_then(Option::as_ref).unwrap_or(&named);
+        let typed = [(origin == FileNameOrigin::Typed).then_some(scenario), None];
+        let placement = read_placement(&TypedOnly { files: io.files.as_ref(), typed }, scenario, estate);
+        if placement.is_empty() {
+            io.notify(NoticeKind::Note, format!("`{named}` cannot be read, so it does not show where the roles ran when its tests were written"))?;
+        }
+        Ok(placement)
+    }
+}
+
+fn named_estate(scenario: &str, io: &Io<'_>) -> Option<String> {
+    // A pipe can be read only once, unless it is the standard input.
+    let regular_files = FolderScanReader(io.files.as_ref());
+    let is_rereadable =
+        scenario == STANDARD_INPUT || io.confined_to.is_none() && Path::new(scenario).is_file();
+    let files: &dyn Files = if is_rereadable { io.files.as_ref() } else { &regular_files };
+    ScenarioReferences::read(files, scenario).estate
 }
 
 fn open_export_or_folder(name: &str, io: &mut Io<'_>) -> Result<Option<String>, Error> {

@@ -3,26 +3,29 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use callboard_validator::change::{ClusterDescription, Refusal};
+use callboard_validator::change::{ClusterDescription, Refusal, Setting};
 use callboard_validator::check::{self, ScenarioReferences};
 use callboard_validator::files::MemoryFiles;
 
-use super::files::{WithEstate, find_scenarios};
-use crate::analysis::outcome::{Outcome, RunOptions};
+use super::files::{EstateResolver, WithEstate, find_scenarios};
+use super::relocation::read_placement;
+use super::runner::Job;
+use crate::analysis::outcome::Outcome;
 use crate::answer::runs::causes::{
-    advise_on_reached_target, describe_finding, describe_load_error, first_failure,
+    advise_on_placement, describe_finding, describe_load_error, first_failure,
 };
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::plan::{
-    EmbeddedEstateV1, EmbeddedScenarioV1, PlanInputsV1, PlanScenarioV1, ScenarioResultV1,
+    Baseline, EmbeddedEstateV1, EmbeddedScenarioV1, PlanInputsV1, PlanScenarioV1, ScenarioResultV1,
 };
 use crate::plan::planner::Plan;
 
 /// Reads scenarios with the files that they name, so that the plan file stands alone.
 pub(crate) fn embed(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Vec<EmbeddedScenarioV1>, Error> {
     let mut seen = BTreeSet::new();
+    let mut resolver = EstateResolver::default();
     let mut all = Vec::new();
     for (path, origin) in find_scenarios(paths, io)?.into_iter().filter(|(path, _)| seen.insert(path.clone()))
     {
@@ -40,7 +43,8 @@ pub(crate) fn embed(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Vec<EmbeddedSc
                 .filter(|bytes| check::describes_cluster(&name, bytes.clone()));
             files.0.extend(bytes.map(|bytes| (name, bytes)));
         }
-        all.push(EmbeddedScenarioV1 { path, files: EmbeddedEstateV1::from_files(files) });
+        let owners = resolver.own_placement(&path, origin, io)?;
+        all.push(EmbeddedScenarioV1 { path, owners, files: EmbeddedEstateV1::from_files(files) });
     }
     Ok(all)
 }
@@ -51,58 +55,109 @@ pub(crate) fn build_guarded_plan(origin: &PlanInputsV1) -> Result<Plan, Refusal>
     if !origin.scenarios.is_empty() {
         let end = plan.safety_gate.allows_plan_to_run(true).then(|| plan.final_cluster.snapshot());
         plan.safety_gate.scenarios =
-            run_all(&origin.scenarios, plan.initial_cluster.description(), end.as_ref());
+            run_all(&origin.scenarios, &[], plan.initial_cluster.description(), end.as_ref());
+        let is_move = |setting: &Setting| matches!(setting, Setting::Owner(_));
+        if plan.is_patch_night() || origin.dr_test.is_some() || plan.changed_settings.iter().all(is_move) {
+            plan.safety_gate.scenarios.iter_mut().for_each(deny_cure_by_restart);
+        }
     }
     Ok(plan)
 }
 
+/// A simulated move starts a failed service again, because the simulation does not know why it has failed.
+fn deny_cure_by_restart(scenario: &mut PlanScenarioV1) {
+    if let Some(outage) =
+        scenario.baseline.outage.clone().filter(|_| scenario.result == ScenarioResultV1::Pass)
+    {
+        scenario.result = ScenarioResultV1::Fail;
+        scenario.reasons = vec![outage, "the plan only moves the role, which repairs nothing".to_owned()];
+    }
+}
+
 /// Runs each scenario before and after a change. `end` is `None` if the change cannot be completed.
+/// `approved` has their results in the plan, if `today` is a later export.
 pub(crate) fn run_all(
     scenarios: &[EmbeddedScenarioV1],
+    approved: &[PlanScenarioV1],
     today: &ClusterDescription,
     end: Option<&ClusterDescription>,
 ) -> Vec<PlanScenarioV1> {
     let today = today.files();
     let end = end.map(ClusterDescription::files);
-    let compare = |scenario: &EmbeddedScenarioV1| {
-        let PlanScenarioV1 { path, title, result, .. } = run_one(scenario, "today", &today);
-        let after = end.as_ref().map(|end| run_one(scenario, "after the change", end)).unwrap_or_default();
+    let compare = |(number, scenario): (usize, &EmbeddedScenarioV1)| {
+        let baseline =
+            approved.get(number).map_or_else(|| find_baseline(scenario, &today), |one| one.baseline.clone());
+        let PlanScenarioV1 { path, title, result, baseline, .. } =
+            run_one(scenario, baseline, "today", &today);
+        let after =
+            end.as_ref().map(|end| run_one(scenario, baseline, "after the change", end)).unwrap_or_default();
         let title = [&after.title, &title].into_iter().find(|one| !one.is_empty()).unwrap_or(&path).clone();
         PlanScenarioV1 { path, title, today: result, ..after }
     };
-    scenarios.iter().map(compare).collect()
+    scenarios.iter().enumerate().map(compare).collect()
 }
 
-fn run_one(scenario: &EmbeddedScenarioV1, label: &str, estate: &MemoryFiles) -> PlanScenarioV1 {
+fn find_baseline(scenario: &EmbeddedScenarioV1, start: &MemoryFiles) -> Baseline {
+    let own = scenario.files.to_memory_files();
+    let files = WithEstate::new(&own, "today", start);
+    let mut owners = read_placement(&files, &scenario.path, &files.estate);
+    owners.extend(scenario.owners.clone());
+    Baseline { owners, ..Baseline::default() }
+}
+
+fn run_one(
+    scenario: &EmbeddedScenarioV1,
+    mut baseline: Baseline,
+    label: &str,
+    estate: &MemoryFiles,
+) -> PlanScenarioV1 {
     let own = scenario.files.to_memory_files();
     let files = WithEstate::new(&own, label, estate);
-    let path = scenario.path.clone();
-    let outcome = match Outcome::on_estate(&files, &path, Some(&files.estate), RunOptions::default()) {
-        Ok(outcome) => outcome,
-        Err(report) => {
-            let reasons = vec![describe_load_error(&path, &report)];
-            return PlanScenarioV1 {
-                path,
-                result: ScenarioResultV1::Error,
-                reasons,
-                ..PlanScenarioV1::default()
-            };
-        }
+    let path = &scenario.path;
+    let outcome =
+        Job { is_for_plan: true, ..Job::new(&files, path, Some(&files.estate)) }.run(&baseline.owners);
+    let failed_steps = outcome.as_ref().map(|one| one.context.failed_steps.clone()).unwrap_or_default();
+    if baseline.failed_steps.is_none() {
+        let broken = outcome.as_ref().ok().filter(|one| one.context.starts_broken);
+        baseline.outage = broken.map(|one| first_failure(one).text);
+    }
+    let mut result = match outcome {
+        Ok(outcome) => to_result(outcome),
+        Err(report) => PlanScenarioV1 {
+            path: path.clone(),
+            result: ScenarioResultV1::Error,
+            reasons: vec![describe_load_error(path, &report)],
+            ..PlanScenarioV1::default()
+        },
     };
+    let known = baseline.failed_steps.get_or_insert_with(|| failed_steps.keys().cloned().collect());
+    for (object, why) in failed_steps.into_iter().filter(|(object, _)| !known.contains(object)) {
+        if result.result != ScenarioResultV1::Fail {
+            result.result = ScenarioResultV1::Fail;
+            result.reasons = vec![format!("{path} has a step that is no longer possible"), why];
+        }
+        result.unmet.push(format!("step: {object}"));
+    }
+    PlanScenarioV1 { baseline, ..result }
+}
+
+fn to_result(outcome: Outcome) -> PlanScenarioV1 {
+    let path = outcome.path.clone();
     let failure = (!outcome.passed()).then(|| first_failure(&outcome));
-    let advice = advise_on_reached_target(&outcome);
-    let mut warnings = Vec::new();
+    let advice = advise_on_placement(&outcome);
+    let mut warnings = outcome.context.doubts.clone();
     for finding in outcome.warnings() {
         let help = finding.help.as_deref().unwrap_or_default();
         warnings.push(format!("{}; {help}", describe_finding(&outcome.report, finding)));
     }
-    if outcome.judgements().is_empty() {
+    if outcome.is_untested() {
         warnings.push(format!("{path} expects nothing, so it cannot fail"));
     }
     PlanScenarioV1 {
         path,
         title: outcome.title().to_owned(),
         result: match outcome.verdict() {
+            "pass" if outcome.is_untested() => ScenarioResultV1::Untested,
             "pass" => ScenarioResultV1::Pass,
             "unknown" => ScenarioResultV1::Unknown,
             _ => ScenarioResultV1::Fail,
@@ -116,6 +171,7 @@ fn run_one(scenario: &EmbeddedScenarioV1, label: &str, estate: &MemoryFiles) -> 
         warnings,
         unmet: outcome.judgements().into_iter().filter(|one| !one.held).map(|one| one.text).collect(),
         not_checked: outcome.context.not_checked,
+        baseline: Baseline::default(),
     }
 }
 
@@ -124,5 +180,5 @@ pub(crate) fn is_worse(now: &PlanScenarioV1, approved: &PlanScenarioV1) -> bool 
     let is_as_approved = now.result == approved.result
         && now.unmet.len() <= approved.unmet.len()
         && now.unmet.iter().all(|one| approved.unmet.contains(one));
-    now.result != ScenarioResultV1::Pass && !is_as_approved
+    !now.result.allows_plan(false) && !is_as_approved
 }

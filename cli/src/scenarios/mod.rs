@@ -3,6 +3,9 @@
 pub(crate) mod files;
 pub(crate) mod guard;
 pub(crate) mod patch_night;
-mod relocation;
-mod runner;
+pub(crate) mod relocation;
+pub(crate) mod runner;
 pub(crate) mod saved;
+mod second_run;
+mod skipped;
+mod subjects;

@@ -3,7 +3,9 @@
 #![expect(clippy::result_large_err, reason = "the signature of `Outcome::of` is released")]
 
 use callboard_sim::judge::Judgement;
-use callboard_sim::verdict::expectations::{AssessedWhatIf, Shortfall};
+use callboard_sim::model::expectation::{ImpactCheck, JudgedFinding};
+use callboard_sim::verdict::expectations::{AssessedWhatIf, Downtime, Shortfall};
+use callboard_validator::change::ClusterDescription;
 use callboard_validator::check::{
     LoadedScenario, ScenarioLoadResult, ScenarioReferences, judge_untolerated_findings, load_scenario_on,
 };
@@ -12,11 +14,16 @@ use callboard_validator::finding::{Finding, Report, Severity};
 
 use super::files::WithEstate;
 use super::patch_night::plan_patch;
-use super::relocation::Moves;
+use super::relocation::{Moves, Placement};
+use super::second_run;
+use crate::analysis::blind_spots::find_blind_spots;
 use crate::analysis::outcome::{
-    Outcome, OutcomeContext, Relocation, RunOptions, ScenarioImpact, SimulatedScenario, SimulationResult,
+    FaultyEstate, Outcome, OutcomeContext, Relocation, RunOptions, ScenarioImpact, SimulatedScenario,
+    SimulationResult,
 };
-use crate::answer::runs::causes::{RunSummary, describe_harm_to};
+use crate::answer::phrases::failure_causes::explain_failed_action;
+use crate::answer::runs::causes::{RunSummary, describe_downtime, describe_harm_to};
+use crate::answer::runs::caveats::{Caveat, describe_blind_spot, describe_slip};
 
 impl Outcome {
     /// Reads and simulates a scenario. Returns the validation report as the error if the file cannot be read.
@@ -24,75 +31,113 @@ impl Outcome {
         Outcome::on_estate(files, path, None, options)
     }
 
-    /// Like [`Outcome::of`], with the estate file `estate` in place of the one that the scenario names.
+    /// Like [`Outcome::of`], with the estate file that the scenario's export was imported as.
     pub(crate) fn on_estate(
         files: &dyn Files,
         path: &str,
         estate: Option<&str>,
         options: RunOptions,
     ) -> Result<Outcome, Report> {
-        let job = Job { files, path, estate, options };
-        let mut outcome = job.run()?;
-        if let SimulationResult::Played(simulated) = &outcome.course
-            && let Some(moves) = Moves::needed_by(&simulated.rehearsal).filter(|_| outcome.passed())
-        {
-            let placement = moves.describe();
-            outcome.context.relocation = Some(match job.run_after(&moves) {
-                Ok(second) if second.passed() => {
-                    outcome.adopt_remarks_of(second);
-                    Relocation::Passed(placement)
-                }
-                Ok(second) => {
-                    outcome = second;
-                    Relocation::Failed(placement)
-                }
-                Err(why) => Relocation::Impossible { placement, why },
-            });
-        }
-        outcome.context.estate = estate.map(str::to_owned);
-        Ok(outcome)
-    }
-
-    /// The places of the warnings stay valid, because the scenario is the first file of both reports.
-    fn adopt_remarks_of(&mut self, mut other: Outcome) {
-        let is_known = |place| self.warnings().any(|own| own.place == place);
-        let new = Vec::from_iter(other.warnings().filter(|one| !is_known(one.place)).cloned());
-        self.report.findings.extend(new);
-        other.context.not_checked.retain(|phrase| !self.context.not_checked.contains(phrase));
-        self.context.not_checked.extend(other.context.not_checked);
+        Job { options, ..Job::new(files, path, estate) }.run(&Placement::new())
     }
 }
 
 #[derive(Clone, Copy)]
-struct Job<'a> {
-    files: &'a dyn Files,
-    path: &'a str,
-    estate: Option<&'a str>,
-    options: RunOptions,
+pub(crate) struct Job<'a> {
+    pub(crate) files: &'a dyn Files,
+    pub(crate) path: &'a str,
+    /// The estate file to use in place of the one that the scenario names.
+    pub(crate) estate: Option<&'a str>,
+    pub(crate) options: RunOptions,
+    /// A plan needs the failed steps of every scenario, whatever that expects.
+    pub(crate) is_for_plan: bool,
 }
 
-impl Job<'_> {
-    fn run(self) -> Result<Outcome, Report> {
-        let (report, stage) = load_scenario_on(self.files, self.path, self.estate);
-        self.judge(report, stage)
+impl<'a> Job<'a> {
+    pub(crate) fn new(files: &'a dyn Files, path: &'a str, estate: Option<&'a str>) -> Job<'a> {
+        Job { files, path, estate, options: RunOptions::default(), is_for_plan: false }
     }
 
-    fn run_after(self, moves: &Moves) -> Result<Outcome, String> {
-        let moved = moves.apply(self.files, &self.estate_file())?;
-        let files = WithEstate::new(self.files, "after the move", &moved);
-        let (mut report, mut stage) = load_scenario_on(&files, self.path, Some(&files.estate));
-        // The first run has judged the findings about the cluster, as it really is.
-        if let ScenarioLoadResult::Ready(rehearsal) = &mut stage {
-            rehearsal.expected.retain(|one| {
-                report.findings.iter().any(|found| found.is_about_scenario() && found.code == one.code)
-            });
-            report.findings.retain(Finding::is_about_scenario);
+    /// Judges the scenario with the roles where they ran when it was `written`, and then where they are.
+    pub(crate) fn run(self, written: &Placement) -> Result<Outcome, Report> {
+        let (report, stage) = load_scenario_on(self.files, self.path, self.estate);
+        let mut outcome = match stage {
+            ScenarioLoadResult::Unreadable => return Err(report),
+            ScenarioLoadResult::Refused(refusal) => {
+                let judged = judge_untolerated_findings(
+                    &report,
+                    &refusal.expected,
+                    &refusal.tolerated,
+                    self.options.fail_on,
+                );
+                self.to_outcome(
+                    report,
+                    SimulationResult::Refused(refusal),
+                    &judged,
+                    OutcomeContext::default(),
+                )
+            }
+            ScenarioLoadResult::Ready(loaded) => self.judge_placements(report, *loaded, written),
+        };
+        outcome.context.estate = self.estate.map(str::to_owned);
+        if let Some(faulty) = &mut outcome.context.faulty {
+            faulty.path = self.estate_file();
         }
-        let job = Job { files: &files, estate: Some(&files.estate), ..self };
-        job.judge(report, stage).map_err(|report| {
-            let error = report.findings.into_iter().find(|finding| finding.severity == Severity::Error);
-            error.map(|error| error.message).unwrap_or_default()
-        })
+        Ok(outcome)
+    }
+
+    fn judge_placements(
+        self,
+        mut report: Report,
+        mut loaded: LoadedScenario,
+        written: &Placement,
+    ) -> Outcome {
+        let mut moves = Moves::needed_by(&loaded, written);
+        let mut first = match self.judge_after(&mut moves, &report) {
+            Ok(Some(first)) => first,
+            Ok(None) => return self.judge(report, loaded),
+            Err(why) => {
+                loaded.allows_needless_steps = true;
+                let mut outcome = self.judge(report, loaded);
+                outcome.context.doubts.clear();
+                outcome.context.relocation =
+                    Some(Relocation::Impossible { placement: moves.describe(), why });
+                return outcome;
+            }
+        };
+        if let SimulationResult::Played(simulated) = &first.course
+            && first.passed()
+        {
+            second_run::relax(&mut loaded, simulated, self.options.seed);
+            // The first run has judged all findings.
+            report.findings.clone_from(&first.report.findings);
+            let mut second = self.judge(report, loaded);
+            if !second.passed() {
+                second.context.relocation = Some(Relocation::Present(moves.describe()));
+                return second;
+            }
+            second.context.not_checked.retain(|phrase| !first.context.not_checked.contains(phrase));
+            first.context.not_checked.extend(second.context.not_checked);
+        }
+        first.context.relocation = Some(Relocation::MovedBack(moves.describe()));
+        first
+    }
+
+    /// Returns `None` if no role has to move. The findings about the cluster stay those of its `present` state.
+    fn judge_after(self, moves: &mut Moves, present: &Report) -> Result<Option<Outcome>, String> {
+        let moved = (!moves.is_empty()).then(|| moves.apply(self.files, &self.estate_file())).transpose()?;
+        let Some(moved) = moved.filter(|_| !moves.is_empty()) else { return Ok(None) };
+        let files = WithEstate::new(self.files, "after the move", &moved);
+        let (Report { findings, .. }, stage) = load_scenario_on(&files, self.path, Some(&files.estate));
+        let ScenarioLoadResult::Ready(loaded) = stage else {
+            let error = findings.into_iter().find(|finding| finding.severity == Severity::Error);
+            return Err(error.map(|error| error.message).unwrap_or_default());
+        };
+        // The places of the warnings stay valid, because the scenario is the first file of both reports.
+        let mut report = present.clone();
+        report.findings.retain(|finding| !finding.is_about_scenario());
+        report.findings.extend(findings.into_iter().filter(Finding::is_about_scenario));
+        Ok(Some(Job { files: &files, estate: Some(&files.estate), ..self }.judge(report, *loaded)))
     }
 
     fn estate_file(self) -> String {
@@ -100,26 +145,36 @@ impl Job<'_> {
         self.estate.map(str::to_owned).or_else(named).unwrap_or_default()
     }
 
-    fn judge(self, report: Report, stage: ScenarioLoadResult) -> Result<Outcome, Report> {
-        let fail_on = self.options.fail_on;
+    fn to_outcome(
+        self,
+        report: Report,
+        course: SimulationResult,
+        judged: &[JudgedFinding],
+        context: OutcomeContext,
+    ) -> Outcome {
+        let on_findings = judged.iter().map(Judgement::from).collect();
+        Outcome { path: self.path.to_owned(), report, course, on_findings, context }
+    }
+
+    fn judge(self, report: Report, mut loaded: LoadedScenario) -> Outcome {
+        let judged =
+            judge_untolerated_findings(&report, &loaded.expected, &loaded.tolerated, self.options.fail_on);
+        loaded.scenario.expect.findings.clone_from(&judged);
         let mut context = OutcomeContext::default();
-        let (on_findings, course) = match stage {
-            ScenarioLoadResult::Unreadable => return Err(report),
-            ScenarioLoadResult::Refused(refusal) => (
-                judge_untolerated_findings(&report, &refusal.expected, &refusal.tolerated, fail_on),
-                SimulationResult::Refused(refusal),
-            ),
-            ScenarioLoadResult::Ready(mut rehearsal) => {
-                let judged =
-                    judge_untolerated_findings(&report, &rehearsal.expected, &rehearsal.tolerated, fail_on);
-                rehearsal.scenario.expect.findings.clone_from(&judged);
-                (judged, SimulationResult::Played(Box::new(self.simulate(*rehearsal, &mut context))))
-            }
-        };
-        let on_findings = on_findings.iter().map(Judgement::from).collect();
-        let mut outcome = Outcome { path: self.path.to_owned(), report, course, on_findings, context };
+        for slip in &loaded.slips {
+            let place = format!("{}:{}", self.path, report.sources.position(slip.place).line);
+            add_caveat(&mut context, describe_slip(&place, slip.value));
+        }
+        let can_be_fixed = !loaded.changes_estate && !self.is_for_plan;
+        let course = SimulationResult::Played(Box::new(self.simulate(loaded, &mut context)));
+        let mut outcome = self.to_outcome(report, course, &judged, context);
         add_summary_of_run(&mut outcome, self.options.seed);
-        Ok(outcome)
+        if can_be_fixed && !outcome.passed() {
+            let path = self.estate_file();
+            let description = ClusterDescription::read(self.files, &path);
+            outcome.context.faulty = description.map(|one| FaultyEstate { path, files: one.files() });
+        }
+        outcome
     }
 
     fn simulate(self, mut rehearsal: LoadedScenario, context: &mut OutcomeContext) -> SimulatedScenario {
@@ -127,16 +182,32 @@ impl Job<'_> {
         if let Some(seed) = seed {
             rehearsal.pace_for_seed(seed);
         }
-        let mut assessed = rehearsal.expects_impact().then(|| rehearsal.assess(seed)).flatten();
+        let mut assessed =
+            (self.is_for_plan || rehearsal.expects_impact()).then(|| rehearsal.assess(seed)).flatten();
         if let Some(assessed) = &mut assessed {
             let of_plan = rehearsal.is_patch_night.then(|| self.ask_patch_plan(assessed)).flatten();
             explain_shortfalls(&rehearsal, assessed, of_plan.as_deref(), context);
         }
         let run = rehearsal.simulate_with(seed, assessed.as_ref());
-        let impact = assessed.map(|assessed| ScenarioImpact {
-            outcome: assessed.shown().clone(),
-            what_if: assessed.what_if,
-            assessment: assessed.assessment,
+        if let Some(assessed) = &assessed {
+            explain_failed_steps(&rehearsal, assessed, &run.judgements, context);
+            // Where the roles are now, a test need not hit them.
+            if run.judgements.iter().all(|one| one.held)
+                && !run.judgements.is_empty()
+                && !rehearsal.allows_needless_steps
+            {
+                for spot in find_blind_spots(&rehearsal, assessed) {
+                    add_caveat(context, describe_blind_spot(self.path, assessed, &spot));
+                }
+            }
+        }
+        // The other expectations are about the run that ends at the horizon, so that is the one to show.
+        let impact = assessed.filter(|_| !rehearsal.scenario.expect.impact.is_empty()).map(|assessed| {
+            ScenarioImpact {
+                outcome: assessed.shown().clone(),
+                what_if: assessed.what_if,
+                assessment: assessed.assessment,
+            }
         });
         SimulatedScenario { rehearsal, run, impact }
     }
@@ -150,6 +221,31 @@ impl Job<'_> {
     }
 }
 
+fn add_caveat(context: &mut OutcomeContext, caveat: Caveat) {
+    match caveat {
+        Caveat::Warning(text) => context.doubts.push(text),
+        Caveat::NotChecked(phrase) => context.not_checked.push(phrase),
+    }
+}
+
+fn explain_failed_steps(
+    rehearsal: &LoadedScenario,
+    assessed: &AssessedWhatIf,
+    judgements: &[Judgement],
+    context: &mut OutcomeContext,
+) {
+    for step in rehearsal.failed_steps(assessed) {
+        let (clause, _) = explain_failed_action(&rehearsal.scenario.estate, step.command);
+        let of_run = rehearsal.scenario.expect.findings.len()..judgements.len();
+        for number in of_run.filter(|number| step.was_skipped && !judgements[*number].held) {
+            context.undecided.remove(&number);
+            context.causes.entry(number).or_insert_with(|| clause.clone());
+            context.event.get_or_insert_with(|| format!("a step for {} is not carried out", step.object));
+        }
+        context.failed_steps.entry(step.object).or_insert(clause);
+    }
+}
+
 fn explain_shortfalls(
     rehearsal: &LoadedScenario,
     assessed: &AssessedWhatIf,
@@ -158,7 +254,18 @@ fn explain_shortfalls(
 ) {
     let expect = &rehearsal.scenario.expect;
     for (number, expected) in (expect.findings.len()..).zip(&expect.impact) {
-        let cause = match assessed.judge(expected).shortfall {
+        let shortfall = assessed.judge(expected).shortfall;
+        if let (ImpactCheck::Downtime { of, at_most }, Some(Shortfall::Harm { .. } | Shortfall::Described)) =
+            (&expected.check, &shortfall)
+        {
+            context.starts_broken |=
+                assessed.worst_downtime(*of) == Downtime::FromStart && !rehearsal.scenario.script.is_empty();
+            let name = of.name(&rehearsal.scenario.estate);
+            context
+                .event
+                .get_or_insert_with(|| describe_downtime(name, assessed.worst_downtime(*of), *at_most));
+        }
+        let cause = match shortfall {
             None => None,
             Some(Shortfall::Unknown) => {
                 context.undecided.insert(number);
@@ -184,7 +291,7 @@ fn add_summary_of_run(outcome: &mut Outcome, seed: Option<u64>) {
     let Some(impact) = is_needed.then(|| outcome.impact(seed)).flatten() else { return };
     let RunSummary { cause, doubt, not_checked } = RunSummary::of(outcome, &impact);
     let context = &mut outcome.context;
-    context.not_checked = not_checked;
+    context.not_checked.extend(not_checked);
     context.causes.extend(unmet_states.into_iter().filter_map(|number| Some((number, cause.clone()?))));
     context.causes.extend(context.undecided.iter().filter_map(|number| Some((*number, doubt.clone()?))));
 }

@@ -93,6 +93,13 @@ pub enum Workload {
 }
 
 impl Workload {
+    pub fn name(self, estate: &Estate) -> &str {
+        match self {
+            Workload::Role(role) => &estate.groups[role].name,
+            Workload::Resource(resource) => &estate.resources[resource].name,
+        }
+    }
+
     pub fn role(self, estate: &Estate) -> GroupId {
         match self {
             Workload::Role(role) => role,

@@ -1,7 +1,9 @@
 //! Compares the results and findings of a scenario with those that it expects.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::choices::{FixedChoices, Nominal, Seeded};
-use callboard_sim::model::expectation::JudgedFinding;
+use callboard_sim::model::expectation::{ImpactCheck, JudgedFinding};
 use callboard_sim::run::{self, Run};
 use callboard_sim::verdict::MissingEvidence;
 use callboard_sim::verdict::expectations::AssessedWhatIf;
@@ -24,7 +26,7 @@ impl LoadedScenario {
     /// Whether an expectation needs [`LoadedScenario::assess`].
     #[doc(hidden)]
     pub fn expects_impact(&self) -> bool {
-        !self.scenario.expect.impact.is_empty()
+        !self.scenario.expect.impact.is_empty() || self.scenario.expect.data_loss.is_some()
     }
 
     /// Assesses the script as `what-if` does; `None` if a step misses its stated time.
@@ -56,8 +58,23 @@ impl LoadedScenario {
             for (result, expected) in run.judgements[expect.findings.len()..].iter_mut().zip(&expect.impact) {
                 *result = assessed.judge(expected).judgement;
             }
+            if self.failed_steps(assessed).iter().any(|step| step.was_skipped) {
+                self.void_results(&mut run);
+            }
         }
         run
+    }
+
+    /// Fails `downtime`, `works` and `data-loss`, which a step that does nothing would meet.
+    fn void_results(&self, run: &mut Run) {
+        let expect = &self.scenario.expect;
+        let downtimes = expect.impact.iter().filter(|one| matches!(one.check, ImpactCheck::Downtime { .. }));
+        let mut voided = BTreeSet::from_iter(downtimes.map(|one| &one.text));
+        voided.extend(expect.data_loss.iter().map(|one| &one.text));
+        for result in run.judgements.iter_mut().filter(|one| one.held && voided.contains(&one.text)) {
+            result.held = false;
+            "a step is not carried out".clone_into(&mut result.detail);
+        }
     }
 }
 
@@ -71,7 +88,11 @@ pub struct ToleratedFinding {
 
 impl ToleratedFinding {
     pub(super) fn covers(&self, finding: &Finding) -> bool {
-        self.code == finding.code && self.object.as_ref().is_none_or(|name| same_name(name, &finding.object))
+        self.covers_object(finding.code, &finding.object)
+    }
+
+    pub(super) fn covers_object(&self, code: &str, object: &str) -> bool {
+        self.code == code && self.object.as_ref().is_none_or(|name| same_name(name, object))
     }
 }
 

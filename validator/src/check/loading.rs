@@ -7,6 +7,7 @@ use callboard_sim::model::ids::{GroupId, NodeId};
 
 use super::expected::{judge_untolerated_findings, parse_expected_findings, parse_tolerated_findings};
 use super::pacing::{self, Pacing};
+use super::slips::find_slips;
 use super::{
     LoadedScenario, RejectedScenario, ScenarioLoadResult, acknowledge, build_report, doubts, is_scenario,
     rehearsal, run_estate_rules, run_script_rules, validate_survey,
@@ -138,6 +139,9 @@ pub(super) fn load_scenario(
                 suspects: doubts::roles_with_unsimulated_problems(&scenario.estate, &report.findings),
                 hit_roles: hit_roles.unwrap_or_default(),
                 is_patch_night: !has_change && is_patch_night(&document),
+                changes_estate: has_change,
+                allows_needless_steps: false,
+                slips: find_slips(&document),
                 id,
                 scenario,
                 places,

@@ -5,11 +5,15 @@ mod artefacts;
 #[doc(hidden)]
 pub mod doubts;
 mod expected;
+#[doc(hidden)]
+pub mod failed_steps;
 mod loading;
 mod pacing;
 mod pending_restarts;
 mod rehearsal;
 pub(crate) mod reusable;
+#[doc(hidden)]
+pub mod slips;
 mod typos;
 mod unknown;
 pub mod what_if;
@@ -42,7 +46,7 @@ use crate::rules::rule::Check;
 use crate::source::files::Files;
 use crate::source::input::FileFormat;
 use crate::source::text;
-use crate::source::{Place, SourceId, Sources};
+use crate::source::{Located, Place, SourceId, Sources};
 use crate::survey::Survey;
 use crate::survey::files::FileLocation;
 use crate::survey::script::Script;
@@ -77,6 +81,14 @@ pub struct LoadedScenario {
     /// Whether the script is just `patch`, on an unchanged estate. `what-if` then asks the planner too.
     #[doc(hidden)]
     pub is_patch_night: bool,
+    /// Whether the file has a `[change]`.
+    #[doc(hidden)]
+    pub changes_estate: bool,
+    /// Whether a step may find its goal reached already, because the roles have moved since it was written.
+    #[doc(hidden)]
+    pub allows_needless_steps: bool,
+    #[doc(hidden)]
+    pub slips: Vec<Located<slips::Slip>>,
 }
 
 /// A scenario whose estate Windows clustering would reject. It cannot be simulated, so only its expected

@@ -29,7 +29,7 @@ pub struct ScenarioDocument {
     /// or `plan --scenarios` supplies the cluster.
     pub estate: Field<String>,
     /// The roles that the script is meant to hit, each with its owner node. If one runs elsewhere, the scenario is
-    /// also run after a move to that node.
+    /// judged after a move to that node. Default: the owner nodes in `estate`.
     #[doc(hidden)]
     pub hit_roles: Entries<String>,
     /// The end of the simulation, where `final` is checked: at most 100 years. A bare number is milliseconds.

@@ -166,7 +166,7 @@ impl<'a> TreeDeserializer<'a> {
     /// Returns the entries of a table. Any other value is reported and treated as empty.
     fn into_table_entries(self, known: &'static [&'static str]) -> TableEntries<'a> {
         let context = self.error_context();
-        let entries = match self.tree.node {
+        let mut entries = match self.tree.node {
             Node::Table(entries) => entries,
             other => {
                 context.report(de::Error::custom(format!("expected a table, found {}", other.kind())));
@@ -174,6 +174,7 @@ impl<'a> TreeDeserializer<'a> {
                 Vec::new()
             }
         };
+        misspelled::report_plural_lists(&mut entries, known, &mut context.complaints.borrow_mut());
         misspelled::report_unknown_keys(&entries, context.place, known, &mut context.complaints.borrow_mut());
         TableEntries {
             error_context: context,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::Complaints;
 use super::nearest::nearest;
 use super::tree::{Node, Table, Tree};
-use crate::source::Place;
+use crate::source::{Located, Place};
 use crate::words::keywords::property_to_key;
 use crate::words::names::folded;
 
@@ -30,6 +30,9 @@ const SYNONYMS: [(&str, &[&str]); 15] = [
     ("target", &["role", "group", "resource", "object"]),
     ("at-most", &["max", "maximum", "limit", "within"]),
 ];
+
+/// The keys of single tables that are the plural of the key of a list.
+const PLURAL_TABLES: [(&str, &str); 1] = [("nodes", "node")];
 
 /// A misspelled key or value.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,6 +59,20 @@ impl Misread {
     pub(crate) fn add_misspelled_value(&mut self, place: Place, written: &str, meant: &str) {
         if !self.has_misspelled_key {
             self.add_typo(place, written, meant);
+        }
+    }
+
+    fn add_misspelled_key<'a>(
+        &mut self,
+        key: &Located<String>,
+        tables: impl Iterator<Item = &'a Tree>,
+        meant: &str,
+    ) {
+        self.has_misspelled_key = true;
+        self.add_typo(key.place, &key.value, meant);
+        // Each further table of a list repeats the key in its header.
+        for table in tables.skip(1) {
+            self.add_typo(table.place, &format!("{}]]", key.value), &format!("{meant}]]"));
         }
     }
 
@@ -89,12 +106,7 @@ pub(super) fn report_unknown_keys(
             let help = if let Some(meant) =
                 find_meant_key(&key.value, tables.clone().count() > 0, known, entries)
             {
-                misread.has_misspelled_key = true;
-                misread.add_typo(key.place, &key.value, meant);
-                // Each further table of a list repeats the key in its header.
-                tables.skip(1).for_each(|table| {
-                    misread.add_typo(table.place, &format!("{}]]", key.value), &format!("{meant}]]"));
-                });
+                misread.add_misspelled_key(key, tables, meant);
                 format!("did you mean `{meant}`?")
             } else {
                 let name = entries.iter().find(|(key, _)| key.value == "name");
@@ -108,6 +120,27 @@ pub(super) fn report_unknown_keys(
         });
         complaints.misread.extend(misread);
     }
+}
+
+/// Reports and removes a list of tables under the plural of its key, where that plural is the key of a single
+/// table: `[[nodes]]` for `[[node]]`.
+pub(super) fn report_plural_lists(entries: &mut Table, known: &[&'static str], complaints: &mut Complaints) {
+    entries.retain(|(key, value)| {
+        let Node::Array(tables) = &value.node else { return true };
+        let plural = PLURAL_TABLES
+            .iter()
+            .find(|(plural, meant)| key.value == *plural && known.contains(plural) && known.contains(meant));
+        let is_list = tables.first().is_some_and(|first| matches!(first.node, Node::Table(_)));
+        let Some((plural, meant)) = plural.filter(|_| is_list) else { return true };
+        complaints.misread.add_misspelled_key(key, tables.iter(), meant);
+        complaints.push("SYN003", key.place, || {
+            (
+                format!("`{plural}` is a single table, not a list"),
+                Some(format!("did you mean `[[{meant}]]`?")),
+            )
+        });
+        false
+    });
 }
 
 /// Of two keys that are equally near, a list of tables continues the one that is present. Any other value needs

@@ -157,6 +157,12 @@ impl Answer {
             .map(|one| &one.clause)
     }
 
+    /// Returns the fixes and the step that carries them out, for another answer that repeats them.
+    pub(crate) fn fixes(&self) -> impl Iterator<Item = Statement> {
+        let is_fix = |one: &&Statement| one.label == LabelV1::Fix || one.claim == Some(Priority::Fix);
+        self.statements().filter(is_fix).cloned()
+    }
+
     /// Returns the first missing fact that decides the verdict.
     pub(crate) fn deciding_fact(&self) -> Option<&Unknown> {
         self.unknown.iter().find(|fact| fact.influence == SettingInfluence::DecidesVerdict)

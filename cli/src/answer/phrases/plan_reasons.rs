@@ -3,13 +3,17 @@
 use std::collections::BTreeSet;
 
 use crate::answer::Statement;
-use crate::json::parts::LabelV1;
+use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1, ScenarioResultV1};
 use crate::text::count_with_noun;
 use crate::text::line::{GROUP, Line};
-use crate::text::phrases::{rough_duration, singular_or_plural};
+use crate::text::phrases::{quote_argument, rough_duration, singular_or_plural};
 
 impl SafetyCheckProblemV1 {
+    pub(crate) fn is_about_scenario(&self) -> bool {
+        self.kind.starts_with("scenario")
+    }
+
     /// Returns the reason against a plan as a problem, with its cause on a line of its own if it has one.
     pub(crate) fn to_problem(&self) -> Vec<Statement> {
         let [problem, causes @ ..] = &self.clauses[..] else {
@@ -25,15 +29,19 @@ impl SafetyCheckProblemV1 {
             Some((text, command)) => Statement::verbatim(label, text).with_commands([command.clone()]),
             None => match &self.clauses[..] {
                 // The title, the expectation and its cause are too long for one line.
-                [problem, unmet, causes @ ..] if self.kind.starts_with("scenario") => {
-                    Statement::new(label, problem)
-                        .with_remarks([format!("the test at {unmet}")])
-                        .with_remarks(causes.iter().cloned())
-                }
+                [problem, unmet, causes @ ..] if self.is_about_scenario() => Statement::new(label, problem)
+                    .with_remarks([format!("the test at {unmet}")])
+                    .with_remarks(causes.iter().cloned()),
                 _ => Statement::verbatim(label, &self.text),
             },
         }
     }
+}
+
+/// Returns the command that writes the script of the plan in `file`, beside it or into `folder`.
+pub(crate) fn script_command(file: &str, folder: Option<&str>) -> CommandV1 {
+    let output = folder.map(|folder| format!(" -o {}", quote_argument(folder))).unwrap_or_default();
+    CommandV1::callboard(format!("apply {} --backend script{output}", quote_argument(file)))
 }
 
 /// Says who is offline during a plan, and for how long.
@@ -65,6 +73,9 @@ pub(crate) fn summarize_scenarios(all: &[PlanScenarioV1]) -> Vec<Statement> {
     if let cured @ 1.. = passed.iter().filter(|one| one.today != ScenarioResultV1::Pass).count() {
         clause +=
             &format!(", including {cured} that {} not pass today", singular_or_plural(cured, "does", "do"));
+    }
+    if let untested @ 1.. = all.iter().filter(|one| one.result == ScenarioResultV1::Untested).count() {
+        clause += &format!("; {untested} {} nothing", singular_or_plural(untested, "expects", "expect"));
     }
     let not_checked = BTreeSet::from_iter(all.iter().flat_map(|one| &one.not_checked));
     let not_checked = not_checked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase));

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
-use super::phrases::plan_reasons::{describe_outages, summarize_scenarios};
+use super::phrases::plan_reasons::{describe_outages, script_command, summarize_scenarios};
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Statement, Weight, checkup};
@@ -25,7 +25,7 @@ use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
+use crate::text::phrases::{display_duration, join_list, quoted_name};
 
 /// The most reasons, outages or tasks that get a line. The rest are counted.
 const MAX_LISTED: usize = 3;
@@ -51,11 +51,13 @@ pub(crate) enum PlanPlace<'a> {
     Screen(&'a str),
 }
 
+/// `free_folder` is the place for the script, if that of another plan lies beside this one.
 pub(crate) fn plan_answer(
     plan: &Plan,
     document: &PlanV1,
     remaining: Option<&Remaining>,
     place: PlanPlace<'_>,
+    free_folder: Option<&str>,
 ) -> AnswerV1 {
     let verdict = plan_verdict(plan, document);
     let mut answer = Answer::new(headline::headline(document, verdict));
@@ -80,7 +82,7 @@ pub(crate) fn plan_answer(
     if document.gate.open {
         add_stored(&mut answer, LabelV1::ToDo, &document.preparations);
         if !document.steps.is_empty() {
-            add_approval(&mut answer, plan, document, place);
+            add_approval(&mut answer, plan, document, place, free_folder);
         }
         add_stored(&mut answer, LabelV1::ToDo, &document.not_included);
     } else {
@@ -121,7 +123,13 @@ fn add_stored<'a>(answer: &mut Answer, label: LabelV1, texts: impl IntoIterator<
 }
 
 /// Adds what a change board needs for a plan that may run, and the way to its script.
-fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: PlanPlace<'_>) {
+fn add_approval(
+    answer: &mut Answer,
+    plan: &Plan,
+    document: &PlanV1,
+    place: PlanPlace<'_>,
+    free_folder: Option<&str>,
+) {
     // The table shows the title of a single step, and line 1 announces a rolling patch and a fixed time.
     let shown_if = |is_news| if is_news { Weight::Normal } else { Weight::Verbose };
     let change = Statement::verbatim(LabelV1::Change, &document.title);
@@ -145,7 +153,12 @@ fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: Plan
         }
     }
 
-    let apply = |file| CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
+    if is_saved && free_folder.is_some() {
+        let warning =
+            "the apply.ps1 beside this plan belongs to another plan; keep it for the rollback of that one";
+        answer.add(Statement::new(LabelV1::Warning, warning).weighing(Weight::Count));
+    }
+    let apply = |file| script_command(file, free_folder);
     answer.add(match place {
         PlanPlace::File(file) => Statement::to_do("write the script and the checklist")
             .with_commands([apply(file)])

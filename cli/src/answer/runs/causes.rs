@@ -3,7 +3,10 @@
 use callboard_sim::judge::Judgement;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::scenario::Scenario;
+use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
+use callboard_sim::verdict::expectations::Downtime;
 use callboard_sim::verdict::{HarmKind, RunEffects};
 use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Report, Severity};
@@ -27,8 +30,9 @@ pub(crate) struct Failure {
 /// Describes each unmet expectation. Those about the run come before those about findings.
 pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
     let condition = match &outcome.context.relocation {
-        Some(Relocation::Failed(placement)) => format!(", starting with {placement}"),
-        Some(Relocation::Passed(_) | Relocation::Impossible { .. }) | None => String::new(),
+        Some(Relocation::MovedBack(placement)) => format!(", starting with {placement}"),
+        Some(Relocation::Present(_)) => ", with the roles on their new nodes".to_owned(),
+        Some(Relocation::Impossible { .. }) | None => String::new(),
     };
     let describe = |(number, judgement): (usize, Judgement)| {
         let line = outcome.line_of_expectation(number).map_or(String::new(), |line| format!(":{line}"));
@@ -50,8 +54,17 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
     failures
 }
 
-/// Returns the advice for a test that was written before its role moved to the target of its first step.
-pub(crate) fn advise_on_reached_target(outcome: &Outcome) -> Option<&'static str> {
+/// Returns the advice for a test that fails because of where its roles run.
+pub(crate) fn advise_on_placement(outcome: &Outcome) -> Option<&'static str> {
+    match outcome.context.relocation {
+        Some(Relocation::Impossible { .. }) => {
+            return Some(
+                "let the role run on that node again, or name its new node in the step and in `hit-roles`",
+            );
+        }
+        Some(Relocation::Present(_)) => return None,
+        Some(Relocation::MovedBack(_)) | None => {}
+    }
     let SimulationResult::Played(simulated) = &outcome.course else { return None };
     let scenario = &simulated.rehearsal.scenario;
     let (role, to) = match scenario.script.first()?.action {
@@ -74,6 +87,59 @@ pub(crate) fn first_failure(outcome: &Outcome) -> Failure {
     })
 }
 
+/// Says what happened in a scenario that fails, for line 1.
+pub(super) fn describe_event(outcome: &Outcome) -> Option<String> {
+    if let Some(Relocation::Impossible { placement, .. }) = &outcome.context.relocation {
+        return Some(format!("the test can no longer start with {placement}"));
+    }
+    outcome.context.event.clone().or_else(|| {
+        let judgements = outcome.judgements();
+        let (of_findings, of_run) = judgements.split_at(outcome.on_findings.len());
+        let Some(at) = of_run.iter().position(|one| !one.held) else {
+            let unmet = of_findings.iter().find(|one| !one.held)?;
+            return Some(
+                match outcome.report.findings.iter().find(|one| unmet.detail.starts_with(one.code)) {
+                    Some(finding) => format!("validation finds {}", finding.code),
+                    None => "an expected finding is missing".to_owned(),
+                },
+            );
+        };
+        let found = of_run[at].observed_state();
+        let cause = outcome.context.causes.get(&(of_findings.len() + at));
+        let SimulationResult::Played(simulated) = &outcome.course else {
+            return Some("Windows would reject this cluster".to_owned());
+        };
+        let Scenario { estate, expect, .. } = &simulated.rehearsal.scenario;
+        if let Some(state) = at.checked_sub(expect.impact.len()).and_then(|at| expect.last.get(at)) {
+            return Some(spell_out_states(&format!("{} is {found} at the end", state.subject.name(estate))));
+        }
+        Some(match (of_run[at].key_and_expectation(), cause) {
+            (Some(("verdict", _)), Some(cause)) => cause.clone(),
+            (Some(("verdict", _)), None) => format!("`what-if` answers {found}"),
+            (Some(("never", state)), _) => spell_out_states(&format!("{state}, {found}")),
+            (Some(("by", state)), _) => spell_out_states(&format!("it does not happen that {state}")),
+            (Some(("promise", _)), _) => spell_out_states(&format!("a recovery objective is {found}")),
+            (Some(("data-loss", _)), _) => format!("the data loss is {found}"),
+            _ => spell_out_states(&format!(
+                "expected {}, but found {found}",
+                describe_expectation(&of_run[at])
+            )),
+        })
+    })
+}
+
+pub(crate) fn describe_downtime(name: &str, downtime: Downtime, limit: Option<Millis>) -> String {
+    match downtime {
+        Downtime::Ends(time) => {
+            let limit = limit.map(|limit| format!(", longer than {}", limit.human_readable()));
+            format!("{name} is down for {}{}", time.human_readable(), limit.unwrap_or_default())
+        }
+        Downtime::FromStart => format!("{name} does not work even before the first step"),
+        Downtime::Lasting(HarmKind::RoleOffline) => format!("{name} stays down"),
+        Downtime::Lasting(_) => format!("{name} is Online, but not working"),
+    }
+}
+
 fn describe_expectation(judgement: &Judgement) -> String {
     match judgement.key_and_expectation() {
         Some(("final", state)) => format!("that {state} at the end"),
@@ -82,7 +148,7 @@ fn describe_expectation(judgement: &Judgement) -> String {
         Some(("client", answer)) => format!("that client {answer}"),
         Some(("works", name)) => format!("that {name} works at the end"),
         Some(("verdict", word)) => format!("that `what-if` answers {word}"),
-        Some(("hit-roles", placement)) => format!("to run with {placement} too (`hit-roles`)"),
+        Some(("hit-roles", placement)) => format!("to run with {placement}, as when it was written"),
         Some(("validate", "no error that is not expected")) => {
             "no errors beyond those under `tolerate`".to_owned()
         }

@@ -1,22 +1,28 @@
 //! The answer of `run`: whether the scenarios meet their expectations, and what happens in them.
 
 pub(crate) mod causes;
+pub(crate) mod caveats;
 
 use std::collections::BTreeSet;
 
 use callboard_sim::judge::Judgement;
+use callboard_sim::verdict::Verdict;
 use callboard_validator::finding::{Report, Severity};
 
-use self::causes::{Failure, describe_failures, describe_finding, describe_load_error, first_failure};
+use self::causes::{
+    Failure, describe_event, describe_failures, describe_finding, describe_load_error, first_failure,
+};
 use super::phrases::wording::simulation_disclaimer;
 use super::simulation::AssessedRun;
-use super::{Answer, Headline, Priority, Statement, Weight};
+use super::{Answer, Headline, Priority, Statement, Weight, checkup};
+use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::outcome::{Outcome, Relocation, ScenarioImpact};
 use crate::analysis::recovery::WaysOut;
 use crate::json::answer::TableV1;
-use crate::json::parts::{LabelV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
-use crate::text::phrases::{singular_or_plural, truncate_chars};
+use crate::text::phrases::{quote_argument, singular_or_plural, truncate_chars};
 
 const MAX_FAILED_EXPECTATIONS: usize = 5;
 const MAX_WARNINGS: usize = 3;
@@ -24,8 +30,9 @@ const MAX_LISTED_SCENARIOS: usize = 18;
 
 /// Builds the answer of `callboard run` for a single scenario.
 pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact, WaysOut)>) -> Answer {
+    let is_harmless = impact.as_ref().is_none_or(|(impact, _)| impact.assessment.verdict < Verdict::Unknown);
     let mut answer = match impact {
-        Some((impact, ways_out)) => describe_run(outcome, impact, &ways_out),
+        Some((impact, ways_out)) => describe_run_with_fixes(outcome, impact, &ways_out),
         None => {
             let mut answer = Answer::default();
             answer.add(Statement::new(LabelV1::Result, "not simulated: Windows would reject this cluster"));
@@ -38,17 +45,22 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact
         0 => format!("{total} of {} met", count_with_noun(total, "expectation")),
         failed => format!("{failed} of {} not met", count_with_noun(total, "expectation")),
     };
-    let (verdict, title) = (outcome.verdict().to_uppercase(), truncate_chars(outcome.title(), 160));
+    let (verdict, title) = (outcome.result_word().to_uppercase(), truncate_chars(outcome.title(), 160));
     let tone = match outcome.verdict() {
-        "pass" if outcome.warnings().next().is_some() => ToneV1::Caution,
+        "pass" if outcome.has_warning() => ToneV1::Caution,
         "pass" => ToneV1::Good,
         "unknown" => ToneV1::Unknown,
         _ => ToneV1::Bad,
     };
-    answer.head(Headline::new(tone, verdict).quoting(format!("{title}: {count}")));
+    // A title claims that all is well, so it must not be the first thing to read after FAIL.
+    let clause = match describe_event(outcome).filter(|_| tone == ToneV1::Bad) {
+        Some(event) => format!("{}; {count} in `{title}`", truncate_chars(&event, 160)),
+        None => format!("{title}: {count}"),
+    };
+    answer.head(Headline::new(tone, verdict).quoting(clause));
     add_failures(&mut answer, &failures);
     add_warnings(&mut answer, std::slice::from_ref(outcome));
-    answer.state(LabelV1::Note, outcome.context.relocation.as_ref().and_then(describe_relocation));
+    answer.state(LabelV1::Note, describe_relocation(outcome));
     let said = Vec::from_iter(answer.clauses(LabelV1::NotChecked).cloned());
     answer.state(
         LabelV1::NotChecked,
@@ -65,32 +77,48 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact
     );
     let lesson = outcome.lesson().map(|lesson| lesson.split_whitespace().collect::<Vec<_>>().join(" "));
     answer.state(LabelV1::Note, lesson.map(|lesson| format!("lesson: {lesson}")));
-    let advice = advise(outcome).filter(|_| outcome.verdict() == "fail");
-    answer.add_all(advice.map(|advice| Statement::to_do(advice).claiming_next(Priority::Objection)));
+    if outcome.verdict() == "fail" {
+        answer.add_all(advise(outcome, is_harmless));
+    }
     answer
 }
 
-fn advise(outcome: &Outcome) -> Option<String> {
-    if let Some(Relocation::Impossible { .. }) = outcome.context.relocation {
-        return Some("let the role run on that node again, or update the step and `hit-roles`".to_owned());
+impl Outcome {
+    /// The result as people read it. For programs, a scenario without expectations passes.
+    pub(crate) fn result_word(&self) -> &'static str {
+        if self.is_untested() { "untested" } else { self.verdict() }
     }
-    if let Some(advice) = causes::advise_on_reached_target(outcome) {
-        return Some(advice.to_owned());
+
+    fn has_warning(&self) -> bool {
+        self.is_untested() || self.warnings().next().is_some() || !self.context.doubts.is_empty()
+    }
+}
+
+/// Returns the advice that `what-if` cannot give. `is_harmless` tells that it would answer yes.
+fn advise(outcome: &Outcome, is_harmless: bool) -> Option<Statement> {
+    if let Some(advice) = causes::advise_on_placement(outcome) {
+        return Some(Statement::to_do(advice).claiming_next(Priority::Objection));
     }
     let unmet = Vec::from_iter(outcome.judgements().into_iter().filter(|one| !one.held));
     let finding_of =
         |one: &Judgement| outcome.report.findings.iter().find(|finding| one.detail.starts_with(finding.code));
     let Some(findings) = unmet.iter().map(finding_of).collect::<Option<Vec<_>>>() else {
-        return Some(
-            "the file and the simulation disagree: correct the expectation, or the cluster's settings"
-                .to_owned(),
-        );
+        let timeline = CommandV1::callboard(format!("{} --show timeline", arguments_to_repeat(outcome)));
+        let priority = if is_harmless { Priority::Proceed } else { Priority::Look };
+        return Some(Statement::next(priority, "see what happens, and when").with_commands([timeline]));
     };
     // A warning about the test has advice of its own.
     let codes =
         BTreeSet::from_iter(findings.iter().filter(|one| !one.is_about_scenario()).map(|one| one.code));
     let codes = Some(Vec::from_iter(codes)).filter(|codes| !codes.is_empty())?;
-    Some(format!("correct what `validate` finds, or accept it with `tolerate = {codes:?}` under `[expect]`"))
+    let advice =
+        format!("correct what `validate` finds, or accept it with `tolerate = {codes:?}` under `[expect]`");
+    Some(Statement::to_do(advice).claiming_next(Priority::Objection))
+}
+
+fn arguments_to_repeat(outcome: &Outcome) -> String {
+    let estate = outcome.context.estate.as_ref().map(|name| format!(" --estate {}", quote_argument(name)));
+    format!("run {}{}", quote_argument(&outcome.path), estate.unwrap_or_default())
 }
 
 /// Adds the unmet expectations, with the causes that the account of the run does not have.
@@ -109,24 +137,54 @@ fn add_failures(answer: &mut Answer, failures: &[Failure]) {
 
 fn add_warnings(answer: &mut Answer, outcomes: &[Outcome]) {
     let all = || outcomes.iter().flat_map(|one| one.warnings().map(|finding| (&one.report, finding)));
-    let state =
-        |(report, finding)| vec![Statement::verbatim(LabelV1::Warning, describe_finding(report, finding))];
-    answer.add_first(MAX_WARNINGS, all().map(state).collect());
+    let findings = all().map(|(report, finding)| describe_finding(report, finding));
+    let texts = findings.chain(outcomes.iter().flat_map(|one| one.context.doubts.clone()));
+    answer.add_first(
+        MAX_WARNINGS,
+        texts.map(|text| vec![Statement::verbatim(LabelV1::Warning, text)]).collect(),
+    );
+    // After a failure, the fix of the cluster comes before advice on the test.
+    let priority = if outcomes.iter().all(Outcome::passed) { Priority::Objection } else { Priority::Look };
     let mut codes = BTreeSet::new();
     let helps = all().filter(|(_, one)| codes.insert(one.code)).filter_map(|(_, one)| one.help.as_ref());
-    answer.add_all(
-        helps.map(|help| Statement::verbatim(LabelV1::ToDo, help).claiming_next(Priority::Objection)),
-    );
+    answer.add_all(helps.map(|help| Statement::verbatim(LabelV1::ToDo, help).claiming_next(priority)));
+    if let Some(untested) = outcomes.iter().find(|one| one.is_untested()) {
+        let advice = format!(
+            "to make {} a test, add `verdict = \"yes\"` or a `downtime` under `[expect]`",
+            untested.path
+        );
+        answer.add(Statement::next(Priority::Look, advice));
+    } else if outcomes.iter().any(|one| !one.context.doubts.is_empty()) {
+        answer.add(Statement::next(Priority::Look, "check that the test does what you mean"));
+    }
 }
 
-fn describe_relocation(relocation: &Relocation) -> Option<String> {
-    match relocation {
-        Relocation::Passed(placement) => Some(format!("it also passes with {placement} (`hit-roles`)")),
-        Relocation::Failed(placement) => Some(format!(
-            "it passes with today's owner nodes; this is the run with {placement} (`hit-roles`)"
+fn describe_relocation(outcome: &Outcome) -> Option<String> {
+    match outcome.context.relocation.as_ref()? {
+        Relocation::MovedBack(placement) => {
+            let second =
+                if outcome.passed() { "; with today's owner nodes, its roles survive too" } else { "" };
+            Some(format!("this is the run with {placement}, as when the test was written{second}"))
+        }
+        Relocation::Present(placement) => Some(format!(
+            "it passes with {placement}, as when it was written; this is the run with today's owner nodes"
         )),
         Relocation::Impossible { .. } => None,
     }
+}
+
+/// Describes the run and, if that does harm and fails the test, the problems of the cluster as `what-if` does.
+fn describe_run_with_fixes(outcome: &Outcome, impact: &ScenarioImpact, ways_out: &WaysOut) -> Answer {
+    let mut answer = describe_run(outcome, impact, ways_out);
+    let estate = &impact.what_if.scenario.estate;
+    if let Some(faulty) = &outcome.context.faulty
+        && Checkup::is_warranted(estate, &outcome.report.findings, impact.assessment.verdict)
+        && let Some(problems) = faulty.check_up()
+    {
+        let harms = RunHarms::new(estate, &impact.assessment, &impact.outcome.run.last);
+        checkup::add_to_run(&mut answer, &faulty.path, &problems, &harms);
+    }
+    answer
 }
 
 fn describe_run(outcome: &Outcome, impact: &ScenarioImpact, ways_out: &WaysOut) -> Answer {
@@ -150,21 +208,34 @@ fn describe_run(outcome: &Outcome, impact: &ScenarioImpact, ways_out: &WaysOut) 
     answer
 }
 
-pub(crate) fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> Answer {
+pub(crate) fn scenario_suite_answer(
+    outcomes: &[Outcome],
+    unreadable: &[(String, Report)],
+    seed: Option<u64>,
+) -> Answer {
     let (passed, failed): (Vec<&Outcome>, Vec<&Outcome>) = outcomes.iter().partition(|one| one.passed());
     let total = outcomes.len() + unreadable.len();
-    let verdict = if passed.len() == total { "PASS" } else { "FAIL" };
-    let errors =
-        if unreadable.is_empty() { String::new() } else { format!(", {} not simulated", unreadable.len()) };
-    let counts = format!(
-        "{}: {} passed, {} failed{errors}",
+    let untested = passed.iter().filter(|one| one.is_untested()).count();
+    let mut counts = format!(
+        "{}: {} passed, {} failed",
         count_with_noun(total, "scenario"),
-        passed.len(),
+        passed.len() - untested,
         failed.len()
     );
-    let mut answer = Answer::default();
-    let tone = if passed.len() == total { ToneV1::Good } else { ToneV1::Bad };
-    answer.head(Headline::new(tone, verdict).quoting(counts));
+    for (count, state) in [(untested, "without expectations"), (unreadable.len(), "not simulated")] {
+        counts.extend((count > 0).then(|| format!(", {count} {state}")));
+    }
+    let headline = if passed.len() < total {
+        Headline::new(ToneV1::Bad, "FAIL")
+    } else if untested == total {
+        Headline::new(ToneV1::Caution, "UNTESTED")
+    } else {
+        Headline::new(
+            if outcomes.iter().any(Outcome::has_warning) { ToneV1::Caution } else { ToneV1::Good },
+            "PASS",
+        )
+    };
+    let mut answer = Answer::new(headline.quoting(counts));
     let broken = unreadable.iter().map(|(path, report)| ("error", describe_load_error(path, report)));
     let wrong = failed.iter().map(|one| (one.verdict(), one.title().to_owned()));
     let state = |one: &&Outcome| {
@@ -175,18 +246,25 @@ pub(crate) fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String,
     answer.add_first(MAX_FAILED_EXPECTATIONS, failed.iter().map(state).collect());
     let not_checked = BTreeSet::from_iter(outcomes.iter().flat_map(|one| &one.context.not_checked));
     answer.state_first(MAX_WARNINGS, LabelV1::NotChecked, not_checked.into_iter().cloned());
-    let fine =
-        passed.iter().filter(|_| total <= MAX_LISTED_SCENARIOS).map(|one| ("pass", one.title().to_owned()));
+    let fine = passed
+        .iter()
+        .filter(|_| total <= MAX_LISTED_SCENARIOS)
+        .map(|one| (one.result_word(), one.title().to_owned()));
     answer.table = TableV1::of(
         &["RESULT", "SCENARIO"],
         broken.chain(wrong).chain(fine).map(|(result, text)| vec![result.to_owned(), text]).collect(),
         MAX_LISTED_SCENARIOS,
     );
-    if !failed.is_empty() {
+    if let Some(first) = failed.first() {
+        // Looking for fixes takes longer than a test, so only the first failure gets them.
+        if let Some(impact) = first.impact(seed) {
+            answer.add_all(describe_run_with_fixes(first, &impact, &impact.with_ways_out().1).fixes());
+        }
         let which = singular_or_plural(failed.len(), "the failed scenario", "a failed scenario");
-        answer.add(
-            Statement::to_do(format!("run {which} alone to see what happens"))
-                .claiming_next(Priority::Objection),
+        answer.suggest(
+            Priority::Proceed,
+            &format!("run {which} alone to see what happens"),
+            arguments_to_repeat(first),
         );
     } else if !unreadable.is_empty() {
         answer

@@ -1,9 +1,12 @@
 //! The commands that change a cluster: `plan`, `apply` and `gate`.
 
 pub(crate) mod apply;
+mod collector;
 pub(crate) mod gate;
 pub(crate) mod plan;
 mod powershell;
 mod progress;
+mod real_run;
 mod retest;
+mod script_folder;
 pub(super) mod stored;

@@ -1,6 +1,6 @@
 //! The `plan` command: finds and rehearses the steps from one estate to another.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::ssis::{self, Request};
@@ -9,6 +9,7 @@ use callboard_validator::source::text::decode;
 use clap::ValueEnum;
 use jiff::Timestamp;
 
+use super::script_folder::suggest_free_folder;
 use super::stored;
 use crate::analysis::checkup::Checkup;
 use crate::answer::plan::{PlanPlace, Remaining};
@@ -258,8 +259,11 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let stored_as = args.plan_output_file().map(|path| portable_file_name(path));
     let arguments = args.to_arguments();
     let place = stored_as.as_deref().map_or(PlanPlace::Screen(&arguments), PlanPlace::File);
-    document.compute_hashes(&answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place));
-    let answer = answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place);
+    document.compute_hashes(&answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place, None));
+    let folder = args.plan_output_file().and_then(|path| path.parent()).unwrap_or(Path::new(""));
+    let free_folder = suggest_free_folder(folder, &document.hash);
+    let answer =
+        answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place, free_folder.as_deref());
     let show = |format, io: &mut Io<'_>| {
         args.view.write_answer(
             format,

@@ -14,18 +14,18 @@ use crate::text::printable;
 
 const MODULE_PATH: &str = "PSModulePath";
 
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Clone, clap::Args)]
 #[command(next_help_heading = "With --backend powershell")]
 pub(super) struct ScriptOptions {
     /// Show every change that the script would make, and make none
     #[arg(long)]
-    what_if: bool,
+    pub(super) what_if: bool,
     /// Run only the next step of the plan
     #[arg(long)]
     step: bool,
     /// Roll back the completed steps
     #[arg(long)]
-    undo: bool,
+    pub(super) undo: bool,
     /// Confirm that you have done what the last run asked for and cannot check
     #[arg(long)]
     done: bool,
@@ -38,9 +38,27 @@ pub(super) struct ScriptOptions {
     /// The PowerShell program to start
     #[arg(long, value_name = "PROGRAM", default_value = "powershell.exe")]
     powershell: PathBuf,
+    /// How long to wait for the collector, before going on without an export
+    #[arg(long, value_name = "SECONDS", default_value_t = 600, value_parser = clap::value_parser!(u64).range(1..))]
+    pub(super) collect_timeout: u64,
 }
 
 impl ScriptOptions {
+    pub(super) fn command_for(&self, script: &Path) -> std::io::Result<Command> {
+        let mut command = Command::new(&self.powershell);
+        command
+            .args(["-NoProfile", "-NonInteractive", "-File"])
+            .arg(std::path::absolute(script)?)
+            .envs(module_path_for(&self.powershell).map(|folders| (MODULE_PATH, folders)))
+            .stdin(Stdio::null());
+        Ok(command)
+    }
+
+    /// Returns the options of a run that only finds the next step.
+    pub(super) fn to_preview(&self) -> ScriptOptions {
+        ScriptOptions { what_if: true, step: true, ..self.clone() }
+    }
+
     pub(super) fn script_switches(&self) -> impl Iterator<Item = &'static str> {
         [
             (self.what_if, "-WhatIf"),
@@ -55,32 +73,25 @@ impl ScriptOptions {
     }
 }
 
-/// Runs the change script in PowerShell, and returns the result that it prints. Asks for confirmation first,
-/// unless `--yes` or `--what-if` is given.
+/// Runs the change script in PowerShell, and returns the result that it prints. It starts no `held` step.
 pub(super) fn run_change_script(
     script: &Path,
     plan: &PlanV1,
     switches: &ScriptOptions,
-    io: &mut Io<'_>,
+    held: &[usize],
 ) -> Result<ApplyResultV1, Error> {
-    if !switches.yes && !switches.what_if {
-        ask_for_confirmation(plan, switches, io)?;
+    let mut command = switches.command_for(script)?;
+    command.arg("-Json").args(switches.script_switches());
+    if !held.is_empty() {
+        command.arg("-StopBefore").arg(Vec::from_iter(held.iter().map(usize::to_string)).join(","));
     }
-    let output = Command::new(&switches.powershell)
-        .args(["-NoProfile", "-NonInteractive", "-File"])
-        .arg(std::path::absolute(script)?)
-        .arg("-Json")
-        .args(switches.script_switches())
-        .envs(module_path_for(&switches.powershell).map(|folders| (MODULE_PATH, folders)))
-        .stdin(Stdio::null())
-        .output()
-        .map_err(|why| Error::Refused {
-            why: format!(
-                "`{}` does not start ({why}); nothing was changed. Run `{}` on a node of the cluster",
-                portable_file_name(&switches.powershell),
-                portable_file_name(script)
-            ),
-        })?;
+    let output = command.output().map_err(|why| Error::Refused {
+        why: format!(
+            "`{}` does not start ({why}); nothing was changed. Run `{}` on a node of the cluster",
+            portable_file_name(&switches.powershell),
+            portable_file_name(script)
+        ),
+    })?;
     let printed = String::from_utf8_lossy(&output.stdout);
     let result = printed
         .lines()
@@ -120,7 +131,15 @@ fn module_path_for(program: &Path) -> Option<String> {
     Some(inherited.split(';').filter(|folder| !is_of_powershell_7(folder)).collect::<Vec<_>>().join(";"))
 }
 
-fn ask_for_confirmation(plan: &PlanV1, switches: &ScriptOptions, io: &mut Io<'_>) -> Result<(), Error> {
+/// Asks, unless `--yes` or `--what-if` is given.
+pub(super) fn ask_for_confirmation(
+    plan: &PlanV1,
+    switches: &ScriptOptions,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
+    if switches.yes || switches.what_if {
+        return Ok(());
+    }
     let refused = |why: &str| Error::Refused { why: format!("nothing was changed: {why}") };
     let input = io
         .asked

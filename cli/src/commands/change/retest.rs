@@ -1,13 +1,26 @@
 //! Runs the scenarios of a stored plan on a fresh export, and decides whether they stop it.
 
+use std::path::Path;
+
 use callboard_validator::change::ClusterDescription;
 
+use super::script_folder::records_work;
 use super::stored::LoadedPlan;
 use crate::answer::Statement;
 use crate::answer::phrases::plan_reasons::summarize_scenarios;
-use crate::json::parts::LabelV1;
+use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanScenarioV1, PlanV1};
+use crate::plan::stops::{StopCause, held_steps, restores_failover};
 use crate::scenarios::guard;
+
+/// The knowledge about a run that does not come from an export.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RunState {
+    Unrecorded,
+    Begun,
+    /// No scenario counts, as in a rollback.
+    Unguarded,
+}
 
 pub(super) struct Retest {
     pub(super) stops_plan: bool,
@@ -18,16 +31,65 @@ pub(super) struct Retest {
 }
 
 impl LoadedPlan {
+    pub(super) fn read_progress_in(&mut self, folder: &Path) {
+        self.run_state =
+            if records_work(folder, &self.regenerated_json) { RunState::Begun } else { RunState::Unrecorded };
+    }
+
+    /// `done` is the number of steps that an export shows. Those of a fix plan may be somebody's own repairs.
+    pub(super) fn has_begun(&self, done: usize) -> bool {
+        self.run_state != RunState::Unrecorded || done > 0 && !self.rehearsed_plan.is_fix
+    }
+
     /// `ends` has today's cluster before and after the steps that follow the first `done`.
-    pub(super) fn test_again(&self, _done: usize, ends: Option<&[ClusterDescription; 2]>) -> Retest {
-        let PlanV1 { origin, scenarios: approved, .. } = &self.regenerated_json;
-        let results = ends.map(|[start, end]| guard::run_all(&origin.scenarios, start, Some(end)));
+    pub(super) fn test_again(&self, done: usize, ends: Option<&[ClusterDescription; 2]>) -> Retest {
+        if self.run_state == RunState::Unguarded {
+            return Retest { stops_plan: false, problems: Vec::new(), remarks: Vec::new() };
+        }
+        let PlanV1 { steps, origin, scenarios: approved, .. } = &self.regenerated_json;
+        let results = ends.map(|[start, end]| guard::run_all(&origin.scenarios, approved, start, Some(end)));
         let results = results.unwrap_or_default();
         let worse = results.iter().zip(approved).filter(|(now, then)| guard::is_worse(now, then));
-        let problems = Vec::from_iter(worse.map(|(now, _)| now.to_blocker().to_statement(LabelV1::Problem)));
-        // Without a result for each, the steps were not completed.
-        let stops_plan = !problems.is_empty() || results.len() != approved.len();
-        Retest { stops_plan, problems, remarks: state_scenarios(&results) }
+        let worse = Vec::from_iter(worse.map(|(now, _)| now.to_blocker()));
+        let state = |label| Vec::from_iter(worse.iter().map(|one| one.to_statement(label)));
+        let mut retest = Retest {
+            // Without a result for each, the steps were not completed.
+            stops_plan: !worse.is_empty() || results.len() != approved.len(),
+            problems: state(LabelV1::Problem),
+            remarks: state_scenarios(&results),
+        };
+        if !worse.is_empty() && self.has_begun(done) && done < steps.len() {
+            let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Scenario);
+            match held.into_iter().find(|step| *step > done) {
+                None => {
+                    retest.stops_plan = false;
+                    retest.problems = state(LabelV1::Warning);
+                    retest.remarks.push(Statement::new(
+                        LabelV1::Note,
+                        "the change has begun, and the remaining steps only finish it",
+                    ));
+                }
+                Some(step) if step > done + 1 => retest.problems.push(
+                    Statement::to_do(format!(
+                        "the steps before step {step} interrupt nothing, and may still run"
+                    ))
+                    .with_commands([CommandV1::on_server(format!(r".\apply.ps1 -StopBefore {step}"))]),
+                ),
+                Some(_) => {}
+            }
+        }
+        retest
+    }
+
+    /// Says how to end a change that stops before `step`, if that would leave automatic failover off.
+    pub(super) fn describe_way_out(&self, step: usize) -> Option<Statement> {
+        let later = (1..).zip(&self.rehearsed_plan.steps).skip(step);
+        let restoring = later.filter(|(_, one)| one.step.changes.iter().any(restores_failover));
+        let numbers: Vec<usize> = restoring.map(|(number, _)| number).collect();
+        let steps = self.regenerated_json.steps_where(|one| numbers.contains(&one.id))?;
+        Some(Statement::to_do(format!(
+            "if you end the change here, turn automatic failover on as checklist.md describes for {steps}"
+        )))
     }
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::files::FileNameOrigin;
 
-use super::retest::state_scenarios;
+use super::retest::{RunState, state_scenarios};
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
@@ -16,6 +16,7 @@ use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanV1, SafetyCheckProblemV1};
+use crate::plan::catching_up::caught_up;
 use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
@@ -35,6 +36,7 @@ pub(crate) struct LoadedPlan {
     /// The change plan's JSON as this version of callboard generates it, but with the hash from the saved
     /// file.
     pub(crate) regenerated_json: PlanV1,
+    pub(super) run_state: RunState,
 }
 
 /// How far a plan that may run has come, and what an export adds to it.
@@ -102,12 +104,15 @@ impl LoadedPlan {
         if let Some(sql) = &mut document.sql {
             sql.is_unapproved = runs_statements && !file.has_statements();
         }
-        Ok(LoadedPlan {
+        let mut loaded = LoadedPlan {
             file_name: name,
             stored_plan: file,
             rehearsed_plan: plan,
             regenerated_json: document,
-        })
+            run_state: RunState::Unrecorded,
+        };
+        loaded.read_progress_in(path.parent().unwrap_or(Path::new("")));
+        Ok(loaded)
     }
 
     pub(super) fn is_from_other_version(&self) -> bool {
@@ -138,25 +143,62 @@ impl LoadedPlan {
         export: Option<&Path>,
         io: &mut Io<'_>,
     ) -> Result<Result<Progress, Refusal>, Error> {
-        if let Some(deviation) = self.stored_plan.first_mismatch(&self.regenerated_json) {
-            return Ok(Err(self.refuse_changed_commands(&deviation)));
+        if let Some(refusal) = self.check_approval() {
+            return Ok(Err(refusal));
         }
-        if !self.regenerated_json.gate.open || !self.stored_plan.gate.open {
-            return Ok(Err(self.refuse_blocked_plan()));
+        let mut result = match export {
+            Some(export) => self.check_export(export, io)?,
+            None => Ok(Progress { done: 0, remarks: state_scenarios(&self.regenerated_json.scenarios) }),
+        };
+        let corrected = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
+        if let Ok(progress) = &mut result
+            && !corrected.is_empty()
+        {
+            let state = |label| corrected.iter().map(move |reason| reason.to_statement(label));
+            if progress.done == 0 && !self.has_begun(0) {
+                let answer = ApplyAnswer::new(
+                    Applied::GateClosed,
+                    "a scenario passed wrongly when this plan was made",
+                )
+                .with(state(LabelV1::Problem))
+                .with([self.replan_advice()]);
+                return Ok(Err(Refusal { answer, differences: Vec::new() }));
+            }
+            progress.remarks.extend(state(LabelV1::Warning));
+            let note = "that scenario passed wrongly when the plan was made; a change that has begun may still be finished or rolled back";
+            progress.remarks.push(Statement::new(LabelV1::Note, note));
+        }
+        Ok(result)
+    }
+
+    /// Refuses a plan that may not run on any cluster. Scenarios that this version judges differently are left
+    /// open, because they stop only a run that has not begun.
+    pub(super) fn check_approval(&self) -> Option<Refusal> {
+        if let Some(deviation) = self.stored_plan.first_mismatch(&self.regenerated_json) {
+            return Some(self.refuse_changed_commands(&deviation));
         }
         let unapproved = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
-        if !unapproved.is_empty() {
+        if self.stored_plan.gate.open
+            && !unapproved.is_empty()
+            && unapproved.iter().all(|one| one.is_about_scenario())
+        {
+            return None;
+        }
+        if !self.regenerated_json.gate.open || !self.stored_plan.gate.open {
+            return Some(self.refuse_blocked_plan());
+        }
+        (!unapproved.is_empty()).then(|| {
             let answer = ApplyAnswer::new(
                 Applied::GateClosed,
                 "this version finds problems that the override does not cover",
             )
             .with(unapproved.iter().map(|reason| reason.to_statement(LabelV1::Problem)))
             .with([self.replan_advice()]);
-            return Ok(Err(Refusal { answer, differences: Vec::new() }));
-        }
-        let Some(export) = export else {
-            return Ok(Ok(Progress { done: 0, remarks: state_scenarios(&self.regenerated_json.scenarios) }));
-        };
+            Refusal { answer, differences: Vec::new() }
+        })
+    }
+
+    fn check_export(&self, export: &Path, io: &mut Io<'_>) -> Result<Result<Progress, Refusal>, Error> {
         let mut pending_restarts = Vec::new();
         for path in inputs::expand_path_arguments(&[export.to_owned()]) {
             let notes = cluster_exports::read_import_notes(&path, io)?;
@@ -195,6 +237,20 @@ impl LoadedPlan {
             )));
         }
         let mut result = self.judge_export(&export, &pending_restarts)?;
+        let is_halfway = |progress: &Progress| {
+            self.has_begun(progress.done) && progress.done < self.regenerated_json.steps.len()
+        };
+        if result.as_ref().map_or(true, is_halfway)
+            && let Some((later, behind)) = caught_up(&export, planned[0])
+            && let Some(mut progress) = self.judge_export(&later, &pending_restarts)?.ok().filter(is_halfway)
+        {
+            let warning = format!(
+                "synchronization or redo is behind on {}; these results hold once it has caught up",
+                join_list(behind, "and")
+            );
+            progress.remarks.insert(0, Statement::new(LabelV1::Warning, warning));
+            result = Ok(progress);
+        }
         if let Ok(progress) = &mut result {
             let unshown = other_source::describe_unshown(&export, planned[0]);
             progress.remarks.extend(unshown.map(|phrase| Statement::new(LabelV1::NotChecked, phrase)));

@@ -14,7 +14,7 @@ use crate::text::like_groups::Groups;
 use crate::text::line::Line;
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
-pub(crate) use self::scenario::{EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
+pub(crate) use self::scenario::{Baseline, EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
 pub(crate) use self::step::{
     DocumentationLinkV1, Leeway, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,

@@ -1,5 +1,7 @@
 //! The scenarios that a plan carries, and their results.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -12,6 +14,9 @@ pub(crate) struct EmbeddedScenarioV1 {
     pub(crate) path: String,
     /// The scenario, and the files that it names other than its estate.
     pub(crate) files: EmbeddedEstateV1,
+    /// The owner node of each role in the scenario's own estate. Other roles count as at the start of the plan.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) owners: BTreeMap<String, String>,
 }
 
 /// The result of a scenario on the cluster as the plan leaves it.
@@ -32,6 +37,18 @@ pub(crate) struct PlanScenarioV1 {
     /// The unmet expectations, which are all that an override accepts.
     #[serde(skip)]
     pub(crate) unmet: Vec<String>,
+    #[serde(skip)]
+    pub(crate) baseline: Baseline,
+}
+
+/// The conditions at the start of a plan, against which every later run of a scenario is judged.
+#[derive(Clone, Default)]
+pub(crate) struct Baseline {
+    pub(crate) owners: BTreeMap<String, String>,
+    /// The objects of the steps that fail even then; `None` until the scenario has run there.
+    pub(crate) failed_steps: Option<BTreeSet<String>>,
+    /// The failure of the scenario, if one of its roles is down then.
+    pub(crate) outage: Option<String>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, JsonSchema)]
@@ -48,12 +65,14 @@ pub(crate) enum ScenarioResultV1 {
     /// The plan cannot be carried out, so there is no cluster to run the scenario on.
     #[default]
     NotRun,
+    /// The scenario expects nothing. It neither blocks the plan nor counts as passed.
+    Untested,
 }
 
 impl ScenarioResultV1 {
     pub(crate) fn allows_plan(self, is_overridden: bool) -> bool {
         match self {
-            ScenarioResultV1::Pass => true,
+            ScenarioResultV1::Pass | ScenarioResultV1::Untested => true,
             ScenarioResultV1::Fail | ScenarioResultV1::Unknown => is_overridden,
             ScenarioResultV1::Error | ScenarioResultV1::NotRun => false,
         }

@@ -23,7 +23,7 @@ pub(super) fn render(draft: &Draft<'_>, expected: &SavedExpectations) -> String 
     lines.extend(draft.horizon.map(|time| format!("horizon = {}", quote(time))));
     if !expected.hit_roles.is_empty() {
         lines.push(
-            "\n# Where the affected roles ran when saved. After a failover, the test also runs with them moved back.".to_owned(),
+            "\n# Where the affected roles ran when saved. After a failover, the test is judged with them moved back.".to_owned(),
         );
         lines.push("[hit-roles]".to_owned());
         lines.extend(

@@ -11,6 +11,7 @@ pub use self::misleading::{Blindness, MisleadingExpectation, find_misleading};
 use super::assessment::{Alternatives, Assessment, AssessmentOptions, Verdict};
 use super::effects::{HarmKind, HarmedObject, RunEffects};
 use super::missing_evidence::MissingEvidence;
+use super::orders::FailedCommand;
 use super::trial::Trial;
 use crate::chain::{self, MissedStartError, WhatIfSequence, WhatIfSequenceOutcome};
 use crate::decisions::clients::{Answer, RequestVerdict, evaluate_client_request};
@@ -83,6 +84,11 @@ impl AssessedWhatIf {
     /// Returns the outcome that `what-if` shows.
     pub fn shown(&self) -> &WhatIfSequenceOutcome {
         &self.endings[0].simulated
+    }
+
+    /// Returns the commands that fail in any outcome.
+    pub fn failed_commands(&self) -> impl Iterator<Item = &FailedCommand> {
+        self.endings.iter().flat_map(|one| &one.effects.failed_commands)
     }
 
     fn estate_of(&self, ending: &Ending) -> &Estate {

@@ -82,7 +82,10 @@ fn assert_saved_what_ifs_agree(change: &Change, questions: &[Vec<String>], name:
             }
             counts[0] += 1;
             assert_limits_are_monotonic(change, &tests[own], &answers[own]);
-            if matches!(answers[other]["verdict"].as_str(), Some("no" | "unknown")) {
+            // `what-if` refuses a move to the owner node, and the test moves the role back first.
+            let said = answers[other]["sentences"].to_string();
+            let is_there = said.contains("the primary already") || said.contains("already in that state");
+            if matches!(answers[other]["verdict"].as_str(), Some("no" | "unknown")) && !is_there {
                 let said = change.run(&format!("run @{} --estate @{}", tests[own], files[other]));
                 assert_ne!(said.code, 0, "{context} passes on the other estate\n{}", said.out);
                 counts[1] += usize::from(answers[other]["verdict"] == "no");

@@ -87,8 +87,15 @@ tail -n 1 apply.ps1 | tr -d '\r'
 grep -m 1 -F '[x]' checklist.md
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 #>
-#> Next     copy it to a node, and start it in Windows PowerShell:
-#>            .\apply.ps1 -WhatIf
+#> Next     right before the change, test the cluster as it is then:
+#>          1 write the collector, and copy it to a node with apply.ps1:
+#>              callboard import --collector -o collect.ps1
+#>          2 take a fresh export there, in Windows PowerShell:
+#>              .\collect.ps1 -All
+#>          3 test that export, with the approved hash:
+#>              callboard gate plan.json --approved HASH --current EXPORT
+#>          4 after a GO, preview the script on the node:
+#>              .\apply.ps1 -WhatIf
 #> The plan was simulated again; your cluster was not touched.
 #> # SIG # End signature block
 #> - [x] Node N2: Up -> Paused
@@ -114,14 +121,16 @@ callboard gate plan.json --approved 0123abcd --current new.toml
 
 ## PowerShell is started only with --yes or --what-if, and gets the switches
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
-printf '%s\n' '#!/bin/sh' 'echo "started with $*" >&2' > powershell
+printf '%s\n' '#!/bin/sh' 'case "$*" in *" -All "*) echo "Access is denied." ;; *) echo "started with $*" >&2 ;; esac' > powershell
 chmod +x powershell
 run() { callboard apply plan.json --backend powershell --powershell ./powershell "$@"; }
 run
+#> Warning: the collector failed (started with -NoProfile -NonInteractive -File FOLDER/export-2026-12-31T235329Z/collect.ps1 -All -Folder FOLDER/export-2026-12-31T235329Z), so today's cluster was not checked.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> error: nothing was changed: nobody is here to agree; add --yes, or preview with --what-if
 #> [exit 2]
 run --yes --step
+#> Warning: the collector failed (started with -NoProfile -NonInteractive -File FOLDER/export-2026-12-31T235329Z/collect.ps1 -All -Folder FOLDER/export-2026-12-31T235329Z), so today's cluster was not checked.
 #> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed.
 #> Run the same command with --what-if: it shows how far the plan has come.
 #> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -Step
@@ -149,9 +158,10 @@ run --what-if | grep -E '"(exit|changed)"'
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 callboard apply plan.json --format json |
     sed -E 's/"message": .*/"message": "Nothing was changed.",/; 0,/"after": \[\]/s//"after": ["Node N2: Paused"]/' > result.json
-printf '%s\n' '#!/bin/sh' 'cat result.json' > powershell
+printf '%s\n' '#!/bin/sh' 'case "$*" in *-Json*) cat result.json ;; esac' > powershell
 chmod +x powershell
 callboard apply plan.json --backend powershell --powershell ./powershell --what-if
+#> Warning: the collector failed ({), so today's cluster was not checked.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> Nothing was changed.
 #> Step 1, preview: Drain N2

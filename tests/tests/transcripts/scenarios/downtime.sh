@@ -13,7 +13,7 @@ take scenarios/estates/replica-pair.toml; echo 'redo-time = "10min"' >> replica-
 callboard run s.toml --estate replica-pair.toml | labelled Problem
 #> Problem      s.toml:4 expects that Sales is down for at most 60 s; found: down for 10 min 27.6 s, including 10 min of redo and 20.6 s before the cluster starts it again
 callboard run s.toml --estate replica-pair.toml -o s.html; grep -c 'class="timeline"' s.html
-#> FAIL  Back in a minute: 1 of 1 expectation not met
+#> FAIL  Sales is down for 10 min 27.6 s, longer than 60 s; 1 of 1 expectation not met in `Back in a minute`
 #> Wrote s.html; open it in a browser.
 #> [exit 1]
 #> 1

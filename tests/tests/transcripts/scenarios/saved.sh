@@ -7,7 +7,7 @@ callboard what-if shipped:k2 lose N1 --save-scenario tests/s.toml | labelled Not
 #> title = "The cluster survives if N1 loses power"
 #> estate = "shipped:estates/k2.toml"
 #>
-#> # Where the affected roles ran when saved. After a failover, the test also runs with them moved back.
+#> # Where the affected roles ran when saved. After a failover, the test is judged with them moved back.
 #> [hit-roles]
 #> "SQLG" = "N1"
 #>
@@ -41,18 +41,18 @@ callboard run s.toml | labelled Problem Cause
 #> Problem  s.toml:16 expects that Sales is down for at most 5 min; found: it stays down
 #>          s.toml:14 expects that `what-if` answers yes; found: no
 #>          role Sales stays offline until you act
-#> Cause    SQL1 is down, and no replica of Sales takes over: SQL2 is set to manual failover
+#> Cause    replica SQL2 is set to manual failover
 callboard run s.toml --estate shipped:tutorial/after.json --fail-on warning | head -1
 #> PASS  The cluster survives if SQL1 loses power: 3 of 3 expectations met
 
 ## A role that has moved away is tested on its old node too
 callboard what-if shipped:replica-pair lose N1 --save-scenario s.toml > /dev/null
 take scenarios/estates/replica-pair.toml; sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
-callboard run s.toml --estate moved.toml | grep -E '^PASS|hit-roles'
+callboard run s.toml --estate moved.toml | grep -E '^PASS|written'
 #> PASS  The cluster survives if N1 loses power: 3 of 3 expectations met
-#>              it also passes with Sales on N1 (`hit-roles`)
-sed -i 's/AUTOMATIC/MANUAL/' moved.toml; callboard run s.toml --estate moved.toml | grep -E 'at most|hit-roles'
+#>              this is the run with Sales on N1, as when the test was written; with today's owner nodes, its roles survive too
+sed -i 's/AUTOMATIC/MANUAL/' moved.toml; callboard run s.toml --estate moved.toml | grep -E 'at most|written'
 #> Problem  s.toml:16 expects that Sales is down for at most 50 s; found, starting with Sales on N1: it stays down
-#> Note     it passes with today's owner nodes; this is the run with Sales on N1 (`hit-roles`)
+#> Note     this is the run with Sales on N1, as when the test was written
 sed -i 's/SYNCHRONOUS/ASYNCHRONOUS/' moved.toml; callboard run s.toml --estate moved.toml | labelled Problem
-#> Problem  s.toml expects to run with Sales on N1 too (`hit-roles`); found: Sales cannot move to N1, because the replica or the primary is asynchronous, so the replica is never synchronized (41142)
+#> Problem  s.toml expects to run with Sales on N1, as when it was written; found: Sales cannot move to N1, because the replica or the primary is asynchronous, so the replica is never synchronized (41142)

@@ -76,7 +76,7 @@ callboard gate plan.json --approved "$(sed -n 's/^Hash to approve: //p' answer)"
 #> The age of the export is unknown: it records no time.
 callboard apply plan.json --backend script
 #> The script is apply.ps1, with checklist.md and ansible.yml beside it.
-#> Copy it to a node, and start it in Windows PowerShell: .\apply.ps1 -WhatIf
+#> Right before the change, test the cluster as it is then. (1) Write the collector, and copy it to a node with apply.ps1: `callboard import --collector -o collect.ps1`. (2) Take a fresh export there, in Windows PowerShell: `.\collect.ps1 -All`. (3) Test that export, with the approved hash: `callboard gate plan.json --approved HASH --current EXPORT`. (4) After a GO, preview the script on the node: `.\apply.ps1 -WhatIf`.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 
 ## An import names the files that it wrote
@@ -157,9 +157,9 @@ brief() {
   echo "$(wc -m < answer) characters, $(grep -c '\.\.\.$' answer) cut"
 }
 brief 1848
-#> 1975 characters, 0 cut
+#> 1979 characters, 0 cut
 brief 1849
-#> 1976 characters, 0 cut
+#> 1980 characters, 0 cut
 
 ## A brief answer gives up rows until it has 30 lines
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml

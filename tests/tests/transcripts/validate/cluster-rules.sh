@@ -284,7 +284,7 @@ scenario shipped:bare "change.network = [{ name = 'Private', role = 1 }]" "expec
 callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
-#> FAIL  A test: 1 of 2 expectations not met
+#> FAIL  validation finds CLU028; 1 of 2 expectations not met in `A test`
 #> Problem  s.toml expects no errors beyond those under `tolerate`; found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
 #> Next     correct what `validate` finds, or accept it with `tolerate = ["CLU028"]` under `[expect]`
 

@@ -44,7 +44,7 @@ pub(super) fn safety_gate_to_json(
         match scenario.result {
             ScenarioResultV1::Fail | ScenarioResultV1::Unknown => objections.insert(0, scenario.to_blocker()),
             ScenarioResultV1::Error => obstacles.insert(0, scenario.to_blocker()),
-            ScenarioResultV1::Pass | ScenarioResultV1::NotRun => {}
+            ScenarioResultV1::Pass | ScenarioResultV1::Untested | ScenarioResultV1::NotRun => {}
         }
     }
     let texts = |reasons: &[SafetyCheckProblemV1]| reasons.iter().map(|reason| reason.text.clone()).collect();

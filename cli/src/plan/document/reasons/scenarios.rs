@@ -16,6 +16,7 @@ impl ScenarioResultV1 {
             ScenarioResultV1::Unknown => "has an unknown result",
             ScenarioResultV1::Error => "cannot run",
             ScenarioResultV1::NotRun => "was not run",
+            ScenarioResultV1::Untested => "tests nothing",
         }
     }
 }
@@ -24,7 +25,7 @@ impl PlanScenarioV1 {
     fn describe_results(&self) -> String {
         let too = match self.today {
             today if today != self.result => "",
-            ScenarioResultV1::Error | ScenarioResultV1::NotRun => " either",
+            ScenarioResultV1::Error | ScenarioResultV1::NotRun | ScenarioResultV1::Untested => " either",
             ScenarioResultV1::Pass | ScenarioResultV1::Fail | ScenarioResultV1::Unknown => " too",
         };
         format!(

@@ -1,0 +1,152 @@
+//! Writes and reads the folder that holds the script of a plan, its checklist and its progress.
+
+use std::path::Path;
+
+use super::stored::LoadedPlan;
+use crate::answer::Statement;
+use crate::commands::write_files_to_folder;
+use crate::disk::{portable_file_name, write};
+use crate::error::Error;
+use crate::inputs;
+use crate::io::Io;
+use crate::json::parts::LabelV1;
+use crate::json::plan::PlanV1;
+use crate::plan::checklist::render_checklist;
+use crate::plan::script::{self, render_ansible_task, render_script};
+
+pub(super) const CHANGE_SCRIPT_FILE: &str = "apply.ps1";
+
+/// Writes the files, and returns notes about those that made room. A `plan_file` that is younger than a finished
+/// DR test starts a new one.
+pub(super) fn write_script(
+    stored: &LoadedPlan,
+    folder: &Path,
+    plan_file: Option<&Path>,
+    io: &mut Io<'_>,
+) -> Result<Vec<Statement>, Error> {
+    let plan = &stored.regenerated_json;
+    let script = render_script(plan);
+    let old_script = read(&inputs::confined_output_path(folder, CHANGE_SCRIPT_FILE, io)?);
+    let has_other_runner =
+        runner_heading(&old_script).is_some_and(|old| Some(old) != runner_heading(&script));
+    let files = [
+        (CHANGE_SCRIPT_FILE, script),
+        ("checklist.md", render_checklist(plan)),
+        ("ansible.yml", render_ansible_task(plan)),
+    ];
+    let names = files.each_ref().map(|(name, _)| *name);
+    let mut kept = Vec::from_iter(archive_finished_test(plan_file, plan, folder, &names, io)?);
+    if stored.is_from_other_version() || has_other_runner {
+        for (name, text) in &files {
+            kept.extend(back_up_outdated_file(folder, name, text, &plan.hash, io)?);
+        }
+    }
+    let files = files.map(|(name, text)| (name.to_owned(), text.into_bytes()));
+    write_files_to_folder(folder, files.into(), check_existing_file_matches, io)?;
+    Ok(kept)
+}
+
+/// Returns the line that states the version of the runner.
+fn runner_heading(script: &str) -> Option<&str> {
+    script.lines().find(|line| line.starts_with("# THE RUNNER"))
+}
+
+/// Returns another folder for the script of a plan, if this one has the script of another plan.
+pub(super) fn suggest_free_folder(folder: &Path, hash: &str) -> Option<String> {
+    let script = read(&folder.join(CHANGE_SCRIPT_FILE));
+    script::plan_hash_in(&script).filter(|other| *other != hash)?;
+    Some(portable_file_name(&folder.join(format!("change-{hash:.8}"))))
+}
+
+/// Whether the progress file shows that the script has made a change, or has asked for one.
+pub(super) fn records_work(folder: &Path, plan: &PlanV1) -> bool {
+    let progress = read(&folder.join(script::progress_file_name(&plan.hash)));
+    progress
+        .lines()
+        .any(|line| ["change ", "own ", "began ", "asked=signoff"].iter().any(|mark| line.starts_with(mark)))
+}
+
+/// Returns the text of a file; nothing if there is none.
+pub(super) fn read(path: &Path) -> String {
+    let bytes = write::read_file_to_replace(path, false).ok().flatten().unwrap_or_default();
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+/// Renames the files of a DR test that has finished in the folder, so that a new plan starts a new test.
+fn archive_finished_test(
+    plan_file: Option<&Path>,
+    plan: &PlanV1,
+    folder: &Path,
+    names: &[&str],
+    io: &mut Io<'_>,
+) -> Result<Option<Statement>, Error> {
+    if plan.origin.dr_test.is_none() {
+        return Ok(None);
+    }
+    let old_script = read(&inputs::confined_output_path(folder, CHANGE_SCRIPT_FILE, io)?);
+    let Some(old_hash) = script::plan_hash_in(&old_script) else { return Ok(None) };
+    let progress_name = script::progress_file_name(old_hash);
+    let progress_path = inputs::confined_output_path(folder, &progress_name, io)?;
+    let progress = read(&progress_path);
+    let Some(end) = script::test_end_in(&progress) else { return Ok(None) };
+    // An unchanged cluster gives the same plan again, so only the age of the file shows that it is new. A copy
+    // is as young, which is why that is not enough to start a failover with `--backend powershell`.
+    let written = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
+    let is_planned_again = plan_file.is_some_and(|file| written(file) > written(&progress_path));
+    if old_hash == plan.hash && !is_planned_again {
+        return Ok(None);
+    }
+    let suffix: String = end.chars().filter(char::is_ascii_digit).collect();
+    for name in names.iter().copied().chain([progress_name.as_str()]) {
+        let path = inputs::confined_output_path(folder, name, io)?;
+        let copy = inputs::confined_output_path(folder, &format!("{name}.{suffix}.old"), io)?;
+        if path.exists() {
+            std::fs::rename(&path, &copy)
+                .map_err(|why| Error::Unwritable { name: portable_file_name(&copy), why: why.to_string() })?;
+        }
+    }
+    let note =
+        format!("this script starts a new DR test; the files of the last one are kept as *.{suffix}.old");
+    Ok(Some(Statement::new(LabelV1::Note, note)))
+}
+
+/// Renames a script or checklist that another callboard version wrote for the same plan to `NAME.old`, and
+/// returns a note about it. The user may have signed the script or ticked the list's boxes.
+fn back_up_outdated_file(
+    folder: &Path,
+    name: &str,
+    new: &str,
+    hash: &str,
+    io: &mut Io<'_>,
+) -> Result<Option<Statement>, Error> {
+    let (path, copy) = (
+        inputs::confined_output_path(folder, name, io)?,
+        inputs::confined_output_path(folder, &format!("{name}.old"), io)?,
+    );
+    let old = write::read_file_to_replace(&path, false).ok().flatten().unwrap_or_default();
+    let is_outdated = String::from_utf8_lossy(&old).contains(hash)
+        && check_existing_file_matches(&old, new.as_bytes()).is_err();
+    if !is_outdated || copy.symlink_metadata().is_ok() {
+        return Ok(None);
+    }
+    std::fs::rename(&path, &copy)
+        .map_err(|why| Error::Unwritable { name: portable_file_name(&copy), why: why.to_string() })?;
+    Ok(Some(Statement::new(
+        LabelV1::Note,
+        format!("the {name} of the earlier version is kept as {name}.old"),
+    )))
+}
+
+/// Checks that an existing script or checklist equals the new one, apart from a signature or ticked boxes.
+/// The file is never replaced, because the script of another plan is needed to undo that plan.
+fn check_existing_file_matches(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
+    let old = String::from_utf8_lossy(old).replace("\n- [x] ", "\n- [ ] ").replace("\n- [X] ", "\n- [ ] ");
+    match old.strip_prefix(&*String::from_utf8_lossy(new)) {
+        Some(signature)
+            if signature.split(['\r', '\n']).all(|line| line.is_empty() || line.starts_with('#')) =>
+        {
+            Ok(false)
+        }
+        _ => Err("it belongs to another plan, or was edited: choose another folder with -o"),
+    }
+}
