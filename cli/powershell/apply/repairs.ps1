@@ -50,6 +50,7 @@ function Skip-Repaired([hashtable[]]$Settings) {
             Stop-Run 2 'Without its progress file, this script cannot tell its own changes from other repairs. Run it in the folder in which it ran before.'
         }
         $Run.Notes += @($repairs | ForEach-Object { "Repaired outside this script, and left as it is: $($_.What)." })
+        if ($repairs -and $Undo) { Add-Kept $change $repairs.What }
         if ($found.Count -lt $parts.Count) { Skip-Part $change $found.What; continue }
         'Read', 'Do', 'Undo', 'Work', 'UndoWork', 'Effects', 'Also', 'IsWork', 'Mark', 'Resumable' | ForEach-Object { $change.Remove($_) }
         $change.IsRepaired = $true

@@ -57,10 +57,13 @@ $Run = @{
     Standing    = 0             # so many steps are done, counted from the first
     Earliest    = 0             # so many changes are known to have been made
     Position    = 0             # so many changes are made
+    Nearest     = 0             # the same as a guess, if the cluster fits no point of the plan
     IsWithin    = $false        # true while a change may be partly made
     Sent        = @()           # the steps for which this run has sent a command or statement
     SilentNodes = @()           # nodes that do not answer
     Details     = @()           # lines that follow the reason in the last message
+    Readings    = @{}           # shared by the targets that are checked together
+    Kept        = @()           # lines about the changes that -Undo leaves in place
     Notes       = @()           # lines at its end
 }
 
@@ -89,7 +92,9 @@ function Invoke-Plan {
     $Run.IsWithin = Test-Partly $Changes[$made]
     $Run.Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
     $Run.Current = $Steps[[Math]::Min($Run.Standing, $Steps.Count - 1)]
-    if ($Undo) { Assert-Rollback $made } else { Assert-Ready $settings $made }
+    if ($Undo) { Assert-Rollback $made }
+    if ($Plan.Targets) { Assert-Course $made }
+    if (-not $Undo) { Assert-Ready $settings $made }
     Say $Plan.Title
     $checked = if ($Plan.Cluster) { 'as the plan expects it' } else { 'and its objects match the plan, which names no cluster' }
     Say "Checked: this is the cluster $((Get-Cluster).Name), $checked. $made of $($Changes.Count) changes are made."
@@ -152,10 +157,13 @@ function Invoke-Step($s, $Due) {
     if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
     # A step that has begun no longer meets its conditions. A preview makes none of the changes that later ones rely on.
     $isBegun = ($s.Changes | Where-Object { -not $_.IsRepaired -and $Due -notcontains $_ }) -or (Test-Doubtful $Due[0])
-    if (-not $isBegun -and -not ($Preview -and $Result.changed)) {
+    $isCurrent = -not ($Preview -and $Result.changed)
+    if ($Plan.Targets -and $isCurrent) { Assert-Placement $s }
+    if (-not $isBegun -and $isCurrent) {
         $facts = if ($Undo) { $s.UndoRequires } else { $s.Requires }
         Assert-Fact $facts 3 "The cluster does not meet the conditions for step $($s.Id)." "for step $($s.Id)"
     }
+    if ($Plan.Targets -and $isCurrent) { Assert-Target $s }      # last, because the conditions may wait for hours
     if (-not $isBegun -and $StopBefore -split ',' -contains $s.Id) { $Result.stopped_before = $s.Id; Stop-Run 3 'This step was held back.' }
     if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
     $isTimed = $s.IsMove -and -not $Undo -and -not $Preview
@@ -281,10 +289,11 @@ function Find-Position($Settings) {
     foreach ($point in $Run.Earliest..$Changes.Count) {
         $wrong = @(Compare-Point $Changes $Settings $point -AllowHalfDone -AllowFailedDrain)
         if ($wrong.Count -eq 0) { $fitting += $point }
-        elseif ($null -eq $nearest -or $wrong.Count -lt $nearest.Count) { $nearest = $wrong }
+        elseif ($null -eq $nearest -or $wrong.Count -lt $nearest.Count) { $nearest = $wrong; $closest = $point }
     }
     if ($fitting.Count -eq 0) {
         $Result.differences = $nearest
+        $Run.Nearest = $closest
         $Run.Details = 'An earlier run may have made some of the changes. If a node is restarting, wait until it is back.'
         Stop-Run 3 'The cluster does not match any stage of this plan.'
     }
@@ -339,8 +348,10 @@ function Complete-Plan($Settings) {
         Assert-Fact $Plan.UndoProofs 1 'All steps are rolled back, but the cluster is not in its original state.' 'at the end'
         $lost = @($Steps | ForEach-Object { $_.NotRestored } | Where-Object { $_ } | ForEach-Object { "Not restored, if its step ran: $_." })
         if ($Plan.IsFix) { Clear-Own }
-        $which = if ($Plan.IsFix) { 'that this plan changed' } else { 'of the plan' }
-        return Write-End (@("UNDONE. Every setting $which has its original value.") + (Get-Summary) + $lost + $unchecked)
+        if ($Plan.HasWork) { Add-Copy }
+        $head = if (-not $Run.Kept) { 'UNDONE. Every setting of the plan has its original value.' }
+        else { "$(if ($Run.Sent) { 'PARTLY' } else { 'NOT' }) ROLLED BACK. What a person has changed stays. Every other setting has its original value." }
+        return Write-End (@($head) + $Run.Kept + (Get-Summary) + $lost + $unchecked)
     }
     if ($standing -lt $Steps.Count) {
         $next = if ($Undo) { $Steps[$standing - 1] } else { $Steps[$standing] }
@@ -382,6 +393,7 @@ function Write-Stop([string]$Why) {
         if (Test-OldFault $d) { $expected = "was '$($d.expected)' when the plan was made"; $advice = 'Make a new plan.' }
         $lines += "  $($d.setting): $expected, is '$($d.found)'"
     }
+    if ($Plan.Targets) { try { $lines += @(Get-WayBack) } catch { $lines += "Cannot read the way back: $_" } }
     $state = @(Get-Summary) + "Now:              $(Get-Standing)"
     if (($Run.Began -or $Run.Position) -and ($Result.exit -ne 3010 -or $Plan.IsDrTest)) { $state += Get-Placement }
     if ($Result.exit -in 2, 3) {

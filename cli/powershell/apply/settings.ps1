@@ -55,25 +55,6 @@ function Read-Owner([string]$Name) {
     (Find-Role $Name).OwnerNode.Name
 }
 
-function Read-Role([string]$Name) { if (Find-Role $Name) { 'present' } }
-
-function Read-Resource([string]$Name, [string[]]$Planned) {
-    Find-Resource $Name | ForEach-Object { $type = $_.ResourceType.Name; Select-Planned $Planned "$type in $(Get-RoleName $_.OwnerGroup)", "$type in $($_.OwnerGroup.Name)" }
-}
-
-function Read-Name([string]$Kind, [string[]]$Names) { Join-Sorted @($Names | ForEach-Object { (& "Find-$Kind" $_).Name } | Select-Object -Unique) }
-
-function Read-NodeRole([string]$Node, [string[]]$Except) {
-    # Without the core role and Available Storage, which move by themselves.
-    $all = Get-ClusterGroup | Where-Object { [string]$_.GroupType -notin 'Cluster', 'AvailableStorage' -and (Test-Same $_.OwnerNode.Name $Node) }
-    foreach ($name in $Except) { $all = $all | Where-Object { -not (Test-Same $_.Name $name) } }
-    Join-Sorted $all.Name
-}
-
-function Read-PreferredOwner([string]$Name) { (Find-Role $Name | Get-ClusterOwnerNode).OwnerNodes.Name -join ', ' }
-
-function Read-PossibleOwner([string]$Name) { Join-Sorted (Find-Resource $Name | Get-ClusterOwnerNode).OwnerNodes.Name }
-
 filter Read-Property([string]$Name) { if ($_.$Name -is [ValueType]) { [long]$_.$Name } else { Join-Sorted @($_.$Name) } }
 
 filter Read-Parameter([string]$Name) { ($_ | Get-ClusterParameter | Select-Name $Name).Value }
@@ -81,12 +62,6 @@ filter Read-Parameter([string]$Name) { ($_ | Get-ClusterParameter | Select-Name 
 filter Set-Property([string]$Name, $Value) {
     if ($Value -is [array]) { $_.$Name = [System.Collections.Specialized.StringCollection]$Value } else { $_.$Name = $Value }
 }
-
-function Find-Checkpoint([string]$Name, [string]$Key) {
-    Find-Resource $Name | Get-ClusterCheckpoint -RegistryCheckpoint -ErrorAction SilentlyContinue | Select-Name $Key
-}
-
-function Read-Checkpoint([string]$Name, [string]$Key) { if (Find-Checkpoint $Name $Key) { 'present' } }
 
 # ---- Settings of a node ------------------------------------------------------
 

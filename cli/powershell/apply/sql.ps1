@@ -87,6 +87,20 @@ function Read-Sql([string[]]$Servers, [string]$Query) {
     if (-not $hasAnswer) { throw 'SQL Server does not answer.' }
 }
 
+function Get-TargetRow([string]$Server, [string]$Query) {
+    # For the checks of a target, which share their readings. Throws if the query is refused.
+    $key = "$Server $Query"
+    if (-not $Run.Readings.ContainsKey($key)) {
+        if (-not (Test-Instance $Server)) { throw "SQL Server on $Server cannot be read." }
+        try { $Run.Readings[$key] = @(Invoke-Sql $Server $Query) } catch { throw "On ${Server}: $((Get-SqlError $_.Exception).Text)" }
+    }
+    $Run.Readings[$key]
+}
+
+function Format-SqlName([string]$Name) { "[$($Name.Replace(']', ']]'))]" }
+
+function Format-SqlText([string]$Text) { "N'$($Text.Replace("'", "''"))'" }
+
 function Assert-SqlAccess([switch]$IsStart) {
     # Before the first change of a run, -RunSql checks the rights for all steps and for their rollback.
     # Without -RunSql, the last message only names the instances that do not answer.
@@ -116,7 +130,7 @@ function Get-Statement($Action) {
     # A plan names a built-in login in English, and an endpoint as Management Studio does. The instance may not.
     $name = if ($Action.Login) { Read-IfPossible $Action.Login }
     if (-not $name -or $name -eq 'none') { return $Action.Statement }
-    $Action.Statement.Replace("[$($Action.Login.Is)]", "[$($name.Replace(']', ']]'))]")
+    $Action.Statement.Replace("[$($Action.Login.Is)]", (Format-SqlName $name))
 }
 
 function Invoke-Statement($Change, $Way, $Action) {
@@ -183,6 +197,7 @@ function Wait-Moment([int]$Waited, [string]$Subject) {
 
 # ---- The health of replicas --------------------------------------------------
 # These readers answer with a State in words, with IsMoving if time alone will change it, and with IsFinal if it never will.
+# IsStuck: only a person can change it, as Fix and Command say.
 
 function Get-ReplicaRow([string]$Name) {
     # Only the primary knows the state of the others. No rows: every instance answers, and none is the primary.
@@ -198,22 +213,87 @@ function Get-ReplicaRow([string]$Name) {
     throw 'The primary does not answer.'
 }
 
-function Read-Replica([string]$Group, [string]$Replica, [string]$Expected, [string]$Node, [string]$Service, [string]$Resource) {
+function Read-Replica([string]$Group, [string]$Replica, [string]$Expected, [string]$Node, [string]$Service, [string]$Resource, [switch]$AnyPrimary) {
     # Windows is asked first: it needs no login, and the primary notices a stopped instance only after a timeout.
-    $isStopped = if ($Resource) { (Read-State $Resource) -ne 'Online' } else { try { (Find-Service $Node $Service).State -eq 'Stopped' } catch { $false } }
-    if ($isStopped) { return @{ State = "stopped: SQL Server is not running ($Resource$Service)" } }
+    $engine = if (-not $Resource) { try { Find-Service $Node $Service } catch { $null } }
+    if ($engine.State -eq 'Stopped' -or ($Resource -and (Read-State $Resource) -ne 'Online')) {
+        $isDisabled = $engine.StartMode -eq 'Disabled'
+        $fix = if ($isDisabled) { "set the startup type of $Service on $Node to Automatic, and start it" } else { "start $Replica. If that fails, its error log says why" }
+        return @{ State = "stopped: SQL Server is not running ($Resource$Service)"; IsStuck = $isDisabled; Fix = $fix }
+    }
     $all = @(Get-ReplicaRow $Group)
     if (-not $all) { return @{ State = 'without a primary' } }
     $rows = @($all | Where-Object { Test-Same $_.replica_server_name $Replica })
     if (-not $rows) { return @{ State = 'none' } }
     $copies = @($rows | Where-Object { "$($_.database_name)" })
-    if ("$($rows[0].role_desc)" -eq 'PRIMARY') { return Get-PrimaryState $copies }
-    if ("$($rows[0].connected_state_desc)" -ne 'CONNECTED') { return @{ State = 'DISCONNECTED' } }
-    if ($Expected -eq 'PRIMARY') { return @{ State = 'a secondary' } }
+    if ("$($rows[0].role_desc)" -eq 'PRIMARY') {
+        $now = Get-PrimaryState $copies
+        if ($AnyPrimary -and $now.State -eq 'PRIMARY') { $now.State = $Expected }
+        return $now
+    }
+    $originals = @($all | Where-Object { "$($_.role_desc)" -eq 'PRIMARY' })
+    $primary = $originals[0].replica_server_name
+    if ("$($rows[0].connected_state_desc)" -ne 'CONNECTED') { return Get-Disconnection $Replica, $primary }
+    if ($Expected -eq 'PRIMARY' -and -not $AnyPrimary) { return @{ State = 'a secondary' } }
     $unjoined = @($copies | Where-Object { "$($_.is_database_joined)" -ne 'True' })
     $failure = if ($unjoined) { Read-SeedingFailure $Group $Replica }
     if ($failure) { return @{ State = $failure } }
-    Get-SecondaryState $copies $Expected
+    $asynchronous = @($rows[0], $originals[0] | Where-Object { $_.availability_mode_desc -eq 'ASYNCHRONOUS_COMMIT' } | ForEach-Object { $_.replica_server_name })
+    # After a failover, the modes of the new primary decide how far a secondary can get.
+    $goal = if ($Expected -eq 'PRIMARY' -or ($AnyPrimary -and $asynchronous -contains $primary)) { 'SYNCHRONIZING' } else { $Expected }
+    $now = Get-SecondaryState $copies $goal
+    if ($now.State -eq $goal) { return @{ State = $Expected } }
+    $cause = Find-Standstill $Group $primary ($originals + $copies) $(if ($goal -eq 'SYNCHRONIZED') { $asynchronous })
+    if ($cause) { $cause + @{ State = $now.State; IsStuck = $true } } else { $now }
+}
+
+function Get-Disconnection([string[]]$Servers) {
+    foreach ($server in $Servers) {
+        $endpoint = try { Invoke-Sql $server "SELECT name FROM sys.database_mirroring_endpoints WHERE state_desc <> 'STARTED'" } catch { $null }
+        if ($null -eq $endpoint) { continue }
+        $command = "On ${server}:  ALTER ENDPOINT $(Format-SqlName $endpoint.name) STATE = STARTED;"
+        return @{ State = 'DISCONNECTED'; IsStuck = $true; Fix = "start the endpoint of $server"; Command = $command }
+    }
+    @{ State = 'DISCONNECTED'; Fix = "check that $($Servers -join ' and ') run, and have CONNECT on each other's endpoint, valid certificates and an open port" }
+}
+
+function Find-Standstill([string]$Group, [string]$Primary, [object[]]$Copies, [string[]]$Asynchronous) {
+    # The fix for a secondary that would never catch up by itself.
+    foreach ($copy in $Copies) {
+        $server, $database = $copy.replica_server_name, "$($copy.database_name)"
+        $alter = "On ${server}:  ALTER DATABASE $(Format-SqlName $database) SET HADR"
+        if ("$($copy.is_suspended)" -eq 'True') {
+            return @{ Fix = "find out why $database is suspended on $server, and resume it"; Command = "$alter RESUME;" }
+        }
+        if ("$($copy.is_database_joined)" -ne 'True' -and $server -ne $Primary -and -not (Test-Seeding $Group $Primary $database)) {
+            $fix = "join $database on $server. If its copy there is missing or too old, first restore it WITH NORECOVERY"
+            return @{ Fix = $fix; Command = "$alter AVAILABILITY GROUP = $(Format-SqlName $Group);" }
+        }
+    }
+    foreach ($server in $Asynchronous | Where-Object { $_ }) {
+        $statement = "ALTER AVAILABILITY GROUP $(Format-SqlName $Group) MODIFY REPLICA ON $(Format-SqlText $server) WITH (AVAILABILITY_MODE = SYNCHRONOUS_COMMIT)"
+        return @{ Fix = "set $server to synchronous commit"; Command = "On ${Primary}:  $statement;" }
+    }
+}
+
+function Test-Seeding([string]$Group, [string]$Primary, [string]$Database) {
+    # The seeding that this plan starts may not be listed yet. Before SQL Server 2016, there is no such view.
+    if (($Plan.Groups | Where-Object { Test-Same $_.Name $Group }).SeedingQuery) { return $true }
+    $query = "SELECT s.current_state FROM sys.dm_hadr_automatic_seeding s JOIN sys.availability_databases_cluster a ON a.group_database_id = s.ag_db_id
+        WHERE a.database_name = $(Format-SqlText $Database) AND s.current_state NOT IN ('COMPLETED', 'FAILED')"
+    try { @(Invoke-Sql $Primary $query).Count -gt 0 } catch { $false }
+}
+
+function Find-SyncFault([string]$Group, [string]$Server) {
+    # Why SQL Server would refuse a planned failover to this replica.
+    $query = "SELECT c.database_name FROM sys.dm_hadr_database_replica_cluster_states c JOIN sys.availability_replicas r ON r.replica_id = c.replica_id
+        JOIN sys.availability_groups g ON g.group_id = r.group_id
+        WHERE g.name = $(Format-SqlText $Group) AND r.replica_server_name = $(Format-SqlText $Server) AND c.is_failover_ready = 0"
+    $rows = Get-SqlRow $Server $query
+    if ($null -eq $rows -and -not $Sql.Problems[$Server].IsRefusal) { @{ Problem = "SQL Server on $Server does not answer"; Fix = 'start it' } }
+    if ($rows.Count -eq 0) { return }
+    $fix = 'resume what is suspended, use synchronous commit there and on the primary, and wait until it is SYNCHRONIZED'
+    @{ Problem = "$Server is not synchronized in $($rows.database_name -join ', ')"; Fix = $fix }
 }
 
 function Get-PrimaryState($Copies) {
@@ -287,11 +367,16 @@ function Read-Health($Fact) { try { & $Fact.Read } catch { if ($Result.exit) { t
 function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResult) {
     # Waits for conditions in SQL Server, and asks for those that it cannot read.
     $waited = 0
+    $stuckAt = $null
     while ($true) {
         $readings = @($Facts | ForEach-Object { @{ Fact = $_; Now = Read-Health $_ } })
         $wrong = @($readings | Where-Object { $_.Now -and -not (Test-Same $_.Now.State $_.Fact.Is) })
         # A replica that is catching up gets time. An instance that does not start needs a person.
         $minutes = if ($wrong | Where-Object { -not $_.Now.IsMoving }) { $StuckMinutes } else { $WaitMinutes }
+        # The primary can take a moment to notice a fix.
+        $isStuck = [bool]($wrong | Where-Object { $_.Now.IsStuck })
+        if (-not $isStuck) { $stuckAt = $null } elseif ($null -eq $stuckAt) { $stuckAt = $waited }
+        if ($isStuck) { $minutes = [Math]::Min(($stuckAt + 15) / 60.0, [double]$minutes) }
         $isFinal = [bool]($wrong | Where-Object { $_.Now.IsFinal })
         if (-not $wrong -or $isFinal -or $Preview -or $waited -ge 60 * $minutes) { break }
         # The queries are costly, so one condition is watched. All are read again when it changes, or after 5 minutes.
@@ -301,7 +386,10 @@ function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResu
         while ($waited -lt $until -and (Read-Health $watched.Fact).State -eq $watched.Now.State)
     }
     $Result.differences = @($wrong | ForEach-Object { [ordered]@{ setting = $_.Fact.What; expected = $_.Fact.Is; found = $_.Now.State } })
+    $fixes = @($wrong | Where-Object { $_.Now.Fix } | ForEach-Object { "Fix:              $($_.Now.Fix)."; if ($_.Now.Command) { "  $($_.Now.Command)" } })
+    if ($fixes) { $Run.Details = @($Run.Details) + @($fixes | Select-Object -Unique) }
     if ($wrong -and ($isFinal -or $Preview -or $IsStart)) { Stop-Run 3 'SQL Server is not in the state that the plan expects.' }
+    if ($isStuck) { Stop-Run 1 "SQL Server is not in the state that the plan expects $When, and waiting will not change that." }
     if ($wrong) { Stop-Run 1 "SQL Server is not in the state that the plan expects $When, even after waiting $minutes min." }
     $unread = @($readings | Where-Object { -not $_.Now } | ForEach-Object { $_.Fact })
     if ($unread -and -not $IsStart) { Confirm-Fact $unread $When -IsResult:$IsResult }

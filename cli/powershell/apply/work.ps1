@@ -89,6 +89,17 @@ function Add-Unverified($Changes) {
     if ($unread) { $Result.unverified += "step $(Get-StepList $unread)" }
 }
 
+function Add-Copy {
+    # For the last message of a rollback: the logins, jobs and other objects that you have copied.
+    foreach ($s in $Steps) {
+        foreach ($change in $s.Changes | Where-Object { $_.Removal -and -not $_.IsRepaired }) {
+            $now = $change.Effects.Setting.Now
+            $isThere = if ($now) { $now -ne 'none' } else { $Result.steps[$s.Id - 1].outcome -eq 'undone' }
+            if ($isThere) { Add-Kept $change $change.What }
+        }
+    }
+}
+
 # ---- Doing the work ----------------------------------------------------------
 # $Way is the change or its undo. Its Work has a Task in words, and the same as a list of actions (Sql).
 # An action has a Statement for a Server, or is left to you. It has had its effect when the setting What is Is.

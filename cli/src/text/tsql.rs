@@ -123,6 +123,7 @@ pub(crate) fn health_query_of_all_groups() -> String {
 fn health_query(first_column: &str, ending: &str) -> String {
     format!(
         "SELECT {first_column}r.replica_server_name, s.is_local, s.role_desc, s.connected_state_desc, a.database_name, \
+         r.availability_mode_desc, \
          c.is_database_joined, c.is_failover_ready, d.synchronization_state_desc, d.is_suspended, \
          s.recovery_health_desc, d.database_state_desc, d.redo_queue_size, d.redo_rate FROM \
          sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id LEFT JOIN \

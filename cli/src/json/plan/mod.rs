@@ -1,6 +1,7 @@
 //! `plan/1`: the stored plan, from which the script and the checklist are generated and which `gate` checks.
 
 mod call;
+mod safeguards;
 mod scenario;
 mod sql;
 mod step;
@@ -14,6 +15,9 @@ use crate::text::like_groups::Groups;
 use crate::text::line::Line;
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
+pub(crate) use self::safeguards::{
+    GuardedMove, MoveTarget, PlacementHazard, Safeguards, StepSafeguards, TargetCheck,
+};
 pub(crate) use self::scenario::{Baseline, EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
 pub(crate) use self::step::{
@@ -81,6 +85,9 @@ pub(crate) struct PlanV1 {
     /// The names of the settings of the nodes that were paused or down, and may be up when the plan runs.
     #[serde(skip)]
     pub(crate) may_be_up: Vec<String>,
+    /// The places to which a step, a rollback or a person may take a role.
+    #[serde(skip)]
+    pub(crate) targets: Vec<MoveTarget>,
     /// The steps that people are shown as one.
     #[serde(skip)]
     pub(crate) folds: Vec<Fold>,

@@ -4,7 +4,7 @@ use callboard_sim::model::time::Millis;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{PowerShellCall, ScriptConditionV1, SqlActionV1};
+use super::{PowerShellCall, ScriptConditionV1, SqlActionV1, StepSafeguards};
 use crate::text::line::Line;
 
 /// One step of a change plan: a group of changes that must be made together.
@@ -79,6 +79,8 @@ pub(crate) struct SimulatedPlanStepV1 {
     /// The postconditions of the step, in addition to the new values of its changes.
     #[schemars(default)]
     pub(crate) results: Vec<ScriptConditionV1>,
+    #[serde(skip)]
+    pub(crate) safeguards: StepSafeguards,
     pub(crate) changes: Vec<PlanChangeV1>,
 }
 
@@ -115,6 +117,9 @@ pub(crate) struct PlanChangeV1 {
     pub(crate) sensitive: bool,
     #[serde(skip)]
     pub(crate) leeway: Option<Leeway>,
+    /// The command that reverses the change, if its rollback leaves it in place.
+    #[serde(skip)]
+    pub(crate) removal: Option<String>,
     pub(crate) by_hand: Option<ManualInstructionsV1>,
     pub(crate) undo_by_hand: Option<ManualInstructionsV1>,
 }

@@ -20,11 +20,16 @@ pub(super) fn object_lookup_command(kind: Kind, name: &str) -> String {
         Kind::Role => "Group",
         Kind::Resource => "Resource",
     };
-    if name.contains(['*', '?', '[', ']', '`']) {
+    if has_wildcard(name) {
         format!("Get-Cluster{noun} | Where-Object {{ $_.Name.Equals({}) }}", literal(name))
     } else {
         format!("Get-Cluster{noun} -Name {}", literal(name))
     }
+}
+
+/// Returns true if a cmdlet would take the name for a pattern.
+pub(super) fn has_wildcard(name: &str) -> bool {
+    name.contains(['*', '?', '[', ']', '`'])
 }
 
 fn join_powershell_strings(texts: &[String], separator: &str) -> String {

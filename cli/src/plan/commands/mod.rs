@@ -12,11 +12,12 @@ mod releases;
 pub(super) mod repairs;
 mod replicas;
 pub(super) mod rights;
-mod server_objects;
+pub(super) mod server_objects;
 pub(super) mod sql;
 mod statements;
 mod subnets;
 mod system_login;
+pub(super) mod targets;
 mod work;
 
 use std::mem::discriminant;

@@ -2,12 +2,13 @@
 
 use callboard_sim::impact::Gap;
 use callboard_sim::model::server_object::{Difference, ServerObjectKind};
+use callboard_validator::change::{ReplicaOperation, Setting};
 
 use super::work::SqlWork;
 use crate::json::plan::SqlFactV1;
 use crate::text::phrases::to_sentence;
 use crate::text::side_effects::{Cure, switch_statement};
-use crate::text::tsql::quote_literal;
+use crate::text::tsql::{quote_identifier, quote_literal};
 
 pub(super) fn supply(work: &mut SqlWork, gap: &Gap) {
     let cure = Cure::of(gap);
@@ -38,6 +39,23 @@ pub(super) fn take_back(work: &mut SqlWork, gap: &Gap) {
             format!("Disable it again on {replica}. In T-SQL: {}", switch_statement(*kind, name, false))
         }
     });
+}
+
+/// Returns the command that removes a copied object, which the rollback of its step leaves in place.
+pub(in crate::plan) fn removal_of_copy(setting: &Setting) -> Option<String> {
+    let Setting::ReplicaTaskDone(task) = setting else { return None };
+    let ReplicaOperation::Supply(gap) = &task.operation else { return None };
+    let identifier = quote_identifier(&gap.name);
+    let literal = quote_literal(&gap.name);
+    let statement = match gap.kind {
+        ServerObjectKind::Login => format!("DROP LOGIN {identifier}"),
+        ServerObjectKind::Job => format!("EXEC msdb.dbo.sp_delete_job @job_name = {literal}"),
+        ServerObjectKind::LinkedServer => format!("EXEC sp_dropserver {literal}, 'droplogins'"),
+        ServerObjectKind::Credential => format!("DROP CREDENTIAL {identifier}"),
+        ServerObjectKind::Database => format!("DROP DATABASE {identifier}"),
+    };
+    (gap.difference == Difference::Missing)
+        .then(|| format!("On {}, while it is a secondary:  {statement};", gap.replica))
 }
 
 /// Returns what shows that a gap is closed. `None` for an object that differs, because an estate holds neither

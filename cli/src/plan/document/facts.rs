@@ -74,6 +74,20 @@ pub(super) fn condition_to_json(
     ScriptConditionV1::new(what, is, read, None)
 }
 
+/// Like [`condition_to_json`], for what must hold after a step.
+pub(super) fn result_to_json(
+    condition: &StepCondition,
+    plan: &Plan,
+    origin: &PlanInputsV1,
+) -> ScriptConditionV1 {
+    if let StepCondition::ReplicaHealthy(replica) = condition
+        && plan.is_fix
+    {
+        return sql::health_after_any_failover(plan, replica);
+    }
+    condition_to_json(condition, plan, origin)
+}
+
 fn version_condition(TargetVersion { target, planned }: &TargetVersion) -> ScriptConditionV1 {
     let expected =
         |source: &str| planned.map_or_else(|| format!("the same as on {source}"), |one| one.to_string());

@@ -12,6 +12,7 @@ mod recheck;
 mod releases;
 mod repairs;
 mod rollback;
+mod safeguards;
 mod side_effects;
 mod sources;
 mod sql;
@@ -60,6 +61,9 @@ impl PlanV1 {
         let cluster =
             |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
         let mut steps = steps::steps_to_json(plan, &origin, &objectives);
+        let sql = sql::sql_to_json(plan, &steps);
+        let reads_sql = sql.as_ref().is_some_and(|sql| !sql.instances.is_empty());
+        let targets = safeguards::add_to(&mut steps, plan, reads_sql);
         let gate = &plan.safety_gate;
         let mut warnings = match &plan.kind {
             PlanKind::DrTest(test) => dr_test::exclusions(plan, test),
@@ -104,7 +108,8 @@ impl PlanV1 {
                 })
                 .collect(),
             needs: facts::preconditions(plan, &origin),
-            sql: sql::sql_to_json(plan, &steps),
+            sql,
+            targets,
             restarts_ssis: procedure::restarts_unclustered_ssis(plan),
             sets_up_ssis: procedure::sets_up_ssis(plan),
             folds: folds::find(plan, &steps),

@@ -122,12 +122,25 @@ fn watched_groups(plan: &Plan) -> BTreeSet<&str> {
 
 /// Returns the conditions that the groups which a plan disturbs are as healthy as in `cluster`.
 pub(super) fn health_conditions(plan: &Plan, cluster: &LiveCluster) -> Vec<ScriptConditionV1> {
+    let condition =
+        |one| if plan.is_fix { health_after_any_failover(plan, &one) } else { health_condition(&one) };
+    watched_replicas(plan, cluster).map(condition).collect()
+}
+
+fn watched_replicas(plan: &Plan, cluster: &LiveCluster) -> impl Iterator<Item = HealthyReplica> {
     let groups = watched_groups(plan);
-    healthy_replicas(cluster)
-        .iter()
-        .filter(|one| groups.contains(&*one.group))
-        .map(health_condition)
-        .collect()
+    healthy_replicas(cluster).into_iter().filter(move |one| groups.contains(&*one.group))
+}
+
+/// Like [`health_condition`], but any replica may be the primary of a group that the plan does not move.
+pub(super) fn health_after_any_failover(plan: &Plan, replica: &HealthyReplica) -> ScriptConditionV1 {
+    let role = plan.initial_cluster.description().role_of(&replica.group);
+    let mut condition = health_condition(replica);
+    if !plan.changed_settings.iter().any(|one| matches!(one, Setting::Owner(moved) if same_name(moved, role)))
+    {
+        condition.read = condition.read.with_switch("AnyPrimary");
+    }
+    condition
 }
 
 /// Returns what must hold after a rollback. An endpoint that stops again ends the connections that it still had.
@@ -136,7 +149,9 @@ pub(super) fn undo_proofs(plan: &Plan) -> Vec<ScriptConditionV1> {
     if plan.changed_settings.iter().any(starts_endpoint) {
         Vec::new()
     } else {
-        health_conditions(plan, &plan.initial_cluster)
+        watched_replicas(plan, &plan.initial_cluster)
+            .map(|one| health_after_any_failover(plan, &one))
+            .collect()
     }
 }
 

@@ -11,6 +11,7 @@ use super::rollback::{self, Rollback};
 use super::{Objectives, facts, join_with_and, procedure, reasons, seconds_rounded_up, sources};
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
+    StepSafeguards,
 };
 use crate::plan::commands::guide::Guide;
 use crate::plan::commands::{self, SettingTransition, by_hand, sql};
@@ -181,8 +182,9 @@ fn step_to_json(
         undo_requires: facts(&conditions.undo_preconditions),
         results: facts::update_confirmation(step, origin)
             .into_iter()
-            .chain(facts(&conditions.postconditions))
+            .chain(conditions.postconditions.iter().map(|one| facts::result_to_json(one, plan, origin)))
             .collect(),
+        safeguards: StepSafeguards::default(),
         changes,
     }
 }
@@ -371,6 +373,7 @@ fn change_to_json(
             })
             .collect(),
         sensitive: matches!(setting, Setting::Property(_, property) if property.may_hold_password()),
+        removal: commands::server_objects::removal_of_copy(setting),
         leeway: plan.leeway(change),
         sql: if make.is_some() { sql } else { Vec::new() },
         undo_sql: if undo.is_some() { undo_sql } else { Vec::new() },

@@ -1,11 +1,15 @@
-//! Derives the preconditions and postconditions that the script checks for each step.
+//! Derives the preconditions and postconditions that the script checks for each step. What a role needs on the
+//! target of a move is in `targets`, and `coverage` says which of the two reads each kind of flaw.
+
+#![deny(clippy::wildcard_enum_match_arm, reason = "each setting needs a decision")]
 
 use std::collections::BTreeSet;
 
 use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::server_object::Difference;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, Key, Kind, LiveCluster, Repair, Setting, Software, Value,
+    AVAILABLE_STORAGE, Key, Kind, LiveCluster, Repair, ReplicaOperation, Setting, Software, Value,
 };
 use callboard_validator::words::names::same_name;
 
@@ -205,7 +209,34 @@ impl EarlierStepEffects {
                         .push(StepCondition::DiskHasDriveLetters { disk: name.clone(), letters });
                 }
             }
-            _ => {}
+            // The script reads these back. `placement` finds out whether they depend on where the roles run.
+            Setting::Role(_)
+            | Setting::Resource(_)
+            | Setting::Owner(_)
+            | Setting::State(_)
+            | Setting::Property(..)
+            | Setting::PreferredOwners(_)
+            | Setting::PossibleOwners(_)
+            | Setting::Dependencies(_)
+            | Setting::Checkpoint { .. }
+            | Setting::StartType { .. }
+            | Setting::ServiceAccount { .. }
+            | Setting::Service { .. }
+            | Setting::RegistryValue { .. }
+            | Setting::Folder(..)
+            | Setting::File(..)
+            | Setting::Rights { .. }
+            | Setting::ObjectName { .. }
+            | Setting::Adapter(_) => {}
+            // A person does these, and confirms them.
+            Setting::Other { .. }
+            | Setting::DiskFilesMoved { .. }
+            | Setting::SqlFilePathsUpdated(_)
+            | Setting::CloudTaskDone(_)
+            | Setting::ApplicationTest
+            | Setting::PackagesCopied(_) => {}
+            // `add_replica_conditions` has theirs.
+            Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) => {}
         }
     }
 
@@ -298,11 +329,16 @@ fn add_unlisted_replica_conditions(change: &SettingChange, conditions: &mut Step
 }
 
 fn group_changed_in_sql_server(setting: &Setting) -> Option<&str> {
-    match setting {
-        Setting::ReplicaTaskDone(work) => Some(&work.availability_group),
-        Setting::GroupTaskDone(work) => Some(&work.availability_group),
-        _ => None,
+    if let Setting::GroupTaskDone(work) = setting {
+        return Some(&work.availability_group);
     }
+    let Setting::ReplicaTaskDone(work) = setting else { return None };
+    // The copy of a missing object replaces nothing, and is the same on a primary.
+    let is_copy = matches!(
+        &work.operation,
+        ReplicaOperation::Supply(gap) if gap.difference == Difference::Missing && gap.cdc_job().is_none()
+    );
+    (!is_copy).then_some(&work.availability_group)
 }
 
 /// Returns the condition that the primary is where it was rehearsed. Some statements succeed on the wrong
@@ -314,7 +350,7 @@ fn primary_condition(cluster: &LiveCluster, group: &str) -> Option<StepCondition
 }
 
 /// Returns true if this change of a node's state moves its roles away.
-fn moves_roles_away(from: &Value, to: &Value) -> bool {
+pub(super) fn moves_roles_away(from: &Value, to: &Value) -> bool {
     [Value::UP, Value::PAUSED].contains(from) && *to != Value::UP
 }
 

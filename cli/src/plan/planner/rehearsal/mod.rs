@@ -1,12 +1,17 @@
 //! Stage 4: simulates what can happen around the ordered steps. It collects facts, and judges none.
 
+pub(crate) mod ailments;
 pub(crate) mod checks;
 pub(crate) mod conditions;
+pub(crate) mod coverage;
+pub(crate) mod directed;
 pub(crate) mod end_state;
 pub(crate) mod failures;
 mod like_steps;
 pub(super) mod moves;
+pub(crate) mod placement;
 pub(crate) mod side_effects;
+pub(crate) mod targets;
 pub(crate) mod versions;
 
 use std::ops::Range;

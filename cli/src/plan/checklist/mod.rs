@@ -1,5 +1,7 @@
 //! Generates `checklist.md`: the steps of a plan for people, each with its menu path and its command.
 
+mod safeguards;
+
 use std::collections::BTreeSet;
 
 use super::document::folds::ShownStep;
@@ -95,14 +97,15 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     let way_back = plan
         .way_back_lines()
         .into_iter()
+        .chain(safeguards::rollback_lines(plan))
         .chain(["The commands are at the end of this checklist.".to_owned()]);
     section("Rollback", bullet_list("", way_back.collect()));
     section(
         "Approval",
         format!(
-            "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. It can continue or roll back \
-             from any step that was done manually.",
-            plan.hash
+            "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. {}",
+            plan.hash,
+            describe_manual_steps(plan)
         ),
     );
     section(
@@ -126,14 +129,21 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
             plan.preparations
                 .iter()
                 .cloned()
+                .chain(gate_lines(plan))
                 .chain([place])
                 .chain(fact_lines(plan, &plan.needs, " is"))
+                .chain(safeguards::way_home_lines(plan))
                 .collect(),
         ),
     );
+    section("Not checked before a move", bullet_list("", plan.blind_spot_lines()));
+    section(safeguards::SHARED_SECTION, bullet_list("", safeguards::shared_lines(plan)));
     section("Replica health", health_queries(plan).join("\n\n"));
     let steps = plan.shown_steps();
-    section("Steps", steps.iter().copied().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
+    section(
+        "Steps",
+        steps.iter().copied().flat_map(|step| step_section(plan, step)).collect::<Vec<_>>().join("\n\n"),
+    );
     if plan.sets_up_ssis {
         section("Finish SSIS by hand", bullet_list("[ ] ", MANUAL_SSIS_STEPS.map(str::to_owned).into()));
     }
@@ -146,11 +156,33 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
             .into_iter()
             .rev()
             .filter(|step| !step.first().is_on_way_back)
-            .flat_map(undo_section)
+            .flat_map(|step| undo_section(plan, step))
             .collect::<Vec<_>>()
             .join("\n\n"),
     );
     blocks.join("\n\n") + "\n"
+}
+
+/// Says what the script makes of a step that a person has done from the checklist.
+fn describe_manual_steps(plan: &PlanV1) -> &'static str {
+    if plan.origin.problems.is_some() {
+        "It can continue after any step that was done manually. `-Undo` reverses only what the script did or asked \
+         for, and prints the commands for the rest."
+    } else {
+        "It can continue after a step that was done manually, and roll it back within the limits under Rollback."
+    }
+}
+
+/// The script alone does not rehearse the plan on the cluster as it is on the day of the change.
+fn gate_lines(plan: &PlanV1) -> [String; 2] {
+    [
+        r"Right before the change, make a fresh export on a node: .\collect.ps1 -All. The command callboard import --collector -o collect.ps1 writes that script.".to_owned(),
+        format!(
+            "Start apply.ps1 or the first step only if this says GO, with the names of your plan file and of that \
+             export: callboard gate plan.json --approved {} --current EXPORT",
+            plan.hash
+        ),
+    ]
 }
 
 /// With many groups, the resources that must be online get one line together.
@@ -256,7 +288,7 @@ fn condition_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<Line> {
     facts.iter().map(line).collect()
 }
 
-fn step_section(shown: ShownStep<'_>) -> Vec<String> {
+fn step_section(plan: &PlanV1, shown: ShownStep<'_>) -> Vec<String> {
     let step = shown.last();
     let to_line = |change: &PlanChangeV1| {
         if shown.series().is_some() { change.to_line_of_series() } else { change.to_line().into() }
@@ -269,6 +301,7 @@ fn step_section(shown: ShownStep<'_>) -> Vec<String> {
             "[ ] ",
             [
                 shown.sentences(|step| condition_lines("Check first. ", &step.requires)),
+                shown.sentences(|step| safeguards::check_lines(plan, &step.safeguards.forward, false)),
                 changes,
                 shown.sentences(|step| condition_lines("Check afterwards. ", &step.results)),
             ]
@@ -295,12 +328,13 @@ fn step_section(shown: ShownStep<'_>) -> Vec<String> {
     blocks
 }
 
-fn undo_section(shown: ShownStep<'_>) -> Vec<String> {
+fn undo_section(plan: &PlanV1, shown: ShownStep<'_>) -> Vec<String> {
     let step = shown.first();
     let noun = if shown.fold.is_some() { "steps" } else { "step" };
     let undo = if shown.fold.is_some() { shown.undo_summary() } else { &step.undo };
     let mut blocks = vec![format!("### Roll back {noun} {}: {}", shown.number(), escape_markdown(undo))];
-    let checks = shown.sentences(|step| condition_lines("Check first. ", &step.undo_requires));
+    let mut checks = shown.sentences(|step| condition_lines("Check first. ", &step.undo_requires));
+    checks.extend(shown.sentences(|step| safeguards::check_lines(plan, &step.safeguards.undo, true)));
     blocks.extend((!checks.is_empty()).then(|| bullet_list("[ ] ", checks)));
     if step.no_way_back.is_none() {
         blocks.extend(instructions(shown, true));

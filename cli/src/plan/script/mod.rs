@@ -1,5 +1,7 @@
 //! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
+mod safeguards;
+
 use std::collections::BTreeSet;
 
 use super::commands::SET_SHARE_WITNESS_COMMAND;
@@ -10,30 +12,38 @@ use crate::json::plan::{
 };
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 
-const RUNNER: &str = include_str!("../../powershell/apply/runner.ps1");
-const POSITION_FUNCTIONS: &str = include_str!("../../powershell/apply/position.ps1");
-const SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
+const RUNNER: &str = include_str!("../../../powershell/apply/runner.ps1");
+const POSITION_FUNCTIONS: &str = include_str!("../../../powershell/apply/position.ps1");
+const SETTING_FUNCTIONS: &str = include_str!("../../../powershell/apply/settings.ps1");
 // Configuration Manager limits the size of a script, so it has the following only if its plan needs them.
-const PROGRESS_FUNCTIONS: &str = include_str!("../../powershell/apply/progress.ps1");
+const PROGRESS_FUNCTIONS: &str = include_str!("../../../powershell/apply/progress.ps1");
 /// The functions for work that no cmdlet does or shows.
 const WORK_FUNCTIONS: [&str; 2] =
-    [include_str!("../../powershell/apply/work.ps1"), include_str!("../../powershell/apply/sql.ps1")];
-const FIX_FUNCTIONS: &str = include_str!("../../powershell/apply/repairs.ps1");
-const DR_TEST_FUNCTIONS: &str = include_str!("../../powershell/apply/dr-test.ps1");
+    [include_str!("../../../powershell/apply/work.ps1"), include_str!("../../../powershell/apply/sql.ps1")];
+const FIX_FUNCTIONS: &str = include_str!("../../../powershell/apply/repairs.ps1");
+const SAFEGUARD_FUNCTIONS: &str = include_str!("../../../powershell/apply/safeguards.ps1");
+const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.ps1");
 /// Groups of functions that the runner does not call. Each may call those that follow it.
-const OPTIONAL_FUNCTIONS: [&str; 10] = [
-    include_str!("../../powershell/apply/files.ps1"),
-    include_str!("../../powershell/apply/registry.ps1"),
-    include_str!("../../powershell/apply/releases.ps1"),
-    include_str!("../../powershell/apply/services.ps1"),
-    include_str!("../../powershell/apply/updates.ps1"),
-    include_str!("../../powershell/apply/addresses.ps1"),
-    include_str!("../../powershell/apply/resources.ps1"),
-    include_str!("../../powershell/apply/witness.ps1"),
-    include_str!("../../powershell/apply/checks.ps1"),
-    include_str!("../../powershell/apply/accounts.ps1"),
+const OPTIONAL_FUNCTIONS: [&str; 17] = [
+    include_str!("../../../powershell/apply/replica-faults.ps1"),
+    include_str!("../../../powershell/apply/instance-faults.ps1"),
+    include_str!("../../../powershell/apply/service-faults.ps1"),
+    include_str!("../../../powershell/apply/network-faults.ps1"),
+    include_str!("../../../powershell/apply/by-hand.ps1"),
+    include_str!("../../../powershell/apply/files.ps1"),
+    include_str!("../../../powershell/apply/registry.ps1"),
+    include_str!("../../../powershell/apply/releases.ps1"),
+    include_str!("../../../powershell/apply/services.ps1"),
+    include_str!("../../../powershell/apply/updates.ps1"),
+    include_str!("../../../powershell/apply/addresses.ps1"),
+    include_str!("../../../powershell/apply/resources.ps1"),
+    include_str!("../../../powershell/apply/witness.ps1"),
+    include_str!("../../../powershell/apply/checks.ps1"),
+    include_str!("../../../powershell/apply/accounts.ps1"),
+    include_str!("../../../powershell/apply/objects.ps1"),
+    include_str!("../../../powershell/apply/checkpoints.ps1"),
 ];
-const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
+const ANSIBLE_TASK: &str = include_str!("../../../powershell/apply/ansible.yml");
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
     let mut lines = script_help_header(plan);
@@ -75,6 +85,7 @@ fn optional_parts(plan: &PlanV1, data: &str) -> Vec<&'static str> {
     }
     parts.extend(plan.origin.dr_test.is_some().then_some(DR_TEST_FUNCTIONS));
     parts.extend(is_fix.then_some(FIX_FUNCTIONS));
+    parts.extend((!plan.targets.is_empty()).then_some(SAFEGUARD_FUNCTIONS));
     for part in OPTIONAL_FUNCTIONS {
         if is_called(part, data) || parts.iter().any(|caller| is_called(part, caller)) {
             parts.push(part);
@@ -145,7 +156,7 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
             } else if plan.origin.makes_repairs {
                 r"  .\apply.ps1 -Undo      rolls back what this script did or asked for, by its progress-*.txt."
             } else {
-                r"  .\apply.ps1 -Undo      rolls everything back, from any point."
+                r"  .\apply.ps1 -Undo      rolls everything back, unless that would harm a role where it runs now."
             },
             r"  .\apply.ps1 -Done      confirms a manual step or check that the script has asked for. Confirmations are",
             "                         kept in progress-*.txt, beside this file.",
@@ -221,6 +232,7 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
         lines.push(format!("    MayBeUp   = {}", list_literal(&plan.may_be_up)));
     }
     lines.extend(plan.sql.iter().flat_map(sql_to_powershell));
+    lines.extend(safeguards::targets_to_powershell(&plan.targets));
     let undo_proofs = (!plan.undo_proofs.is_empty()).then_some(("UndoProofs", &plan.undo_proofs));
     for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)].into_iter().chain(undo_proofs) {
         lines.push(format!("    {key:9} = @("));
@@ -228,7 +240,7 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
         lines.push("    )".to_owned());
     }
     lines.push("}\n\n$Steps = @(".to_owned());
-    lines.extend(plan.steps.iter().flat_map(|step| step_to_powershell(step, is_dr_test)));
+    lines.extend(plan.steps.iter().flat_map(|step| step_to_powershell(step, plan)));
     lines.push(")".to_owned());
     lines
 }
@@ -251,8 +263,12 @@ fn table_list(key: &str, tables: impl Iterator<Item = String>) -> Option<String>
     (!tables.is_empty()).then(|| format!("{key} = {}", tables.join(",\n                       ")))
 }
 
+/// Renders a further entry of a hash table if it is true.
+fn flag(is_set: bool, key: &str) -> String {
+    if is_set { format!("; {key} = $true") } else { String::new() }
+}
+
 fn sql_to_powershell(sql: &PlanSqlV1) -> Vec<String> {
-    let flag = |is_set: bool, key: &str| if is_set { format!("; {key} = $true") } else { String::new() };
     let mut lines = Vec::from_iter(sql.is_unapproved.then(|| "    NoRunSql  = $true".to_owned()));
     lines.push("    Instances = @(".to_owned());
     for one in &sql.instances {
@@ -287,10 +303,16 @@ fn condition_to_powershell(fact: &ScriptConditionV1) -> String {
     )
 }
 
-fn step_to_powershell(step: &SimulatedPlanStepV1, is_dr_test: bool) -> Vec<String> {
+fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> {
+    let is_dr_test = plan.origin.dr_test.is_some();
+    let is_guarded = !plan.targets.is_empty();
+    let is_fix = plan.origin.problems.is_some();
+    let stands_alone = (is_guarded || is_fix) && step.safeguards.stands_alone;
     let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
     let flags = [
         ("ByPerson", step.is_manual() || step.open_ended),
+        ("StandsAlone", stands_alone),
+        ("ChangesTargets", is_guarded && !step.safeguards.keeps_targets),
         ("NoReturn", step.point_of_no_return),
         ("IsMove", is_dr_test && step.changes.iter().any(|one| one.read.reads_owner_node())),
         (
@@ -298,7 +320,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, is_dr_test: bool) -> Vec<Strin
             is_dr_test && step.changes.iter().all(|one| one.read.is_confirmation() && one.sql.is_empty()),
         ),
     ];
-    lines[0].extend(flags.iter().filter(|(_, is_set)| *is_set).map(|(key, _)| format!("; {key} = $true")));
+    lines[0].extend(flags.map(|(key, is_set)| flag(is_set, key)));
     let texts = [("Title", step.title.as_str()), ("Now", &step.now), ("Risk", step.risk)];
     lines.extend(
         texts
@@ -321,13 +343,16 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, is_dr_test: bool) -> Vec<Strin
             lines.push("        )".to_owned());
         }
     }
+    lines.extend(safeguards::step_entries(&step.safeguards));
+    let prints_undo = stands_alone || is_fix;
     lines.push("        Changes = @(".to_owned());
-    lines.extend(step.changes.iter().map(change_to_powershell));
+    lines.extend(step.changes.iter().map(|change| change_to_powershell(change, prints_undo)));
     lines.push("        )\n    }".to_owned());
     lines
 }
 
-fn change_to_powershell(change: &PlanChangeV1) -> String {
+/// With `prints_undo`, the script may have to tell a person how to reverse the change.
+fn change_to_powershell(change: &PlanChangeV1, prints_undo: bool) -> String {
     let mut lines = vec![
         text_entries([("What", Some(&change.what))]),
         text_entries([("From", change.from.as_ref()), ("To", change.to.as_ref())]),
@@ -346,6 +371,10 @@ fn change_to_powershell(change: &PlanChangeV1) -> String {
     if change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND) {
         lines.push("Resumable = $true".to_owned());
     }
+    let by_hand = change.undo_by_hand.as_ref().filter(|_| prints_undo && !change.sensitive);
+    let command = by_hand.and_then(|one| one.command.as_ref());
+    let commands = text_entries([("UndoByHand", command), ("Removal", change.removal.as_ref())]);
+    lines.extend((!commands.is_empty()).then_some(commands));
     lines.extend(change.leeway.map(|leeway| match leeway {
         Leeway::AtLeast(least) => format!("AtLeast = {least}"),
         Leeway::MoreNames => "MoreNames = $true".to_owned(),

@@ -1,0 +1,131 @@
+# ---- What an availability group needs on a target ----------------------------------
+
+function Find-EndpointFault([string]$Server) {
+    $query = 'SELECT e.name, e.state_desc, CASE WHEN c.expiry_date < GETUTCDATE() THEN 1 ELSE 0 END AS has_expired
+        FROM sys.database_mirroring_endpoints e LEFT JOIN master.sys.certificates c ON c.certificate_id = e.certificate_id'
+    foreach ($row in Get-TargetRow $Server $query) {
+        if ($row.state_desc -ne 'STARTED') {
+            New-Fault "the endpoint of $Server is not started" 'start it' "On ${Server}:  ALTER ENDPOINT $(Format-SqlName $row.name) STATE = STARTED;"
+        }
+        if ($row.has_expired -eq 1) {
+            New-Fault "the endpoint certificate of $Server has expired" 'create a new one, import it on the other replicas, and set it with ALTER ENDPOINT'
+        }
+    }
+}
+
+function Find-SystemFault([string]$Server) {
+    # The cluster connects as SYSTEM to bring a group online.
+    $sid = '0x010100000000000512000000'
+    $rows = @(Get-TargetRow $Server "SELECT l.name, l.is_disabled, p.permission_name, p.state FROM sys.server_principals l
+        LEFT JOIN sys.server_permissions p ON p.grantee_principal_id = l.principal_id AND p.class = 100 WHERE l.sid = $sid")
+    $granted = @($rows | Where-Object { "$($_.state)" -in 'G', 'W' } | ForEach-Object { $_.permission_name })
+    $missing = 'ALTER ANY AVAILABILITY GROUP', 'CONNECT SQL', 'VIEW SERVER STATE' | Where-Object { $granted -notcontains $_ }
+    $isDisabled = $rows.Count -gt 0 -and "$($rows[0].is_disabled)" -eq 'True'
+    if (-not $isDisabled -and (-not $missing -or $granted -contains 'CONTROL SERVER')) { return }
+    $login = Format-SqlName (Get-TargetRow $Server "SELECT SUSER_SNAME($sid) AS name").name
+    $grant = if ($missing) { " GRANT $($missing -join ', ') TO $login;" }
+    if ($isDisabled) { return New-Fault "the login of SYSTEM is disabled on $Server" 'enable it' "On ${Server}:  ALTER LOGIN $login ENABLE;$grant" }
+    $roles = @(Get-TargetRow $Server "SELECT m.role_principal_id FROM sys.server_role_members m
+        JOIN sys.server_principals l ON l.principal_id = m.member_principal_id WHERE l.sid = $sid" | ForEach-Object { $_.role_principal_id })
+    if ($roles -contains 3) { return }      # sysadmin
+    $others = @(Get-TargetRow $Server "SELECT l.name FROM sys.server_principals l
+        LEFT JOIN sys.server_permissions p ON p.grantee_principal_id = l.principal_id
+        WHERE l.name LIKE N'%\ClusSvc' OR l.type = 'G' AND CONVERT(varchar(172), l.sid, 1) NOT LIKE '0x0105%'
+        OR l.name = N'public' AND p.permission_name IN ('$($missing -join "', '")')")
+    if ($roles.Count + $others.Count -gt 0) { throw 'A server role or a Windows group may give them.' }
+    $create = if ($rows.Count -eq 0) { " CREATE LOGIN $login FROM WINDOWS;" }
+    New-Fault "SYSTEM lacks permissions on $Server, so the cluster cannot bring a group online there" 'grant them' "On ${Server}: $create$grant"
+}
+
+function Get-ServerObject([string]$Server, [string]$Kind) {
+    # By name. A job that is disabled on a secondary is usual, so only a login counts as disabled.
+    $queries = @{
+        'login'         = "SELECT name, CONVERT(varchar(172), sid, 1) AS id, is_disabled FROM sys.server_principals WHERE type IN ('S', 'U', 'G', 'E', 'X')"
+        'job'           = 'SELECT name FROM msdb.dbo.sysjobs'
+        'linked server' = 'SELECT name FROM sys.servers WHERE is_linked = 1'
+        'credential'    = 'SELECT name FROM sys.credentials'
+        'database'      = 'SELECT name FROM sys.databases'
+    }
+    $all = @{}
+    foreach ($row in Get-TargetRow $Server $queries[$Kind]) {
+        $all[$row.name] = @{ Name = $row.name; Id = "$($row.id)"; IsDisabled = "$($row.is_disabled)" -eq 'True' }
+    }
+    $all
+}
+
+function Test-OwnLogin([hashtable]$Login) {
+    # sa, and the accounts of Windows and of the nodes, differ between instances by nature.
+    $domain, $account = $Login.Name -split '\\', 2
+    $isLocal = $account -and ($domain -match '^(NT[ -]|BUILTIN$)' -or (Find-Node $domain) -or ($account.EndsWith('$') -and (Find-Node $account.TrimEnd('$'))))
+    $isLocal -or $Login.Name.StartsWith('##') -or $Login.Id -eq '0x01'
+}
+
+function Get-Usage([string]$Primary, [string]$Group, [string]$Kind) {
+    # Used: the names of the jobs that have a step in the group's databases, or the SIDs of their users and sessions.
+    $ofGroup = "JOIN sys.availability_replicas r ON r.replica_id = d.replica_id
+        JOIN sys.availability_groups g ON g.group_id = r.group_id WHERE g.name = $(Format-SqlText $Group)"
+    $databases = @(Get-TargetRow $Primary "SELECT d.name, HAS_DBACCESS(d.name) AS is_open FROM sys.databases d $ofGroup")
+    $open = @($databases | Where-Object { $Kind -eq 'job' -or "$($_.is_open)" -eq '1' })
+    $queries = if ($Kind -eq 'job') {
+        "SELECT j.name AS id FROM msdb.dbo.sysjobs j JOIN msdb.dbo.sysjobsteps s ON s.job_id = j.job_id AND s.subsystem = 'TSQL'
+            JOIN sys.databases d ON d.name = s.database_name COLLATE DATABASE_DEFAULT $ofGroup"
+    }
+    else {
+        "SELECT CONVERT(varchar(172), s.original_security_id, 1) AS id FROM sys.dm_exec_sessions s JOIN sys.databases d ON d.database_id = s.database_id
+            $ofGroup AND s.is_user_process = 1 AND ISNULL(s.program_name, '') NOT LIKE '%Management Studio%'
+            AND ISNULL(s.program_name, '') NOT LIKE 'SQLAgent%' AND ISNULL(s.program_name, '') NOT LIKE 'azdata%'"
+        foreach ($database in $open) {
+            "SELECT CONVERT(varchar(172), sid, 1) AS id FROM $(Format-SqlName $database.name).sys.database_principals WHERE authentication_type NOT IN (0, 2) AND name <> 'dbo'"
+        }
+    }
+    $used = @($queries | ForEach-Object { Get-TargetRow $Primary $_ } | ForEach-Object { "$($_.id)" })
+    @{ Used = $used; IsComplete = $open.Count -gt 0 -and $open.Count -eq $databases.Count }
+}
+
+function Compare-ServerObject([hashtable]$Wanted, [hashtable]$Found, [string]$Kind) {
+    # The objects that are not as wanted, each with its Difference. A login that was renamed keeps its SID.
+    $byId = @{}
+    foreach ($object in $Found.Values) { if ($object.Id) { $byId[$object.Id] = $object } }
+    foreach ($object in $Wanted.Values) {
+        $copy = $Found[$object.Name]
+        if (-not $copy) { $copy = $byId[$object.Id] }
+        $object.Difference = if (-not $copy) { 'is missing' } elseif ($copy.Id -ne $object.Id) { 'has a different SID' } elseif ($copy.IsDisabled) { 'is disabled' }
+        if ($object.Difference -and -not $object.IsDisabled -and -not ($Kind -eq 'login' -and (Test-OwnLogin $object))) { $object }
+    }
+}
+
+function Find-ObjectFault([string]$Group, [string]$Server, [string]$Kind, [string[]]$Needed, [string[]]$Approved) {
+    $found = Get-ServerObject $Server $Kind
+    $source = $primary = "$((Get-TargetRow $Server "SELECT s.primary_replica FROM sys.dm_hadr_availability_group_states s
+        JOIN sys.availability_groups g ON g.group_id = s.group_id WHERE g.name = $(Format-SqlText $Group)").primary_replica)"
+    # A way home is checked before the group has left, against the replica that it will come from.
+    if (Test-Same $primary $Server) { $source = @($Plan.Targets | Where-Object { $_.Group -eq $Group -and $_.Server -ne $Server })[0].Server }
+    if (-not $source) { throw "$Group has no primary to compare with." }
+    $wanted = Get-ServerObject $source $Kind
+    $unseen = @($Needed | Where-Object { $_ -and -not $wanted[$_] -and -not $found[$_] })
+    $usage = $null
+    foreach ($object in Compare-ServerObject $wanted $found $Kind | Where-Object { $Approved -notcontains $_.Name } | Sort-Object -Property { $_.Name }) {
+        $name = $object.Name
+        if ($Needed -notcontains $name) {
+            if ($Kind -notin 'login', 'job') { continue }
+            if (-not $usage) { $usage = Get-Usage $primary $Group $Kind }
+            $isUsed = $usage.Used -contains $(if ($Kind -eq 'login') { $object.Id } else { $name })
+            if (-not $isUsed -and -not $usage.IsComplete) { $unseen += $name }
+            if (-not $isUsed) { continue }
+        }
+        $problem = "the $Kind $name $($object.Difference) on $Server, and $Group needs it"
+        if ($object.Difference -eq 'is disabled') { New-Fault $problem 'enable it' "On ${Server}:  ALTER LOGIN $(Format-SqlName $name) ENABLE;" }
+        elseif (Test-Hidden $Server $Kind) { $unseen += $name }
+        else { New-Fault $problem "copy it from $source$(if ($object.Id) { ', with the same SID' })" }
+    }
+    if ($unseen) { throw "This account cannot see $($unseen -join ', '), or whether $Group needs that." }
+}
+
+function Test-Hidden([string]$Server, [string]$Kind) {
+    # Without a right, or with a DENY on one login, a view leaves rows out and gives no error.
+    $right = @{ 'linked server' = 'ALTER ANY LINKED SERVER'; 'database' = 'VIEW ANY DATABASE' }[$Kind]
+    if ($right) { return "$((Get-TargetRow $Server "SELECT HAS_PERMS_BY_NAME(NULL, NULL, '$right') AS has_right").has_right)" -ne '1' }
+    if ($Kind -ne 'login' -or $Sql.IsSysadmin[$Server]) { return $false }
+    @(Get-TargetRow $Server "SELECT p.major_id FROM sys.server_permissions p LEFT JOIN sys.server_principals l ON l.principal_id = p.major_id
+        WHERE p.class = 101 AND p.state = 'D' AND l.name IS NULL").Count -gt 0
+}

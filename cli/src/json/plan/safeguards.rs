@@ -1,0 +1,59 @@
+//! What the script and the checklist check about moves and about the placement of roles. It changes nothing, so it
+//! is no part of the stored plan or of its hash.
+
+use super::PowerShellCall;
+use crate::text::line::Line;
+
+/// A role on a node, with what it needs there.
+pub(crate) struct MoveTarget {
+    pub(crate) role: String,
+    pub(crate) node: String,
+    /// The availability group and the instance, if the role is such a group and the script reads SQL Server.
+    pub(crate) replica: Option<[String; 2]>,
+    /// The command with which a person takes the role there.
+    pub(crate) command: Line,
+    pub(crate) checks: Vec<TargetCheck>,
+}
+
+pub(crate) struct TargetCheck {
+    pub(crate) what: String,
+    /// The call that lists the faults, each with its fix.
+    pub(crate) find: PowerShellCall,
+    /// The same check for a person.
+    pub(crate) by_hand: Line,
+    /// Whether the role itself would not work with such a fault.
+    pub(crate) is_vital: bool,
+}
+
+/// The safeguards of a step, or of its rollback. A target is given by its position in the plan's list.
+#[derive(Default)]
+pub(crate) struct Safeguards {
+    pub(crate) moves: Vec<GuardedMove>,
+    pub(crate) hazards: Vec<PlacementHazard>,
+}
+
+pub(crate) struct GuardedMove {
+    pub(crate) drained: Option<String>,
+    pub(crate) targets: Vec<usize>,
+    /// Whether it takes a role back to where it was before the plan.
+    pub(crate) is_failback: bool,
+}
+
+pub(crate) struct PlacementHazard {
+    /// The target on which the role was rehearsed.
+    pub(crate) home: usize,
+    /// The node on which it suffers; `None` for any other.
+    pub(crate) node: Option<String>,
+    pub(crate) harm: String,
+    pub(crate) is_vital: bool,
+}
+
+#[derive(Default)]
+pub(crate) struct StepSafeguards {
+    pub(crate) forward: Safeguards,
+    pub(crate) undo: Safeguards,
+    /// Whether the step can be rolled back while those after it stay.
+    pub(crate) stands_alone: bool,
+    /// Whether a later move can be checked before this step.
+    pub(crate) keeps_targets: bool,
+}

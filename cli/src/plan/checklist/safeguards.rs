@@ -1,0 +1,79 @@
+//! The checks of targets and of the placement of roles, as a person makes them.
+
+use std::collections::BTreeSet;
+
+use crate::json::plan::{GuardedMove, PlacementHazard, PlanV1, Safeguards};
+use crate::text::line::{GROUP, Line};
+
+/// A drain with more targets refers to a section of its own, which all such drains share.
+const MAX_TARGETS_IN_STEP: usize = 4;
+
+pub(super) const SHARED_SECTION: &str = "Checks before a drain";
+
+/// Returns the checks before a step, or before its rollback.
+pub(super) fn check_lines(plan: &PlanV1, safeguards: &Safeguards, is_undo: bool) -> Vec<Line> {
+    let hazards = safeguards.hazards.iter().map(|hazard| hazard_line(plan, hazard, is_undo));
+    let moves = safeguards.moves.iter().flat_map(|one| move_lines(plan, one, is_undo || one.is_failback));
+    hazards.chain(moves).map(|line| line.between("Check first. ", "")).collect()
+}
+
+fn hazard_line(plan: &PlanV1, hazard: &PlacementHazard, is_undo: bool) -> Line {
+    let home = &plan.targets[hazard.home];
+    let place = hazard
+        .node
+        .as_ref()
+        .map_or_else(|| format!("has left {}", home.node), |node| format!("runs on {node}"));
+    let advice = if hazard.is_vital || !is_undo {
+        format!("move it back to {} before this step", home.node)
+    } else {
+        "you can go on, with a warning".to_owned()
+    };
+    Line::sentence(&home.role, format!("If {GROUP} {place}, {advice}: {}.", hazard.harm))
+}
+
+fn move_lines(plan: &PlanV1, one: &GuardedMove, is_way_back: bool) -> Vec<Line> {
+    if let Some(node) = one.drained.as_ref().filter(|_| one.targets.len() > MAX_TARGETS_IN_STEP) {
+        return vec![
+            format!("The other nodes are ready for each role on {node}: see \"{SHARED_SECTION}\".").into(),
+        ];
+    }
+    let mut lines = Vec::new();
+    for target in one.targets.iter().map(|at| &plan.targets[*at]) {
+        let condition = one.drained.as_ref().map(|node| format!("If {} is on {node}: ", target.role));
+        lines.extend(target.checks.iter().map(|check| {
+            let remark =
+                if is_way_back && !check.is_vital { " If not, you can go on, and fix it later." } else { "" };
+            check.by_hand.between(condition.as_deref().unwrap_or_default(), remark)
+        }));
+    }
+    lines
+}
+
+pub(super) fn shared_lines(plan: &PlanV1) -> Vec<String> {
+    let both = plan.steps.iter().flat_map(|step| [&step.safeguards.forward, &step.safeguards.undo]);
+    let large = both.flat_map(|one| &one.moves).filter(|one| one.targets.len() > MAX_TARGETS_IN_STEP);
+    let targets =
+        BTreeSet::from_iter(large.flat_map(|one| &one.targets)).into_iter().map(|at| &plan.targets[*at]);
+    plan.groups.fold(targets.flat_map(|target| {
+        target.checks.iter().map(|check| check.by_hand.between(&format!("For {}: ", target.role), ""))
+    }))
+}
+
+/// Returns the checks of the failback of a DR test, which must pass before the test starts.
+pub(super) fn way_home_lines(plan: &PlanV1) -> Vec<String> {
+    let steps = plan.steps.iter().filter(|step| step.is_on_way_back);
+    let lines =
+        steps.flat_map(|step| &step.safeguards.forward.moves).flat_map(|one| move_lines(plan, one, true));
+    plan.groups.fold(lines.map(|line| line.between("For the failback: ", "")))
+}
+
+/// Says which roles must move back before a rollback, and how.
+pub(super) fn rollback_lines(plan: &PlanV1) -> Vec<String> {
+    let hazards = plan.steps.iter().flat_map(|step| &step.safeguards.undo.hazards);
+    let homes = BTreeSet::from_iter(hazards.filter(|hazard| hazard.is_vital).map(|hazard| hazard.home));
+    let notice = "After a failover, the rollback can do harm, which its steps below name. In that case -Undo changes \
+                  nothing until the role is moved back.";
+    let commands = homes.iter().map(|at| plan.targets[*at].command.between("To move back: ", ""));
+    let notice = (!homes.is_empty()).then(|| notice.to_owned());
+    notice.into_iter().chain(plan.groups.fold(commands)).collect()
+}

@@ -1,0 +1,134 @@
+//! Gives each step the checks of its targets and the hazards of other placements, and words them.
+
+use std::collections::BTreeMap;
+
+use callboard_validator::change::LiveCluster;
+
+use crate::json::plan::{
+    GuardedMove, MoveTarget, PlacementHazard, PlanV1, Safeguards, SimulatedPlanStepV1, StepSafeguards,
+};
+use crate::plan::commands::targets::describe_target;
+use crate::plan::planner::rehearsal::ailments::Ailment;
+use crate::plan::planner::rehearsal::coverage::{Unreadable, blind_spots};
+use crate::plan::planner::rehearsal::directed::{DirectedStep, Move};
+use crate::plan::planner::rehearsal::placement::{Hazard, find_hazards, keeps_targets, stands_alone};
+use crate::plan::planner::rehearsal::targets::Target;
+use crate::plan::planner::{Plan, SimulatedStep};
+use crate::text::takeover::describe_objection;
+
+/// Fills in the safeguards of the steps, and returns the targets that they refer to.
+pub(super) fn add_to(steps: &mut [SimulatedPlanStepV1], plan: &Plan, reads_sql: bool) -> Vec<MoveTarget> {
+    let mut targets = Targets { start: &plan.initial_cluster, all: Vec::new(), by_place: BTreeMap::new() };
+    let [forward, undo] = [false, true].map(|is_undo| {
+        let mut directed = Vec::from_iter(plan.steps.iter().map(|one| {
+            let SimulatedStep { step, conditions, failures, .. } = one;
+            DirectedStep { step, conditions, failures, is_undo }
+        }));
+        if is_undo {
+            directed.reverse();
+        }
+        let hazards = find_hazards(&directed, &plan.workloads);
+        Vec::from_iter(directed.into_iter().zip(hazards).map(|(step, found)| targets.guard(step, &found)))
+    });
+    let both = forward.into_iter().zip(undo.into_iter().rev());
+    for ((json, rehearsed), (forward, undo)) in steps.iter_mut().zip(&plan.steps).zip(both) {
+        json.safeguards = StepSafeguards {
+            forward,
+            undo,
+            stands_alone: stands_alone(&rehearsed.step),
+            keeps_targets: keeps_targets(&rehearsed.step),
+        };
+    }
+    targets.all.iter().map(|target| describe_target(target, reads_sql)).collect()
+}
+
+/// The targets of a plan, each listed once.
+struct Targets<'a> {
+    start: &'a LiveCluster,
+    all: Vec<Target>,
+    /// Their positions, by role and node.
+    by_place: BTreeMap<[String; 2], Vec<usize>>,
+}
+
+impl Targets<'_> {
+    fn position(&mut self, target: Target) -> usize {
+        let known = self.by_place.entry([target.role.clone(), target.node.clone()]).or_default();
+        if let Some(at) = known.iter().find(|at| self.all[**at] == target) {
+            return *at;
+        }
+        known.push(self.all.len());
+        self.all.push(target);
+        self.all.len() - 1
+    }
+
+    fn guard(&mut self, step: DirectedStep<'_>, hazards: &[Hazard]) -> Safeguards {
+        Safeguards {
+            moves: step.moves().into_iter().map(|one| self.guard_move(one)).collect(),
+            hazards: hazards.iter().filter_map(|one| self.guard_placement(step.start(), one)).collect(),
+        }
+    }
+
+    fn guard_move(&mut self, Move { drained, targets }: Move) -> GuardedMove {
+        GuardedMove {
+            is_failback: targets.iter().all(|one| self.start.owner(&one.role) == Some(&one.node)),
+            targets: targets.into_iter().map(|one| self.position(one)).collect(),
+            drained,
+        }
+    }
+
+    fn guard_placement(&mut self, cluster: &LiveCluster, hazard: &Hazard) -> Option<PlacementHazard> {
+        let owner = cluster.owner(&hazard.role)?;
+        let home = match self.by_place.get(&[hazard.role.clone(), owner.to_owned()]) {
+            Some(known) => known[0],
+            None => self.position(Target::of(cluster, &hazard.role, owner)?),
+        };
+        Some(PlacementHazard {
+            home,
+            node: hazard.node.clone(),
+            harm: describe_ailment(&hazard.ailment, owner),
+            is_vital: hazard.ailment.is_vital(),
+        })
+    }
+}
+
+/// Words what a step does as a clause, whose subject "it" is the step.
+fn describe_ailment(ailment: &Ailment, rehearsed_owner: &str) -> String {
+    match ailment {
+        Ailment::Outage(name) => format!("it would take {name} offline"),
+        Ailment::Objection(objection, cluster) => {
+            format!("afterwards {}", describe_objection(cluster.estate(), objection))
+        }
+        Ailment::WrongConfiguration(name) => {
+            format!("{name} would load the wrong configuration from its next start on")
+        }
+        Ailment::Suspended(database) => {
+            format!("it would suspend {database} on the primary, so that no secondary gets its data")
+        }
+        Ailment::Refused(why) => format!("it would fail ({why})"),
+        Ailment::OtherPrimary => format!("it needs the primary on {rehearsed_owner}"),
+        Ailment::LosesNode => "it would take that node out of service".to_owned(),
+    }
+}
+
+impl PlanV1 {
+    /// Returns a sentence for each kind of fault that the script does not see before a move.
+    pub(crate) fn blind_spot_lines(&self) -> Vec<String> {
+        let describe = |why| match why {
+            Unreadable::NeedsDirectory => {
+                "Service accounts, computer objects and SPNs: the script does not read Active Directory."
+            }
+            Unreadable::NeedsLoginToInstance => {
+                "Database files in new places: the script needs no login to a failover cluster instance."
+            }
+            Unreadable::NeedsWholeExport => {
+                "Database settings, backups, builds and certificates that expire soon: they stop no failover, and \
+                 only an export of all servers shows whether they matter."
+            }
+            Unreadable::ShowsOnlyToClients => {
+                "DNS, Kerberos, load balancers and expired TLS certificates: only a client sees them fail."
+            }
+        };
+        let has_moves = self.steps.iter().any(|step| !step.safeguards.forward.moves.is_empty());
+        blind_spots().into_iter().filter(|_| has_moves).map(|why| describe(why).to_owned()).collect()
+    }
+}

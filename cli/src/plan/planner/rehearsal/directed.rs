@@ -1,0 +1,100 @@
+//! A step as it runs forward or back, and the roles that it moves then.
+
+use callboard_sim::decisions::placement::possible_owners;
+use callboard_validator::change::{LiveCluster, Refusal, Setting, Value};
+use callboard_validator::words::names::same_name;
+
+use super::conditions::{StepCondition, StepConditions, moves_roles_away};
+use super::failures::StepFailures;
+use super::targets::Target;
+use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
+
+/// A step, or its rollback.
+#[derive(Clone, Copy)]
+pub(crate) struct DirectedStep<'a> {
+    pub(crate) step: &'a PlanStep,
+    pub(crate) conditions: &'a StepConditions,
+    pub(crate) failures: &'a StepFailures,
+    pub(crate) is_undo: bool,
+}
+
+/// The move of one role, or the drain of one node.
+pub(crate) struct Move {
+    /// The drained node. Only the roles that it owns at that time go to one of their targets.
+    pub(crate) drained: Option<String>,
+    pub(crate) targets: Vec<Target>,
+}
+
+impl<'a> DirectedStep<'a> {
+    pub(crate) fn start(self) -> &'a LiveCluster {
+        if self.is_undo { self.step.cluster_after() } else { self.step.cluster_before() }
+    }
+
+    pub(super) fn end(self) -> &'a LiveCluster {
+        if self.is_undo { self.step.cluster_before() } else { self.step.cluster_after() }
+    }
+
+    pub(super) fn preconditions(self) -> &'a [StepCondition] {
+        if self.is_undo { &self.conditions.undo_preconditions } else { &self.conditions.preconditions }
+    }
+
+    /// Returns false for the rollback of a step that has none.
+    pub(super) fn can_run(self) -> bool {
+        !self.is_undo || self.failures.undo_outage_times.is_ok() && self.step.point_of_no_return.is_none()
+    }
+
+    pub(super) fn run(self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
+        let mut changes = self.step.changes.iter();
+        if self.is_undo {
+            changes.rev().try_for_each(|change| change.undo(cluster))
+        } else {
+            changes.try_for_each(|change| change.redo(cluster))
+        }
+    }
+
+    pub(crate) fn moves(self) -> Vec<Move> {
+        let kept = self.step.changes.iter().filter(|change| change.lifecycle == Lifecycle::Kept);
+        kept.filter(|_| self.can_run()).filter_map(|change| self.move_of(change)).collect()
+    }
+
+    fn move_of(self, change: &SettingChange) -> Option<Move> {
+        let [from, to] = if self.is_undo { [&change.to, &change.from] } else { [&change.from, &change.to] };
+        if let Setting::Owner(role) = &change.setting {
+            let target = Target::of(self.start(), role, &to.to_string())?;
+            return Some(Move { drained: None, targets: vec![target] });
+        }
+        let Setting::Node(drained) = &change.setting else { return None };
+        let roles = self.preconditions().iter().find_map(|condition| {
+            let StepCondition::NodeOwnsOnlyRoles { node, roles } = condition else { return None };
+            (same_name(node, drained) && moves_roles_away(from, to)).then_some(roles)
+        })?;
+        let targets = Vec::from_iter(roles.iter().flat_map(|role| self.targets_of_drain(role, drained)));
+        (!targets.is_empty()).then(|| Move { drained: Some(drained.clone()), targets })
+    }
+
+    /// Windows picks the new owner. Only a list of preferred owners makes the rehearsed one certain.
+    fn targets_of_drain(self, role: &str, drained: &str) -> Vec<Target> {
+        let cluster = self.start();
+        let estate = cluster.estate();
+        let Ok(id) = cluster.role(role) else { return Vec::new() };
+        // A group leaves a drained node only with its clustered instance, and keeps its primary.
+        if cluster.availability_group_in_role(role).is_some() {
+            return Vec::new();
+        }
+        let rehearsed = self.end().owner(role).filter(|new| cluster.owner(role) != Some(*new));
+        let certain = rehearsed
+            .and_then(|name| cluster.node(name).ok())
+            .filter(|node| estate.groups[id].preferred_owners.contains(node));
+        (possible_owners(estate, id).iter())
+            .filter(|node| certain.is_none_or(|only| only == *node))
+            .map(|node| &estate.cluster.nodes[node].name)
+            .filter(|name| !same_name(name, drained))
+            .filter_map(|name| Target::of(cluster, role, name))
+            .filter(|target| !target.needs.is_empty() && is_up(cluster, &target.node))
+            .collect()
+    }
+}
+
+pub(super) fn is_up(cluster: &LiveCluster, node: &str) -> bool {
+    cluster.read(&Setting::Node(node.to_owned())) == Value::UP
+}
