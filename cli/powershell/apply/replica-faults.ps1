@@ -1,5 +1,46 @@
 # ---- What an availability group needs on a target ----------------------------------
 
+function Find-Source([string]$Group, [string]$Server) {
+    # The primary, and the replica from which the group comes. They differ where a way home is checked before the group has left.
+    $source = $primary = "$((Get-TargetRow $Server "SELECT s.primary_replica FROM sys.dm_hadr_availability_group_states s
+        JOIN sys.availability_groups g ON g.group_id = s.group_id WHERE g.name = $(Format-SqlText $Group)").primary_replica)"
+    if (Test-Same $primary $Server) { $source = @($Plan.Targets | Where-Object { $_.Group -eq $Group -and $_.Server -ne $Server })[0].Server }
+    if (-not $source) { throw "$Group has no primary to compare with." }
+    $primary, $source
+}
+
+function Get-NetworkAccount([string]$Server) {
+    # The account under which an instance arrives at another computer.
+    $account = "$((Get-TargetRow $Server "SELECT service_account FROM sys.dm_server_services WHERE LOWER(filename) LIKE '%sqlservr.exe%'").service_account)"
+    if (-not $account) { throw "$Server does not show its service account." }
+    if ($account -match '^(NT[ -].*\\|LocalSystem$)') { "$($Server.Split('\')[0])`$" } else { $account }
+}
+
+function Get-ShortAccount([string]$Account) { $Account -replace '^.*\\|@.*$' }
+
+function Find-ConnectFault([string]$Group, [string]$Server) {
+    # An open connection stays without the permission, so the state of a replica shows this only after a restart.
+    $servers = $Server, (Find-Source $Group $Server)[1]
+    $accounts = @($servers | ForEach-Object { Get-NetworkAccount $_ })
+    if ((Get-ShortAccount $accounts[0]) -eq (Get-ShortAccount $accounts[1])) { return }
+    foreach ($at in 0, 1) {
+        $own, $guest = $servers[$at], $accounts[1 - $at]
+        $admitted = @(Get-TargetRow $own "SELECT l.name, l.type FROM sys.server_principals l
+            LEFT JOIN sys.server_permissions p ON p.grantee_principal_id = l.principal_id AND p.state <> 'D'
+            LEFT JOIN sys.server_role_members m ON m.member_principal_id = l.principal_id AND m.role_principal_id = 3
+            LEFT JOIN sys.database_mirroring_endpoints e ON e.principal_id = l.principal_id OR p.class = 105 AND e.endpoint_id = p.major_id
+            WHERE e.name IS NOT NULL OR m.role_principal_id IS NOT NULL OR p.permission_name = 'CONTROL SERVER'")
+        if (@($admitted | ForEach-Object { Get-ShortAccount $_.name }) -contains (Get-ShortAccount $guest)) { continue }
+        $endpoint = Get-TargetRow $own 'SELECT name, connection_auth_desc FROM sys.database_mirroring_endpoints'
+        if ($endpoint.connection_auth_desc -match 'CERTIFICATE') { continue }
+        if (@($admitted.type) -match '[GR]' -or (Test-Hidden $own 'login')) { throw "A server role or a Windows group may give it to $guest." }
+        $login = Format-SqlName $guest
+        $create = if (-not (Get-ServerObject $own 'login')[$guest]) { " CREATE LOGIN $login FROM WINDOWS;" }
+        $command = if ($guest -match '^[^.]+\\') { "On ${own}: $create GRANT CONNECT ON ENDPOINT::$(Format-SqlName $endpoint.name) TO $login;" }
+        New-Fault "$guest lacks CONNECT on the endpoint of $own, so the replicas cannot reconnect" 'give it a login there, and grant that' $command
+    }
+}
+
 function Find-EndpointFault([string]$Server) {
     $query = 'SELECT e.name, e.state_desc, CASE WHEN c.expiry_date < GETUTCDATE() THEN 1 ELSE 0 END AS has_expired
         FROM sys.database_mirroring_endpoints e LEFT JOIN master.sys.certificates c ON c.certificate_id = e.certificate_id'
@@ -96,11 +137,7 @@ function Compare-ServerObject([hashtable]$Wanted, [hashtable]$Found, [string]$Ki
 
 function Find-ObjectFault([string]$Group, [string]$Server, [string]$Kind, [string[]]$Needed, [string[]]$Approved) {
     $found = Get-ServerObject $Server $Kind
-    $source = $primary = "$((Get-TargetRow $Server "SELECT s.primary_replica FROM sys.dm_hadr_availability_group_states s
-        JOIN sys.availability_groups g ON g.group_id = s.group_id WHERE g.name = $(Format-SqlText $Group)").primary_replica)"
-    # A way home is checked before the group has left, against the replica that it will come from.
-    if (Test-Same $primary $Server) { $source = @($Plan.Targets | Where-Object { $_.Group -eq $Group -and $_.Server -ne $Server })[0].Server }
-    if (-not $source) { throw "$Group has no primary to compare with." }
+    $primary, $source = Find-Source $Group $Server
     $wanted = Get-ServerObject $source $Kind
     $unseen = @($Needed | Where-Object { $_ -and -not $wanted[$_] -and -not $found[$_] })
     $usage = $null

@@ -288,8 +288,10 @@ function Find-Position($Settings) {
     $nearest = $null
     foreach ($point in $Run.Earliest..$Changes.Count) {
         $wrong = @(Compare-Point $Changes $Settings $point -AllowHalfDone -AllowFailedDrain)
+        # A failover is likelier than any other difference.
+        $distance = $wrong.Count + $Settings.Count * @(@($wrong.setting) -notlike 'Owner node of *').Count
         if ($wrong.Count -eq 0) { $fitting += $point }
-        elseif ($null -eq $nearest -or $wrong.Count -lt $nearest.Count) { $nearest = $wrong; $closest = $point }
+        elseif ($null -eq $nearest -or $distance -lt $least) { $nearest = $wrong; $least = $distance; $closest = $point }
     }
     if ($fitting.Count -eq 0) {
         $Result.differences = $nearest
@@ -350,7 +352,7 @@ function Complete-Plan($Settings) {
         if ($Plan.IsFix) { Clear-Own }
         if ($Plan.HasWork) { Add-Copy }
         $head = if (-not $Run.Kept) { 'UNDONE. Every setting of the plan has its original value.' }
-        else { "$(if ($Run.Sent) { 'PARTLY' } else { 'NOT' }) ROLLED BACK. What a person has changed stays. Every other setting has its original value." }
+        else { 'NOT FULLY ROLLED BACK. What a person has changed stays. Every other setting has its original value.' }
         return Write-End (@($head) + $Run.Kept + (Get-Summary) + $lost + $unchecked)
     }
     if ($standing -lt $Steps.Count) {

@@ -39,12 +39,12 @@ function Find-Fault([hashtable]$Target, [switch]$IsReadAgain) {
     }
 }
 
-function Select-Target([hashtable]$Move, [string[]]$MovedBefore) {
-    # The targets that count. An earlier step of this run takes the roles in $MovedBefore elsewhere first.
+function Select-Target([hashtable]$Move, [hashtable]$Arrivals) {
+    # The targets that count. $Arrivals has the node to which an earlier step takes a role, or nothing if Windows picks it.
     foreach ($target in $Plan.Targets[$Move.Targets]) {
-        $owner = (Find-Role $target.Role).OwnerNode.Name
-        $isDue = if ($Move.Drained) { Test-Same $owner $Move.Drained } else { -not (Test-Same $owner $target.Node) }
-        if (-not $isDue -and $MovedBefore -notcontains $target.Role) { continue }
+        $owner = if ($Arrivals.ContainsKey($target.Role)) { $Arrivals[$target.Role] } else { (Find-Role $target.Role).OwnerNode.Name }
+        $isDue = if ($Move.Drained) { Test-Same $owner $Move.Drained } else { (Test-Same $owner $target.Node) -eq [bool]$Move.IsRestart }
+        if (-not $isDue) { continue }
         # A drain passes over a node that is down.
         if (-not $Move.Drained -or [string](Find-Node $target.Node).State -ne 'Down') { $target }
     }
@@ -53,12 +53,12 @@ function Select-Target([hashtable]$Move, [string[]]$MovedBefore) {
 function Assert-Target([hashtable[]]$Due, [switch]$IsEarly) {
     # With -IsEarly, the steps are still to come. Each then reads its targets once more when it runs.
     $Run.Readings = @{}
-    $moved = @()
+    $arrivals = @{}
     foreach ($s in $Due) {
         foreach ($move in $(if ($Undo) { $s.UndoMoves } else { $s.Moves })) {
-            $targets = @(Select-Target $move $moved)
+            $targets = @(Select-Target $move $arrivals)
             $lines = @($targets | ForEach-Object { Find-Refusal $_ ($Undo -or $move.IsFailback) -IsReadAgain:($IsEarly -and $Undo -and -not $Preview) })
-            $moved += @($targets | ForEach-Object { $_.Role })
+            foreach ($role in $targets | Group-Object -Property { $_.Role }) { $arrivals[$role.Name] = if ($role.Count -eq 1) { $role.Group[0].Node } }
             if (-not $lines) { continue }
             $Run.Details = $lines + 'Then run the same command again.'
             if ($move.Drained -and @($targets.Node | Select-Object -Unique).Count -gt 1) {
@@ -66,7 +66,7 @@ function Assert-Target([hashtable[]]$Due, [switch]$IsEarly) {
             }
             if ($Undo) { $Run.Details += @(Get-SafeStep $Run.Position) }
             $subject = if ($Undo) { 'The rollback of step' } elseif ($move.IsFailback) { 'The failback in step' } else { 'Step' }
-            Stop-Run 3 "$subject $($s.Id) would take a role to a node that is not ready for it, so the role stays where it is."
+            Stop-Run 3 "$subject $($s.Id) would start a role on a node that is not ready for it, so the role is left as it is."
         }
         if ($s.ChangesTargets) { return }
     }
@@ -79,7 +79,7 @@ function Find-Refusal([hashtable]$Target, [bool]$IsWayBack, [switch]$IsReadAgain
         if ($IsWayBack -and ($fault.IsMinor -or $isDown)) { Add-Warning "$($fault.Problem). To fix it, $($fault.Fix)." }
         else { Format-Fault $fault }
     }
-    if ($lines) { "$($Target.Role) cannot move to $($Target.Node):"; $lines }
+    if ($lines) { "$($Target.Node) is not ready for $($Target.Role):"; $lines }
 }
 
 function Find-Hazard([hashtable]$s, [hashtable]$Owners) {
@@ -108,6 +108,7 @@ function Assert-Placement([hashtable[]]$Due, [switch]$IsEarly) {
         }
         # Where a role runs after a move shows only then.
         foreach ($move in $(if ($Undo) { $s.UndoMoves } else { $s.Moves })) {
+            if ($move.IsRestart) { continue }
             foreach ($target in $Plan.Targets[$move.Targets]) { $owners[$target.Role] = $null }
         }
     }
@@ -132,6 +133,8 @@ function Assert-Course([int]$Made) {
     # A step that does not stand alone may take something offline that only a later one brings back.
     Assert-Placement $(if ($Step -and $due[0].StandsAlone) { $due[0] } else { $due }) -IsEarly
     if (($Undo -and -not $Step) -or ($Plan.IsDrTest -and $Made -eq 0)) { Assert-Target $due -IsEarly }
+    # A restart begins with what depends on the instance. Other targets may yet be put right by the steps before them.
+    elseif (-not $Undo -and -not ($due.Moves | Where-Object { $_ -and -not $_.IsRestart })) { Assert-Target $due -IsEarly }
     $Run.Current = $current
 }
 

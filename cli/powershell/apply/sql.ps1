@@ -353,6 +353,20 @@ function Read-RedoQueue([string]$Group, [string]$Replica, [long]$MaxSeconds) {
     @{ State = 'short' }
 }
 
+function Read-CommitBlock([string]$Server, [string[]]$Groups, [int[]]$Limits) {
+    # The groups that require more synchronized secondaries than a restart leaves. Before SQL Server 2017 there is no such column.
+    $rows = Get-SqlRow $Server 'SELECT * FROM sys.availability_groups'
+    if ($null -eq $rows) { $Result.unverified += "Required secondaries on $Server"; return }
+    $required = @{}
+    foreach ($row in $rows) { $required[$row.name] = [int]"0$($row.required_synchronized_secondaries_to_commit)" }
+    $blocked = @(0..($Groups.Count - 1) | Where-Object { $required[$Groups[$_]] -gt $Limits[$_] })
+    foreach ($at in $blocked) {
+        $statement = "ALTER AVAILABILITY GROUP $(Format-SqlName $Groups[$at]) SET (REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT = $($Limits[$at]))"
+        $Run.Details = @($Run.Details) + "Fix:              on its primary, run $statement; or make a new plan."
+    }
+    Join-Sorted $Groups[$blocked]
+}
+
 function Read-TargetVersion([string]$Replica, [string]$Primary, [string]$Expected) {
     $years = @{ '11' = '2012'; '12' = '2014'; '13' = '2016'; '14' = '2017'; '15' = '2019'; '16' = '2022'; '17' = '2025' }
     $target, $current = foreach ($server in $Replica, $Primary) {

@@ -1,5 +1,6 @@
 //! The simulated Setup of Windows and SQL Server, and what shows the releases that they have installed.
 
+use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::version::SqlVersion;
@@ -69,8 +70,21 @@ pub(super) fn add_program_paths(cluster: &LiveCluster, node: NodeId, services: &
             SqlVersion::Sql2008R2 => format!("MSSQL10_50.{instance}"),
             _ => format!("MSSQL{}.{instance}", number.strip_suffix('0').unwrap_or(number)),
         };
+        let folder = odd_major_version(cluster, node, &name)
+            .map_or(folder, |major| format!("MSSQL{major}.{instance}"));
         service["PathName"] = json!(format!(
             r#""C:\Program Files\Microsoft SQL Server\{folder}\MSSQL\Binn\sqlservr.exe" -s{instance}"#
         ));
     }
+}
+
+/// Returns the major version of a service whose stated build is of another version than on the owner node.
+fn odd_major_version<'a>(cluster: &'a LiveCluster, node: NodeId, service: &str) -> Option<&'a str> {
+    let mut flaws = cluster.estate().resources.iter().flat_map(|resource| &resource.flaws);
+    let flaw = flaws.find(|flaw| {
+        matches!(flaw.kind, FlawKind::OlderVersion | FlawKind::NewerVersion)
+            && flaw.node == node
+            && flaw.service.as_ref().is_some_and(|own| same_name(own, service))
+    })?;
+    flaw.subject.trim().split('.').next()
 }

@@ -29,7 +29,7 @@ function Complete-Fix([switch] $Undo) {
         elseif ($task -notmatch 'It stays on') { break }
         $result = ./apply.ps1 -Json -RunSql -Undo:$Undo -Done | ConvertFrom-Json
     }
-    if ($result.exit -ne 0 -or $result.message -cnotmatch '^(UN)?DONE') { throw "$($result.exit): $($result.message)" }
+    if ($result.exit -ne 0 -or $result.message -cnotmatch '^(UN)?DONE|(?s)^NOT FULLY ROLLED BACK.*Stays:') { throw "$($result.exit): $($result.message)" }
 }
 
 function Select-Shown([object[]] $Faults, [object[]] $Causes) { $Faults | Where-Object { @($Causes.text -replace '"') -cmatch $_.words } }

@@ -16,7 +16,7 @@ use crate::text::line::Line;
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
 pub(crate) use self::safeguards::{
-    GuardedMove, MoveTarget, PlacementHazard, Safeguards, StepSafeguards, TargetCheck,
+    GuardedMove, MoveKind, MoveTarget, PlacementHazard, Safeguards, StepSafeguards, TargetCheck,
 };
 pub(crate) use self::scenario::{Baseline, EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};

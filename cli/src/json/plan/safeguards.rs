@@ -32,8 +32,18 @@ pub(crate) struct Safeguards {
     pub(crate) hazards: Vec<PlacementHazard>,
 }
 
+/// Says which targets of a move count when the script runs.
+pub(crate) enum MoveKind {
+    /// The role goes to its one target.
+    Direct,
+    /// The roles that this node owns go to any of their targets.
+    Drain(String),
+    /// The role starts again on the target where it is.
+    Restart,
+}
+
 pub(crate) struct GuardedMove {
-    pub(crate) drained: Option<String>,
+    pub(crate) kind: MoveKind,
     pub(crate) targets: Vec<usize>,
     /// Whether it takes a role back to where it was before the plan.
     pub(crate) is_failback: bool,

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::json::plan::{GuardedMove, PlacementHazard, PlanV1, Safeguards};
+use crate::json::plan::{GuardedMove, MoveKind, PlacementHazard, PlanV1, Safeguards};
 use crate::text::line::{GROUP, Line};
 
-/// A drain with more targets refers to a section of its own, which all such drains share.
+/// A step with more targets refers to a section of its own, which all such steps share.
 const MAX_TARGETS_IN_STEP: usize = 4;
 
-pub(super) const SHARED_SECTION: &str = "Checks before a drain";
+pub(super) const SHARED_SECTION: &str = "What each role needs on a node";
 
 /// Returns the checks before a step, or before its rollback.
 pub(super) fn check_lines(plan: &PlanV1, safeguards: &Safeguards, is_undo: bool) -> Vec<Line> {
@@ -32,14 +32,22 @@ fn hazard_line(plan: &PlanV1, hazard: &PlacementHazard, is_undo: bool) -> Line {
 }
 
 fn move_lines(plan: &PlanV1, one: &GuardedMove, is_way_back: bool) -> Vec<Line> {
-    if let Some(node) = one.drained.as_ref().filter(|_| one.targets.len() > MAX_TARGETS_IN_STEP) {
+    if one.targets.len() > MAX_TARGETS_IN_STEP {
         return vec![
-            format!("The other nodes are ready for each role on {node}: see \"{SHARED_SECTION}\".").into(),
+            format!(
+                "Each node that may have to start a role in this step is ready: see \"{SHARED_SECTION}\"."
+            )
+            .into(),
         ];
     }
     let mut lines = Vec::new();
     for target in one.targets.iter().map(|at| &plan.targets[*at]) {
-        let condition = one.drained.as_ref().map(|node| format!("If {} is on {node}: ", target.role));
+        let place = match &one.kind {
+            MoveKind::Direct => None,
+            MoveKind::Drain(node) => Some(node),
+            MoveKind::Restart => Some(&target.node),
+        };
+        let condition = place.map(|node| format!("If {} is on {node}: ", target.role));
         lines.extend(target.checks.iter().map(|check| {
             let remark =
                 if is_way_back && !check.is_vital { " If not, you can go on, and fix it later." } else { "" };

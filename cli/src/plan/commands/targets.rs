@@ -122,6 +122,14 @@ fn check_of(need: &Need, target: &Target, replica: Option<&TargetReplica>) -> Op
                 format!("The endpoint of {server} is started, and has no expired certificate.").into(),
             )
         }
+        Need::Connect => {
+            let TargetReplica { group, server } = replica?;
+            check(
+                format!("CONNECT between {server} and the primary"),
+                PowerShellCall::new("Find-ConnectFault").with_text("Group", group).with_text("Server", server),
+                format!("The service accounts of {server} and of the primary may connect to each other's endpoint.").into(),
+            )
+        }
         Need::ServerObjects { kind, needed, approved } => {
             let TargetReplica { group, server } = replica?;
             let info = kind.info();

@@ -57,6 +57,9 @@ pub(super) fn condition_to_json(
         StepCondition::RedoQueueShort { group, replica, limit } => {
             return sql::redo_condition(group, replica, *limit);
         }
+        StepCondition::CommitsWithout { node, primary, limits } => {
+            return sql::commit_condition(node, primary, limits);
+        }
         StepCondition::TargetHasVersion(version) => return version_condition(version),
         StepCondition::UnlistedTargetReady { group, node } => {
             return sql::unlisted_target_condition(group, node);
@@ -236,6 +239,8 @@ fn unaltered_conditions(plan: &Plan) -> Vec<&StepCondition> {
                 StepCondition::RedoQueueShort { group, replica, .. } => {
                     moved.insert(group) && healthy.iter().any(|one| one.group == *group && one.name == *replica)
                 }
+                // Any other plan may lower the number first.
+                StepCondition::CommitsWithout { .. } => plan.is_patch_night(),
                 // These have another value at the start, and functions of their own.
                 StepCondition::NodeOwnsOnlyRoles { .. }
                 | StepCondition::ReplicaHealthy(_)

@@ -18,7 +18,7 @@ use crate::text::takeover::describe_objection;
 
 /// Fills in the safeguards of the steps, and returns the targets that they refer to.
 pub(super) fn add_to(steps: &mut [SimulatedPlanStepV1], plan: &Plan, reads_sql: bool) -> Vec<MoveTarget> {
-    let mut targets = Targets { start: &plan.initial_cluster, all: Vec::new(), by_place: BTreeMap::new() };
+    let mut targets = Targets { plan, all: Vec::new(), by_place: BTreeMap::new() };
     let [forward, undo] = [false, true].map(|is_undo| {
         let mut directed = Vec::from_iter(plan.steps.iter().map(|one| {
             let SimulatedStep { step, conditions, failures, .. } = one;
@@ -44,7 +44,7 @@ pub(super) fn add_to(steps: &mut [SimulatedPlanStepV1], plan: &Plan, reads_sql: 
 
 /// The targets of a plan, each listed once.
 struct Targets<'a> {
-    start: &'a LiveCluster,
+    plan: &'a Plan,
     all: Vec<Target>,
     /// Their positions, by role and node.
     by_place: BTreeMap<[String; 2], Vec<usize>>,
@@ -62,17 +62,20 @@ impl Targets<'_> {
     }
 
     fn guard(&mut self, step: DirectedStep<'_>, hazards: &[Hazard]) -> Safeguards {
+        let goal = if step.is_undo { &self.plan.initial_cluster } else { &self.plan.final_cluster };
         Safeguards {
-            moves: step.moves().into_iter().map(|one| self.guard_move(one)).collect(),
+            moves: step.moves(goal).into_iter().map(|one| self.guard_move(one)).collect(),
             hazards: hazards.iter().filter_map(|one| self.guard_placement(step.start(), one)).collect(),
         }
     }
 
-    fn guard_move(&mut self, Move { drained, targets }: Move) -> GuardedMove {
+    fn guard_move(&mut self, Move { kind, targets }: Move) -> GuardedMove {
         GuardedMove {
-            is_failback: targets.iter().all(|one| self.start.owner(&one.role) == Some(&one.node)),
+            is_failback: targets
+                .iter()
+                .all(|one| self.plan.initial_cluster.owner(&one.role) == Some(&one.node)),
             targets: targets.into_iter().map(|one| self.position(one)).collect(),
-            drained,
+            kind,
         }
     }
 

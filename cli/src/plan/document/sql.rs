@@ -189,6 +189,18 @@ pub(super) fn redo_condition(group: &str, replica: &str, limit: Millis) -> Scrip
     ScriptConditionV1::new(what, "short".to_owned(), read, Some(Line::sentence(group, ask)))
 }
 
+pub(super) fn commit_condition(node: &str, primary: &str, limits: &[(String, u8)]) -> ScriptConditionV1 {
+    let groups = limits.iter().map(|(group, _)| group.clone()).collect();
+    let numbers = limits.iter().map(|(_, limit)| PowerShellArgument::Number((*limit).into())).collect();
+    let read = PowerShellCall::new("Read-CommitBlock")
+        .with_text("Server", primary)
+        .with_argument("Groups", PowerShellArgument::from_texts(groups))
+        .with_argument("Limits", PowerShellArgument::List(numbers));
+    let what =
+        format!("Groups on {primary} that require more synchronized secondaries than remain without {node}");
+    ScriptConditionV1::new(what, SqlFactV1::NONE.to_owned(), read, None)
+}
+
 pub(super) fn unlisted_health_condition(group: &str, node: &str) -> ScriptConditionV1 {
     let ask = format!(
         "Check that SQL Server runs on {node}, if it has a replica of {group}. Wait until every database is \

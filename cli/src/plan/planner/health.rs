@@ -155,7 +155,7 @@ pub(super) fn healthy_replicas_around(cluster: &LiveCluster, setting: &Setting) 
     only.map_or_else(|| healthy_replicas(cluster), |view| healthy_replicas_of(view).collect())
 }
 
-fn by_group(replicas: &[HealthyReplica]) -> impl Iterator<Item = &[HealthyReplica]> {
+pub(super) fn by_group(replicas: &[HealthyReplica]) -> impl Iterator<Item = &[HealthyReplica]> {
     replicas.chunk_by(|one, next| one.group == next.group)
 }
 

@@ -1,7 +1,7 @@
 //! Renders the targets of a plan, and the moves and hazards of its steps.
 
 use super::{flag, table_list, text_entries};
-use crate::json::plan::{GuardedMove, MoveTarget, PlacementHazard, StepSafeguards};
+use crate::json::plan::{GuardedMove, MoveKind, MoveTarget, PlacementHazard, StepSafeguards};
 
 pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
     if targets.is_empty() {
@@ -41,8 +41,12 @@ pub(super) fn step_entries(safeguards: &StepSafeguards) -> impl Iterator<Item = 
 
 fn move_entries(one: &GuardedMove) -> String {
     let targets = Vec::from_iter(one.targets.iter().map(usize::to_string)).join(", ");
-    let drained = one.drained.as_ref().map(|node| text_entries([("Drained", Some(node))]) + "; ");
-    format!("{}Targets = @({targets}){}", drained.unwrap_or_default(), flag(one.is_failback, "IsFailback"))
+    let kind = match &one.kind {
+        MoveKind::Direct => String::new(),
+        MoveKind::Drain(node) => format!("; {}", text_entries([("Drained", Some(node))])),
+        MoveKind::Restart => flag(true, "IsRestart"),
+    };
+    format!("Targets = @({targets}){kind}{}", flag(one.is_failback, "IsFailback"))
 }
 
 fn hazard_entries(hazard: &PlacementHazard) -> String {

@@ -327,7 +327,7 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
         &change,
         r#"
         . "$env:TESTS/checker/compat.ps1"
-        $optional = 'accounts', 'addresses', 'checks', 'dr-test', 'registry', 'releases', 'repairs', 'resources', 'services', 'witness' | ForEach-Object { [IO.File]::ReadAllText("$env:TESTS/../../../cli/powershell/apply/$_.ps1") }
+        $optional = [IO.Directory]::GetFiles("$env:TESTS/../../../cli/powershell/apply", '*.ps1') -notlike '*runner.ps1' | ForEach-Object { [IO.File]::ReadAllText($_) }
         Assert-Same (Find-Incompatible ((Get-Content -Raw apply.ps1) + ($optional -join "`n"))).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
     );
 }

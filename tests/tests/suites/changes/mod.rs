@@ -20,6 +20,7 @@ mod printed_commands;
 mod printed_sql;
 mod real_backend;
 mod round_trips;
+mod safeguards;
 mod scenario_laws;
 pub(crate) mod serve;
 mod serve_sql;

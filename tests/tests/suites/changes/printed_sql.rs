@@ -58,8 +58,18 @@ fn in_page(page: &str) -> Vec<String> {
     between("```sql\n", "\n```").chain(between(" -Q \"", "\"")).collect()
 }
 
-/// The string literals of a PowerShell script that are T-SQL.
+/// The string literals of a PowerShell script that are T-SQL, with an example for what the script fills in.
 fn in_script(script: &str) -> Vec<String> {
+    let examples = [
+        ("$(Format-SqlText $Group)", "N'G'"),
+        ("$(Format-SqlText $Server)", "N'S'"),
+        ("$(Format-SqlText $Database)", "N'D'"),
+        ("$(Format-SqlName $database.name)", "[D]"),
+        ("$($missing -join \"', '\")", "CONNECT SQL"),
+        ("$ofGroup", "WHERE 1 = 1"),
+        ("$sid", "0x01"),
+    ];
+    let script = &examples.iter().fold(script.to_owned(), |text, (code, value)| text.replace(code, value));
     let literals = |quote: char| {
         let starts = script
             .match_indices(quote)

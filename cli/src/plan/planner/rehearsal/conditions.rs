@@ -3,7 +3,7 @@
 
 #![deny(clippy::wildcard_enum_match_arm, reason = "each setting needs a decision")]
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::server_object::Difference;
@@ -15,7 +15,7 @@ use callboard_validator::words::names::same_name;
 
 use super::versions::{self, TargetVersion};
 use crate::plan::planner::addresses;
-use crate::plan::planner::health::{self, HealthyReplica};
+use crate::plan::planner::health::{self, HealthyReplica, HealthyState};
 use crate::plan::planner::services::availability_group_name;
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 use crate::plan::planner::workloads::WorkloadIndex;
@@ -44,6 +44,12 @@ pub(crate) enum StepCondition {
         limit: Millis,
     },
     TargetHasVersion(TargetVersion),
+    /// The groups of one primary can commit while the node restarts. Each has the most secondaries that it may require.
+    CommitsWithout {
+        node: String,
+        primary: String,
+        limits: Vec<(String, u8)>,
+    },
     /// The node can take over an availability group whose replicas the estate does not list.
     UnlistedTargetReady {
         group: String,
@@ -278,6 +284,8 @@ fn add_replica_conditions(step: &PlanStep, conditions: &mut StepConditions) {
     for change in changes() {
         conditions.preconditions.extend(redo_condition(before, &change.setting, &change.to));
         conditions.undo_preconditions.extend(redo_condition(after, &change.setting, &change.from));
+        conditions.preconditions.extend(commit_conditions(before, &change.setting, &change.to));
+        conditions.undo_preconditions.extend(commit_conditions(after, &change.setting, &change.from));
         conditions.preconditions.extend(versions::before_change(change).map(StepCondition::TargetHasVersion));
         conditions
             .undo_preconditions
@@ -301,6 +309,26 @@ fn redo_condition(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Optio
         replica: replica.server_name.clone(),
         limit: MAX_REDO_TIME,
     })
+}
+
+/// Returns the conditions that a restart of a node leaves each group the secondaries that it needs for a commit.
+fn commit_conditions(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Vec<StepCondition> {
+    let Some(node) = setting.serviced_node() else { return Vec::new() };
+    let mut by_primary: BTreeMap<String, Vec<(String, u8)>> = BTreeMap::new();
+    for staying in health::by_group(&health::needed_before(cluster, setting, to)) {
+        let Some(primary) = staying.iter().find(|one| one.state == HealthyState::Primary) else { continue };
+        let synchronized: u8 =
+            staying.iter().map(|one| u8::from(one.state == HealthyState::Synchronized)).sum();
+        let view = cluster.availability_group(&primary.group);
+        let approved = view.map_or(0, |view| view.group.required_synchronized_secondaries);
+        by_primary
+            .entry(primary.name.clone())
+            .or_default()
+            .push((primary.group.clone(), synchronized.max(approved)));
+    }
+    let condition =
+        |(primary, limits)| StepCondition::CommitsWithout { node: node.to_owned(), primary, limits };
+    by_primary.into_iter().map(condition).collect()
 }
 
 /// Adds what a person must check, because the estate does not say where a group has its replicas.

@@ -21,6 +21,7 @@ pub(crate) enum Topic {
     SsisConfiguration,
     SystemLogin,
     Endpoint,
+    Connect,
     ServerObjects,
 }
 
@@ -58,9 +59,10 @@ impl Coverage {
             }
             AdapterFailed => Coverage::Read(Topic::Adapter),
             EndpointStopped | EndpointCertificateExpired => Coverage::Read(Topic::Endpoint),
-            // A replica that may not connect is DISCONNECTED, at the latest after its restart.
-            ConnectMissing | PartnerLacksConnect | OlderVersion | NewerVersion | RestartPending
-            | DatabaseSuspect | LongTransaction => Coverage::Condition,
+            ConnectMissing | PartnerLacksConnect => Coverage::Read(Topic::Connect),
+            OlderVersion | NewerVersion | RestartPending | DatabaseSuspect | LongTransaction => {
+                Coverage::Condition
+            }
             NameCannotStart
             | AccountDeleted
             | AccountDisabled

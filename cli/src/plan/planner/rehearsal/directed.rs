@@ -7,6 +7,8 @@ use callboard_validator::words::names::same_name;
 use super::conditions::{StepCondition, StepConditions, moves_roles_away};
 use super::failures::StepFailures;
 use super::targets::Target;
+use crate::json::plan::MoveKind;
+use crate::plan::planner::services::is_sql_instance;
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 
 /// A step, or its rollback.
@@ -18,10 +20,9 @@ pub(crate) struct DirectedStep<'a> {
     pub(crate) is_undo: bool,
 }
 
-/// The move of one role, or the drain of one node.
+/// Something after which roles must start on a node.
 pub(crate) struct Move {
-    /// The drained node. Only the roles that it owns at that time go to one of their targets.
-    pub(crate) drained: Option<String>,
+    pub(crate) kind: MoveKind,
     pub(crate) targets: Vec<Target>,
 }
 
@@ -52,16 +53,20 @@ impl<'a> DirectedStep<'a> {
         }
     }
 
-    pub(crate) fn moves(self) -> Vec<Move> {
+    /// `goal` is the cluster at the end of the plan, or of its rollback.
+    pub(crate) fn moves(self, goal: &LiveCluster) -> Vec<Move> {
         let kept = self.step.changes.iter().filter(|change| change.lifecycle == Lifecycle::Kept);
-        kept.filter(|_| self.can_run()).filter_map(|change| self.move_of(change)).collect()
+        kept.filter(|_| self.can_run()).filter_map(|change| self.move_of(change, goal)).collect()
     }
 
-    fn move_of(self, change: &SettingChange) -> Option<Move> {
+    fn move_of(self, change: &SettingChange, goal: &LiveCluster) -> Option<Move> {
         let [from, to] = if self.is_undo { [&change.to, &change.from] } else { [&change.from, &change.to] };
         if let Setting::Owner(role) = &change.setting {
             let target = Target::of(self.start(), role, &to.to_string())?;
-            return Some(Move { drained: None, targets: vec![target] });
+            return Some(Move { kind: MoveKind::Direct, targets: vec![target] });
+        }
+        if let Setting::State(resource) = &change.setting {
+            return (*to == Value::OFFLINE).then(|| self.restart_of(resource, goal))?;
         }
         let Setting::Node(drained) = &change.setting else { return None };
         let roles = self.preconditions().iter().find_map(|condition| {
@@ -69,7 +74,22 @@ impl<'a> DirectedStep<'a> {
             (same_name(node, drained) && moves_roles_away(from, to)).then_some(roles)
         })?;
         let targets = Vec::from_iter(roles.iter().flat_map(|role| self.targets_of_drain(role, drained)));
-        (!targets.is_empty()).then(|| Move { drained: Some(drained.clone()), targets })
+        (!targets.is_empty()).then(|| Move { kind: MoveKind::Drain(drained.clone()), targets })
+    }
+
+    /// Returns the restart of a clustered instance, if that goes offline with the resource and comes back later.
+    fn restart_of(self, resource: &str, goal: &LiveCluster) -> Option<Move> {
+        let cluster = self.start();
+        let estate = cluster.estate();
+        let id = estate.resources[cluster.resource(resource).ok()?].group;
+        let role = &estate.groups[id];
+        let instance =
+            role.resources.iter().map(|one| &estate.resources[*one]).find(|one| is_sql_instance(one))?;
+        let runs_in = |then: &LiveCluster| then.read(&Setting::State(instance.name.clone())) == Value::ONLINE;
+        let nodes = possible_owners(estate, id).iter().map(|node| &estate.cluster.nodes[node].name);
+        let targets = nodes.filter_map(|node| Target::of(cluster, &role.name, node));
+        (runs_in(cluster) && !runs_in(self.end()) && runs_in(goal))
+            .then(|| Move { kind: MoveKind::Restart, targets: targets.collect() })
     }
 
     /// Windows picks the new owner. Only a list of preferred owners makes the rehearsed one certain.

@@ -109,7 +109,7 @@ pub(crate) fn keeps_targets(step: &PlanStep) -> bool {
             [&change.from, &change.to].iter().all(|state| [Value::UP, Value::PAUSED].contains(state));
         is_pause
             || bearing(change) == Bearing::None
-            || matches!(change.setting, Setting::Owner(_) | Setting::Update(_))
+            || matches!(change.setting, Setting::Owner(_) | Setting::Update(_) | Setting::State(_))
     })
 }
 
@@ -121,6 +121,10 @@ pub(crate) fn find_hazards(steps: &[DirectedStep<'_>], workloads: &WorkloadIndex
         changes.filter(|change| matches!(change.setting, Setting::Owner(_))).filter_map(SettingChange::role),
     );
     let mut all = Vec::from_iter(steps.iter().map(|step| stated_hazards(*step, &moved)));
+    // The conditions of a single step stop its run before any change, and its script stays small.
+    if matches!(steps, [only] if !only.is_undo) {
+        all[0].retain(|hazard| !matches!(hazard.ailment, Ailment::LosesNode));
+    }
     let mut first = 0;
     for run in steps.split(|step| bearing_of(*step) == Bearing::Fixed) {
         if run.iter().any(|step| bearing_of(*step) == Bearing::Simulated) {
@@ -148,7 +152,6 @@ fn stated_hazards(step: DirectedStep<'_>, moved: &BTreeSet<&str>) -> Vec<Hazard>
         {
             primaries.insert(cluster.description().role_of(&replica.group));
         } else if let StepCondition::NodeOwnsOnlyRoles { node, roles } = condition
-            && step.is_undo
             && is_up(cluster, node)
         {
             let others = roles_for(cluster, node).filter(|role| !roles.contains(*role));

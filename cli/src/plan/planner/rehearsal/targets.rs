@@ -64,6 +64,7 @@ pub(crate) enum Need {
     },
     SystemLogin,
     Endpoint,
+    Connect,
     /// An estate lists only the objects that differ, so the script compares the others with the primary.
     ServerObjects {
         kind: ServerObjectKind,
@@ -77,15 +78,16 @@ impl Need {
     pub(crate) fn is_vital(&self) -> bool {
         match self {
             Need::Service { is_vital, .. } => *is_vital,
-            Need::Agent { .. } | Need::Endpoint => false,
+            Need::Agent { .. } | Need::Endpoint | Need::Connect => false,
             Need::Folder { .. }
             | Need::Certificate { .. }
             | Need::Disks { .. }
             | Need::Adapter
             | Need::PossibleOwner { .. }
             | Need::SsisConfiguration { .. }
-            | Need::SystemLogin
-            | Need::ServerObjects { .. } => true,
+            | Need::SystemLogin => true,
+            // One job that does not run is less than a stopped Agent.
+            Need::ServerObjects { kind, .. } => *kind != ServerObjectKind::Job,
         }
     }
 }
@@ -248,6 +250,7 @@ impl<'a> Search<'a> {
             self.needs.push(Need::SystemLogin);
         }
         self.add_unless_approved(Topic::Endpoint, None, Need::Endpoint);
+        self.add_unless_approved(Topic::Connect, None, Need::Connect);
         for kind in view.group.kinds_left_behind() {
             let mut needed = Vec::new();
             let mut approved = Vec::new();
