@@ -2,9 +2,12 @@
 
 function Find-Source([string]$Group, [string]$Server) {
     # The primary, and the replica from which the group comes. They differ where a way home is checked before the group has left.
-    $source = $primary = "$((Get-TargetRow $Server "SELECT s.primary_replica FROM sys.dm_hadr_availability_group_states s
-        JOIN sys.availability_groups g ON g.group_id = s.group_id WHERE g.name = $(Format-SqlText $Group)").primary_replica)"
-    if (Test-Same $primary $Server) { $source = @($Plan.Targets | Where-Object { $_.Group -eq $Group -and $_.Server -ne $Server })[0].Server }
+    $rows = Get-TargetRow $Server 'SELECT g.name, s.primary_replica FROM sys.dm_hadr_availability_group_states s JOIN sys.availability_groups g ON g.group_id = s.group_id'
+    $source = $primary = "$(($rows | Select-Name $Group).primary_replica)"
+    if (Test-Same $primary $Server) {
+        $source = $null
+        foreach ($target in $Plan.Targets) { if ($target.Group -eq $Group -and $target.Server -ne $Server) { $source = $target.Server } }
+    }
     if (-not $source) { throw "$Group has no primary to compare with." }
     $primary, $source
 }

@@ -3,9 +3,9 @@
 
 function Get-TargetService([string]$Node, [string]$Service) {
     # The roles that are checked together share one reading.
-    $key = "service $Service on $Node"
-    if (-not $Run.Readings.ContainsKey($key)) { $Run.Readings[$key] = Find-Service $Node $Service }
-    $Run.Readings[$key]
+    $key = "services of $Node"
+    if (-not $Run.Readings.ContainsKey($key)) { $Run.Readings[$key] = @(Get-NodeService $Node) }
+    $Run.Readings[$key] | Select-Name $Service
 }
 
 function Find-ServiceFault([string]$Node, [string]$Service) {

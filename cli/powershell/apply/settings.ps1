@@ -10,7 +10,10 @@ function Find-Node([string]$Name) { Get-ClusterNode | Select-Name $Name }
 
 function Find-Network([string]$Name) { Get-ClusterNetwork | Select-Name $Name }
 
-function Find-Role([string]$Name) { Get-ClusterGroup | Where-Object { (Test-Same $_.Name $Name) -or (Test-Same (Get-RoleName $_) $Name) } }
+function Find-Role([string]$Name) {
+    if ($Name -notin 'Cluster Group', 'Available Storage') { return Get-ClusterGroup | Select-Name $Name }
+    Get-ClusterGroup | Where-Object { (Test-Same $_.Name $Name) -or (Test-Same (Get-RoleName $_) $Name) }
+}
 
 function Get-RoleName($Role) {
     # Each language of Windows has its own names for these two.
@@ -80,11 +83,6 @@ function Invoke-OnNode([string]$Node, [scriptblock]$Command, [object[]]$Values) 
 function Find-Host([string]$Name) {
     # The node on which a resource is online. A disk that is not has no files.
     if ((Read-State $Name) -eq 'Online') { (Find-Resource $Name).OwnerNode.Name } else { '' }
-}
-
-function Find-Service([string]$Node, [string]$Service) {
-    # Not Get-Service: in PowerShell 4.0 it does not know the start type.
-    Invoke-OnNode $Node { Get-CimInstance -ClassName Win32_Service | Select-Object Name, StartMode, StartName, State } | Select-Name $Service
 }
 
 function Read-Folder([string]$Node, [string]$Path) { Invoke-OnNode $Node { param($Path) if (Test-Path -LiteralPath $Path) { 'present' } } $Path }

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use callboard_validator::change::LiveCluster;
+use callboard_validator::change::{LiveCluster, Setting};
 
+use super::setting_changes;
 use crate::json::plan::{
     GuardedMove, MoveTarget, PlacementHazard, PlanV1, Safeguards, SimulatedPlanStepV1, StepSafeguards,
 };
@@ -13,6 +14,7 @@ use crate::plan::planner::rehearsal::coverage::{Unreadable, blind_spots};
 use crate::plan::planner::rehearsal::directed::{DirectedStep, Move};
 use crate::plan::planner::rehearsal::placement::{Hazard, find_hazards, keeps_targets, stands_alone};
 use crate::plan::planner::rehearsal::targets::Target;
+use crate::plan::planner::step::Lifecycle;
 use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::takeover::describe_objection;
 
@@ -39,6 +41,7 @@ pub(super) fn add_to(steps: &mut [SimulatedPlanStepV1], plan: &Plan, reads_sql: 
             keeps_targets: keeps_targets(&rehearsed.step),
         };
     }
+    targets.add_new_roles();
     targets.all.iter().map(|target| describe_target(target, reads_sql)).collect()
 }
 
@@ -59,6 +62,20 @@ impl Targets<'_> {
         known.push(self.all.len());
         self.all.push(target);
         self.all.len() - 1
+    }
+
+    /// The script expects a new role on its planned node, so it must be able to say how the role gets back there.
+    fn add_new_roles(&mut self) {
+        let plan = self.plan;
+        let end = &plan.final_cluster;
+        for change in setting_changes(plan).filter(|change| change.lifecycle == Lifecycle::Created) {
+            if let Setting::Owner(role) = &change.setting
+                && end.role(role).is_ok_and(|id| !end.estate().groups[id].resources.is_empty())
+                && let Some(target) = Target::of(end, role, &change.to.to_string())
+            {
+                self.position(target);
+            }
+        }
     }
 
     fn guard(&mut self, step: DirectedStep<'_>, hazards: &[Hazard]) -> Safeguards {
@@ -109,6 +126,7 @@ fn describe_ailment(ailment: &Ailment, rehearsed_owner: &str) -> String {
         }
         Ailment::Refused(why) => format!("it would fail ({why})"),
         Ailment::OtherPrimary => format!("it needs the primary on {rehearsed_owner}"),
+        Ailment::RolesApart(name) => format!("it can move {name} only between roles on the same node"),
         Ailment::LosesNode => "it would take that node out of service".to_owned(),
     }
 }

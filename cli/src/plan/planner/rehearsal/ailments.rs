@@ -27,6 +27,8 @@ pub(crate) enum Ailment {
     OtherPrimary,
     /// The step takes the owner node out of service.
     LosesNode,
+    /// The step moves this resource between two roles, which must be on one node.
+    RolesApart(String),
 }
 
 impl Ailment {
@@ -39,6 +41,7 @@ impl Ailment {
             | Ailment::Suspended(_)
             | Ailment::Refused(_)
             | Ailment::OtherPrimary
+            | Ailment::RolesApart(_)
             | Ailment::LosesNode => true,
         }
     }

@@ -7,7 +7,9 @@ use std::collections::BTreeSet;
 
 use callboard_sim::decisions::placement::possible_owners;
 use callboard_sim::model::scenario::Action;
-use callboard_validator::change::{Kind, LiveCluster, ReplicaOperation, Setting, SettingEffect, Value};
+use callboard_validator::change::{
+    AVAILABLE_STORAGE, Kind, LiveCluster, ReplicaOperation, Setting, SettingEffect, Value,
+};
 use callboard_validator::words::names::same_name;
 
 use super::ailments::{Ailment, examine};
@@ -165,8 +167,22 @@ fn stated_hazards(step: DirectedStep<'_>, moved: &BTreeSet<&str>) -> Vec<Hazard>
     let of_primary =
         |role: &str| Hazard { role: role.to_owned(), node: None, ailment: Ailment::OtherPrimary };
     all.extend(primaries.into_iter().map(of_primary));
+    all.extend(step.step.changes.iter().filter(|_| step.can_run()).flat_map(regrouping_hazards));
     all.retain(|hazard| !moved.contains(hazard.role.as_str()));
     all
+}
+
+/// A [`Displacement`] keeps the roles together, so it cannot show these. The script moves Available Storage itself.
+fn regrouping_hazards(change: &SettingChange) -> Vec<Hazard> {
+    let (Value::Resource { role: old, .. }, Value::Resource { role: new, .. }) = (&change.from, &change.to)
+    else {
+        return Vec::new();
+    };
+    if same_name(old, new) || [old, new].iter().any(|role| same_name(role, AVAILABLE_STORAGE)) {
+        return Vec::new();
+    }
+    let ailment = Ailment::RolesApart(owning_object(&change.setting).1.to_owned());
+    [old, new].map(|role| Hazard { role: role.clone(), node: None, ailment: ailment.clone() }).into()
 }
 
 /// Returns the roles for clients that may run on a node.
