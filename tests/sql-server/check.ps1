@@ -3,8 +3,8 @@
 Runs callboard's read-only T-SQL against the SQL Server instances that you name. It changes nothing.
 
 .DESCRIPTION
-On each instance it runs the query of "callboard import --query", and every query of apply.ps1. It takes those from the
-scripts of sample plans, and puts in the names of an availability group of the instance, if there is one.
+On each instance it runs the query of "callboard import --query", and every query of apply.ps1 that has a fixed text. It takes
+those from the scripts of sample plans, and puts in the names of an availability group of the instance, if there is one.
 It exits with 1 if a query fails, or if the import query reports NOT_READ for a part that -AllowNotRead does not list.
 With -Folder, it also fails if "callboard import" does not understand a row, or loses a replica.
 
@@ -135,6 +135,8 @@ foreach ($server in $Instance) {
             $version = (Invoke-Query $server "SELECT CONVERT(nvarchar(128), SERVERPROPERTY('ProductVersion')) AS version").version
             $tooNew = @($FirstVersions.Keys | Where-Object { $FirstVersions[$_] -gt ([version]$version).Major })
             $fitting = @($samples | Where-Object { $query = $_; -not ($tooNew | Where-Object { $query.Contains($_) }) })
+            # apply.ps1 lists the jobs as not verified if it may not read them.
+            if ($AllowNotRead -contains 'job') { $fitting = @($fitting -notlike '*msdb.dbo.sysjobs*') }
             $queries = @(@(Set-RealName $server $fitting) + $own | Select-Object -Unique)
             try { Test-ImportQuery $server $importQuery } catch { "the import query fails with $(Get-Reason $_)" }
             foreach ($query in $queries) {

@@ -1,12 +1,5 @@
 # ---- Checks ------------------------------------------------------------------
 
-function Read-PendingRestart([string]$Node) {
-    $keys = 'Component Based Servicing\RebootPending', 'WindowsUpdate\Auto Update\RebootRequired'
-    try { $found = $keys | Where-Object { Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" } }
-    catch { $Run.Notes += "Not checked: whether $Node has a pending restart. It does not answer PowerShell remoting." }
-    if ($found) { $Run.Notes += "$Node has a pending restart."; 'pending' }
-}
-
 function Compare-Version([string]$Target, [string]$Current, [string]$Source, [string]$Expected) {
     # The target of a failover must run the version that has the databases now, or the one that the plan upgrades them to.
     if ($Target -in $Current, $Expected) { return $Expected }

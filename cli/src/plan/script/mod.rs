@@ -24,7 +24,7 @@ const FIX_FUNCTIONS: &str = include_str!("../../../powershell/apply/repairs.ps1"
 const SAFEGUARD_FUNCTIONS: &str = include_str!("../../../powershell/apply/safeguards.ps1");
 const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.ps1");
 /// Groups of functions that the runner does not call. Each may call those that follow it.
-const OPTIONAL_FUNCTIONS: [&str; 18] = [
+const OPTIONAL_FUNCTIONS: [&str; 20] = [
     include_str!("../../../powershell/apply/replica-faults.ps1"),
     include_str!("../../../powershell/apply/instance-faults.ps1"),
     include_str!("../../../powershell/apply/service-faults.ps1"),
@@ -43,6 +43,8 @@ const OPTIONAL_FUNCTIONS: [&str; 18] = [
     include_str!("../../../powershell/apply/objects.ps1"),
     include_str!("../../../powershell/apply/checkpoints.ps1"),
     include_str!("../../../powershell/apply/service-list.ps1"),
+    include_str!("../../../powershell/apply/pending-restart.ps1"),
+    include_str!("../../../powershell/apply/nodes.ps1"),
 ];
 const ANSIBLE_TASK: &str = include_str!("../../../powershell/apply/ansible.yml");
 
