@@ -66,6 +66,12 @@ pub struct Fault {
     pub unread: Option<String>,
     /// Whether it changes a setting that a plan was made for. Each flaw states it.
     pub makes_plan_stale: Option<bool>,
+    /// The layouts in which some step of a rolling patch leaves the same state, so that it is no news there.
+    #[serde(default)]
+    pub matches_patch_in: Vec<Layout>,
+    /// Whether its `setup` rules a rolling patch out.
+    #[serde(default)]
+    pub has_no_patch: bool,
     /// Whether it takes part in the law on repairs of collected clusters.
     #[serde(default, rename = "collected")]
     pub is_collected: bool,

@@ -57,7 +57,10 @@ impl Layout {
 
     /// A patch that puts the role on a node.
     pub fn moved_to(self, node: &str) -> String {
-        format!("group = [{{ name = '{}', owner-node = '{node}' }}]", self.role())
+        // A group moves with its clustered instance.
+        let roles = [self.role()].into_iter().chain((self == Layout::GroupOnInstance).then_some("Sales"));
+        let rows = Vec::from_iter(roles.map(|role| format!("{{ name = '{role}', owner-node = '{node}' }}")));
+        format!("group = [{}]", rows.join(", "))
     }
 
     /// The estate with some patches, in which a replica goes by `name` like everything else. The name of a replica or

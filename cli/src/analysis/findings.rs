@@ -5,13 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::meaning_of_flaw;
-use callboard_sim::impact::{LostCoordinator, lost_coordinators};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::{GroupId, ResourceId};
-use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::RunEffects;
-use callboard_sim::world::World;
 pub(crate) use callboard_validator::check::doubts::{
     is_blocking_finding, role_of_finding, roles_with_unsimulated_problems, unsimulated_problems,
 };
@@ -91,55 +88,4 @@ pub(crate) fn victim_of_finding(estate: &Estate, finding: &Finding, effects: &Ru
         is_error && finding_concerns_roles(estate, finding, &|role| role == estate.resources[*service].group)
     });
     lost.map(Victim::Role).or(wrong.map(Victim::Service))
-}
-
-/// The validation findings that only one of two compared estates has, and that simulating both would not
-/// reveal.
-#[derive(Default)]
-pub(crate) struct FindingChanges {
-    /// The first validation finding about failover that the first estate has and the second one does not.
-    pub(crate) first_corrected_finding: Option<Finding>,
-    /// The first validation finding about failover that the second estate has and the first one does not.
-    pub(crate) first_new_finding: Option<Finding>,
-    /// The validation errors that only the second of two compared estates has.
-    pub(crate) new_errors: Vec<Finding>,
-    /// The resources to leave out when two estates are compared: those of a SQL Server role that lacks a
-    /// dependency on its disks, because it would wrongly appear to survive their loss.
-    pub(crate) excluded_resources: Vec<String>,
-    /// Each clustered MSDTC that SQL Server may use in the first estate, and can't in the second.
-    pub(crate) lost_coordinators: Vec<LostCoordinator>,
-}
-
-impl FindingChanges {
-    pub(crate) fn between(a: (&Estate, &[Finding]), b: (&Estate, &[Finding])) -> FindingChanges {
-        let is_in = |one: &Finding, all: &[Finding]| all.iter().any(|other| other.covers(one));
-        let mut changes = FindingChanges::default();
-        for (first, (these, those)) in
-            [(&mut changes.first_corrected_finding, (a, b)), (&mut changes.first_new_finding, (b, a))]
-        {
-            for finding in unsimulated_problems(these.1).filter(|one| !is_in(one, those.1)) {
-                first.get_or_insert_with(|| finding.clone());
-                if let Some(role) = role_of_finding(those.0, finding)
-                    .filter(|_| finding.implies(Implication::HiddenDiskDependency))
-                {
-                    let resources = those.0.groups[role].resources.iter();
-                    changes
-                        .excluded_resources
-                        .extend(resources.map(|resource_id| those.0.resources[*resource_id].name.clone()));
-                }
-            }
-        }
-        let errors = b.1.iter().filter(|one| one.severity == Severity::Error && !is_in(one, a.1));
-        // The readiness of nodes is compared node by node.
-        changes.new_errors = errors
-            .filter(|error| !error.implies(Implication::UnreadyNode))
-            .filter(|error| Some(error.code) != changes.first_new_finding.as_ref().map(|first| first.code))
-            .cloned()
-            .collect();
-        if a.0.resources.iter().any(|one| one.is_transaction_coordinator) {
-            let [first, second] = [a.0, b.0].map(|one| World::new(&Scenario::without_script(one.clone())));
-            changes.lost_coordinators = lost_coordinators((a.0, &first), (b.0, &second));
-        }
-        changes
-    }
 }

@@ -1,26 +1,22 @@
 //! The answer of `diff`: which results improve and which get worse.
 
-use callboard_sim::impact::cause::CauseKind;
-use callboard_sim::impact::readiness::{Gravity, Objection};
-use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::TakeoverCondition;
-use callboard_sim::model::ids::{GroupId, NodeSet};
+mod faults;
+
 use callboard_sim::model::time::Millis;
 use callboard_validator::words::names::same_name;
 
-use super::phrases::wording::{format_access_verdict, format_nodes, simulation_disclaimer, spell_out_states};
-use super::phrases::{data_loss, validation};
+use self::faults::FaultClauses;
+use super::phrases::data_loss;
+use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
 use super::simulation::uncertainty;
-use super::{Answer, Headline, Statement, broken_chains, checkup};
-use crate::analysis::checkup::causes::{Cause, Part};
-use crate::analysis::checkup::of_replica;
-use crate::analysis::difference::causes::{CauseChanges, ExclusiveCauses};
+use super::{Answer, Headline, Statement, broken_chains};
+use crate::analysis::checkup::causes::Weight;
+use crate::analysis::difference::causes::CauseChanges;
 use crate::analysis::difference::comparison::UnmatchedItemKind;
 use crate::analysis::difference::estates::NO_FAULT;
-use crate::analysis::difference::knowledge::{Exclusive, ReplicaFact, ReplicaGaps};
+use crate::analysis::difference::knowledge::ReplicaFact;
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
-use crate::analysis::difference::takeover::ExclusiveObjection;
-use crate::analysis::findings::FindingChanges;
+use crate::analysis::difference::verdict::DiffVerdict;
 use crate::answer::Priority;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingDifferenceV1};
@@ -31,8 +27,6 @@ use crate::text::phrases::quote_argument;
 use crate::text::phrases::{
     display_duration, display_host, join_list, quoted_name, singular_or_plural, truncate_chars,
 };
-use crate::text::side_effects::describe_gaps;
-use crate::text::takeover::describe_objection;
 use crate::text::{count_with_noun, printable};
 
 const MAX_TABLE_ROWS: usize = 10;
@@ -41,99 +35,71 @@ const MAX_LISTED: usize = 3;
 const SERVER_OBJECT: &str = "server-object ";
 const REDO_TOLERANCE: Millis = Millis::seconds(10);
 
-/// Builds the answer for two clusters or two sets of runs. `estates` has both with their paths, or none for runs.
+/// Builds the answer for two clusters, or without `causes` for two sets of runs.
 pub(crate) fn diff_answer(
     diff: &DiffV1,
+    verdict: DiffVerdict,
     summary: &ComparisonSummary,
-    changes: &FindingChanges,
-    [before, after]: &[Exclusive; 2],
     causes: Option<&CauseChanges>,
-    estates: &[(String, Box<Estate>)],
 ) -> AnswerV1 {
-    let DiffV1 { a, b, .. } = diff;
-    let groups = &estates.last().map(|(_, estate)| Groups::of(estate)).unwrap_or_default();
+    let groups = &causes.map(|causes| Groups::of(causes.after.observation.estate())).unwrap_or_default();
     let mut answer = open_answer(diff, groups);
-    let gravest = after.objections.first().map_or(Gravity::Irrelevant, |one| one.gravity);
-    let is_worse = summary.worse_case_count > 0
-        || causes.is_some_and(|causes| !causes.new.ids.is_empty())
-        || !after.gaps.is_empty()
-        || gravest == Gravity::Harm
-        || !changes.new_errors.is_empty()
-        || changes.first_new_finding.is_some()
-        || !changes.lost_coordinators.is_empty()
-        || diff.chains.iter().any(|chain| chain.is_worse);
-    let is_corrected = changes.first_corrected_finding.is_some()
-        || causes.is_some_and(|causes| !causes.fixed.ids.is_empty())
-        || before
-            .objections
-            .iter()
-            .any(|one| one.is_fault() && (one.gravity == Gravity::Harm || one.gravity > gravest));
-    let looks_better = summary.better_case_count > 0 || is_corrected || !before.gaps.is_empty();
-    // A finding also ends when the collector could not read the part that showed it.
-    let knows_less = before.knows_more() || is_corrected && !after.import_warnings.is_empty();
-    let findings = validation::describe_finding_changes(changes, a, b);
-    let mut results = [
-        describe_objections(estates.last(), after, prevents_takeover),
-        only_in(b, &after.gaps, groups),
-        describe_objections(estates.last(), after, |one| {
-            one.gravity == Gravity::Harm && !prevents_takeover(one)
-        }),
-        findings,
-        only_in(a, &before.gaps, groups),
-        describe_objections(estates.first(), before, |one| one.gravity == Gravity::Harm),
-    ]
-    .concat();
-    let new_remarks = describe_objections(estates.last(), after, |one| {
-        let is_told = estates
-            .last()
-            .zip(causes)
-            .is_some_and(|((_, estate), causes)| is_wrong_mode(estate, one, &causes.new));
-        one.gravity < Gravity::Harm && !is_told
-    });
-    let old_remarks =
-        describe_objections(estates.first(), before, |one| one.gravity < Gravity::Harm && one.is_fault());
-    let remarks = [new_remarks.clone(), old_remarks, describe_redo(estates)].concat();
-    let mut other_causes = causes
-        .map(|causes| {
-            [
-                describe_causes(b, &causes.new, after, changes),
-                describe_causes(a, &causes.fixed, before, changes),
-            ]
-            .concat()
-        })
-        .unwrap_or_default();
-    // Line 1 gives the reason for its verdict.
-    if summary.better_case_count + summary.worse_case_count == 0 {
-        results.append(&mut other_causes);
-    }
-    if results.is_empty() && remarks.is_empty() && other_causes.is_empty() || !diff.differences.is_empty() {
-        results.push(describe_cases(diff, summary));
-    }
-    results.extend(other_causes);
-    results.extend(remarks);
-    results.extend(describe_failovers(summary));
-    let unknown = Headline::new(ToneV1::Unknown, "UNKNOWN");
-    answer.head(if !is_worse && !after.unchecked_gaps.is_empty() {
-        unknown.continued(format!("whether {b} is worse: it has a problem that was not checked in {a}"))
-    } else if !is_worse && (looks_better && knows_less || !before.unchecked_gaps.is_empty()) {
-        unknown.continued(format!("whether {b} is better: it lacks facts that {a} has"))
-    } else if !is_worse && gravest == Gravity::Doubt {
-        unknown.continued(format!("whether {b} is worse: a takeover is in doubt"))
-    } else {
-        headline(diff, is_worse, looks_better && !knows_less).saying(results.remove(0))
-    });
+    let clauses = causes.map(|causes| FaultClauses::of(diff, causes)).unwrap_or_default();
+    let redo = causes.map(|causes| describe_redo(&diff.b, causes)).unwrap_or_default();
+    let mut results = list_results(diff, summary, &clauses, redo);
+    answer.head(headline(diff, verdict, results.remove(0)));
     if answer.tone() == ToneV1::Unknown {
-        results = [new_remarks, only_in(a, &before.gaps, groups)].concat();
+        results = clauses.despite_doubt;
     }
     answer.state_first(MAX_LISTED_CHANGED_SETTINGS, LabelV1::Result, results);
-    for (file, other, own) in [(a, b, before), (b, a, after)] {
-        let clauses = own.unchecked_gaps.iter().map(|gaps| {
-            describe_replica_gaps(gaps)
-                .between(&format!("in {file}, "), &format!("; that was not checked in {other}"))
-        });
-        answer.state_first(MAX_LISTED, LabelV1::Problem, groups.fold(clauses));
+    for (label, unread) in clauses.unread {
+        answer.state_first(MAX_LISTED, label, unread);
     }
-    let lost = before.facts.iter().map(|(server, facts)| {
+    if let Some(causes) = causes {
+        add_missing_facts(&mut answer, diff, summary, causes);
+    }
+    add_limits(&mut answer, diff, summary);
+    add_tables(&mut answer, &summary.rows, groups);
+    if let Some(causes) = causes {
+        add_notes(&mut answer, diff, summary, causes);
+    }
+    if summary.worse_case_count > 0 {
+        answer.add(Statement::to_do("check the rows marked worse before you make this change"));
+    } else if answer.tone() == ToneV1::Unknown && causes.is_some_and(CauseChanges::knows_less) {
+        answer.add(Statement::to_do(format!("collect the missing facts for {}, and compare again", diff.b)));
+    }
+    answer.finish()
+}
+
+/// Never empty. The first is the reason for the verdict.
+fn list_results(
+    diff: &DiffV1,
+    summary: &ComparisonSummary,
+    clauses: &FaultClauses,
+    redo: Vec<String>,
+) -> Vec<String> {
+    let mut results = clauses.harms.clone();
+    let mut problems = clauses.other_problems.clone();
+    let remarks = [clauses.remarks.clone(), redo].concat();
+    if summary.better_case_count + summary.worse_case_count == 0 {
+        results.append(&mut problems);
+    }
+    if results.is_empty() && remarks.is_empty() && problems.is_empty() || !diff.differences.is_empty() {
+        results.push(describe_cases(diff, summary));
+    }
+    results.extend(problems);
+    results.extend(remarks);
+    results.extend(describe_failovers(summary));
+    results
+}
+
+fn add_missing_facts(
+    answer: &mut Answer,
+    DiffV1 { a, b, .. }: &DiffV1,
+    summary: &ComparisonSummary,
+    CauseChanges { before, after, .. }: &CauseChanges,
+) {
+    let lost = before.knowledge.facts.iter().map(|(server, facts)| {
         format!(
             "in {b}, on {}: {}",
             display_host(server),
@@ -141,17 +107,39 @@ pub(crate) fn diff_answer(
         )
     });
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, lost);
-    let warnings =
-        after.import_warnings.iter().map(|text| format!("new import warning in {b}: {}", printable(text)));
-    answer.state_first(MAX_LISTED, LabelV1::Caution, warnings);
-    for (path, estate) in estates.iter().filter(|(_, estate)| !estate.unknown.is_empty()) {
-        uncertainty::add_comparison_caveat(&mut answer, path, estate);
-    }
-    add_limits(&mut answer, diff, summary, changes);
-    add_tables(&mut answer, &summary.rows, groups);
-    let has_redo = estates
+    let warnings = after
+        .knowledge
+        .import_warnings
         .iter()
-        .flat_map(|(_, estate)| estate.replicas.iter())
+        .map(|text| format!("new import warning in {b}: {}", printable(text)));
+    answer.state_first(MAX_LISTED, LabelV1::Caution, warnings);
+    for (path, estate) in [(a, before.observation.estate()), (b, after.observation.estate())] {
+        if !estate.unknown.is_empty() {
+            uncertainty::add_comparison_caveat(answer, path, estate);
+        }
+    }
+    if summary.has_uncovered_effects {
+        let has = if after.unread_in_other.problems.is_empty() { "has" } else { "may have" };
+        answer.state(
+            LabelV1::Caution,
+            [format!("some rows differ because a role now meets a problem that {a} {has} too")],
+        );
+    }
+}
+
+fn add_notes(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, causes: &CauseChanges) {
+    let CauseChanges { before, after, .. } = causes;
+    let excluded = causes.incomparable_resources();
+    if !excluded.is_empty() {
+        let names = join_list(excluded.iter().map(|one| quoted_name(one)), "and");
+        answer.state(
+            LabelV1::Note,
+            [format!("not compared, because one file lacks the dependency on the disks: {names}")],
+        );
+    }
+    let has_redo = [before, after]
+        .iter()
+        .flat_map(|side| side.observation.estate().replicas.iter())
         .any(|one| one.redo_time > Some(Millis::ZERO));
     if has_redo
         && summary.rows.iter().any(|row| matches!(row.compared_values[0], ComparedValue::OutageTime(_)))
@@ -159,126 +147,17 @@ pub(crate) fn diff_answer(
         answer
             .add(Statement::new(LabelV1::Note, "the times in the table leave out the redo after a failover"));
     }
-    if gravest == Gravity::Harm
+    if after.own.gravest_objection() == Weight::Warning
         || summary.has_uncovered_effects
-        || summary.worse_case_count == 0 && causes.is_some_and(|causes| !causes.new.ids.is_empty())
+        || summary.worse_case_count == 0
+            && (!after.own.problems.is_empty() || after.unread_in_other.has_harm())
     {
         answer.suggest(
             Priority::Advice,
             "see the problems and their fixes",
-            format!("report {}", quote_argument(b)),
+            format!("report {}", quote_argument(&diff.b)),
         );
     }
-    if summary.worse_case_count > 0 {
-        answer.add(Statement::to_do("check the rows marked worse before you make this change"));
-    } else if answer.tone() == ToneV1::Unknown && knows_less {
-        answer.add(Statement::to_do(format!("collect the missing facts for {b}, and compare again")));
-    }
-    answer.finish()
-}
-
-/// A role that stays offline outweighs anything that it would lack once it runs.
-fn prevents_takeover(one: &ExclusiveObjection) -> bool {
-    one.gravity == Gravity::Harm && one.objection.meaning().condition <= TakeoverCondition::HasData
-}
-
-/// Returns whether an objection is a mode of a replica that is also among the causes, and is named as one.
-fn is_wrong_mode(estate: &Estate, one: &ExclusiveObjection, causes: &ExclusiveCauses) -> bool {
-    let modes = [
-        (Objection::ManualFailover, CauseKind::ManualFailover),
-        (Objection::Asynchronous, CauseKind::Asynchronous),
-    ];
-    let kind = modes.into_iter().find(|(objection, _)| *objection == one.objection).map(|(_, kind)| kind);
-    let replica = estate
-        .availability_group_in_role(one.role)
-        .and_then(|group| estate.replica_able_to_run_on(group, one.node));
-    kind.zip(replica).is_some_and(|(kind, replica)| causes.ids.contains(&of_replica(estate, kind, replica)))
-}
-
-fn describe_replica_gaps(ReplicaGaps { group, gaps }: &ReplicaGaps) -> Line {
-    Line::clause(
-        group,
-        format!("{GROUP} would not work on {}: {}", display_host(&gaps[0].replica), describe_gaps(gaps)),
-    )
-}
-
-fn only_in(file: &str, gaps: &[ReplicaGaps], groups: &Groups) -> Vec<String> {
-    groups.fold(gaps.iter().map(|gaps| describe_replica_gaps(gaps).between(&format!("only in {file}, "), "")))
-}
-
-fn describe_objections(
-    input: Option<&(String, Box<Estate>)>,
-    own: &Exclusive,
-    selects: impl Fn(&ExclusiveObjection) -> bool,
-) -> Vec<String> {
-    let Some((file, estate)) = input else { return Vec::new() };
-    let mut alike: Vec<(GroupId, String, NodeSet)> = Vec::new();
-    let mut unavailable = NodeSet::EMPTY;
-    let mut clauses = Vec::new();
-    for one in own.objections.iter().filter(|one| selects(one)) {
-        let why = describe_objection(estate, &one.objection);
-        let node = NodeSet::of(one.node);
-        if matches!(one.objection, Objection::NodeDown | Objection::NodePaused) {
-            if !unavailable.contains(one.node) {
-                clauses.push(format!(
-                    "only in {file}, no role can move to {}: {why}",
-                    format_nodes(estate, node)
-                ));
-            }
-            unavailable = unavailable.union(node);
-        } else if let Some((.., nodes)) =
-            alike.iter_mut().find(|(role, known, _)| *role == one.role && *known == why)
-        {
-            *nodes = nodes.union(node);
-        } else {
-            alike.push((one.role, why, node));
-        }
-    }
-    clauses.extend(Groups::of(estate).fold(alike.into_iter().map(|(role, why, nodes)| {
-        let nodes = format_nodes(estate, nodes);
-        Line::clause(
-            &estate.groups[role].name,
-            format!("{GROUP} on {nodes} has an obstacle only in {file}: {why}"),
-        )
-    })));
-    clauses
-}
-
-/// Describes the causes that only one file has, unless an obstacle or a finding has named them.
-fn describe_causes(
-    file: &str,
-    causes: &ExclusiveCauses,
-    own: &Exclusive,
-    changes: &FindingChanges,
-) -> Vec<String> {
-    let exam = &causes.checkup.exam;
-    let mut untold = causes.ids.clone();
-    let objections =
-        own.objections.iter().flat_map(|one| one.objection.causes(&exam.estate, one.role, one.node));
-    let findings = changes
-        .new_errors
-        .first()
-        .into_iter()
-        .chain(&changes.first_new_finding)
-        .chain(&changes.first_corrected_finding);
-    for id in objections.chain(findings.flat_map(|one| one.causes().into_owned())) {
-        untold.remove(&id);
-    }
-    let all = causes.checkup.causes().all;
-    let describe = |cause: &Cause<'_>, text: String| {
-        if matches!(cause.part, Part::Gap(_)) {
-            format!("in {file}, {text}, which is now the primary")
-        } else {
-            format!("only in {file}, {text}")
-        }
-    };
-    let mut clauses = checkup::fold_causes(
-        exam,
-        &Vec::from_iter(all.iter().filter(|cause| untold.contains(&cause.id))),
-        describe,
-    );
-    clauses.dedup();
-    clauses
 }
 
 fn describe_failovers(summary: &ComparisonSummary) -> Option<String> {
@@ -290,8 +169,8 @@ fn describe_failovers(summary: &ComparisonSummary) -> Option<String> {
 }
 
 /// Describes the redo times that differ by more than two measurements do. Above its limit, a redo is an objection.
-fn describe_redo(estates: &[(String, Box<Estate>)]) -> Vec<String> {
-    let [(_, before), (file, after)] = estates else { return Vec::new() };
+fn describe_redo(file: &str, causes: &CauseChanges) -> Vec<String> {
+    let [before, after] = [&causes.before, &causes.after].map(|side| side.observation.estate());
     let mut clauses = Vec::new();
     for replica in after.replicas.iter() {
         let group = &after.resources[replica.availability_group].name;
@@ -360,13 +239,7 @@ fn describe_same_results(DiffV1 { a, b, chains, settings, .. }: &DiffV1, compare
 }
 
 /// Says what the simulated cases leave out.
-fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, changes: &FindingChanges) {
-    if summary.has_uncovered_effects {
-        answer.state(
-            LabelV1::Caution,
-            [format!("some rows differ because a role now meets a problem that {} has too", diff.a)],
-        );
-    }
+fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary) {
     if !diff.incomplete.is_empty() {
         let faults = count_with_noun(diff.incomplete.len(), "fault");
         answer.state(
@@ -386,30 +259,32 @@ fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, c
             [format!("only in {file}, so not compared: {}", join_list(named.chain(faults), "and"))],
         );
     }
-    if !changes.excluded_resources.is_empty() {
-        let names = join_list(changes.excluded_resources.iter().map(|one| quoted_name(one)), "and");
-        answer.state(
-            LabelV1::Note,
-            [format!("not compared, because one file lacks the dependency on the disks: {names}")],
-        );
-    }
 }
 
 /// Builds the answer for two estates of which at least one has no cluster.
-pub(crate) fn unclustered_diff_answer(diff: &DiffV1) -> AnswerV1 {
+pub(crate) fn unclustered_diff_answer(diff: &DiffV1, verdict: DiffVerdict) -> AnswerV1 {
     let mut answer = open_answer(diff, &Groups::default());
     let result = describe_same_results(diff, &count_with_noun(diff.compared, "chain"));
-    answer.head(headline(diff, diff.chains.iter().any(|chain| chain.is_worse), false).saying(result));
+    answer.head(headline(diff, verdict, result));
     answer.finish()
 }
 
-fn headline(diff: &DiffV1, is_worse: bool, is_better: bool) -> Headline {
+/// A verdict that is not known gives its own reason in place of `result`.
+fn headline(diff: &DiffV1, verdict: DiffVerdict, result: String) -> Headline {
+    let DiffV1 { a, b, .. } = diff;
     let is_same = diff.differences.is_empty() && diff.chains.is_empty() && diff.settings.is_empty();
-    match (is_worse, is_better) {
-        (true, true) => Headline::new(ToneV1::Bad, "PARTLY WORSE"),
-        (true, false) => Headline::new(ToneV1::Bad, "WORSE"),
-        (false, true) => Headline::new(ToneV1::Good, "BETTER"),
-        (false, false) => Headline::new(ToneV1::Neutral, if is_same { "SAME" } else { "DIFFERENT" }),
+    let known = |tone, word| Headline::new(tone, word).saying(result);
+    let unknown = |clause: String| Headline::new(ToneV1::Unknown, "UNKNOWN").continued(clause);
+    match verdict {
+        DiffVerdict::PartlyWorse => known(ToneV1::Bad, "PARTLY WORSE"),
+        DiffVerdict::Worse => known(ToneV1::Bad, "WORSE"),
+        DiffVerdict::Better => known(ToneV1::Good, "BETTER"),
+        DiffVerdict::Neither => known(ToneV1::Neutral, if is_same { "SAME" } else { "DIFFERENT" }),
+        DiffVerdict::MayBeWorse => {
+            unknown(format!("whether {b} is worse: it has a problem that was not checked in {a}"))
+        }
+        DiffVerdict::MayBeBetter => unknown(format!("whether {b} is better: it lacks facts that {a} has")),
+        DiffVerdict::InDoubt => unknown(format!("whether {b} is worse: a takeover is in doubt")),
     }
 }
 

@@ -26,10 +26,11 @@ pub(crate) mod import;
 pub(crate) mod incident;
 pub(crate) mod message;
 pub(crate) mod plan;
+pub(crate) mod progress;
 pub(crate) mod redact;
 pub(crate) mod runs;
 pub(crate) mod sample;
 pub(crate) mod sweep;
 pub(crate) mod what_if;
 
-pub(crate) use model::{Answer, Headline, Priority, Statement, Subject, Unknown, Weight};
+pub(crate) use model::{Answer, Halves, Headline, Priority, Statement, Subject, Unknown, Weight};

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
+use crate::analysis::checkup::causes::Observation;
 use crate::analysis::difference::causes::CauseChanges;
 use crate::analysis::difference::comparison::Comparison;
-use crate::analysis::difference::knowledge::Exclusive;
 use crate::analysis::difference::partners::AfterFailover;
 use crate::analysis::difference::states::summarize_beyond_states;
-use crate::analysis::findings::FindingChanges;
+use crate::analysis::difference::verdict::DiffVerdict;
 use crate::analysis::outcome::SimulationResult;
 use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer;
@@ -19,7 +19,6 @@ use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MAX_FAULTS, TooManyFaults};
 use callboard_validator::files::FileNameOrigin;
-use callboard_validator::finding::Finding;
 use callboard_validator::source::input::FileFormat;
 use callboard_validator::words::names::folded;
 use callboard_validator::{check, settings};
@@ -63,7 +62,7 @@ pub struct Args {
 
 /// The parsed content of one input file of `diff`.
 enum DiffInput {
-    Estate(Box<Estate>, Vec<Finding>),
+    Estate(Box<Estate>),
     /// An estate that describes no cluster, but only Active Directory, clients, services and the calls
     /// between them.
     EstateWithoutCluster(Box<Estate>),
@@ -76,19 +75,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let (a, b) = (inputs::resolve_estate(&args.a, io)?, inputs::resolve_estate(&args.b, io)?);
     let mut services = BTreeSet::new();
     let mut changed = Vec::new();
-    let mut finding_changes = FindingChanges::default();
-    let mut both = Vec::new();
+    let mut ignored = Vec::new();
     let mut chain_differences = Vec::new();
-    let mut exclusive = <[Exclusive; 2]>::default();
     let mut causes = None;
     let mut failovers = Vec::new();
     let mut beyond_failovers = None;
     let comparison =
         match (read_diff_input(&a, io)?, read_diff_input(&b, io)?) {
-            (DiffInput::Estate(input_a, findings_a), DiffInput::Estate(input_b, findings_b)) => {
+            (DiffInput::Estate(input_a), DiffInput::Estate(input_b)) => {
                 chain_differences = chains::compare_chains(&input_a, &input_b).0;
-                finding_changes = FindingChanges::between((&input_a, &findings_a), (&input_b, &findings_b));
-                both = vec![(a.clone(), input_a.clone()), (b.clone(), input_b.clone())];
                 services.extend(
                     input_a
                         .groups
@@ -100,27 +95,22 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 let _progress = ProgressLine::start("trying each fault", io);
                 let moved = AfterFailover::of(&input_a, &input_b);
                 let earlier = moved.as_ref().map_or(&*input_a, |moved| &moved.estate);
-                exclusive = [Exclusive::to(earlier, &input_b), Exclusive::to(&input_b, earlier)];
                 // A what-if leaves out the rules that need a run, whose findings `report` counts.
                 let [all_a, all_b] = [&a, &b].map(|name| check::estate(io.files.as_ref(), name).findings);
-                causes = CauseChanges::between((&input_a, &all_a), (&input_b, &all_b), &io.stop);
-                if let Some(causes) = &causes {
-                    causes.drop_remaining(&mut exclusive[1].objections, &mut finding_changes);
-                    causes.drop_masked(&mut exclusive[0].objections, &mut finding_changes);
-                }
+                let changes = CauseChanges::between(
+                    Observation::new(&input_a, &all_a, &input_b, &io.stop).with_grid(earlier, &input_b),
+                    Observation::new(&input_b, &all_b, &input_a, &io.stop).with_grid(&input_b, earlier),
+                );
+                ignored = changes.incomparable_resources();
+                causes = Some(changes);
                 if let Some(AfterFailover { estate, roles }) = moved {
                     let groups = roles.iter().map(|role| &estate.groups[*role]);
                     failovers.extend(groups.map(|group| {
                         (group.name.clone(), estate.cluster.nodes[group.owner_node].name.clone())
                     }));
-                    beyond_failovers = estates::compare_ignoring(
-                        estate,
-                        (*input_b).clone(),
-                        &finding_changes.excluded_resources,
-                    )
-                    .ok();
+                    beyond_failovers = estates::compare_ignoring(estate, (*input_b).clone(), &ignored).ok();
                 }
-                estates::compare_ignoring(*input_a, *input_b, &finding_changes.excluded_resources)
+                estates::compare_ignoring(*input_a, *input_b, &ignored)
                     .map_err(|count| too_many_faults_error(&a, count))?
             }
             (DiffInput::RunEndStates(input_a), DiffInput::RunEndStates(input_b)) => {
@@ -129,8 +119,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             (_, DiffInput::RunEndStates(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
             (DiffInput::RunEndStates(_), _) => return Err(Error::NotOfAKind { estate: b, run: a }),
             (
-                DiffInput::Estate(input_a, _) | DiffInput::EstateWithoutCluster(input_a),
-                DiffInput::Estate(input_b, _) | DiffInput::EstateWithoutCluster(input_b),
+                DiffInput::Estate(input_a) | DiffInput::EstateWithoutCluster(input_a),
+                DiffInput::Estate(input_b) | DiffInput::EstateWithoutCluster(input_b),
             ) => return compare_unclustered_estates(args, (a, &input_a), (b, &input_b), io),
         };
     if comparison.compared == 0 {
@@ -143,9 +133,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         ComparisonSummary::from_comparison(one, &|name| services.contains(name), &is_uncovered)
     };
     let mut summary = match &causes {
-        Some(causes) => {
-            summarize_beyond_states(judged, causes, &finding_changes.excluded_resources, summarize)
-        }
+        Some(causes) => summarize_beyond_states(judged, causes, &ignored, summarize),
         None => summarize(judged),
     };
     summary.failovers = failovers;
@@ -154,8 +142,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         ..DiffV1::of(a, b, comparison)
     };
-    let answer =
-        answer::diff::diff_answer(&result, &summary, &finding_changes, &exclusive, causes.as_ref(), &both);
+    let verdict =
+        DiffVerdict::of(&summary, causes.as_ref(), result.chains.iter().any(|chain| chain.is_worse));
+    let answer = answer::diff::diff_answer(&result, verdict, &summary, causes.as_ref());
     write_diff(args, &answer, &result, io)
 }
 
@@ -180,7 +169,12 @@ fn compare_unclustered_estates(
         b: b.0,
         ..DiffV1::default()
     };
-    write_diff(args, &answer::diff::unclustered_diff_answer(&result), &result, io)
+    let verdict = DiffVerdict::of(
+        &ComparisonSummary::default(),
+        None,
+        result.chains.iter().any(|chain| chain.is_worse),
+    );
+    write_diff(args, &answer::diff::unclustered_diff_answer(&result, verdict), &result, io)
 }
 
 fn write_diff(args: &Args, answer: &AnswerV1, result: &DiffV1, io: &mut Io<'_>) -> Result<Exit, Error> {
@@ -218,7 +212,7 @@ fn read_diff_input(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {
     let mut estate = question.chain.scenario.estate;
     // The vote that dynamic quorum takes moves by itself, which is no change of the cluster.
     estate.cluster.nodes.iter_mut().for_each(|node| node.starts_without_vote = false);
-    Ok(DiffInput::Estate(Box::new(estate), question.report.findings))
+    Ok(DiffInput::Estate(Box::new(estate)))
 }
 
 /// Simulates a scenario, and reads its end state from the JSON that `run` would write.

@@ -96,9 +96,14 @@ impl ApplyResultV1 {
         }
     }
 
-    /// Creates the result of a call that changed nothing. `done` is the number of steps that were already
+    /// Creates the result of a call that changed nothing. `done` has the numbers of the steps that were already
     /// complete.
-    pub(crate) fn without_changes(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyResultV1 {
+    pub(crate) fn without_changes(
+        plan: &PlanV1,
+        done: &[usize],
+        exit: u32,
+        lines: &[String],
+    ) -> ApplyResultV1 {
         ApplyResultV1 {
             schema: "apply/1".to_owned(),
             plan: plan.hash.clone(),
@@ -125,7 +130,7 @@ impl ApplyResultV1 {
                 .iter()
                 .map(|step| AppliedStepV1 {
                     id: step.id,
-                    outcome: if step.id <= done { "already" } else { "not-reached" }.to_owned(),
+                    outcome: if done.contains(&step.id) { "already" } else { "not-reached" }.to_owned(),
                     before: Vec::new(),
                     after: Vec::new(),
                     seconds: 0,

@@ -146,6 +146,10 @@ pub struct ProblemV1 {
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_repetition: bool,
+    /// The replica that lacks the server objects which `cause` names.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub incomplete_replica: Option<String>,
 }
 
 /// The kind of a remedy.

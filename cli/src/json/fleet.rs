@@ -1,5 +1,7 @@
 //! The list of clusters in `report/1`, which `report --since` reads again.
 
+use std::collections::BTreeMap;
+
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
@@ -27,6 +29,10 @@ pub(crate) struct ClusterRowV1 {
     /// `fact` lack this list.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) masked: Option<Vec<CauseFactV1>>,
+    /// The checks that its files did not make, each with the servers or objects that lack it; an empty name stands for
+    /// any. Older reports lack this table.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) unread_checks: Option<BTreeMap<String, Vec<String>>>,
     /// The reasons why the result is incomplete. Their keys begin with `missing`, `stale`, `unreadable` or
     /// `undecided`.
     pub(crate) unknown: Vec<ClusterCauseV1>,
@@ -58,6 +64,13 @@ pub(crate) struct ClusterCauseV1 {
     /// Whether it is new, but another problem may have kept the earlier report from showing it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) may_have_been_masked: bool,
+    /// Whether it is new only to the reports, because the earlier one did not read its facts.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) was_not_checked: bool,
+    /// For a database, service or server object: `stopped`, `disabled`, `missing` or `damaged`. A cause is new again
+    /// when it moves on in this list.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) stage: Option<String>,
     /// The cause as a clause, whose wording may change.
     pub(crate) text: String,
     /// The harm that it does, as a clause; null if `text` says it.
@@ -102,7 +115,7 @@ impl CauseFactV1 {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum CauseStateV1 {
-    /// The earlier report did not have it, or not as broken now.
+    /// The earlier report did not have it, or it has got worse.
     New,
     /// Both reports have it.
     Same,
@@ -144,6 +157,8 @@ impl ClusterCauseV1 {
             text,
             fact: None,
             may_have_been_masked: false,
+            was_not_checked: false,
+            stage: None,
             problem: None,
             broken_now: false,
             state: CauseStateV1::New,

@@ -93,7 +93,8 @@ fn draw_requests(hops: &HopsV1, Simulated { estate, requests, .. }: Simulated<'_
                     format_chain_path([hop.client.as_str(), SSIS_SERVICE_LABEL]),
                     hop.target
                 ),
-                path: ConnectionPathV1::from_package_store_access(placements).with_short_names(),
+                path: ConnectionPathV1::from_package_store_access(placements)
+                    .with_short_names(estate, &requests[start + shown]),
                 exchanges: list_ssis_exchanges(estate, &requests[start + shown]),
                 causes: &[],
             });

@@ -1,7 +1,9 @@
 //! The path from a client to a server as boxes and arrows: a chain of calls, or the two hops to an SSIS
 //! package store.
 
-use callboard_sim::clients::RequestVerdict;
+use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::second_hop::table::Row;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -78,17 +80,17 @@ impl ConnectionPathV1 {
     }
 
     /// Shortens the names on the way to a package store, so that they fit the head of a lane.
-    pub(super) fn with_short_names(mut self) -> ConnectionPathV1 {
-        if self.start.note.strip_prefix("on ") == Some(self.start.name.as_str()) {
+    pub(super) fn with_short_names(mut self, estate: &Estate, request: &Row) -> ConnectionPathV1 {
+        let client = &estate.clients[request.client];
+        if client.name == client.computer {
             self.start.note = std::mem::replace(&mut self.start.name, "User".to_owned());
         }
-        for hop in &mut self.hops {
-            let name = std::mem::take(&mut hop.to.name);
-            let place = name.rfind(" on ").or_else(|| name.find(" of ").filter(|_| name.starts_with("msdb")));
-            hop.to = HopEndpointV1 {
-                name: name.split(' ').next().unwrap_or_default().to_owned(),
-                note: place.map_or("", |at| &name[at + 1..]).to_owned(),
-            };
+        let answer = &request.followed.answer;
+        let node = answer.node.filter(|_| answer.connect != ConnectOutcome::Unavailable);
+        let service = ("SSIS", node.map(|node| format!("on {}", estate.cluster.nodes[node].name)));
+        let store = (request.target.noun(), request.target.place(estate));
+        for (hop, (name, place)) in self.hops.iter_mut().zip([service, store]) {
+            hop.to = HopEndpointV1 { name: name.to_owned(), note: place.unwrap_or_default() };
         }
         self
     }

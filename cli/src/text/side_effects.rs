@@ -41,13 +41,7 @@ pub(crate) fn describe_state(gaps: &[Gap]) -> &'static str {
 pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str, unused: &[Gap]) -> String {
     let primary = display_host(primary);
     match effect {
-        SideEffect::NotWorking(gaps) => {
-            format!(
-                "{groups} is Online on {primary}, but {}: {}",
-                describe_state(gaps),
-                describe_gaps_with_harm(gaps)
-            )
-        }
+        SideEffect::NotWorking(gaps) => describe_effect_and_gaps(groups, &primary, gaps).join(": "),
         SideEffect::JobsDisabled(jobs) => format!(
             "{} {} on {primary}, where {} disabled",
             name_jobs(jobs),
@@ -252,4 +246,9 @@ pub(crate) fn switch_statement(kind: ServerObjectKind, name: &str, is_enabled: b
     } else {
         format!("ALTER LOGIN {} {}", quote_identifier(name), if is_enabled { "ENABLE" } else { "DISABLE" })
     }
+}
+
+/// Returns the clause for groups that do not work on a server, and that for its reason.
+pub(crate) fn describe_effect_and_gaps(groups: &str, server: &str, gaps: &[Gap]) -> [String; 2] {
+    [format!("{groups} is Online on {server}, but {}", describe_state(gaps)), describe_gaps_with_harm(gaps)]
 }

@@ -4,7 +4,7 @@ use super::objection::{Objection, Scope, meaning_of_flaw};
 use super::side_effects::Gap;
 use crate::decisions::availability::fitness::Unfitness;
 use crate::model::estate::Estate;
-use crate::model::flaw::FlawKind;
+use crate::model::flaw::{FlawKind, TakeoverCondition};
 use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::resource::ResourceKind;
 use crate::model::server_object::ServerObjectKind;
@@ -18,6 +18,8 @@ macro_rules! cause_kinds {
             Gap(ServerObjectKind),
             /// A fact that only the rule with this code knows.
             Rule(&'static str),
+            /// An objection to a takeover that states no wrong fact. No report stores it.
+            Objection(TakeoverCondition),
             $($name,)*
         }
 
@@ -28,11 +30,12 @@ macro_rules! cause_kinds {
                     CauseKind::Flaw(kind) => kind.info().keyword,
                     CauseKind::Gap(kind) => kind.info().name,
                     CauseKind::Rule(code) => code,
+                    CauseKind::Objection(_) => "objection",
                     $(CauseKind::$name => $keyword,)*
                 }
             }
 
-            /// Looks up any kind but a rule by its keyword.
+            /// Looks up any stored kind but a rule by its keyword.
             pub fn named(keyword: &str) -> Option<CauseKind> {
                 let flaws = FlawKind::ALL.iter().copied().map(CauseKind::Flaw);
                 let gaps = ServerObjectKind::all().map(CauseKind::Gap);

@@ -396,8 +396,9 @@ pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
         OlderBuild | NewerBuild => row(Meaning { diff: Irrelevant, ..warning }, Services, ResourceOnNode),
         NodeNotRead | NeedUnknown => row(doubt, Nothing, ItemOnNode),
         SystemDiskStaysBehind => row(failure, Cluster, ItemOfResource),
+        // The result of a move is open, but the fault is certain.
         SystemDiskNotRequired | DataDiskStaysBehind | DataOnLocalDrive => {
-            row(doubt.listed_as(Listing::Problem), Cluster, ItemOfResource)
+            row(Meaning { diff: Harm, ..doubt.listed_as(Listing::Problem) }, Cluster, ItemOfResource)
         }
         DataDiskNotRequired => row(warning, Cluster, ItemOfResource),
         AdapterFailed => row(failure, Cluster, ItemOnNode),

@@ -58,6 +58,9 @@ pub struct Store {
     /// Whether Setup gives each node a store like this one, and none of them is known to hold packages.
     #[doc(hidden)]
     pub is_unused_default: bool,
+    /// Whether it is a folder of Setup into which the collector did not look.
+    #[doc(hidden)]
+    pub is_unread: bool,
 }
 
 /// The kind and location of an SSIS package store.

@@ -14,6 +14,50 @@ pub struct ImportWarning {
     pub text: String,
     /// Whether what it leaves open could change a verdict on this cluster.
     pub could_decide: bool,
+    pub state: Option<WarnedState>,
+}
+
+/// A state of a node or replica that an import warning reports.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct WarnedState {
+    pub kind: WarningKind,
+    /// The node, or the instance of the replica.
+    pub object: String,
+    pub availability_group: Option<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum WarningKind {
+    /// The node is down, and so was not read.
+    Down,
+    Quarantined,
+    Disconnected,
+    Suspended,
+}
+
+impl WarningKind {
+    pub const NAMED: &[(&str, WarningKind)] = &[
+        ("down", Self::Down),
+        ("quarantined", Self::Quarantined),
+        ("disconnected", Self::Disconnected),
+        ("suspended", Self::Suspended),
+    ];
+
+    pub fn name(self) -> &'static str {
+        Self::NAMED[self as usize].0
+    }
+}
+
+impl WarnedState {
+    pub fn of_node(kind: WarningKind, node: &str) -> WarnedState {
+        WarnedState { kind, object: node.to_owned(), availability_group: None }
+    }
+
+    pub fn of_replica(kind: WarningKind, server: &str, group: &str) -> WarnedState {
+        WarnedState { kind, object: server.to_owned(), availability_group: Some(group.to_owned()) }
+    }
 }
 
 /// A setting whose real value is unknown because it was not imported.

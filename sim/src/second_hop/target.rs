@@ -100,13 +100,36 @@ impl StoreTarget {
 
     /// Describes the package store for users, such as `msdb of SQL1`.
     pub fn name(self, estate: &Estate) -> String {
+        let mut name = self.noun().to_owned();
+        if let StoreTarget::Folder(store) | StoreTarget::Share(store) = self {
+            name += &format!(" {}", folder_path(estate, store));
+        }
+        if let Some(place) = self.place(estate) {
+            name += &format!(" {place}");
+        }
+        name
+    }
+
+    /// Returns the kind of store, with which its name begins.
+    #[doc(hidden)]
+    pub fn noun(self) -> &'static str {
         match self {
+            StoreTarget::Msdb(_) => "msdb",
+            StoreTarget::Folder(_) => "folder",
+            StoreTarget::Share(_) => "share",
+        }
+    }
+
+    /// Returns the instance or node with which its name ends, such as `on N1`.
+    #[doc(hidden)]
+    pub fn place(self, estate: &Estate) -> Option<String> {
+        Some(match self {
             StoreTarget::Msdb(SqlTarget::Clustered { resource, .. }) => {
                 match &estate.resources[resource].kind {
                     ResourceKind::SqlServer { virtual_server_name, instance_name, .. } => {
-                        format!("msdb of {}", instance_display_name(virtual_server_name, instance_name))
+                        format!("of {}", instance_display_name(virtual_server_name, instance_name))
                     }
-                    _ => format!("msdb of {}", estate.resources[resource].name),
+                    _ => format!("of {}", estate.resources[resource].name),
                 }
             }
             StoreTarget::Msdb(SqlTarget::Local { service, .. }) => {
@@ -114,20 +137,19 @@ impl StoreTarget {
                 let node = &estate.cluster.nodes[service.node].name;
                 match &service.kind {
                     ServiceKind::SqlServer { instance: name } => {
-                        format!("msdb of {}", instance_display_name(node, name))
+                        format!("of {}", instance_display_name(node, name))
                     }
-                    _ => format!("msdb of {node}"),
+                    _ => format!("of {node}"),
                 }
             }
-            StoreTarget::Msdb(SqlTarget::Nothing) => "msdb".to_owned(),
             StoreTarget::Folder(store) => match &estate.stores[store].kind {
-                StoreKind::Folder { volume: Volume::Local(node), path, .. } => {
-                    format!("folder {path} on {}", estate.cluster.nodes[*node].name)
+                StoreKind::Folder { volume: Volume::Local(node), .. } => {
+                    format!("on {}", estate.cluster.nodes[*node].name)
                 }
-                _ => format!("folder {}", folder_path(estate, store)),
+                _ => return None,
             },
-            StoreTarget::Share(store) => format!("share {}", folder_path(estate, store)),
-        }
+            StoreTarget::Msdb(SqlTarget::Nothing) | StoreTarget::Share(_) => return None,
+        })
     }
 
     /// Returns the name of the file server, if the store is a file share.

@@ -87,7 +87,16 @@ fn commands_print_what_their_transcripts_say() {
     files.retain(|path| path.to_string_lossy().contains(&word) && !path.ends_with("prelude.sh"));
     assert!(!files.is_empty(), "no transcript has `{word}` in its path");
     if !cfg!(feature = "thorough") && word.is_empty() && std::env::var_os("UPDATE").is_none() {
-        files = files.into_iter().step_by(QUICK_SHARE as usize).collect();
+        // A file is chosen by its own name, so that a new one does not change which others run.
+        files.retain(|path| {
+            path.file_name()
+                .unwrap()
+                .to_string_lossy()
+                .bytes()
+                .map(u32::from)
+                .sum::<u32>()
+                .is_multiple_of(QUICK_SHARE)
+        });
     }
     let (waiting, found) = (Mutex::new(files), Mutex::new(Vec::new()));
     let next = || waiting.lock().unwrap().pop();

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::unknown::{WarnedState, WarningKind};
+
 use super::implied::has_lost_its_vote;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
@@ -64,10 +66,13 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
                 let reason = object.text_fact(NODE_DOWN_REASON_PROPERTY).filter(|_| state == "Down");
                 let state_text = reason
                     .map_or_else(|| state.to_owned(), |reason| format!("{reason} (Down in the estate)"));
-                notes.push_finding(
-                    &object.facts[key].at,
-                    format!("{noun} `{}` is {state_text}", object.names.join("` in `")),
-                );
+                let text = format!("{noun} `{}` is {state_text}", object.names.join("` in `"));
+                if reason.unwrap_or(state) == "Quarantined" {
+                    notes
+                        .states
+                        .insert(text.clone(), WarnedState::of_node(WarningKind::Quarantined, object.name()));
+                }
+                notes.push_finding(&object.facts[key].at, text);
                 if reason.is_none()
                     && estate_records_unhealthy_state(inventory, &explained_roles, object, key, state)
                 {

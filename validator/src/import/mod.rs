@@ -54,8 +54,6 @@ pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 #[doc(hidden)]
 pub use collector_parts::{COLLECTOR_PARTS, CollectorPart, Relevance};
 pub use estate::ESTATE_FILE_NAME;
-#[doc(hidden)]
-pub use estate::down_node_warning;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 #[doc(hidden)]
 pub use instances::{ClusterInstances, Denial, Right};

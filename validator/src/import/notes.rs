@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::model::unknown::WarnedState;
+
 /// A message of the import to the user, with the file and line of the cluster export that it is about.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note {
@@ -35,6 +37,9 @@ pub struct Notes {
     /// The texts of the findings about something unread on a node that is down, each with that node.
     #[doc(hidden)]
     pub gaps_of_down_nodes: BTreeMap<String, String>,
+    /// The texts of the findings and exclusions that report the state of a node or replica, each with that state.
+    #[doc(hidden)]
+    pub states: BTreeMap<String, WarnedState>,
     /// The errors of the query and the collector, each after the name of its file.
     #[doc(hidden)]
     pub script_errors: Vec<(String, super::script_errors::ScriptError)>,

@@ -2,6 +2,7 @@
 //! and warns of what is wrong or still unread.
 
 use callboard_sim::model::availability_group::SynchronizationState;
+use callboard_sim::model::unknown::{WarnedState, WarningKind};
 
 use super::databases::WARNING_PROPERTIES;
 use super::health::is_node_down;
@@ -48,16 +49,19 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
     let is_secondary = primary.is_some_and(|primary| !same_name(primary, replica.name()));
     let host = host_of_server_name(replica.name());
     let has_reason = is_node_down(inventory, host) || replica.text_fact("connect-error").is_some();
+    let state = |kind| WarnedState::of_replica(kind, replica.name(), replica.parent_name());
+    for (key, kind) in [(suspended, WarningKind::Suspended), (disconnected, WarningKind::Disconnected)] {
+        notes.states.extend(replica.text_fact(key).map(|text| (text.to_owned(), state(kind))));
+    }
     for key in WARNING_PROPERTIES {
         let Some(text) = replica.text_fact(key) else { continue };
         let is_recorded = key == not_joined || key == suspended || key == disconnected;
         if is_secondary && is_recorded {
             notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
             if key == disconnected && !has_reason {
-                notes.exclusions.push(Note {
-                    place: replica.facts[key].at.clone(),
-                    text: format!("{text}, for a reason that was not read"),
-                });
+                let text = format!("{text}, for a reason that was not read");
+                notes.states.insert(text.clone(), state(WarningKind::Disconnected));
+                notes.exclusions.push(Note { place: replica.facts[key].at.clone(), text });
             }
         } else {
             notes.push_finding(&replica.facts[key].at, text.to_owned());

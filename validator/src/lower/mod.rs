@@ -20,6 +20,7 @@ mod group_sets;
 mod groups;
 mod health;
 mod identifiers;
+mod import_warnings;
 mod intended;
 pub mod lesson;
 mod promises;

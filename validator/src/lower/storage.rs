@@ -72,7 +72,7 @@ impl InternedStorage {
         let is_unused_default = matches!(kind, StoreKind::LocalMsdb(_));
         push_within_id_limit(
             &mut self.package_stores,
-            Store { kind, packages, is_unused_default },
+            Store { kind, packages, is_unused_default, is_unread: false },
             &mut self.exceeds_size_limit,
         )
     }
@@ -84,7 +84,7 @@ impl InternedStorage {
                 StoreKind::Folder { volume, path: path.to_owned(), exists, rights: vec![None; clients] };
             push_within_id_limit(
                 stores,
-                Store { kind, packages: Vec::new(), is_unused_default: false },
+                Store { kind, packages: Vec::new(), is_unused_default: false, is_unread: false },
                 is_over_limit,
             )
         })
@@ -164,6 +164,7 @@ impl Lowering<'_, '_> {
     /// service.
     pub(super) fn intern_folders(&mut self, services: &IdVec<ServiceId, Service>) {
         let clients = self.survey.clients.len();
+        let nodes = indexes_in_id_order(&self.ids.nodes);
         for service in services.iter() {
             if let ServiceKind::Ssis(version) = service.kind {
                 let path = version.default_packages_folder();
@@ -172,6 +173,8 @@ impl Lowering<'_, '_> {
                     self.interned_storage.intern_folder(Volume::Local(service.node), &path, true, clients);
                 self.interned_storage.package_stores[id].is_unused_default =
                     !used.any(|folder| is_same_setup_path(&folder.path.value, &path));
+                self.interned_storage.package_stores[id].is_unread =
+                    self.survey.is_setup_folder_unread(nodes[service.node.index()], &path);
             }
         }
         for folder in &self.survey.folders {

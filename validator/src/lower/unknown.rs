@@ -5,7 +5,7 @@ use callboard_sim::model::ids::*;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::ssis::ServiceConfig;
 use callboard_sim::model::storage::Volume;
-use callboard_sim::model::unknown::{ImportWarning, UnknownFact};
+use callboard_sim::model::unknown::UnknownFact;
 
 use super::{Lowering, indexes_in_id_order};
 use crate::survey::files::FileLocation;
@@ -25,15 +25,6 @@ impl Lowering<'_, '_> {
             .iter()
             .map(|&(table, key)| UnknownFact { of: object(table), key })
             .collect()
-    }
-
-    pub(super) fn lower_import_warnings(&self) -> Vec<ImportWarning> {
-        let warnings = self.survey.document.import_warning.iter().map(|table| ImportWarning {
-            source: table.value.source.text().unwrap_or_default().to_owned(),
-            text: table.value.text.text().unwrap_or_default().to_owned(),
-            could_decide: table.value.could_decide.value().is_none_or(|flag| flag.0),
-        });
-        warnings.collect()
     }
 
     /// Marks referenced files as having unknown content, if they are on storage whose files the estate does

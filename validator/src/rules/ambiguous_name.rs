@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("ambiguous_name.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/a-resource-without-a-name.toml"),
     checks: &[Check::Estate(check_unique_names)],
+    effect: None,
 };
 
 fn check_unique_names(survey: &Survey, findings: &mut Findings<'_>) {

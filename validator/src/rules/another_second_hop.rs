@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("another_second_hop.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/another-second-hop.toml"),
     checks: &[Check::Estate(check_remote_package_folders)],
+    effect: None,
     implies: [ClientRefused],
 };
 

@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("backups_end_at_failover.md"),
     harm: HarmDemonstration::None("jobs are not simulated; `what-if` says when backups move"),
     checks: &[Check::Estate(check)],
+    effect: None,
     implies: [UnreadyNode],
 };
 

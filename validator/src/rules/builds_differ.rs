@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("builds_differ.md"),
     harm: HarmDemonstration::None("upgrade scripts are not simulated; `what-if` names the build"),
     checks: &[Check::Estate(check)],
+    effect: None,
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("change_waits_for_restart.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s26-edited-not-restarted.toml"),
     checks: &[Check::Steps(check_restart_after_change)],
+    effect: None,
 };
 
 fn check_restart_after_change(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {

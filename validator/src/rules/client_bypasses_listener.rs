@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("client_bypasses_listener.md"),
     harm: HarmDemonstration::None("connection strings are not simulated; `what-if` names the clients"),
     checks: &[Check::Estate(check_clients)],
+    effect: None,
 };
 
 fn check_clients(survey: &Survey, findings: &mut Findings<'_>) {

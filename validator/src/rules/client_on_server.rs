@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("client_on_server.md"),
     harm: HarmDemonstration::None("the finding is only information"),
     checks: &[Check::Estate(check_clients_on_nodes)],
+    effect: None,
     implies: [ClientRefused],
 };
 

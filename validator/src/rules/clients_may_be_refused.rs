@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("clients_may_be_refused.md"),
     harm: HarmDemonstration::None("the role comes online; `what-if` names the warning"),
     checks: &[Check::Estate(check)],
+    effect: None,
     implies: [UnreadyNode],
 };
 

@@ -16,6 +16,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("cluster_holds_unused_disks.md"),
     harm: HarmDemonstration::None("an estate does not say on which disks a replica keeps its files"),
     checks: &[Check::Estate(check)],
+    effect: None,
+    needs: [("quorum-resource", WholeEstate)],
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/splits/a-disabled-cluster-service.toml",
     ),
     checks: &[Check::Estate(check_cluster_service_startup)],
+    effect: None,
     implies: [BreaksFailover],
 };
 

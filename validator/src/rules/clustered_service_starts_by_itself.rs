@@ -18,6 +18,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("clustered_service_starts_by_itself.md"),
     harm: HarmDemonstration::None("the effect of two running copies depends on the service"),
     checks: &[Check::Estate(check_service_startup_type)],
+    effect: None,
+    needs: [("possible-owners", SameRole)],
 };
 
 fn check_service_startup_type(survey: &Survey, findings: &mut Findings<'_>) {

@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("clustered_ssis_service.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/failover/s01-same-group-failover.toml"),
     checks: &[Check::Estate(check_ssis_is_clustered)],
+    effect: None,
 };
 
 fn check_ssis_is_clustered(survey: &Survey, findings: &mut Findings<'_>) {

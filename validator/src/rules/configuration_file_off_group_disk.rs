@@ -18,7 +18,11 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("configuration_file_off_group_disk.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s12a-file-on-a-local-disk.toml"),
     checks: &[Check::Estate(check_configuration_location), Check::NeedsEstateForRegistry],
+    effect: WrongConfiguration,
     implies: [ConcernsSsis],
+    // These check what the file says.
+    hides: ["SSIS007", "SSIS013", "SSIS014", "SSIS015", "SSIS016"],
+    needs: [("volumes", SameRole)],
 };
 
 fn check_configuration_location(survey: &Survey, findings: &mut Findings<'_>) {

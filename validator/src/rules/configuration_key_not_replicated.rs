@@ -16,6 +16,9 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("configuration_key_not_replicated.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/registry-key/s09-key-not-replicated.toml"),
     checks: &[Check::Estate(check_configuration_checkpoint), Check::NeedsEstateForRegistry],
+    effect: WrongConfiguration,
+    implies: [ShowsAtFailover],
+    needs: [("checkpoint", WholeEstate)],
 };
 
 fn check_configuration_checkpoint(survey: &Survey, findings: &mut Findings<'_>) {

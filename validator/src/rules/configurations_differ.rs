@@ -22,6 +22,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("configurations_differ.md"),
     harm: HarmDemonstration::None("a service outside the cluster does not fail over"),
     checks: &[Check::Estate(check_node_configurations), Check::Together(check_files_without_estate)],
+    effect: None,
     implies: [ConcernsSsis],
 };
 

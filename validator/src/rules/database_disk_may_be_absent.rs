@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("database_disk_may_be_absent.md"),
     harm: HarmDemonstration::None("it depends on which disk comes online first, so `what-if` answers UNKNOWN"),
     checks: &[Check::Estate(check)],
+    effect: None,
     implies: [UnreadyNode, BreaksFailover],
 };
 

@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("database_disk_not_required.md"),
     harm: HarmDemonstration::None("databases are not simulated; `what-if` names the disk"),
     checks: &[Check::Estate(check)],
+    effect: None,
     implies: [UnreadyNode],
 };
 

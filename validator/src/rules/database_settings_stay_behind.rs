@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("database_settings_stay_behind.md"),
     harm: HarmDemonstration::None("code in a database is not simulated; `what-if` names the setting"),
     checks: &[Check::Estate(check)],
+    effect: None,
     implies: [UnreadyNode],
 };
 

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("deprecated_service.md"),
     harm: HarmDemonstration::None("the service still works"),
     checks: &[Check::Estate(check_ssis_deprecation)],
+    effect: None,
 };
 
 fn check_ssis_deprecation(survey: &Survey, findings: &mut Findings<'_>) {

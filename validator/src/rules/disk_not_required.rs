@@ -17,6 +17,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("disk_not_required.md"),
     harm: HarmDemonstration::None("an estate does not say on which disk a database is"),
     checks: &[Check::Estate(check_disk_dependencies)],
+    effect: None,
+    needs: [("depends-on", SameRole), ("type", SameRole)],
 };
 
 fn check_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {

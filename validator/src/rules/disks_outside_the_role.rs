@@ -19,7 +19,9 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("disks_outside_the_role.md"),
     harm: HarmDemonstration::None("an estate does not say on which disk a database is"),
     checks: &[Check::Estate(check_disks_outside_role)],
+    effect: None,
     implies: [UnsimulatedFailure, HiddenDiskDependency],
+    needs: [("depends-on", SameRole), ("type", SameRole), ("quorum-resource", WholeEstate)],
 };
 
 fn check_disks_outside_role(survey: &Survey, findings: &mut Findings<'_>) {

@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/ssis/client-access/s03b-third-computer-different-group.toml",
     ),
     checks: &[Check::Estate(check_double_hop)],
+    effect: None,
     implies: [ClientRefused],
 };
 

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("duplicate_address.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/duplicate-address.toml"),
     checks: &[Check::Estate(check_duplicate_addresses)],
+    effect: NoStart,
     implies: [Unworkable, Duplicate],
 };
 

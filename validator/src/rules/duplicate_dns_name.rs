@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("duplicate_dns_name.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/duplicate-dns-name.toml"),
     checks: &[Check::Estate(check_duplicate_dns_names)],
+    effect: NoStart,
     implies: [Unworkable, Duplicate],
 };
 

@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("duplicate_drive_letter.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/duplicate-drive-letter.toml"),
     checks: &[Check::Estate(check_duplicate_drive_letters)],
+    effect: NoStart,
     implies: [Unworkable, Duplicate],
 };
 

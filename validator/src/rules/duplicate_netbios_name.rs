@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("duplicate_netbios_name.md"),
     harm: HarmDemonstration::None("NetBIOS and the computer objects of network names are not simulated"),
     checks: &[Check::Estate(check_names)],
+    effect: None,
     implies: [Unworkable, UnsimulatedFailure],
 };
 

@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("duplicate_probe_port.md"),
     harm: HarmDemonstration::None("the probes of a load balancer are not simulated"),
     checks: &[Check::Estate(check_ports)],
+    effect: None,
     implies: [Unworkable, Duplicate, UnsimulatedFailure],
 };
 

@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("duplicate_spn.md"),
     harm: HarmDemonstration::None("`callboard hop` shows the connections that fall back to NTLM"),
     checks: &[Check::Estate(check_duplicate_spns)],
+    effect: None,
     implies: [ClientRefused],
 };
 

@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("endpoint_certificate_expiring.md"),
     harm: HarmDemonstration::None("it is a state of the cluster, which `report` shows"),
     checks: &[Check::Estate(check)],
+    effect: None,
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

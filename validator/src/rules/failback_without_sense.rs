@@ -17,6 +17,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("failback_without_sense.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/failover/s21-failback-at-once.toml"),
     checks: &[Check::Estate(check_failback_settings)],
+    effect: None,
+    needs: [("preferred-owners", SameRole)],
 };
 
 fn check_failback_settings(survey: &Survey, findings: &mut Findings<'_>) {

@@ -15,4 +15,5 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("failed_expectation.md"),
     harm: HarmDemonstration::None("the failed run already shows the problem"),
     checks: &[Check::Reading],
+    effect: None,
 };

@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/a-spent-budget-refuses-the-next-failover.toml",
     ),
     checks: &[Check::Rehearsal(check_failover_threshold)],
+    effect: FailoverThreshold,
     implies: [BreaksFailover],
 };
 

@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("failures_do_not_count.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/failures-do-not-count.toml"),
     checks: &[Check::Estate(check_failure_condition_level)],
+    effect: None,
     implies: [BreaksFailover],
 };
 

@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("files_on_the_sql_disk.md"),
     harm: HarmDemonstration::None("this is advice on disk layout, and causes no failure by itself"),
     checks: &[Check::Estate(check_files_on_sql_disks)],
+    effect: None,
 };
 
 fn check_files_on_sql_disks(survey: &Survey, findings: &mut Findings<'_>) {

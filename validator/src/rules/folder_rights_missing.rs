@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("folder_rights_missing.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/package-folder/s13-folder-without-write.toml"),
     checks: &[Check::Estate(check_package_folder_rights)],
+    effect: None,
     implies: [ConcernsSsis],
 };
 

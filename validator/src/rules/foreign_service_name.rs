@@ -18,6 +18,10 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("foreign_service_name.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
     checks: &[Check::Estate(check_ssis_service_name)],
+    effect: NoStart,
+    // These check the service that the resource names.
+    hides: ["SSIS023", "SSIS035"],
+    needs: [("service-name", SameResource)],
 };
 
 fn check_ssis_service_name(survey: &Survey, findings: &mut Findings<'_>) {

@@ -15,7 +15,10 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("group_with_one_host.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/group-with-one-host.toml"),
     checks: &[Check::Estate(check_single_possible_owner)],
+    effect: None,
     implies: [NoFailoverTarget],
+    needs: [("node", WholeEstate)],
+    incomplete_without: "possible-owners",
 };
 
 fn check_single_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {

@@ -18,6 +18,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("group_without_host.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/a-group-that-no-node-may-own.toml"),
     checks: &[Check::Estate(check_common_possible_owner)],
+    effect: NoStart,
+    implies: [NoPossibleOwner],
 };
 
 fn check_common_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("impossible_dependency.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/dependencies/s08-dependency-across-groups.toml"),
     checks: &[Check::Estate(check_dependencies)],
+    effect: NoStart,
 };
 
 fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {

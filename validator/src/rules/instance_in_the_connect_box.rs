@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("instance_in_the_connect_box.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/instance-in-the-connect-box.toml"),
     checks: &[Check::Estate(check_client_server_names)],
+    effect: None,
     implies: [ConcernsSsis],
 };
 

@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("invalid_address.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/invalid-address.toml"),
     checks: &[Check::Estate(check_ip_addresses)],
+    effect: NoStart,
     implies: [Unworkable],
 };
 

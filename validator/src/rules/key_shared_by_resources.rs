@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("key_shared_by_resources.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/key-shared-by-resources.toml"),
     checks: &[Check::Estate(check_shared_checkpoint_keys)],
+    effect: None,
 };
 
 fn check_shared_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {

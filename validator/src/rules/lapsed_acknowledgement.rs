@@ -15,4 +15,5 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("lapsed_acknowledgement.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    effect: None,
 };

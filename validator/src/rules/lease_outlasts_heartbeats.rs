@@ -19,6 +19,12 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("lease_outlasts_heartbeats.md"),
     harm: HarmDemonstration::None("callboard does not simulate the moment with two primary replicas"),
     checks: &[Check::Estate(check_lease_timeout)],
+    effect: None,
+    needs: [
+        ("same-subnet-delay", WholeEstate),
+        ("same-subnet-threshold", WholeEstate),
+        ("lease-timeout", WholeEstate),
+    ],
 };
 
 const DEFAULT_HEARTBEAT_DELAY_MS: u64 = 1_000;

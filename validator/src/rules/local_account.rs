@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("local_account.md"),
     harm: HarmDemonstration::None("callboard does not simulate local accounts on other computers"),
     checks: &[Check::Estate(check_local_accounts)],
+    effect: None,
     implies: [ConcernsSsis],
 };
 

@@ -22,6 +22,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("log_not_backed_up.md"),
     harm: HarmDemonstration::None("it is a state of the cluster, which `report` shows"),
     checks: &[Check::Estate(check)],
+    effect: None,
     implies: [UnreadyNode, BreaksFailover],
 };
 

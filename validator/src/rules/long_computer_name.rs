@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("long_computer_name.md"),
     harm: HarmDemonstration::None("NetBIOS and the computer objects of network names are not simulated"),
     checks: &[Check::Estate(check_names)],
+    effect: None,
 };
 
 fn check_names(survey: &Survey, findings: &mut Findings<'_>) {

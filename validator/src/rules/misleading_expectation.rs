@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("misleading_expectation.md"),
     harm: HarmDemonstration::None("the problem is in the test, not in the cluster"),
     checks: &[Check::Rehearsal(check_expectations)],
+    effect: None,
 };
 
 fn check_expectations(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {

@@ -15,6 +15,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("misspelt_checkpoint_key.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/registry-key/s11c-key-that-locates-nothing.toml"),
     checks: &[Check::Estate(check_ssis_checkpoint_keys)],
+    effect: WrongConfiguration,
+    implies: [ShowsAtFailover],
 };
 
 fn check_ssis_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {

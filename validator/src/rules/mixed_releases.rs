@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("mixed_releases.md"),
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-101-an-older-secondary.toml"),
     checks: &[Check::Estate(check_windows), Check::Estate(check_replicas), Check::Estate(check_instances)],
+    effect: OlderRelease,
     implies: [BreaksFailover],
 };
 

@@ -21,6 +21,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("modes_contradict_promise.md"),
     harm: HarmDemonstration::None("`sweep` shows the faults that break the promise"),
     checks: &[Check::Estate(check_replica_modes)],
+    effect: None,
 };
 
 fn check_replica_modes(survey: &Survey, findings: &mut Findings<'_>) {

@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("mount_point_without_root_disk.md"),
     harm: HarmDemonstration::None("the folders of mounted volumes are not simulated"),
     checks: &[Check::Estate(check_mount_points)],
+    effect: None,
     implies: [UnsimulatedFailure],
 };
 

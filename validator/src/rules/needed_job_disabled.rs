@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("needed_job_disabled.md"),
     harm: HarmDemonstration::None("jobs are not simulated; `what-if` names those that do not run"),
     checks: &[Check::Estate(check_jobs)],
+    effect: None,
 };
 
 fn check_jobs(survey: &Survey, findings: &mut Findings<'_>) {

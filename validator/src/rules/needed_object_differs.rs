@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("needed_object_differs.md"),
     harm: HarmDemonstration::None("the group comes Online, so only `what-if` and `report` show the harm"),
     checks: &[Check::Estate(check_needed_objects)],
+    effect: None,
     implies: [NeededObjectDiffers],
 };
 

@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("never_brought_online.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/never-brought-online.toml"),
     checks: &[Check::Rehearsal(check_ssis_ends_online)],
+    effect: Offline,
 };
 
 fn check_ssis_ends_online(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {

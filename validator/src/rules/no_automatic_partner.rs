@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("no_automatic_partner.md"),
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-04-a-manual-primary.toml"),
     checks: &[Check::Estate(check_automatic_failover)],
+    effect: None,
     implies: [NoFailoverTarget],
 };
 

@@ -15,6 +15,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("no_name_of_its_own.md"),
     harm: HarmDemonstration::None("callboard does not simulate SQL Server setup or updates"),
     checks: &[Check::Estate(check_own_network_name)],
+    effect: None,
+    needs: [("depends-on", SameRole)],
 };
 
 fn check_own_network_name(survey: &Survey, findings: &mut Findings<'_>) {

@@ -15,6 +15,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("no_network_name_for_clients.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/no-network-name-for-clients.toml"),
     checks: &[Check::Estate(check_role_has_network_name)],
+    effect: None,
+    needs: [("type", SameRole), ("resource", WholeEstate)],
 };
 
 fn check_role_has_network_name(survey: &Survey, findings: &mut Findings<'_>) {

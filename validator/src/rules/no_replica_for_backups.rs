@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("no_replica_for_backups.md"),
     harm: HarmDemonstration::None("backup jobs are not simulated; `what-if` says when they are skipped"),
     checks: &[Check::Estate(check_backups)],
+    effect: None,
 };
 
 fn check_backups(survey: &Survey, findings: &mut Findings<'_>) {

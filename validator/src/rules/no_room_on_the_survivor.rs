@@ -22,6 +22,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("no_room_on_the_survivor.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/same-or-separate-role/s28-no-room-in-one-group.toml"),
     checks: &[Check::Rehearsal(check_node_capacity)],
+    effect: None,
 };
 
 /// The simulated time after a node loss, by which every failover has ended.

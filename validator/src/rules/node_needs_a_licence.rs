@@ -15,7 +15,9 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("node_needs_a_licence.md"),
     harm: HarmDemonstration::None("licenses do not affect a failover"),
     checks: &[Check::Estate(check_node_licenses)],
+    effect: None,
     implies: [ConcernsSsis],
+    needs: [("service", WholeEstate)],
 };
 
 fn check_node_licenses(survey: &Survey, findings: &mut Findings<'_>) {

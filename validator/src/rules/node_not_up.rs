@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
         "it is a state of the cluster; `what-if` shows what one more failure would cost",
     ),
     checks: &[Check::State(check_node_states)],
+    effect: None,
 };
 
 fn check_node_states(survey: &Survey, findings: &mut Findings<'_>) {

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("not_modelled.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/not-modelled.toml"),
     checks: &[Check::Estate(check_unsimulated_types)],
+    effect: None,
     implies: [SimulationLimit],
 };
 

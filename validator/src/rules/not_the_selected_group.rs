@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("not_the_selected_group.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/not-the-selected-group.toml"),
     checks: &[Check::Estate(check_ssis_role)],
+    effect: None,
 };
 
 fn check_ssis_role(survey: &Survey, findings: &mut Findings<'_>) {

@@ -15,6 +15,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("one_node_cluster.md"),
     harm: HarmDemonstration::None("with one node, an outage lasts until the node is repaired"),
     checks: &[Check::Estate(check_node_count)],
+    effect: None,
+    needs: [("node", WholeEstate)],
 };
 
 fn check_node_count(survey: &Survey, findings: &mut Findings<'_>) {

@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("other_objects_differ.md"),
     harm: HarmDemonstration::None("nothing shows that the group uses these objects"),
     checks: &[Check::Estate(check_other_objects)],
+    effect: None,
 };
 
 /// The most objects that the message names for each kind of difference. The estate has all.

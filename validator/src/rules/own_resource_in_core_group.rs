@@ -17,6 +17,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("own_resource_in_core_group.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/own-resource-in-core-group.toml"),
     checks: &[Check::Estate(check_core_group_members)],
+    effect: None,
+    needs: [("type", SameRole), ("quorum-resource", WholeEstate)],
 };
 
 fn check_core_group_members(survey: &Survey, findings: &mut Findings<'_>) {

@@ -17,6 +17,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("owner_cannot_run_ssis.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
     checks: &[Check::Estate(check_ssis_possible_owners)],
+    effect: None,
+    needs: [("possible-owners", SameRole)],
 };
 
 fn check_ssis_possible_owners(survey: &Survey, findings: &mut Findings<'_>) {

@@ -22,6 +22,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("owners_set_by_hand.md"),
     harm: HarmDemonstration::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
     checks: &[Check::Estate(check_availability_group_owners)],
+    effect: None,
     implies: [NoFailoverTarget],
 };
 

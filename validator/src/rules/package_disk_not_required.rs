@@ -16,6 +16,9 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("package_disk_not_required.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/dependencies/s06-package-disk-not-required.toml"),
     checks: &[Check::Estate(check_ssis_disk_dependencies)],
+    effect: WrongConfiguration,
+    implies: [ShowsAtFailover],
+    needs: [("depends-on", SameRole)],
 };
 
 fn check_ssis_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {

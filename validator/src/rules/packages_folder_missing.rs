@@ -17,7 +17,10 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("packages_folder_missing.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/package-folder/s13-folder-of-another-name.toml"),
     checks: &[Check::Estate(check_package_folders)],
+    effect: WrongConfiguration,
     implies: [ConcernsSsis],
+    // That checks the same package folder.
+    hides: ["SSIS014"],
 };
 
 /// The name of the package folder in Microsoft's procedure (`seed:080`).

@@ -20,6 +20,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("pending_timeout_is_capped.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/pending-timeout-is-capped.toml"),
     checks: &[Check::Estate(check_pending_timeout)],
+    effect: None,
+    needs: [("deadlock-timeout", SameResource)],
 };
 
 const DEFAULT_PENDING_TIMEOUT_MS: u64 = 180_000;

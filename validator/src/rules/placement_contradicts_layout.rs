@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("placement_contradicts_layout.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/placement-contradicts-layout.toml"),
     checks: &[Check::Estate(check_ssis_placement)],
+    effect: None,
 };
 
 fn check_ssis_placement(survey: &Survey, findings: &mut Findings<'_>) {

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("preferred_owner_cannot_own.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/preferred-owner-cannot-own.toml"),
     checks: &[Check::Estate(check_preferred_owners)],
+    effect: None,
 };
 
 fn check_preferred_owners(survey: &Survey, findings: &mut Findings<'_>) {

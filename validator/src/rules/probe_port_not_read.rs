@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("probe_port_not_read.md"),
     harm: HarmDemonstration::None("the estate lacks the fact that decides"),
     checks: &[Check::Estate(check_addresses)],
+    effect: None,
     implies: [UnsimulatedFailure],
 };
 

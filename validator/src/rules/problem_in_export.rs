@@ -16,4 +16,5 @@ pub(crate) static RULE: Rule = rule! {
         "it is a state of the cluster; `what-if` shows what one more failure would cost",
     ),
     checks: &[Check::Import],
+    effect: None,
 };

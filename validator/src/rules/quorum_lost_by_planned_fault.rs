@@ -26,7 +26,15 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/ssis/keeping-quorum/s22-static-votes-lose-the-exercise.toml",
     ),
     checks: &[Check::Rehearsal(check_quorum_loss)],
+    effect: None,
     implies: [QuorumLoss],
+    needs: [
+        ("quorum", WholeEstate),
+        ("quorum-type", WholeEstate),
+        ("quorum-resource", WholeEstate),
+        ("node-weight", WholeEstate),
+        ("node", WholeEstate),
+    ],
 };
 
 fn check_quorum_loss(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {

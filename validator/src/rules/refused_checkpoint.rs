@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("refused_checkpoint.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/refused-checkpoint.toml"),
     checks: &[Check::Estate(check_checkpoint_keys)],
+    effect: None,
 };
 
 fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {

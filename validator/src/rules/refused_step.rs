@@ -22,6 +22,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("refused_step.md"),
     harm: HarmDemonstration::None("the problem is in the test, not in the cluster"),
     checks: &[Check::Rehearsal(check_steps)],
+    effect: None,
 };
 
 fn check_steps(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {

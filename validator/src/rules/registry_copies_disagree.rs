@@ -27,7 +27,11 @@ pub(super) static RULE: Rule = rule! {
         Check::Together(check_exports_without_estate),
         Check::NeedsEstateForRegistry,
     ],
+    effect: WrongConfiguration,
     implies: [ConcernsSsis],
+    // The checkpoint that SSIS lacks would also make the registries of its nodes agree.
+    fixed_with: "SSIS010",
+    needs: [("checkpoint", WholeEstate)],
 };
 
 fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {

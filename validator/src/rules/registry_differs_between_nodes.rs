@@ -22,7 +22,9 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("registry_differs_between_nodes.md"),
     harm: HarmDemonstration::None("only the registry settings of SSIS are simulated"),
     checks: &[Check::Estate(check_registry_settings)],
+    effect: None,
     implies: [UnsimulatedFailure],
+    needs: [("possible-owners", SameRole), ("checkpoint", WholeEstate)],
 };
 
 /// The registry key of SQL Server's Extensible Key Management. It is created by hand, and matters even

@@ -29,6 +29,7 @@ pub(super) static RULE: Rule = rule! {
         Check::Registry(check_registry_export),
         Check::NeedsEstateForRegistry,
     ],
+    effect: WrongConfiguration,
     implies: [ConcernsSsis],
 };
 

@@ -15,5 +15,6 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("registry_export_syntax.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    effect: None,
     implies: [DoubtfulInput],
 };

@@ -22,6 +22,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("rejected_replica.md"),
     harm: HarmDemonstration::None("SQL Server refuses such a replica, or drops it"),
     checks: &[Check::Estate(check_replicas)],
+    effect: None,
     implies: [Unworkable],
 };
 

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("remote_client_without_dcom.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/client-access/s25-dcom-granted-on-one-node.toml"),
     checks: &[Check::Estate(check_dcom_access)],
+    effect: Refusal,
     implies: [ConcernsSsis],
 };
 

@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("replica_accounts_differ.md"),
     harm: HarmDemonstration::None("logons through a listener are not simulated"),
     checks: &[Check::Estate(check_replica_accounts)],
+    effect: None,
 };
 
 fn check_replica_accounts(survey: &Survey, findings: &mut Findings<'_>) {

@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("replica_cannot_restart.md"),
     harm: HarmDemonstration::None("`what-if ESTATE reboot NODE` shows it for your own replicas"),
     checks: &[Check::Estate(check)],
+    effect: None,
     implies: [UnreadyNode, BreaksFailover],
 };
 

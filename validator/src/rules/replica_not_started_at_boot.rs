@@ -21,6 +21,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("replica_not_started_at_boot.md"),
     harm: HarmDemonstration::None("`what-if ESTATE reboot NODE` shows it for your own replicas"),
     checks: &[Check::Estate(check_instance_startup)],
+    effect: None,
     implies: [BreaksFailover],
 };
 

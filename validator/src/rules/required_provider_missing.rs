@@ -16,6 +16,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("required_provider_missing.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/required-provider-missing.toml"),
     checks: &[Check::Estate(check_required_dependencies)],
+    effect: NoStart,
+    needs: [("depends-on", SameResource), ("type", SameRole)],
 };
 
 fn check_required_dependencies(survey: &Survey, findings: &mut Findings<'_>) {

@@ -22,6 +22,7 @@ pub(super) static RULE: Rule = rule! {
         "it is a state of the cluster; `what-if` shows what one more failure would cost",
     ),
     checks: &[Check::State(check_resources_online)],
+    effect: None,
 };
 
 fn check_resources_online(survey: &Survey, findings: &mut Findings<'_>) {

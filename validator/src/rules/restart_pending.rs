@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("restart_pending.md"),
     harm: HarmDemonstration::None("it is a state of the cluster, which `report` shows"),
     checks: &[Check::Estate(check)],
+    effect: None,
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

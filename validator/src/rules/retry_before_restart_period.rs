@@ -21,6 +21,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("retry_before_restart_period.md"),
     harm: HarmDemonstration::None("the only effect is a retry without restarts"),
     checks: &[Check::Estate(check_retry_period)],
+    effect: None,
 };
 
 /// The RetryPeriodOnFailure value that disables retries.

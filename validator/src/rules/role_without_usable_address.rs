@@ -21,7 +21,9 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/ordinary-clusters/role-without-usable-address.toml",
     ),
     checks: &[Check::Estate(check_usable_addresses)],
+    effect: NoStart,
     implies: [NoFailoverTarget, BreaksFailover],
+    needs: [("depends-on", SameRole), ("possible-owners", SameRole)],
 };
 
 fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {

@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("routing_ends_at_failover.md"),
     harm: HarmDemonstration::None("readers are not simulated; `what-if` says where they land"),
     checks: &[Check::Estate(check_routing)],
+    effect: None,
 };
 
 fn check_routing(survey: &Survey, findings: &mut Findings<'_>) {

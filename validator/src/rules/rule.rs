@@ -43,22 +43,78 @@ pub struct Rule {
     pub checks: &'static [Check],
     /// The meaning of the rule's findings for a plan, a report or a simulation.
     pub implies: &'static [Implication],
+    #[doc(hidden)]
+    pub effect: RuleEffect,
+    /// The codes of the rules that its error leaves with nothing to check.
+    #[doc(hidden)]
+    pub hides: &'static [&'static str],
+    /// The code of a rule whose fix ends its findings too, so that both are one problem.
+    #[doc(hidden)]
+    pub fixed_with: Option<&'static str>,
+    /// The estate keys whose default it would wrongly assume if they were not read. Its findings are then dropped.
+    #[doc(hidden)]
+    pub needs: &'static [(&'static str, KeyLookupScope)],
+    /// An estate key without which its findings are right, but it can miss some.
+    #[doc(hidden)]
+    pub incomplete_without: Option<&'static str>,
 }
 
-/// Builds a [`Rule`]. Only `implies` may be left out, because most rules imply nothing.
+/// Builds a [`Rule`]. The fields after `effect` may be left out, because most rules have none.
 macro_rules! rule {
     (
         code: $code:expr, name: $name:expr, severity: $severity:expr, subject: $subject:ident, summary: $summary:expr,
         grade: $grade:expr, sources: $sources:expr, page: $page:expr, harm: $harm:expr, checks: $checks:expr,
+        effect: $effect:ident,
         $(implies: [$($implied:ident),+],)?
+        $(hides: [$($hidden:literal),+],)?
+        $(fixed_with: $fixed_with:literal,)?
+        $(needs: [$(($key:literal, $scope:ident)),+ $(,)?],)?
+        $(incomplete_without: $incomplete_without:literal,)?
     ) => {
         Rule {
             code: $code, name: $name, severity: $severity, summary: $summary,
             grade: $grade, sources: $sources, page: $page, harm: $harm, checks: $checks,
             subject: $crate::finding::Subject::$subject,
             implies: &[$($($crate::rules::rule::Implication::$implied),+)?],
+            effect: $crate::rules::rule::RuleEffect::$effect,
+            hides: &[$($($hidden),+)?],
+            fixed_with: rule!(@optional $($fixed_with)?),
+            needs: &[$($(($key, $crate::rules::rule::KeyLookupScope::$scope)),+)?],
+            incomplete_without: rule!(@optional $($incomplete_without)?),
         }
     };
+    (@optional) => { None };
+    (@optional $value:literal) => { Some($value) };
+}
+
+/// The harm that the fact of a rule can lead to in a simulation. A report then counts both as one cause.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum RuleEffect {
+    /// No simulation shows it, or its findings name their causes themselves, as those about flaws do.
+    None,
+    /// Its resource or role comes online nowhere.
+    NoStart,
+    FailoverThreshold,
+    OlderRelease,
+    OutOfReach,
+    WrongConfiguration,
+    /// A node refuses the clients of SSIS.
+    Refusal,
+    AntiAffinity,
+    /// The resource for SSIS runs no service, so no error of that service does harm yet.
+    ServiceNotRun,
+    /// The rule only says that a resource is offline, for any reason.
+    Offline,
+}
+
+/// The objects on which a rule looks up an estate key, seen from the object of a finding.
+#[derive(Debug, Clone, Copy)]
+#[doc(hidden)]
+pub enum KeyLookupScope {
+    SameResource,
+    SameRole,
+    WholeEstate,
 }
 
 /// A consequence of a finding that its severity does not express.
@@ -101,6 +157,18 @@ pub enum Implication {
     /// A client can be refused.
     #[doc(hidden)]
     ClientRefused,
+    /// A warning says that SSIS starts at boot on a node. No other finding of the rule has its effect.
+    #[doc(hidden)]
+    StartsAtBoot,
+    /// Two resources run one service, so even a warning can keep one from starting.
+    #[doc(hidden)]
+    SharedService,
+    /// No node can own the role.
+    #[doc(hidden)]
+    NoPossibleOwner,
+    /// SSIS lacks a dependency or a checkpoint, which shows only at a failover.
+    #[doc(hidden)]
+    ShowsAtFailover,
 }
 
 impl Rule {
@@ -218,6 +286,15 @@ impl Finding {
     /// Creates a finding with the default severity, grade and sources of `rule`.
     pub fn new(rule: &Rule, object: String, place: Option<Place>, message: String) -> Self {
         Finding::with_defaults(rule.finding_defaults(), object, place, message)
+    }
+
+    /// Returns the harm that its fact can lead to in a simulation.
+    #[doc(hidden)]
+    pub fn effect(&self) -> RuleEffect {
+        let applies = |rule: &&Rule| {
+            self.severity == Severity::Warning || !rule.implies.contains(&Implication::StartsAtBoot)
+        };
+        super::by_code(self.code).filter(applies).map_or(RuleEffect::None, |rule| rule.effect)
     }
 
     /// Returns true if the finding's rule has this implication.

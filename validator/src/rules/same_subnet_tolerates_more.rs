@@ -21,6 +21,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("same_subnet_tolerates_more.md"),
     harm: HarmDemonstration::None("the settings change only how soon the cluster notices a lost node"),
     checks: &[Check::Estate(check_heartbeat_settings)],
+    effect: None,
+    needs: [("cross-subnet-threshold", WholeEstate)],
 };
 
 fn check_heartbeat_settings(survey: &Survey, findings: &mut Findings<'_>) {

@@ -26,7 +26,9 @@ pub(super) static RULE: Rule = rule! {
         Check::Alone(check_file_without_estate),
         Check::NeedsEstateForConfiguration,
     ],
+    effect: WrongConfiguration,
     implies: [ConcernsSsis],
+    needs: [("instance-name", WholeEstate), ("virtual-server-name", WholeEstate), ("dns-name", WholeEstate)],
 };
 
 const LIST_INSTANCES_HELP: &str =

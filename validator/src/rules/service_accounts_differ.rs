@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("service_accounts_differ.md"),
     harm: HarmDemonstration::None("callboard does not simulate the permissions of a service account"),
     checks: &[Check::Estate(check_ssis_accounts)],
+    effect: None,
     implies: [ConcernsSsis],
 };
 

@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("service_cannot_start.md"),
     harm: HarmDemonstration::None("`what-if shipped:second-node lose SQL1` shows it"),
     checks: &[Check::Estate(check)],
+    effect: None,
     implies: [UnreadyNode, NoFailoverTarget, BreaksFailover, Unworkable],
 };
 

@@ -17,7 +17,10 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("service_not_installed.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/service-not-installed.toml"),
     checks: &[Check::Estate(check_service_installation)],
+    effect: NoStart,
     implies: [NoFailoverTarget, BreaksFailover],
+    needs: [("possible-owners", SameRole), ("service-name", SameResource)],
+    incomplete_without: "service",
 };
 
 fn check_service_installation(survey: &Survey, findings: &mut Findings<'_>) {

@@ -20,7 +20,8 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/a-service-started-at-boot-keeps-its-defaults.toml",
     ),
     checks: &[Check::Estate(check_ssis_startup_type)],
-    implies: [ConcernsSsis],
+    effect: WrongConfiguration,
+    implies: [ConcernsSsis, StartsAtBoot],
 };
 
 fn check_ssis_startup_type(survey: &Survey, findings: &mut Findings<'_>) {

@@ -21,6 +21,8 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/ordinary-clusters/side-service-fails-the-role-over.toml",
     ),
     checks: &[Check::Estate(check_auxiliary_services)],
+    effect: None,
+    needs: [("depends-on", SameRole), ("restart-action", SameResource)],
 };
 
 /// The rank of a service when a role has several, lowest first: generic programs, then file servers and DTC,

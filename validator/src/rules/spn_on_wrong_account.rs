@@ -25,6 +25,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("spn_on_wrong_account.md"),
     harm: HarmDemonstration::None("`callboard hop` shows the connections that are refused"),
     checks: &[Check::Estate(check_sql_server_spns), Check::Calls(check_service_spns)],
+    effect: None,
     implies: [ClientRefused],
 };
 

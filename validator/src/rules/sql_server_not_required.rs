@@ -16,6 +16,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("sql_server_not_required.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/dependencies/s07-sql-server-not-required.toml"),
     checks: &[Check::Estate(check_sql_server_dependency)],
+    effect: None,
+    needs: [("depends-on", SameRole)],
 };
 
 fn check_sql_server_dependency(survey: &Survey, findings: &mut Findings<'_>) {

@@ -16,6 +16,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("sql_server_rather_than_agent.md"),
     harm: HarmDemonstration::None("the start order is right either way"),
     checks: &[Check::Estate(check_agent_dependency)],
+    effect: None,
+    needs: [("depends-on", SameRole), ("restart-action", SameResource)],
 };
 
 fn check_agent_dependency(survey: &Survey, findings: &mut Findings<'_>) {

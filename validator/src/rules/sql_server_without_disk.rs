@@ -17,7 +17,9 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("sql_server_without_disk.md"),
     harm: HarmDemonstration::None("an estate does not say on which disk a database is"),
     checks: &[Check::Estate(check_sql_server_has_disk)],
+    effect: None,
     implies: [Unworkable, SystemDatabasesLost, UnsimulatedFailure],
+    needs: [("depends-on", SameRole), ("type", SameRole)],
 };
 
 fn check_sql_server_has_disk(survey: &Survey, findings: &mut Findings<'_>) {

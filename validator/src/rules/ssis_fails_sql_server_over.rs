@@ -16,6 +16,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("ssis_fails_sql_server_over.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/failover/s17-ssis-affects-the-group.toml"),
     checks: &[Check::Estate(check_ssis_restart_action)],
+    effect: None,
+    needs: [("restart-action", SameResource)],
 };
 
 fn check_ssis_restart_action(survey: &Survey, findings: &mut Findings<'_>) {

@@ -21,6 +21,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("ssis_not_installed_on_node.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/ssis-missing-on-the-survivor.toml"),
     checks: &[Check::Estate(check_ssis_installation)],
+    effect: None,
     implies: [ConcernsSsis],
 };
 

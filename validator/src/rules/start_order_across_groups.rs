@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("start_order_across_groups.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/failover/s02-different-group-failover.toml"),
     checks: &[Check::Estate(check_ssis_start_order)],
+    effect: None,
 };
 
 fn check_ssis_start_order(survey: &Survey, findings: &mut Findings<'_>) {

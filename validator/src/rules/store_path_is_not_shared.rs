@@ -25,7 +25,11 @@ pub(super) static RULE: Rule = rule! {
         Check::Alone(check_file_without_estate),
         Check::NeedsEstateForConfiguration,
     ],
+    effect: WrongConfiguration,
     implies: [ConcernsSsis],
+    // These check the intended package folder.
+    hides: ["SSIS007", "SSIS013", "SSIS014"],
+    needs: [("volumes", SameRole)],
 };
 
 fn check_store_paths(survey: &Survey, findings: &mut Findings<'_>) {

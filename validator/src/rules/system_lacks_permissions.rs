@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("system_lacks_permissions.md"),
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-90-system-lacks-permissions.toml"),
     checks: &[Check::Estate(check_system_permissions)],
+    effect: None,
     implies: [NoFailoverTarget, BreaksFailover],
 };
 

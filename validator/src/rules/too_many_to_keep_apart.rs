@@ -21,6 +21,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("too_many_to_keep_apart.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/too-many-to-keep-apart.toml"),
     checks: &[Check::Estate(check_anti_affinity_capacity)],
+    effect: AntiAffinity,
     implies: [NoFailoverTarget],
 };
 

@@ -15,6 +15,9 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("two_services_one_node.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/two-services-one-node.toml"),
     checks: &[Check::Estate(check_shared_ssis_service)],
+    effect: NoStart,
+    implies: [SharedService],
+    needs: [("possible-owners", SameRole)],
 };
 
 fn check_shared_ssis_service(survey: &Survey, findings: &mut Findings<'_>) {

@@ -14,5 +14,6 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("undecodable_bytes.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    effect: None,
     implies: [UnreadableFile],
 };

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("unfit_distributed_name.md"),
     harm: HarmDemonstration::None("the ports on which SQL Server listens are not simulated"),
     checks: &[Check::Estate(check_distributed_names)],
+    effect: None,
     implies: [UnsimulatedFailure],
 };
 

@@ -21,6 +21,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("unfit_witness.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/unfit-witness.toml"),
     checks: &[Check::Estate(check_witness)],
+    effect: None,
+    needs: [("type", SameRole)],
 };
 
 /// The minimum size of a disk witness, in MB.

@@ -14,4 +14,5 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("unknown_key.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    effect: None,
 };

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("unreachable_in_the_cloud.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/ordinary-clusters/unreachable-in-the-cloud.toml"),
     checks: &[Check::Estate(check_names)],
+    effect: OutOfReach,
     implies: [Unworkable, NoFailoverTarget],
 };
 

@@ -17,7 +17,10 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("unreadable_configuration.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s27-one-bracket-short.toml"),
     checks: &[Check::Configuration(check_configuration_syntax)],
+    effect: WrongConfiguration,
     implies: [ConcernsSsis, UnreadableConfiguration],
+    // These check what the file says.
+    hides: ["SSIS007", "SSIS013", "SSIS014", "SSIS015", "SSIS016"],
 };
 
 fn check_configuration_syntax(file: &ConfigurationFile, findings: &mut Findings<'_>) {

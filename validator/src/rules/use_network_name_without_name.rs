@@ -15,6 +15,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("use_network_name_without_name.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/use-network-name-without-name.toml"),
     checks: &[Check::Estate(check_use_network_name)],
+    effect: None,
+    needs: [("depends-on", SameResource), ("type", SameRole)],
 };
 
 fn check_use_network_name(survey: &Survey, findings: &mut Findings<'_>) {

@@ -19,6 +19,8 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("version_skew.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
     checks: &[Check::Estate(check_release_consistency)],
+    effect: WrongConfiguration,
+    implies: [ShowsAtFailover],
 };
 
 fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {

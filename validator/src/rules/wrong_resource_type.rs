@@ -16,6 +16,10 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("wrong_resource_type.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/wrong-resource-type.toml"),
     checks: &[Check::Estate(check_ssis_resource_type)],
+    effect: ServiceNotRun,
+    // Such a resource names no service.
+    hides: ["SSIS009"],
+    needs: [("type", SameRole)],
 };
 
 fn check_ssis_resource_type(survey: &Survey, findings: &mut Findings<'_>) {

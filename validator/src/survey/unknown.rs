@@ -72,6 +72,18 @@ impl Survey {
         Some(paths.iter().any(|known| canonical(&known.value) == path))
     }
 
+    /// Whether the collector has read a node without looking into a folder that Setup makes.
+    pub(crate) fn is_setup_folder_unread(&self, node: usize, path: &str) -> bool {
+        let stated = &self.document.node[node].value;
+        let listed = self
+            .folders
+            .iter()
+            .filter(|folder| folder.at == FileLocation::Local(node))
+            .map(|folder| &folder.path);
+        let mut known = stated.looked_for.value().into_iter().flatten().chain(listed);
+        stated.read_at.0.is_some() && !known.any(|one| super::paths::is_same_setup_path(&one.value, path))
+    }
+
     /// Whether the collector has read a node, so that the estate shows what is installed.
     pub(crate) fn is_collected(&self) -> bool {
         self.document.node.iter().any(|node| node.value.read_at.0.is_some())

@@ -20,8 +20,8 @@ use callboard_sim::verdict::{
 use callboard_sim::world::reason::Reason;
 use callboard_sim::world::{Machine, World};
 use callboard_validator::finding::Severity;
+use callboard_validator::rule::{Implication, RuleEffect};
 
-use super::effects::{RuleEffect, effect_of};
 use super::{Problem, Symptom, WrongSetting, is_primary};
 use crate::analysis::findings::role_of_finding;
 
@@ -205,13 +205,13 @@ impl Names<'_> {
             Symptom::UnfitTarget(target) => Vec::from_iter(self.of_unfit_target(target)),
             Symptom::Incomplete(replica) => Vec::from_iter(self.not_working(replica.role, &replica.gaps)),
             // A role that no node can own is offline from the start, so no fault shows it.
-            Symptom::Finding(finding) if finding.code == "CLU002" => Vec::from_iter(
+            Symptom::Finding(finding) if finding.implies(Implication::NoPossibleOwner) => Vec::from_iter(
                 role_of_finding(self.0, finding).map(|role| self.outage(role, Mechanism::NoPossibleOwner)),
             ),
             // An error in the files of SSIS can leave it misconfigured on every node, which no fault shows.
             Symptom::Finding(finding)
                 if finding.severity == Severity::Error
-                    && effect_of(finding) == Some(RuleEffect::WrongConfiguration) =>
+                    && finding.effect() == RuleEffect::WrongConfiguration =>
             {
                 self.0.intended.iter().map(|ssis| self.wrong_configuration(ssis.resource)).collect()
             }

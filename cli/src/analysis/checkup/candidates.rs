@@ -15,9 +15,9 @@ use callboard_sim::verdict::diagnosis::{Consequence, Damage, UnfitTarget, lost_n
 use callboard_sim::verdict::recovery::fixes::TargetFix;
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::RuleEffect;
 
 use super::edit::{Edit, are_near};
-use super::effects::{RuleEffect, effect_of};
 use super::problem::are_alike;
 use super::symptom::victim_of_finding;
 use super::{Exam, Symptom};
@@ -89,7 +89,7 @@ fn for_finding(estate: &Estate, finding: &Finding) -> Vec<Edit> {
     let Some(role) = role_of_finding(estate, finding).filter(|_| finding.suggestion.is_empty()) else {
         return Vec::from_iter(suggestion(finding));
     };
-    if effect_of(finding) == Some(RuleEffect::FailoverThreshold) {
+    if finding.effect() == RuleEffect::FailoverThreshold {
         return vec![raise_threshold(estate, role, 0)];
     }
     let replicas = estate.availability_group_in_role(role).into_iter().flat_map(|group| &group.replicas);

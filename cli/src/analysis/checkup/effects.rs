@@ -10,53 +10,15 @@ use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_sim::world::reason::Reason;
 use callboard_validator::finding::{Finding, Severity};
-use callboard_validator::rule::Implication;
+use callboard_validator::rule::{Implication, RuleEffect};
 
 use super::attribution::have_same_mechanism;
 use super::{Symptom, WrongSetting};
 use crate::analysis::findings::{is_problem, role_of_finding};
 
-/// The rule that only says that SSIS is offline.
-const SSIS_OFFLINE_RULE: &str = "SSIS019";
-/// The rule on the startup type of SSIS.
-pub(super) const EARLY_START_RULE: &str = "SSIS035";
-/// The rule on two resources for one service.
-pub(super) const SHARED_SERVICE_RULE: &str = "SSIS023";
-/// The rule on a resource for SSIS that is no Generic Service, and so runs no service in a simulation.
-pub(super) const WRONG_TYPE_RULE: &str = "SSIS004";
-pub(super) const DCOM_RULE: &str = "SSIS020";
-
-/// What the fact of a rule can lead to in a simulation.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum RuleEffect {
-    /// Its resource or role comes online nowhere.
-    NoStart,
-    FailoverThreshold,
-    OlderRelease,
-    OutOfReach,
-    WrongConfiguration,
-    Refusal,
-}
-
-/// The table for the rules that report no flaw. The effect of a rule that is missing here counts as a second cause.
-pub(super) fn effect_of(finding: &Finding) -> Option<RuleEffect> {
-    Some(match finding.code {
-        "CLU001" | "CLU002" | "CLU016" | "CLU021" | "CLU028" | "CLU031" | "CLU032" | "CLU033" | "CLU034"
-        | "SSIS009" | SHARED_SERVICE_RULE => RuleEffect::NoStart,
-        "CLU005" => RuleEffect::FailoverThreshold,
-        "CLU049" => RuleEffect::OlderRelease,
-        "CLU050" => RuleEffect::OutOfReach,
-        "SSIS007" | "SSIS010" | "SSIS011" | "SSIS012" | "SSIS013" | "SSIS015" | "SSIS016" | "SSIS017"
-        | "SSIS018" | "SSIS021" | "SSIS022" => RuleEffect::WrongConfiguration,
-        EARLY_START_RULE if finding.severity == Severity::Warning => RuleEffect::WrongConfiguration,
-        DCOM_RULE => RuleEffect::Refusal,
-        _ => return None,
-    })
-}
-
 /// Returns whether a finding says that something stops or has nowhere to go, for any of several reasons.
 pub(super) fn reports_effect(finding: &Finding) -> bool {
-    finding.code == SSIS_OFFLINE_RULE
+    finding.effect() == RuleEffect::Offline
         || finding.implies(Implication::QuorumLoss)
         || finding.implies(Implication::NoFailoverTarget) && !is_problem(finding)
 }
@@ -105,7 +67,7 @@ pub(super) fn identify(estate: &Estate, effect: &Symptom) -> Option<CauseId> {
                 role(CauseKind::Takeover, target.role).on(&estate.cluster.nodes[target.node].name)
             }
         },
-        Symptom::Finding(finding) if finding.code == SSIS_OFFLINE_RULE => {
+        Symptom::Finding(finding) if finding.effect() == RuleEffect::Offline => {
             CauseId::new(CauseKind::Offline).of(&finding.object)
         }
         Symptom::Finding(finding) if finding.implies(Implication::QuorumLoss) => {
@@ -142,7 +104,7 @@ pub(super) fn awaited_role(estate: &Estate, harm: &Consequence) -> Option<Harmed
 pub(crate) struct Suspect<'a> {
     pub(crate) symptom: &'a Symptom,
     pub(super) victim: Option<HarmedObject>,
-    pub(super) effect: Option<RuleEffect>,
+    pub(super) effect: RuleEffect,
 }
 
 impl<'a> Suspect<'a> {
@@ -155,7 +117,7 @@ impl<'a> Suspect<'a> {
             .map(|symptom| Suspect {
                 symptom,
                 victim: symptom.victim(estate),
-                effect: symptom.finding().and_then(effect_of),
+                effect: symptom.finding().map_or(RuleEffect::None, Finding::effect),
             })
             .collect()
     }
@@ -180,7 +142,7 @@ impl<'a> Suspect<'a> {
     pub(super) fn spoils_failover(&self) -> bool {
         self.stops_failover()
             || !self.symptom.gaps().is_empty()
-            || matches!(self.effect, Some(RuleEffect::NoStart | RuleEffect::OlderRelease))
+            || matches!(self.effect, RuleEffect::NoStart | RuleEffect::OlderRelease)
     }
 
     fn has(&self, kind: CauseKind) -> bool {
@@ -201,22 +163,20 @@ impl<'a> Suspect<'a> {
             Symptom::UnfitTarget(target) => Fit::possible_if(
                 self.victim == Some(HarmedObject::Role(target.role))
                     && match target.obstacle {
-                        Obstacle::WrongConfiguration(_) => {
-                            self.effect == Some(RuleEffect::WrongConfiguration)
-                        }
+                        Obstacle::WrongConfiguration(_) => self.effect == RuleEffect::WrongConfiguration,
                         Obstacle::Objection(_) => {
-                            matches!(self.effect, Some(RuleEffect::Refusal | RuleEffect::WrongConfiguration))
+                            matches!(self.effect, RuleEffect::Refusal | RuleEffect::WrongConfiguration)
                         }
                         Obstacle::ResourceFails(_)
                         | Obstacle::InstanceDisabled(_)
                         | Obstacle::Replica(..) => {
-                            self.effect == Some(RuleEffect::NoStart) || self.has(CauseKind::NoService)
+                            self.effect == RuleEffect::NoStart || self.has(CauseKind::NoService)
                         }
                     },
             ),
             Symptom::Finding(finding) => {
-                let can_cause = if finding.code == SSIS_OFFLINE_RULE {
-                    self.effect == Some(RuleEffect::NoStart)
+                let can_cause = if finding.effect() == RuleEffect::Offline {
+                    self.effect == RuleEffect::NoStart
                         && self.symptom.finding().is_some_and(|own| own.severity == Severity::Error)
                 } else {
                     self.stops_failover()
@@ -266,16 +226,13 @@ impl<'a> Suspect<'a> {
             {
                 Fit::Exact
             }
-            Damage::Refusal if self.effect == Some(RuleEffect::Refusal) && harm.unserved.is_none() => {
-                Fit::Exact
+            Damage::Refusal if self.effect == RuleEffect::Refusal && harm.unserved.is_none() => Fit::Exact,
+            Damage::Refusal => {
+                Fit::possible_if(matches!(self.effect, RuleEffect::Refusal | RuleEffect::WrongConfiguration))
             }
-            Damage::Refusal => Fit::possible_if(matches!(
-                self.effect,
-                Some(RuleEffect::Refusal | RuleEffect::WrongConfiguration)
-            )),
             // A finding about a file or a node does not say which of several SSIS roles it concerns.
             Damage::WrongConfiguration(..) => Fit::possible_if(
-                self.effect == Some(RuleEffect::WrongConfiguration)
+                self.effect == RuleEffect::WrongConfiguration
                     && (has_same_victim
                         || self.symptom.finding().is_some_and(|one| role_of_finding(estate, one).is_none())),
             ),
@@ -288,7 +245,7 @@ impl<'a> Suspect<'a> {
                 if self.is_named_by(estate, cause.as_ref()) {
                     Fit::Exact
                 } else {
-                    Fit::possible_if(self.stops_failover() || self.effect == Some(RuleEffect::NoStart))
+                    Fit::possible_if(self.stops_failover() || self.effect == RuleEffect::NoStart)
                 }
             }
             Damage::Outage(_) | Damage::BrokenChain(_) | Damage::DataLoss => Fit::Unrelated,
@@ -305,10 +262,10 @@ impl<'a> Suspect<'a> {
                     matches!(self.symptom, Symptom::Setting(RequiredSecondaries(..)))
                 }
                 GroupOutageCause::FailoverThresholdReached { .. } => {
-                    self.effect == Some(RuleEffect::FailoverThreshold)
+                    self.effect == RuleEffect::FailoverThreshold
                 }
                 GroupOutageCause::NoFailoverTarget(unfit) => {
-                    self.effect == Some(RuleEffect::OlderRelease)
+                    self.effect == RuleEffect::OlderRelease
                         && unfit.iter().any(|one| one.obstacle == FailoverObstacle::OlderRelease)
                 }
                 GroupOutageCause::NoQuorum | GroupOutageCause::ForcedQuorum => false,
@@ -323,11 +280,11 @@ impl<'a> Suspect<'a> {
                     Objection::NoService(failure.resource).causes(estate, resource.group, failure.node);
                 self.symptom.finding().is_some_and(|finding| {
                     lacking.iter().any(|cause| finding.stated_causes.contains(cause))
-                        || self.effect == Some(RuleEffect::NoStart) && finding.object == resource.name
+                        || self.effect == RuleEffect::NoStart && finding.object == resource.name
                 })
             }
             Some(OfflineCause::NoAddressInSubnet(_)) => self.has(CauseKind::NoAddress),
-            Some(OfflineCause::OutOfReach(_)) => self.effect == Some(RuleEffect::OutOfReach),
+            Some(OfflineCause::OutOfReach(_)) => self.effect == RuleEffect::OutOfReach,
             Some(
                 OfflineCause::NoQuorum
                 | OfflineCause::NoPossibleOwner(_)

@@ -13,11 +13,9 @@ use callboard_sim::verdict::diagnosis::{
     Damage, Diagnosis, IncompleteReplica, Intent, Known, is_meant_for_one_node,
 };
 use callboard_validator::finding::{Finding, Severity, Subject};
-use callboard_validator::rule::Implication;
+use callboard_validator::rule::{Implication, RuleEffect};
 
-use super::effects::{
-    EARLY_START_RULE, Fit, RuleEffect, SHARED_SERVICE_RULE, Suspect, WRONG_TYPE_RULE, best_fit, effect_of,
-};
+use super::effects::{Fit, Suspect, best_fit};
 use super::settings::{self, WrongSetting};
 use super::symptom::{Symptom, is_about_gap, victim_of_finding};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
@@ -47,7 +45,17 @@ impl Exam {
         estate.allows_shortcuts = shortcuts::are_allowed();
         let intent = read_intent(&estate, &findings);
         let diagnosis = Diagnosis::new(&estate, &intent, known, stop);
-        let settings = settings::find(&estate, &diagnosis, &intent, &findings);
+        Exam::of_diagnosis(estate, findings, &intent, diagnosis)
+    }
+
+    pub(super) fn without_failures(estate: Estate, findings: Vec<Finding>) -> Exam {
+        let intent = read_intent(&estate, &findings);
+        let diagnosis = Diagnosis::without_failures(&estate, &intent);
+        Exam::of_diagnosis(estate, findings, &intent, diagnosis)
+    }
+
+    fn of_diagnosis(estate: Estate, findings: Vec<Finding>, intent: &Intent, diagnosis: Diagnosis) -> Exam {
+        let settings = settings::find(&estate, &diagnosis, intent, &findings);
         let serious = findings.iter().filter(|finding| {
             is_symptom(&estate, &diagnosis, finding)
                 || spoils_start_of_ssis(&estate, &diagnosis, &findings, finding)
@@ -147,12 +155,12 @@ fn spoils_start_of_ssis(
     findings: &[Finding],
     finding: &Finding,
 ) -> bool {
-    if ![EARLY_START_RULE, SHARED_SERVICE_RULE].contains(&finding.code)
-        || finding.severity != Severity::Warning
+    if finding.severity != Severity::Warning
+        || !(finding.implies(Implication::StartsAtBoot) || finding.implies(Implication::SharedService))
     {
         return false;
     }
-    if findings.iter().any(|one| one.code == WRONG_TYPE_RULE) {
+    if findings.iter().any(|one| one.effect() == RuleEffect::ServiceNotRun) {
         return true;
     }
     estate.intended.iter().map(|ssis| estate.resources[ssis.resource].group).any(|role| {
@@ -190,7 +198,7 @@ fn refuses_on_some_nodes(
     findings: &[Finding],
     finding: &Finding,
 ) -> bool {
-    if finding.severity != Severity::Warning || effect_of(finding) != Some(RuleEffect::Refusal) {
+    if finding.severity != Severity::Warning || finding.effect() != RuleEffect::Refusal {
         return false;
     }
     let is_about = |one: &Finding, node| {

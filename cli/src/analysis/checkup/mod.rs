@@ -142,6 +142,15 @@ impl Checkup {
         Some(Checkup::new(estate, findings, Known { is_quick: true, ..Known::default() }, describe, stop))
     }
 
+    /// Lists the problems that show without any simulated failure, each by itself and without a remedy.
+    fn without_failures(estate: &Estate, findings: &[Finding]) -> Checkup {
+        let exam = Exam::without_failures(estate.clone(), findings.to_vec());
+        let symptoms =
+            exam.diagnosis.defects.iter().cloned().map(Symptom::Defect).chain(exam.symptoms.iter().cloned());
+        let problems = symptoms.map(|one| Problem::new(estate, vec![one], Remedy::NotSought)).collect();
+        Checkup { exam, problems, fixed: None }
+    }
+
     /// Returns whether an estate has a cluster that is small enough to be examined unasked.
     pub(crate) fn is_affordable(estate: &Estate) -> bool {
         let nodes = estate.cluster.nodes.len();

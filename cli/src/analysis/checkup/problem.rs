@@ -10,10 +10,10 @@ use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Subject};
-use callboard_validator::rule::Implication;
-use callboard_validator::rules::is_runtime_state_rule;
+use callboard_validator::rule::{Implication, RuleEffect};
+use callboard_validator::rules::{by_code, is_runtime_state_rule};
 
-use super::effects::{Fit, RuleEffect, Suspect, best_fit};
+use super::effects::{Fit, Suspect, best_fit};
 use super::settings::of_replica;
 use super::symptom::is_about_gap;
 use super::{Edit, Exam, Remedy, Symptom};
@@ -133,11 +133,10 @@ fn likeness(estate: &Estate, symptom: &Symptom) -> Likeness {
         Asynchronous => CauseId::new(ManualFailover),
         DiskOnly | NoVote | NoWitness | WitnessOnNode => CauseId::new(Quorum),
         NoService => CauseId::new(NoService).about(&cause.item),
-        // The checkpoint that SSIS lacks would also make the registries of its nodes agree.
-        Rule("SSIS018") => CauseId::new(Rule("SSIS010")),
+        Rule(code) => CauseId::new(Rule(by_code(code).and_then(|rule| rule.fixed_with).unwrap_or(code))),
         // Each instance gets a GRANT of its own.
         NoPermissions => CauseId::new(cause.kind).on(&cause.server),
-        Flaw(_) | Rule(_) | PackagesUnserved | NoAddress | NotPossibleOwner | ManualFailover
+        Flaw(_) | Objection(_) | PackagesUnserved | NoAddress | NotPossibleOwner | ManualFailover
         | RequiredSecondaries | NoAutoStart | AntiAffinity | Unsupported | NodeDown | NodePaused
         | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | BrokenLink | Outage
         | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
@@ -235,7 +234,7 @@ pub(super) fn find_overlaps(estate: &Estate, drafts: &[Draft]) -> Vec<Vec<usize>
         // These are in the way of another problem's result, and have none of their own to share.
         let harms_later = facts
             .iter()
-            .any(|one| matches!(one.effect, Some(RuleEffect::WrongConfiguration | RuleEffect::Refusal)));
+            .any(|one| matches!(one.effect, RuleEffect::WrongConfiguration | RuleEffect::Refusal));
         let spoils =
             draft.symptoms.iter().any(|one| matches!(one, Symptom::Harm(..) | Symptom::UnfitTarget(_)))
                 || facts.iter().any(Suspect::spoils_failover);

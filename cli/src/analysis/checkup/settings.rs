@@ -13,12 +13,10 @@ use callboard_sim::verdict::diagnosis::{
 };
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::{Finding, Severity};
-use callboard_validator::rule::Implication;
+use callboard_validator::rule::{Implication, RuleEffect};
 
 use super::edit::{Edit, are_near};
 use crate::analysis::findings::role_of_finding;
-
-const ANTI_AFFINITY_RULE: &str = "CLU018";
 
 /// A setting that is a choice in other clusters, and keeps this one from surviving a failure.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -117,7 +115,8 @@ pub(super) fn find(
     let warnings = findings
         .iter()
         .filter(|one| one.severity == Severity::Warning && one.implies(Implication::NoFailoverTarget));
-    let warnings = Vec::from_iter(warnings.filter_map(|one| Some((role_of_finding(estate, one)?, one.code))));
+    let warnings =
+        Vec::from_iter(warnings.filter_map(|one| Some((role_of_finding(estate, one)?, one.effect()))));
     let mut all = Vec::new();
     if harms.iter().any(|harm| harm.victim == HarmedObject::Cluster) {
         all.extend(of_quorum(estate));
@@ -148,7 +147,7 @@ pub(super) fn find(
         if group.priority == Priority::NoAutoStart && group.persistent_state {
             all.push(WrongSetting::NoAutoStart(role));
         }
-        if warnings.contains(&(role, ANTI_AFFINITY_RULE))
+        if warnings.contains(&(role, RuleEffect::AntiAffinity))
             || causes.iter().any(|cause| matches!(cause, OfflineCause::BlockedByAntiAffinity))
         {
             all.push(WrongSetting::AntiAffinity(role));

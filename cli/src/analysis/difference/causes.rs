@@ -1,127 +1,124 @@
-//! Compares the causes of two estates as `report --since` does.
+//! Sorts the changed causes of two estates by the one that shows them.
 
 use std::collections::BTreeSet;
-use std::sync::atomic::AtomicBool;
 
-use callboard_sim::impact::cause::{CauseId, CauseKind};
-use callboard_sim::impact::readiness::{Gravity, Objection, meaning_of_flaw};
+use callboard_sim::impact::cause::CauseId;
+use callboard_sim::impact::{LostCoordinator, lost_coordinators};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::HarmedObject;
-use callboard_validator::finding::Finding;
+use callboard_sim::world::World;
+use callboard_validator::rule::Implication;
 use callboard_validator::words::names::folded;
 
-use super::takeover::ExclusiveObjection;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::causes::{Comparison, Evidence};
-use crate::analysis::findings::FindingChanges;
+use super::knowledge::Knowledge;
+use crate::analysis::checkup::causes::{Change, Observation, Selection, State, Weight, compare};
+use crate::analysis::findings::role_of_finding;
 
-/// An estate's checkup, with the causes that the other estate is known not to have.
-pub(crate) struct ExclusiveCauses {
-    pub(crate) checkup: Checkup,
-    pub(crate) ids: BTreeSet<CauseId>,
+/// One of two estates, with what only it shows.
+pub(crate) struct Side {
+    pub(crate) observation: Observation,
+    /// The faults that the other estate is known not to have.
+    pub(crate) own: Selection,
+    /// The faults that the other estate could not have shown.
+    pub(crate) unread_in_other: Selection,
+    pub(crate) knowledge: Knowledge,
 }
 
 pub(crate) struct CauseChanges {
-    pub(crate) fixed: ExclusiveCauses,
-    pub(crate) new: ExclusiveCauses,
-    /// The facts that the later estate has and that are not new.
-    remaining: BTreeSet<CauseId>,
-    /// The facts of the earlier estate that the later one has too, or would hide.
-    unrepaired: BTreeSet<CauseId>,
-    /// The folded names of the roles in which some fault is new and none was repaired.
-    worsened: BTreeSet<String>,
-    /// The folded names of the roles in which some faults were repaired, others remain and none is new, and of their
-    /// resources. Where they do worse, a failover now gets far enough to meet a fault that was there before.
+    pub(crate) before: Side,
+    pub(crate) after: Side,
+    /// The folded names of the roles that have no new fault, and of their resources, if a repair or a fuller export lets
+    /// a failover meet a fault that was there before.
     pub(crate) uncovered: BTreeSet<String>,
+    /// Each clustered MSDTC that SQL Server may use in the first estate, and can't in the second.
+    pub(crate) lost_coordinators: Vec<LostCoordinator>,
 }
 
 impl CauseChanges {
-    /// Drops what only shows an old fact in another way.
-    pub(crate) fn drop_remaining(
-        &self,
-        objections: &mut Vec<ExclusiveObjection>,
-        findings: &mut FindingChanges,
-    ) {
-        drop_objections(&self.new.checkup.exam.estate, objections, &self.remaining, &self.uncovered);
-        findings.new_errors.retain(|error| !error.causes().iter().all(|id| self.remaining.contains(id)));
-    }
-
-    /// Drops what the earlier estate shows, and the later one only hides.
-    pub(crate) fn drop_masked(
-        &self,
-        objections: &mut Vec<ExclusiveObjection>,
-        findings: &mut FindingChanges,
-    ) {
-        drop_objections(&self.fixed.checkup.exam.estate, objections, &self.unrepaired, &self.worsened);
-        findings
-            .first_corrected_finding
-            .take_if(|one| one.causes().iter().all(|id| self.unrepaired.contains(id)));
-    }
-
-    /// `None` if a cluster is too large to be examined unasked.
-    pub(crate) fn between(
-        a: (&Estate, &[Finding]),
-        b: (&Estate, &[Finding]),
-        stop: &AtomicBool,
-    ) -> Option<CauseChanges> {
-        let before = Checkup::unasked(a.0, a.1, || None, stop)?;
-        let after = Checkup::unasked(b.0, b.1, || None, stop)?;
-        let causes = [before.causes(), after.causes()];
-        let [earlier, later] = causes.each_ref().map(|one| one.to_set());
-        let comparison = Comparison::new(&earlier, &later);
-        let [read_before, read_after] = [&before, &after].map(|one| Evidence::of(&one.exam));
-        let (mut new, remaining): (BTreeSet<_>, BTreeSet<_>) =
-            later.shown.keys().cloned().partition(|id| comparison.is_new(id));
-        let (mut fixed, unrepaired): (BTreeSet<_>, BTreeSet<_>) =
-            earlier.shown.keys().cloned().partition(|id| comparison.is_gone(id));
-        let roles = |side: usize, estate: &Estate, ids: &BTreeSet<CauseId>| -> BTreeSet<String> {
-            let own = causes[side]
-                .all
-                .iter()
-                .filter(|cause| ids.contains(&cause.id) && cause.symptom.affects_runs(estate));
-            let harms = |victim, role| {
-                victim == Some(HarmedObject::Role(role))
-                    || matches!(victim, None | Some(HarmedObject::Cluster))
-            };
-            let victims = BTreeSet::from_iter(own.map(|cause| cause.symptom.victim(estate)));
-            let harmed =
-                estate.groups.pairs().filter(|(role, _)| victims.iter().any(|victim| harms(*victim, *role)));
-            harmed.map(|(_, group)| folded(&group.name)).collect()
+    pub(crate) fn between(earlier: Observation, later: Observation) -> CauseChanges {
+        let changes = compare(&earlier.faults, &later.faults);
+        let ended = |selects: fn(&Change) -> bool| {
+            earlier
+                .select(&changes.iter().filter(|one| selects(one)).map(|one| (&one.id, one.later)).collect())
         };
-        let worsened = &roles(1, b.0, &new) - &roles(0, a.0, &fixed);
-        let mut uncovered = &(&roles(0, a.0, &fixed) & &roles(1, b.0, &remaining)) - &roles(1, b.0, &new);
-        let resources =
-            b.0.resources.iter().filter(|one| uncovered.contains(&folded(&b.0.groups[one.group].name)));
-        uncovered.extend(Vec::from_iter(resources.map(|one| folded(&one.name))));
-        // `knowledge` compares needed objects on every replica, and says which lists were not read.
-        let is_gap = |id: &CauseId| matches!(id.kind, CauseKind::Gap(_));
-        new.retain(|id| if is_gap(id) { earlier.shown.contains_key(id) } else { read_before.was_read(id) });
-        // The table of flaws says which leave a takeover only in doubt.
-        new.retain(|id| !matches!(id.kind, CauseKind::Flaw(kind) if meaning_of_flaw(kind).meaning.diff < Gravity::Harm));
-        fixed.retain(|id| !is_gap(id) && read_after.rules_out(id));
-        Some(CauseChanges {
-            fixed: ExclusiveCauses { checkup: before, ids: fixed },
-            new: ExclusiveCauses { checkup: after, ids: new },
-            remaining,
-            unrepaired,
-            worsened,
-            uncovered,
-        })
+        let begun = |selects: fn(&Change) -> bool| {
+            later.select(
+                &changes.iter().filter(|one| selects(one)).map(|one| (&one.id, one.earlier)).collect(),
+            )
+        };
+        let uncovered = find_uncovered(&earlier, &later, &changes);
+        let lost_coordinators = find_lost_coordinators(earlier.estate(), later.estate());
+        let known_later = Knowledge::beyond(&later, &earlier);
+        let before = Side {
+            own: ended(|one| one.state == State::Fixed),
+            unread_in_other: ended(|one| one.state == State::NotRead && !one.is_first_read()),
+            knowledge: Knowledge::beyond(&earlier, &later),
+            observation: earlier,
+        };
+        let after = Side {
+            own: begun(|one| one.state == State::New),
+            unread_in_other: begun(Change::is_first_read),
+            knowledge: known_later,
+            observation: later,
+        };
+        CauseChanges { before, after, uncovered, lost_coordinators }
+    }
+
+    /// Lists the resources of each SQL Server role that lacks a dependency on its disks in one estate. It would wrongly
+    /// appear to survive their loss.
+    pub(crate) fn incomparable_resources(&self) -> Vec<String> {
+        let mut names = Vec::new();
+        for (side, other) in [(&self.before, &self.after), (&self.after, &self.before)] {
+            let estate = other.observation.estate();
+            let findings = side.own.findings.iter().chain(&side.unread_in_other.findings);
+            let lacking = findings.filter(|one| one.implies(Implication::HiddenDiskDependency));
+            for role in lacking.filter_map(|one| role_of_finding(estate, one)) {
+                names.extend(
+                    estate.groups[role].resources.iter().map(|one| estate.resources[*one].name.clone()),
+                );
+            }
+        }
+        names
     }
 }
 
-/// Drops the objections that state only some facts, and those to some roles that a move shows only if it gets that far.
-fn drop_objections(
-    estate: &Estate,
-    objections: &mut Vec<ExclusiveObjection>,
-    facts: &BTreeSet<CauseId>,
-    roles: &BTreeSet<String>,
-) {
-    objections.retain(|one| match &one.objection.causes(estate, one.role, one.node)[..] {
-        [] => {
-            !matches!(one.objection, Objection::WrongConfiguration(_) | Objection::ClientsRefused)
-                || !roles.contains(&folded(&estate.groups[one.role].name))
-        }
-        causes => !causes.iter().all(|id| facts.contains(id)),
+fn find_uncovered(earlier: &Observation, later: &Observation, changes: &[Change]) -> BTreeSet<String> {
+    let roles = |side: &Observation, state: State| {
+        let own = changes
+            .iter()
+            .filter(|one| one.state == state && one.earlier.max(one.later) >= Some(Weight::Problem));
+        harmed_roles(side, &own.map(|one| &one.id).collect())
+    };
+    let partly_repaired = &roles(earlier, State::Fixed) & &roles(later, State::Same);
+    let mut uncovered = &(&partly_repaired | &roles(later, State::NotRead)) - &roles(later, State::New);
+    let estate = later.estate();
+    let resources =
+        estate.resources.iter().filter(|one| uncovered.contains(&folded(&estate.groups[one.group].name)));
+    uncovered.extend(Vec::from_iter(resources.map(|one| folded(&one.name))));
+    uncovered
+}
+
+/// Returns the folded names of the roles whose failovers some problems can spoil.
+fn harmed_roles(side: &Observation, ids: &BTreeSet<&CauseId>) -> BTreeSet<String> {
+    if ids.is_empty() {
+        return BTreeSet::new();
+    }
+    let estate = side.estate();
+    let causes = side.checkup.causes().all;
+    let own = causes.iter().filter(|cause| ids.contains(&cause.id) && cause.symptom.affects_runs(estate));
+    let victims =
+        BTreeSet::from_iter(own.map(|cause| cause.symptom.victim(estate).unwrap_or(HarmedObject::Cluster)));
+    let harmed = estate.groups.pairs().filter(|(role, _)| {
+        victims.contains(&HarmedObject::Cluster) || victims.contains(&HarmedObject::Role(*role))
     });
+    harmed.map(|(_, group)| folded(&group.name)).collect()
+}
+
+fn find_lost_coordinators(a: &Estate, b: &Estate) -> Vec<LostCoordinator> {
+    if !a.resources.iter().any(|one| one.is_transaction_coordinator) {
+        return Vec::new();
+    }
+    let [first, second] = [a, b].map(|one| World::new(&Scenario::without_script(one.clone())));
+    lost_coordinators((a, &first), (b, &second))
 }

@@ -1,18 +1,16 @@
-//! What one of two estates shows and the other does not. A problem that was not read is neither new nor fixed.
+//! Lists the facts that only one of two estates has read, whether or not they show a fault.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::impact::Gap;
 use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::object::Object;
 use callboard_sim::model::replica_health::ReplicaCheck;
-use callboard_sim::model::server_object::{Cost, ServerObjectKind};
+use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::{SettingInfluence, list_unknown_settings};
-use callboard_validator::words::names::{folded, same_name};
+use callboard_validator::words::names::same_name;
 
-use super::takeover::{self, ExclusiveObjection};
+use crate::analysis::checkup::causes::{Check, Evidence, Observation};
 
 /// A fact about a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,35 +24,13 @@ pub(crate) enum ReplicaFact {
     Check(ReplicaCheck),
 }
 
-/// The needed objects that one replica lacks.
-pub(crate) struct ReplicaGaps {
-    pub(crate) group: String,
-    pub(crate) gaps: Vec<Gap>,
-}
-
-/// All that only one of two estates shows.
-#[derive(Default)]
-pub(crate) struct Exclusive {
-    pub(crate) objections: Vec<ExclusiveObjection>,
-    /// The gaps that the other estate is known not to have.
-    pub(crate) gaps: Vec<ReplicaGaps>,
-    /// The gaps that the other estate could not have shown.
-    pub(crate) unchecked_gaps: Vec<ReplicaGaps>,
+/// What only one of two estates has read, or has failed to read.
+pub(crate) struct Knowledge {
     /// The facts that the other has not read, by server.
     pub(crate) facts: BTreeMap<String, BTreeSet<ReplicaFact>>,
     /// Whether the other lacks a setting of the cluster that can decide a verdict.
     has_more_settings: bool,
     pub(crate) import_warnings: Vec<String>,
-}
-
-fn identify(estate: &Estate, fact: UnknownFact) -> (String, &'static str) {
-    let name = match fact.of {
-        Object::Node(node) => &estate.cluster.nodes[node].name,
-        Object::Group(role) => &estate.groups[role].name,
-        Object::Resource(resource) => &estate.resources[resource].name,
-        _ => "",
-    };
-    (folded(name), fact.key)
 }
 
 /// Returns whether only `estate` shows if some instance would start on some node that both estates have.
@@ -80,9 +56,14 @@ fn known_facts(replica: &Replica) -> BTreeSet<ReplicaFact> {
 }
 
 /// Returns the facts of a replica that its twin in the other estate lacks.
-fn lost_facts(replica: &Replica, twin: &Replica) -> BTreeSet<ReplicaFact> {
+fn lost_facts(replica: &Replica, twin: &Replica, evidence: &Evidence) -> BTreeSet<ReplicaFact> {
     let mut lost = &known_facts(replica) - &known_facts(twin);
-    let unchecked = replica.health.checked.iter().copied().filter(|check| twin.is_unchecked(*check));
+    let unchecked = replica
+        .health
+        .checked
+        .iter()
+        .copied()
+        .filter(|check| !evidence.has_checked_instance(&twin.server_name, *check));
     lost.extend(unchecked.map(ReplicaFact::Check));
     if replica.estimated_data_loss.is_some_and(|lag| lag.0 > 0) && !twin.has_measured_lag() {
         lost.insert(ReplicaFact::Lag);
@@ -90,22 +71,22 @@ fn lost_facts(replica: &Replica, twin: &Replica) -> BTreeSet<ReplicaFact> {
     lost
 }
 
-impl Exclusive {
-    pub(crate) fn to(estate: &Estate, other: &Estate) -> Exclusive {
-        let unknown: BTreeSet<_> = estate.unknown.iter().map(|fact| identify(estate, *fact)).collect();
-        let mut exclusive = Exclusive {
-            objections: takeover::only_in(estate, other),
+impl Knowledge {
+    pub(super) fn beyond(own: &Observation, others: &Observation) -> Knowledge {
+        let [estate, other] = [own, others].map(Observation::estate);
+        let is_read = |fact: UnknownFact| own.faults.evidence.has_made(&Check::of_unknown(other, fact));
+        // These decide no simulated fault, but they show whether a service can start.
+        let mut of_start =
+            other.unknown.iter().copied().filter(|fact| ["service", "directory"].contains(&fact.key));
+        let mut knowledge = Knowledge {
+            facts: BTreeMap::new(),
             has_more_settings: has_more_checked_starts(estate, other)
+                || of_start.any(is_read)
                 || list_unknown_settings(other).iter().any(|one| {
-                    one.influence == SettingInfluence::DecidesVerdict
-                        && !unknown.contains(&identify(other, one.object_and_key))
+                    one.influence == SettingInfluence::DecidesVerdict && is_read(one.object_and_key)
                 }),
             import_warnings: estate.import_warnings_since(other).map(|one| one.text.clone()).collect(),
-            ..Exclusive::default()
         };
-        // These decide no simulated fault, but they show whether a service can start.
-        let mut of_start = other.unknown.iter().filter(|fact| ["service", "directory"].contains(&fact.key));
-        exclusive.has_more_settings |= of_start.any(|fact| !unknown.contains(&identify(other, *fact)));
         for group in &estate.availability_groups {
             let name = &estate.resources[group.resource].name;
             let resource = other.resources.find(|one| same_name(&one.name, name));
@@ -121,50 +102,19 @@ impl Exclusive {
             };
             for replica in group.replicas.iter().map(|id| &estate.replicas[*id]) {
                 let lost = match twin_of(replica) {
-                    Some(twin) => lost_facts(replica, &other.replicas[twin]),
+                    Some(twin) => lost_facts(replica, &other.replicas[twin], &others.faults.evidence),
                     None if lacks_replicas => known_facts(replica),
                     None => continue,
                 };
                 if !lost.is_empty() {
-                    exclusive.facts.entry(replica.server_name.clone()).or_default().extend(lost);
-                }
-            }
-            let objects = twin_group.into_iter().flat_map(|twin| twin.server_objects.iter());
-            let objects: BTreeMap<_, _> = objects.map(|one| ((one.kind, folded(&one.name)), one)).collect();
-            for id in &group.replicas {
-                let twin = twin_of(&estate.replicas[*id]);
-                let in_other = |gap: &Gap| {
-                    let object = objects.get(&(gap.kind, folded(&gap.name)))?;
-                    Some((*object, object.difference_on(twin?)?.cost(gap.kind, object.is_needed)))
-                };
-                let mut gaps = Gap::find(estate, *id, Cost::NotWorking);
-                gaps.retain(|gap| in_other(gap).is_none_or(|(_, cost)| cost != Cost::NotWorking));
-                let (unchecked, gaps): (Vec<_>, Vec<_>) = gaps.into_iter().partition(|gap| {
-                    lacks_replicas
-                        || exclusive.hides(gap)
-                        || in_other(gap).is_some_and(|(object, _)| object.is_need_unknown)
-                });
-                for (list, gaps) in [(&mut exclusive.gaps, gaps), (&mut exclusive.unchecked_gaps, unchecked)]
-                {
-                    if !gaps.is_empty() {
-                        list.push(ReplicaGaps { group: name.clone(), gaps });
-                    }
+                    knowledge.facts.entry(replica.server_name.clone()).or_default().extend(lost);
                 }
             }
         }
-        exclusive
+        knowledge
     }
 
-    /// Returns whether the other estate has not read the replica of a gap, or the one that has the object.
-    fn hides(&self, gap: &Gap) -> bool {
-        let mut unread = gap.source.iter().chain([&gap.replica]).filter_map(|server| self.facts.get(server));
-        unread.any(|facts| facts.contains(&ReplicaFact::Objects(gap.kind)))
-    }
-
-    pub(crate) fn knows_more(&self) -> bool {
-        self.objections.iter().any(|one| one.is_unknown_in_other)
-            || self.has_more_settings
-            || !self.facts.is_empty()
-            || !self.unchecked_gaps.is_empty()
+    pub(super) fn has_more_facts(&self) -> bool {
+        self.has_more_settings || !self.facts.is_empty()
     }
 }

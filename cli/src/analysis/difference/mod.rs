@@ -14,7 +14,7 @@ pub(crate) mod partners;
 pub mod runs;
 pub(crate) mod states;
 pub(crate) mod summary;
-pub(crate) mod takeover;
+pub(crate) mod verdict;
 
 pub(crate) use lasting_changes::lasting_changes;
 

@@ -13,7 +13,7 @@ use callboard_validator::words::names::same_name;
 
 use super::comparison::Comparison;
 use super::estates;
-use super::takeover::find_twin;
+use crate::analysis::checkup::causes::find_twin;
 
 /// The earlier estate, with the roles that have moved to an equal partner on their later nodes.
 pub(crate) struct AfterFailover {

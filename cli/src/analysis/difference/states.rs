@@ -1,9 +1,10 @@
 //! Discounts results that differ only because what is down already cannot fail.
 
+use callboard_sim::impact::cause::CauseKind;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Repaired;
 
-use super::causes::{CauseChanges, ExclusiveCauses};
+use super::causes::{CauseChanges, Side};
 use super::comparison::Comparison;
 use super::estates::compare_ignoring;
 use super::partners::AfterFailover;
@@ -14,18 +15,20 @@ use crate::analysis::checkup::Symptom;
 /// differ in that direction with everything running too.
 pub(crate) fn summarize_beyond_states(
     comparison: &Comparison,
-    CauseChanges { fixed, new, .. }: &CauseChanges,
+    CauseChanges { before: fixed, after: new, .. }: &CauseChanges,
     ignored: &[String],
     summarize: impl Fn(&Comparison) -> ComparisonSummary,
 ) -> ComparisonSummary {
     let mut summary = summarize(comparison);
-    let (changed, direction) = match (fixed.ids.is_empty(), new.ids.is_empty()) {
+    // No simulated case depends on a login or a job.
+    let is_unchanged = |side: &Side| side.own.problems.keys().all(|id| matches!(id.kind, CauseKind::Gap(_)));
+    let (changed, direction) = match (is_unchanged(fixed), is_unchanged(new)) {
         (false, true) => (fixed, ChangeDirection::Worse),
         (true, false) => (new, ChangeDirection::Better),
         (true, true) | (false, false) => return summary,
     };
     if summary.has(direction) && has_state(changed) {
-        let [earlier, later] = [fixed, new].map(|side| with_everything_running(&side.checkup.exam.estate));
+        let [earlier, later] = [fixed, new].map(|side| with_everything_running(side.observation.estate()));
         let earlier = AfterFailover::of(&earlier, &later).map_or(earlier, |moved| moved.estate);
         if compare_ignoring(earlier, later, ignored).is_ok_and(|running| !summarize(&running).has(direction))
         {
@@ -35,9 +38,9 @@ pub(crate) fn summarize_beyond_states(
     summary
 }
 
-fn has_state(causes: &ExclusiveCauses) -> bool {
-    let all = causes.checkup.causes().all;
-    all.iter().any(|one| matches!(one.symptom, Symptom::Defect(_)) && causes.ids.contains(&one.id))
+fn has_state(side: &Side) -> bool {
+    let all = side.observation.checkup.causes().all;
+    all.iter().any(|one| matches!(one.symptom, Symptom::Defect(_)) && side.own.problems.contains_key(&one.id))
 }
 
 fn with_everything_running(estate: &Estate) -> Estate {

@@ -29,6 +29,7 @@ pub(crate) fn describe_causes(checkup: &Checkup, causes: &[Cause<'_>]) -> Vec<Cl
             all.push(ClusterCauseV1 {
                 problem: says_more.then(|| whole.summary.clone()),
                 broken_now: cause.is_broken_now,
+                stage: cause.stage(&checkup.exam.estate).map(|stage| stage.keyword().to_owned()),
                 fact: Some((&cause.id).into()),
                 ..ClusterCauseV1::new(cause.keys[0].clone(), unquote(&text))
             });

@@ -12,16 +12,13 @@ use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::change::Repair;
 use callboard_validator::words::names::same_name;
 
-use super::naming::{self, Naming};
-use crate::analysis::checkup::Symptom;
+use super::naming::Naming;
 use crate::analysis::checkup::causes::failed_beside;
-use crate::answer::Statement;
 use crate::answer::phrases::links;
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
 use crate::json::checkup::ProblemV1;
-use crate::json::parts::LabelV1;
 use crate::plan::repair_command;
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
 
@@ -61,13 +58,6 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
     };
 }
 
-/// Warns of what has broken since a plan was made, once for all groups that have the same.
-pub(crate) fn warn_of_new_defects(estate: &Estate, defects: &[Defect]) -> Vec<Statement> {
-    let role_of = |defect: &Defect| Symptom::Defect(defect.clone()).role(estate);
-    let summaries = naming::fold(estate, defects, role_of, summarize).into_iter();
-    summaries.map(|one| Statement::new(LabelV1::Warning, format!("new since the plan: {one}"))).collect()
-}
-
 /// Finds a reason for an offline resource that needs no look at the cluster log.
 fn service_installed_nowhere<'a>(estate: &'a Estate, defect: &Defect) -> Option<&'a str> {
     let Defect::Offline(_, resources) = defect else { return None };
@@ -81,7 +71,7 @@ fn service_installed_nowhere<'a>(estate: &'a Estate, defect: &Defect) -> Option<
     })
 }
 
-fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
+pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
     match defect {
         Defect::NoQuorum => "the cluster is down, because its running nodes have no quorum".to_owned(),
         Defect::ForcedQuorum => "the cluster runs with forced quorum".to_owned(),

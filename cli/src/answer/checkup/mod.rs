@@ -10,6 +10,7 @@ mod other_side;
 mod remedies;
 mod replica_causes;
 mod run;
+mod selection;
 mod statements;
 
 use std::collections::BTreeSet;
@@ -22,11 +23,11 @@ use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
 
 pub(crate) use self::causes::{describe_causes, describe_first_doubt, fold_causes};
-pub(crate) use self::defects::warn_of_new_defects;
 pub(crate) use self::doubts::deciding_facts;
 pub(crate) use self::inquiry::Facts;
 use self::naming::Naming;
 pub(super) use self::run::add_to_run;
+pub(crate) use self::selection::describe_selection;
 pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan};
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
@@ -153,6 +154,7 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV
             described.faults.push(describe_action(estate, fault));
         }
     }
+    described.incomplete_replica = problem.lead().gaps().first().map(|gap| gap.replica.clone());
     described.faults.dedup();
     described.fault = described.faults.first().cloned();
     let role = problem.lead().role(estate).filter(|_| estate.is_own());

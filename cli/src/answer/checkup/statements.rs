@@ -1,7 +1,7 @@
 //! The statements about a problem: what is wrong, why, and its fix.
 
 use super::{MAX_LISTED, fix_command};
-use crate::answer::{Answer, Priority, Statement, Weight};
+use crate::answer::{Answer, Priority, Statement, Subject, Weight};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::{CommandV1, LabelV1};
@@ -95,8 +95,9 @@ fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
 
 /// Returns the statements of a problem whose harm the answer has already named.
 pub(super) fn as_cause(one: &ProblemV1) -> Vec<Statement> {
+    let subject = one.incomplete_replica.clone().map(Subject::Gaps);
     let cause = match one.cause.as_ref().filter(|_| !one.faults.is_empty()) {
-        Some(cause) => with_further_causes(Statement::new(LabelV1::Cause, cause), one),
+        Some(cause) => with_further_causes(Statement::new(LabelV1::Cause, cause).explaining(subject), one),
         None => Statement::new(LabelV1::Cause, &one.text),
     };
     vec![cause, fix(one)]

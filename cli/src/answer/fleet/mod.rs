@@ -111,15 +111,28 @@ impl Fleet<'_> {
         ];
         let remaining: Vec<String> = remaining.into_iter().flatten().collect();
         let tone = if remaining.is_empty() { ToneV1::Good } else { ToneV1::Bad };
-        let (headline, changes) = if self.clusters.iter().any(ClusterRowV1::is_worse) {
-            (Headline::new(ToneV1::Bad, "WORSE"), [new, unknown])
-        } else if unknown.is_some() {
-            (Headline::new(ToneV1::Unknown, "UNKNOWN"), [unknown, fixed])
-        } else if fixed.is_some() {
-            (Headline::new(tone, "BETTER"), [fixed, None])
-        } else {
-            (Headline::new(tone, "SAME"), [Some("none has a new problem".to_owned()), None])
+        let has_only_more_facts = |one: &ClusterRowV1| {
+            one.has(CauseStateV1::New)
+                && one.causes_in(CauseStateV1::New).all(|cause| cause.was_not_checked)
+                && !one.is_newly_unknown()
         };
+        let (headline, changes) =
+            if self.clusters.iter().any(|one| one.is_worse() && !has_only_more_facts(one)) {
+                (Headline::new(ToneV1::Bad, "WORSE"), [new, unknown])
+            } else if new.is_some() {
+                let found = self.count(
+                    |one| one.has(CauseStateV1::New),
+                    "has a problem that was not checked before",
+                    "have problems that were not checked before",
+                );
+                (checkup::headline(StatusV1::Mistakes), [found, unknown])
+            } else if unknown.is_some() {
+                (Headline::new(ToneV1::Unknown, "UNKNOWN"), [unknown, fixed])
+            } else if fixed.is_some() {
+                (Headline::new(tone, "BETTER"), [fixed, None])
+            } else {
+                (Headline::new(tone, "SAME"), [Some("none has a new problem".to_owned()), None])
+            };
         let mut clause = format!("of {}, {}", self.total(), join_list(changes.into_iter().flatten(), "and"));
         if !remaining.is_empty() {
             clause += &format!("; {}", join_list(remaining, "and"));
@@ -251,8 +264,17 @@ fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
             "{count} of these may be older, and masked by another problem in the earlier report"
         )),
     };
+    let unchecked = match new().filter(|cause| cause.was_not_checked).count() {
+        0 => None,
+        count if count == new().count() => {
+            Some("this may be older: the earlier report did not check it".to_owned())
+        }
+        count => Some(format!("the earlier report did not check {count} of these, which may be older")),
+    };
     let complete = |statement: Statement| {
-        statement.with_remarks(caveat).with_details(new().skip(1).map(|cause| cause.text.clone()))
+        statement
+            .with_remarks(caveat.or(unchecked))
+            .with_details(new().skip(1).map(|cause| cause.text.clone()))
     };
     match &first.problem {
         Some(harm) => vec![problem(harm), complete(Statement::new(LabelV1::Cause, causes))],

@@ -28,9 +28,9 @@ impl Layout {
         self.add_errands(errands);
         sort(&mut self.groups, self.headline.tone);
         let next = self.take_next_step();
+        state_causes_once(&mut self.groups);
         let shown = self.groups.iter().flatten().filter(|statement| statement.label != LabelV1::Next);
-        let mut lines: Vec<LineV1> = shown.flat_map(Statement::to_lines).collect();
-        state_causes_once(&mut lines);
+        let lines: Vec<LineV1> = shown.flat_map(Statement::to_lines).collect();
 
         let mut blocks = Vec::from_iter(self.overview.and_then(to_block));
         if !lines.is_empty() {
@@ -92,15 +92,16 @@ impl Layout {
     }
 }
 
-/// Moves the end of a problem to the line of its cause, if both name that cause.
-fn state_causes_once(lines: &mut [LineV1]) {
+/// Moves the reason of the only problem to the line of the cause that would repeat it.
+fn state_causes_once(groups: &mut [Group]) {
     let (mut problems, others): (Vec<_>, Vec<_>) =
-        lines.iter_mut().partition(|line| line.label == LabelV1::Problem);
+        groups.iter_mut().flatten().partition(|one| one.label == LabelV1::Problem);
     let [problem] = &mut problems[..] else { return };
-    for cause in others.into_iter().filter(|line| line.label == LabelV1::Cause) {
-        if let Some(at) = problem.text.find(&format!(": {}", cause.text)) {
-            cause.text = problem.text.split_off(at).split_off(": ".len());
-        }
+    let Some(halves) = problem.halves.take() else { return };
+    if let Some(cause) = others.into_iter().find(|one| one.explains.as_ref() == Some(&halves.subject)) {
+        problem.clause = halves.effect;
+        cause.clause = halves.reason;
+        cause.is_verbatim = problem.is_verbatim;
     }
 }
 

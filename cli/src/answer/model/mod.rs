@@ -20,7 +20,7 @@ use self::fetch::Source;
 pub(crate) use self::headline::Headline;
 pub(crate) use self::layout::unquote;
 use self::layout::{Group, Layout};
-pub(crate) use self::statement::{Priority, Statement, Subject, Weight};
+pub(crate) use self::statement::{Halves, Priority, Statement, Subject, Weight};
 pub(crate) use self::unknown::{Topic, Unknown};
 use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};

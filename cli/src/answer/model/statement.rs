@@ -25,6 +25,8 @@ pub(crate) enum Subject {
         kind: ServerObjectKind,
         name: String,
     },
+    /// All that a role needs and an instance lacks.
+    Gaps(String),
     /// The service of a SQL Server instance.
     Instance(String),
     /// The permissions of NT AUTHORITY\SYSTEM on an instance.
@@ -89,6 +91,18 @@ pub(crate) struct Statement {
     pub(super) advice: Option<AdviceV1>,
     pub(super) claim: Option<Priority>,
     pub(super) is_verbatim: bool,
+    /// The halves of the clause of a problem that gives its own reason.
+    pub(super) halves: Option<Box<Halves>>,
+    /// The reason that the clause of a cause states.
+    pub(super) explains: Option<Subject>,
+}
+
+/// An effect and its reason. The reason moves to the line of a cause that explains the same subject.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Halves {
+    pub(crate) effect: String,
+    pub(crate) reason: String,
+    pub(crate) subject: Subject,
 }
 
 impl Statement {
@@ -123,6 +137,14 @@ impl Statement {
 
     pub(crate) fn about(self, subject: Subject) -> Statement {
         Statement { subject, ..self }
+    }
+
+    pub(crate) fn with_halves(self, halves: Option<Halves>) -> Statement {
+        Statement { halves: halves.map(Box::new), ..self }
+    }
+
+    pub(crate) fn explaining(self, explains: Option<Subject>) -> Statement {
+        Statement { explains, ..self }
     }
 
     pub(crate) fn weighing(self, weight: Weight) -> Statement {
@@ -181,7 +203,7 @@ impl Statement {
 
     /// Puts words in front that say where the statement comes from.
     pub(crate) fn introduced_by(self, lead: &str) -> Statement {
-        Statement { clause: format!("{lead}{}", self.clause), ..self }
+        Statement { clause: format!("{lead}{}", self.clause), halves: None, ..self }
     }
 
     /// Says that advice which reads like a fix was not tried.

@@ -6,8 +6,8 @@ use callboard_sim::model::distributed::LinkState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::replica_health::ReplicaCheck;
-use callboard_sim::model::unknown::ImportWarning;
-use callboard_validator::import::down_node_warning;
+use callboard_sim::model::unknown::{ImportWarning, WarningKind};
+use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
 
 use super::links;
@@ -83,7 +83,9 @@ pub(crate) fn new_import_warnings<'a>(
 fn state_import_warning(estate: &Estate, warning: &ImportWarning) -> Statement {
     // The answer names such a node as a problem, and the export has nothing to look up.
     let mut down = estate.cluster.nodes.iter().filter(|node| !node.starts_up);
-    if let Some(node) = down.find(|node| warning.text == down_node_warning(&node.name)) {
+    if let Some(state) = warning.state.as_ref().filter(|state| state.kind == WarningKind::Down)
+        && let Some(node) = down.find(|node| same_name(&node.name, &state.object))
+    {
         let clause = format!("{} could not be read, so collect again once it runs", display_host(&node.name));
         return Statement::new(LabelV1::Caution, clause);
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::answer::Statement;
+use crate::answer::{Halves, Statement, Subject};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1, ScenarioResultV1};
 use crate::text::count_with_noun;
@@ -17,10 +17,16 @@ impl SafetyCheckProblemV1 {
     /// Returns the reason against a plan as a problem, with its cause on a line of its own if it has one.
     pub(crate) fn to_problem(&self) -> Vec<Statement> {
         let [problem, causes @ ..] = &self.clauses[..] else {
-            return vec![self.to_statement(LabelV1::Problem)];
+            return vec![self.to_statement(LabelV1::Problem).with_halves(self.halves())];
         };
         let causes = causes.iter().map(|cause| Statement::new(LabelV1::Cause, cause));
         [Statement::new(LabelV1::Problem, problem)].into_iter().chain(causes).collect()
+    }
+
+    fn halves(&self) -> Option<Halves> {
+        let (server, reason) = self.gaps.clone()?;
+        let effect = self.text.strip_suffix(&format!(": {reason}"))?.to_owned();
+        Some(Halves { effect, reason, subject: Subject::Gaps(server) })
     }
 
     /// Returns the text of the plan file, with its command as data.

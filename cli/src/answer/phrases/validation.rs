@@ -7,12 +7,11 @@ use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use crate::analysis::findings::{self, FindingChanges};
+use crate::analysis::findings;
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
-use crate::text::transactions::describe_lost_coordinator;
 
 /// Formats a finding as a clause with its rule code. Answers put names in quotes, and keep backticks for what
 /// the reader types.
@@ -83,23 +82,4 @@ pub(crate) fn advise_validate(answer: &mut Answer, path: &str, findings: &[Findi
         let command = CommandV1::callboard(format!("validate {}", quote_argument(path)));
         answer.add(Statement::to_do(text).with_commands([command]));
     }
-}
-
-/// Describes the differences between estates `a` and `b` that only validation detects, the worst first.
-pub(crate) fn describe_finding_changes(changes: &FindingChanges, a: &str, b: &str) -> Vec<String> {
-    let errors = changes.new_errors.first().map(|one| {
-        format!(
-            "{b} has {} that {a} does not have: {}",
-            count_with_noun(changes.new_errors.len(), "error"),
-            finding_clause(one)
-        )
-    });
-    let introduced = changes
-        .first_new_finding
-        .iter()
-        .map(|finding| format!("{b} is worse at a failover: {}", finding_clause(finding)));
-    let corrected = (changes.first_corrected_finding.iter())
-        .map(|one| format!("{b} is better at a failover; it corrects this in {a}: {}", finding_clause(one)));
-    let transactions = changes.lost_coordinators.iter().map(describe_lost_coordinator);
-    errors.into_iter().chain(introduced).chain(transactions).chain(corrected).collect()
 }

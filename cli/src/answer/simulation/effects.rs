@@ -30,11 +30,7 @@ impl AssessedRun<'_> {
         let failovers = self.ways_out.relevant_failovers(estate, effects);
         losses.extend(data_loss::describe_pending_failovers(estate, &self.run.last, effects, &failovers));
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Data, losses);
-        answer.state_first(
-            MAX_EFFECTS_PER_KIND + 1,
-            LabelV1::Problem,
-            side_effects::describe_not_working(estate, effects),
-        );
+        answer.add_first(MAX_EFFECTS_PER_KIND + 1, side_effects::state_not_working(estate, effects));
         self.add_wrong_starts(answer);
         self.add_failed_actions(answer);
         self.add_lost_access(answer);

@@ -9,11 +9,13 @@ use callboard_sim::verdict::availability::LostDatabases;
 use crate::answer::phrases::recovery::fixes::advise_unfit_partner;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::wording::quoted_group_name;
-use crate::answer::{Answer, Priority, Statement, Subject};
+use crate::answer::{Answer, Halves, Priority, Statement, Subject};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
-use crate::text::side_effects::{Cure, describe, describe_copy_side_effect, unused_differences};
+use crate::text::side_effects::{
+    Cure, describe, describe_copy_side_effect, describe_effect_and_gaps, unused_differences,
+};
 use crate::text::tsql;
 
 /// The most objects whose cures an answer lists.
@@ -21,19 +23,29 @@ const MAX_CURES: usize = 3;
 
 /// Describes the groups that are Online, but not working, as clauses.
 pub(crate) fn describe_not_working(estate: &Estate, effects: &RunEffects) -> Vec<String> {
+    list_not_working(estate, effects).into_iter().map(|(clause, _)| clause).collect()
+}
+
+pub(super) fn state_not_working(estate: &Estate, effects: &RunEffects) -> Vec<Vec<Statement>> {
+    let all = list_not_working(estate, effects).into_iter();
+    all.map(|(clause, halves)| vec![Statement::new(LabelV1::Problem, clause).with_halves(halves)]).collect()
+}
+
+fn list_not_working(estate: &Estate, effects: &RunEffects) -> Vec<(String, Option<Halves>)> {
     let availability = &effects.availability_group_effects;
-    let lost = availability.lost_databases.iter().map(|lost| describe_lost_databases(estate, lost));
-    let with_gaps =
-        availability.side_effects.iter().filter(|one| matches!(one.effect, SideEffect::NotWorking(_)));
-    let gaps = with_gaps.map(|one| {
-        describe(
-            &one.effect,
-            &format!("role {}", quoted_group_name(estate, one.availability_group)),
-            &one.primary,
-            &[],
-        )
-    });
-    lost.chain(gaps).collect()
+    let mut all = Vec::from_iter(
+        availability.lost_databases.iter().map(|lost| (describe_lost_databases(estate, lost), None)),
+    );
+    for one in &availability.side_effects {
+        let SideEffect::NotWorking(gaps) = &one.effect else { continue };
+        let role = format!("role {}", quoted_group_name(estate, one.availability_group));
+        let [effect, reason] = describe_effect_and_gaps(&role, &display_host(&one.primary), gaps);
+        all.push((
+            format!("{effect}: {reason}"),
+            Some(Halves { effect, reason, subject: Subject::Gaps(one.primary.clone()) }),
+        ));
+    }
+    all
 }
 
 fn describe_lost_databases(estate: &Estate, lost: &LostDatabases) -> String {

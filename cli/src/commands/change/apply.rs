@@ -10,6 +10,7 @@ use super::script_folder::{CHANGE_SCRIPT_FILE, suggest_free_folder, write_script
 use super::stored::{LoadedPlan, Progress};
 use crate::answer::Statement;
 use crate::answer::apply::{Applied, ApplyAnswer};
+use crate::answer::progress::describe_position;
 use crate::commands::Format;
 use crate::disk::portable_file_name;
 use crate::error::Error;
@@ -140,7 +141,7 @@ fn run_offline(
     io: &mut Io<'_>,
 ) -> Result<(ApplyResultV1, Option<ApplyAnswer>), Error> {
     let plan = &stored.regenerated_json;
-    let Progress { done, remarks } = match stored.check_runnable(args.current.as_deref(), io)? {
+    let Progress { done, unseen, remarks } = match stored.check_runnable(args.current.as_deref(), io)? {
         Ok(progress) => progress,
         Err(refusal) => return Ok((refusal.to_json(plan), Some(refusal.answer))),
     };
@@ -158,7 +159,10 @@ fn run_offline(
         ApplyAnswer::written(&script, plan, &stored.file_name).with(kept)
     };
     let progress =
-        args.current.is_some().then(|| Statement::new(LabelV1::Note, stored.describe_progress(done)));
+        args.current.is_some().then(|| Statement::new(LabelV1::Note, describe_position(plan, done, &unseen)));
     let answer = answer.with(progress).with(remarks).with(stored.describe_new_risks());
-    Ok((ApplyResultV1::without_changes(plan, done, 0, &answer.sentences()), Some(answer)))
+    Ok((
+        ApplyResultV1::without_changes(plan, &unseen.confirmed_steps(done), 0, &answer.sentences()),
+        Some(answer),
+    ))
 }

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use super::stored::{LoadedPlan, Progress};
 use crate::answer::apply::{Applied, ApplyAnswer};
+use crate::answer::progress::describe_position;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -15,7 +16,8 @@ use crate::text::{printable, printable_lines};
 /// Tell a pipeline whether an approved plan may run
 ///
 /// The remaining steps are rehearsed from the export, and the plan's scenarios run again. A new problem that affects
-/// them stops the plan. The exit code is 0 for go. Anything else is 2, with the reason on standard error.
+/// them stops the plan, and any other is a warning. The exit code is 0 for go. Anything else is 2, with the reason on
+/// standard error.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard gate plan.json --approved HASH --current exports    # HASH: the line Approve of `plan`")]
@@ -40,12 +42,13 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         false => Err("The approved hash does not match this plan. Have the plan reviewed.".to_owned()),
     };
     match verdict {
-        Ok(Progress { done, remarks }) => {
+        Ok(Progress { done, unseen, remarks }) => {
             let has_steps_left = done < stored.regenerated_json.steps.len();
             let applied = if has_steps_left { Applied::Allowed } else { Applied::Completed };
-            let answer = ApplyAnswer::new(applied, stored.describe_progress(done))
-                .with(remarks)
-                .with(stored.describe_new_risks());
+            let answer =
+                ApplyAnswer::new(applied, describe_position(&stored.regenerated_json, done, &unseen))
+                    .with(remarks)
+                    .with(stored.describe_new_risks());
             let parts = answer.to_parts(&stored.regenerated_json);
             let mut lines = answer.sentences();
             lines.extend(stored.regenerated_json.safety_override_notice());

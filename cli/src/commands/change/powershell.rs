@@ -109,7 +109,7 @@ pub(super) fn run_change_script(
         lines.extend(
             truncate_chars(String::from_utf8_lossy(&output.stderr).trim(), 1_000).lines().map(str::to_owned),
         );
-        let mut unknown = ApplyResultV1::without_changes(plan, 0, 1, &lines);
+        let mut unknown = ApplyResultV1::without_changes(plan, &[], 1, &lines);
         unknown.changed = !switches.what_if;
         unknown
     }))

@@ -1,11 +1,13 @@
 //! Judges a fresh export: how far the plan has come, and whether its remaining steps may run.
 
+use std::collections::BTreeSet;
+
 use callboard_validator::change::{LiveCluster, Setting, Value};
 
 use super::stored::{LoadedPlan, PASSWORD_PLACEHOLDER, Progress, Refusal};
 use crate::answer::apply::{Applied, ApplyAnswer};
-use crate::answer::checkup::warn_of_new_defects;
 use crate::answer::phrases::origin::new_import_warnings;
+use crate::answer::progress::{state_faults, state_unmet_faults, state_unseen_work};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
 use crate::error::Error;
@@ -13,9 +15,10 @@ use crate::json::apply::SettingMismatchV1;
 use crate::json::parts::LabelV1;
 use crate::plan::document::RecheckTexts;
 use crate::plan::document::folds::name_setting;
-use crate::plan::planner::position;
+use crate::plan::planner::position::{self, Position};
 use crate::plan::planner::recheck::Recheck;
 use crate::plan::planner::repaired::SettingMismatch;
+use crate::plan::planner::unseen_work::UnseenWork;
 use crate::text::line::{LIKEWISE, Line};
 
 impl LoadedPlan {
@@ -26,37 +29,45 @@ impl LoadedPlan {
         export: &LiveCluster,
         pending_restarts: &[String],
     ) -> Result<Result<Progress, Refusal>, Error> {
-        let done = match position::completed_step_count(&self.rehearsed_plan, export) {
-            Ok(done) => done,
-            Err(differences) => return Ok(Err(self.refuse_stale_plan(&differences, export))),
-        };
-        if let Some(node) =
-            position::find_blocking_pending_restart(&self.rehearsed_plan, done, pending_restarts)
+        let plan = &self.rehearsed_plan;
+        let position = position::locate(plan, export);
+        let refusal = if !position.mismatches.is_empty() {
+            self.refuse_stale_plan(&position.mismatches, export)
+        } else if let Some(node) =
+            position::find_blocking_pending_restart(plan, position.done, pending_restarts)
         {
             let next = Statement::next(Priority::Proceed, format!("restart {node}, and export again"));
-            return Ok(Err(Refusal::stale(
-                format!("the plan relies on {node}, which has a restart pending"),
-                [next],
-            )));
-        }
-        self.rehearse_rest(done, export)
+            Refusal::stale(format!("the plan relies on {node}, which has a restart pending"), [next])
+        } else {
+            return self.rehearse_rest(&position, export);
+        };
+        // Whoever mends that should not learn of the next problem only from the next export.
+        let faults = state_faults(&Recheck::find_faults(plan, &position, export), &BTreeSet::new());
+        Ok(Err(Refusal { answer: refusal.answer.with(faults), ..refusal }))
     }
 
-    fn rehearse_rest(&self, done: usize, export: &LiveCluster) -> Result<Result<Progress, Refusal>, Error> {
-        let recheck = Recheck::of(&self.rehearsed_plan, done, export)?;
+    fn rehearse_rest(
+        &self,
+        position: &Position<'_>,
+        export: &LiveCluster,
+    ) -> Result<Result<Progress, Refusal>, Error> {
+        let done = position.done;
+        let recheck = Recheck::of(&self.rehearsed_plan, position, export)?;
         let texts = RecheckTexts::of(&recheck, &self.rehearsed_plan, PLAN_WORDING);
         let mut remarks = Vec::from_iter(texts.blockers.iter().map(|one| one.to_statement(LabelV1::Problem)));
         remarks.extend(texts.warnings.iter().map(|one| one.to_statement(LabelV1::Warning)));
         remarks.extend(new_import_warnings(export.estate(), self.rehearsed_plan.initial_cluster.estate()));
         let tests = self.test_again(done, recheck.ends.as_ref());
         remarks.extend(tests.problems);
+        remarks.extend(state_unmet_faults(&self.regenerated_json, &recheck));
         if !recheck.stops_plan() && !tests.stops_plan {
-            remarks.extend(warn_of_new_defects(recheck.defects.cluster.estate(), &recheck.defects.all));
+            let unseen = UnseenWork::find(&self.rehearsed_plan, position, export);
+            remarks.extend(state_unseen_work(&self.regenerated_json, done, &unseen));
             remarks.extend(tests.remarks);
             remarks.extend(
                 texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),
             );
-            return Ok(Ok(Progress { done, remarks }));
+            return Ok(Ok(Progress { done, unseen, remarks }));
         }
         let clause = match self.regenerated_json.gate.overridden {
             Some(_) => "the export shows a new problem, which the override does not cover",
@@ -67,18 +78,6 @@ impl LoadedPlan {
             "fix it and export again, or make a new plan from this export",
         ));
         Ok(Err(Refusal::stale(clause, remarks)))
-    }
-
-    pub(super) fn describe_progress(&self, done: usize) -> String {
-        match self.regenerated_json.steps.get(done) {
-            Some(next) => format!(
-                "the export matches the plan; next is step {} of {}: {}",
-                next.id,
-                self.regenerated_json.steps.len(),
-                next.title
-            ),
-            None => "the export matches the end of the plan: nothing is left to do".to_owned(),
-        }
     }
 
     fn refuse_stale_plan(&self, all: &[SettingMismatch], export: &LiveCluster) -> Refusal {

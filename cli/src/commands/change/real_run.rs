@@ -11,6 +11,7 @@ use super::script_folder::{CHANGE_SCRIPT_FILE, read, write_script};
 use super::stored::{LoadedPlan, Refusal};
 use crate::answer::Statement;
 use crate::answer::apply::ApplyAnswer;
+use crate::answer::progress::describe_position;
 use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::io::Io;
@@ -136,7 +137,11 @@ impl RealRun<'_> {
         let refusal = match self.stored.check_runnable(Some(export), io)? {
             Ok(progress) => {
                 let statements = progress.remarks.into_iter().chain(self.stored.describe_new_risks());
-                let mut remarks = vec![to_sentence(&self.stored.describe_progress(progress.done))];
+                let mut remarks = vec![to_sentence(&describe_position(
+                    &self.stored.regenerated_json,
+                    progress.done,
+                    &progress.unseen,
+                ))];
                 remarks.extend(statements.map(|one| one.to_sentence()));
                 return Ok(Check { remarks, decision: Decision::Go });
             }

@@ -19,6 +19,7 @@ use crate::json::plan::{PlanV1, SafetyCheckProblemV1};
 use crate::plan::catching_up::caught_up;
 use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
+use crate::plan::planner::unseen_work::UnseenWork;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
 use crate::scenarios::guard;
@@ -42,6 +43,7 @@ pub(crate) struct LoadedPlan {
 /// How far a plan that may run has come, and what an export adds to it.
 pub(super) struct Progress {
     pub(super) done: usize,
+    pub(super) unseen: UnseenWork,
     pub(super) remarks: Vec<Statement>,
 }
 
@@ -62,7 +64,7 @@ impl Refusal {
     pub(super) fn to_json(&self, plan: &PlanV1) -> ApplyResultV1 {
         let exit = if matches!(self.answer.applied, Applied::Stale) { Exit::Stale } else { Exit::Failed };
         let mut result =
-            ApplyResultV1::without_changes(plan, 0, exit.code().into(), &self.answer.sentences());
+            ApplyResultV1::without_changes(plan, &[], exit.code().into(), &self.answer.sentences());
         result.differences.clone_from(&self.differences);
         result
     }
@@ -148,7 +150,11 @@ impl LoadedPlan {
         }
         let mut result = match export {
             Some(export) => self.check_export(export, io)?,
-            None => Ok(Progress { done: 0, remarks: state_scenarios(&self.regenerated_json.scenarios) }),
+            None => Ok(Progress {
+                done: 0,
+                unseen: UnseenWork::default(),
+                remarks: state_scenarios(&self.regenerated_json.scenarios),
+            }),
         };
         let corrected = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
         if let Ok(progress) = &mut result

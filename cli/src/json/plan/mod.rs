@@ -175,6 +175,9 @@ pub(crate) struct SafetyCheckProblemV1 {
     /// Whether `text` says only what `what-if` says of the same move.
     #[serde(skip)]
     pub(crate) repeats_what_if: bool,
+    /// A replica that lacks server objects, and the end of `text` that says which.
+    #[serde(skip)]
+    pub(crate) gaps: Option<(String, String)>,
     /// `text`, if it can be said of many groups at once.
     #[serde(skip)]
     pub(crate) line: Option<Line>,

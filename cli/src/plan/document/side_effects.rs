@@ -36,22 +36,22 @@ pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
         Some(until) if until == step => (format!("During {STEPS}, {clause}."), Some(Steps::single(*step))),
         Some(until) => (format!("{STEPS}, {clause}."), Some(Steps::period(*step, *until))),
     };
+    let mut lacking = None;
     if let SideEffect::NotWorking(gaps) = effect {
-        match gaps.iter().find(|gap| gap.cdc_job().is_none()) {
-            Some(first) => text += &format!(" First {}.", Cure::of(first).step),
+        let advice = match gaps.iter().find(|gap| gap.cdc_job().is_none()) {
+            Some(first) => format!(" First {}.", Cure::of(first).step),
             None => {
                 let commands: Vec<String> = gaps.iter().filter_map(|gap| Cure::of(gap).command).collect();
-                text += &format!(
-                    " That can be fixed only after the failover, on {primary}: {}",
-                    commands.join("; ")
-                );
+                format!(" That can be fixed only after the failover, on {primary}: {}", commands.join("; "))
             }
-        }
+        };
+        text += &advice;
+        let [_, reason] = side_effects::describe_effect_and_gaps(GROUP, primary, gaps);
+        lacking = Some((primary.clone(), format!("{reason}.{advice}")));
     }
-    safety_problem_at_step(
-        *step,
-        side_effects::keyword(effect),
-        &[group],
-        Line::sentence(group, text).with_steps(steps),
-    )
+    let line = Line::sentence(group, text).with_steps(steps);
+    SafetyCheckProblemV1 {
+        gaps: lacking,
+        ..safety_problem_at_step(*step, side_effects::keyword(effect), &[group], line)
+    }
 }

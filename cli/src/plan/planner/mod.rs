@@ -34,6 +34,7 @@ pub(crate) mod series;
 pub(crate) mod services;
 pub(crate) mod step;
 mod tasks;
+pub(crate) mod unseen_work;
 mod verdict;
 pub(crate) mod workloads;
 

@@ -10,6 +10,7 @@ use callboard_validator::words::names::same_name;
 use super::other_source::is_from_query;
 use super::repaired::SettingMismatch;
 use super::{Plan, SimulatedStep};
+use crate::analysis::checkup::causes::Evidence;
 
 /// Corrects the number of steps that the settings of the cluster show as done. Fails if the subject of a repair is
 /// neither as it was nor repaired.
@@ -18,16 +19,12 @@ pub(super) fn count_done(
     export: &LiveCluster,
     by_settings: usize,
 ) -> Result<usize, Vec<SettingMismatch>> {
-    let open = BTreeSet::from_iter(Repair::all(export.estate()).iter().map(Repair::identity));
+    let reader = WorkReader::new(export);
     let mut mismatches = Vec::new();
     let mut done = plan.steps.len();
     for (at, SimulatedStep { step, .. }) in plan.steps.iter().enumerate() {
         let change = &step.changes[0];
-        let found = match &change.setting {
-            Setting::Repair(repair) => read_repair(export, repair, &open),
-            Setting::ReplicaTaskDone(task) => read_task(export, task),
-            _ => None,
-        };
+        let found = reader.read(&change.setting);
         if found.as_ref().map_or(at >= by_settings, |found| !found.is_equivalent_to(&change.to)) {
             done = done.min(at);
         }
@@ -41,10 +38,34 @@ pub(super) fn count_done(
     if mismatches.is_empty() { Ok(done) } else { Err(mismatches) }
 }
 
-/// Returns `None` if the export does not show it. `open` has the identities of the repairs that the export needs.
-fn read_repair(export: &LiveCluster, repair: &Repair, open: &BTreeSet<String>) -> Option<Value> {
+/// Reads repairs and copies from an export.
+pub(super) struct WorkReader<'a> {
+    export: &'a LiveCluster,
+    /// The identities of the repairs that the export needs.
+    open: BTreeSet<String>,
+    evidence: Evidence,
+}
+
+impl<'a> WorkReader<'a> {
+    pub(super) fn new(export: &'a LiveCluster) -> Self {
+        let open = Repair::all(export.estate()).iter().map(Repair::identity).collect();
+        WorkReader { export, open, evidence: Evidence::of_checks(export.estate()) }
+    }
+
+    /// Returns `None` for any other setting, and if the export does not show it.
+    pub(super) fn read(&self, setting: &Setting) -> Option<Value> {
+        match setting {
+            Setting::Repair(repair) => read_repair(self, repair),
+            Setting::ReplicaTaskDone(task) => read_task(self.export, task),
+            _ => None,
+        }
+    }
+}
+
+fn read_repair(WorkReader { export, open, evidence }: &WorkReader<'_>, repair: &Repair) -> Option<Value> {
     let instance = export.estate().replicas.iter().find(|one| same_name(&one.server_name, repair.place()));
-    let has_checked = |check| instance.is_some_and(|one| !one.is_unchecked(check));
+    let has_checked =
+        |check| instance.is_some_and(|one| evidence.has_checked_instance(&one.server_name, check));
     let is_read = match repair {
         Repair::ResumeNode { node } => return read_node(export, node),
         Repair::ResumeDatabases { group, server, .. } => {

@@ -15,41 +15,37 @@ use super::other_source::{cannot_show, is_from_query};
 use super::rehearsal::conditions::{StepCondition, roles_owned_by};
 use super::repaired::{RepairJudge, SettingMismatch};
 use super::step::owning_object;
+use super::unseen_work::leaves_no_trace;
 use super::{Plan, open_work};
 
-/// Returns how many plan steps the real cluster has completed. If it matches no point of the plan, returns
-/// the settings that differ from the closest point.
-pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
-    let done = count_by_settings(plan, export)?;
-    if plan.is_fix { open_work::count_done(plan, export, done) } else { Ok(done) }
+/// The point of a plan that is closest to an export.
+pub(crate) struct Position<'a> {
+    /// The number of steps before it.
+    pub(crate) done: usize,
+    /// The cluster that the plan expects there, which can be in the middle of a step.
+    pub(super) cluster: &'a LiveCluster,
+    /// Empty if the export matches it.
+    pub(crate) mismatches: Vec<SettingMismatch>,
 }
 
-fn count_by_settings(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
+pub(crate) fn locate<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> {
+    let mut position = locate_by_settings(plan, export);
+    if plan.is_fix && position.mismatches.is_empty() {
+        match open_work::count_done(plan, export, position.done) {
+            Ok(done) => position.done = done,
+            Err(mismatches) => position.mismatches = mismatches,
+        }
+    }
+    position
+}
+
+fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> {
     let judge = RepairJudge::new(plan, export);
     let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
         rehearsed.step.changes.iter().map(move |change| (done, &change.cluster_before))
     });
-    // An export shows neither service states nor manual work on a node. The script checks those itself.
-    let planned: Vec<&Setting> = plan
-        .changed_settings
-        .iter()
-        .filter(|setting| {
-            !matches!(
-                setting,
-                Setting::Service { .. }
-                    | Setting::Update(_)
-                    | Setting::InstanceSetupOnNode { .. }
-                    | Setting::DiskFilesMoved { .. }
-                    | Setting::PackagesCopied(_)
-                    | Setting::SqlFilePathsUpdated(_)
-                    | Setting::ReplicaTaskDone(_)
-                    | Setting::GroupTaskDone(_)
-                    | Setting::CloudTaskDone(_)
-                    | Setting::ApplicationTest
-                    | Setting::Repair(_)
-            )
-        })
-        .collect();
+    let planned =
+        Vec::from_iter(plan.changed_settings.iter().filter(|setting| shows_setting(export, setting)));
     let found: Vec<Value> = planned
         .iter()
         .map(|setting| match setting {
@@ -83,9 +79,7 @@ fn count_by_settings(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Set
         let all = planned
             .iter()
             .zip(&found)
-            .filter(|(setting, _)| {
-                export_reliably_shows_setting(export, setting) && !is_hidden_state(point, export, setting)
-            })
+            .filter(|(setting, _)| !is_hidden_state(point, export, setting))
             .filter_map(|(setting, found)| find_setting_mismatch(point, setting, found.clone()));
         let mut differences = Vec::from_iter(all.chain(find_replica_drift(point, export)));
         let repairs = judge.drop_repairs(point, &mut differences);
@@ -105,15 +99,19 @@ fn count_by_settings(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<Set
                     differences.push(misplaced);
                 }
             }
-            if differences.is_empty() { Ok(done) } else { Err(differences) }
+            Position { done, cluster: point, mismatches: differences }
         },
     );
     let first = nearest.next().expect("a plan has an end");
-    if matches!(fewest, Some((0, _))) {
-        first.or_else(|stale| nearest.find_map(Result::ok).ok_or(stale))
+    if matches!(fewest, Some((0, _))) && !first.mismatches.is_empty() {
+        nearest.find(|one| one.mismatches.is_empty()).unwrap_or(first)
     } else {
         first
     }
+}
+
+pub(super) fn has_modes_of(planned_state: &LiveCluster, export: &LiveCluster) -> bool {
+    find_replica_drift(planned_state, export).is_empty()
 }
 
 /// Returns a node that is waiting for a restart although a remaining plan step relies on that node. Nodes
@@ -165,19 +163,24 @@ fn find_misplaced_roles(
 
 /// Returns true if an export of the real cluster is reliable for this setting. It lists only the files that
 /// SSIS uses, so a missing file may still exist.
-fn export_reliably_shows_setting(export: &LiveCluster, setting: &Setting) -> bool {
+pub(super) fn shows_setting(export: &LiveCluster, setting: &Setting) -> bool {
     match setting {
         Setting::Folder(..) => export.read(setting) != Value::None,
         Setting::File(..) | Setting::Rights { .. } => is_specified_in_estate(export, setting),
         Setting::Release(_) | Setting::Adapter(_) => export.is_known(setting),
         // An export contains only some of the manually changed keys.
         Setting::Other { .. } => is_specified_in_estate(export, setting) || !export.is_known(setting),
-        _ => true,
+        // No setting of an export holds these. The script checks them itself.
+        Setting::Service { .. }
+        | Setting::ReplicaTaskDone(_)
+        | Setting::GroupTaskDone(_)
+        | Setting::Repair(_) => false,
+        _ => !leaves_no_trace(setting),
     }
 }
 
 /// Whether a setting is a state that the query cannot show. The script reads it before it acts.
-fn is_hidden_state(planned_state: &LiveCluster, export: &LiveCluster, setting: &Setting) -> bool {
+pub(super) fn is_hidden_state(planned_state: &LiveCluster, export: &LiveCluster, setting: &Setting) -> bool {
     let (kind, name) = owning_object(setting);
     match setting {
         Setting::Node(_) => {

@@ -2,18 +2,18 @@
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::AtomicBool;
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::availability_group::ReplicaModes;
 use callboard_sim::verdict::diagnosis::{Defect, find_defects};
-use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Repair, Setting, Value};
-use callboard_validator::finding::Severity;
+use callboard_validator::change::{Key, LiveCluster, Repair, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
+use super::recheck::faults::observe;
 use super::step::{SettingChange, run_until_stable};
-use crate::analysis::checkup::{Checkup, Edit};
+use crate::analysis::checkup::Edit;
+use crate::analysis::checkup::causes::{Observation, State, Weight, compare};
 use crate::json::plan::Leeway;
 
 /// The most settings for which the export is examined with their old value.
@@ -101,7 +101,8 @@ pub(super) struct RepairJudge<'a> {
     export: &'a LiveCluster,
     /// The changes of each planned setting, by its identity.
     changes: BTreeMap<String, Vec<&'a SettingChange>>,
-    /// The faults of the plan's estate that the export does not show.
+    today: OnceCell<Observation>,
+    /// The faults of the plan's estate that the export does not show. The setting that differs decides whether one is fixed.
     gone: OnceCell<BTreeSet<CauseId>>,
     /// Whether the old value of a setting brings one of those back, by its identity.
     trials: RefCell<BTreeMap<String, bool>>,
@@ -113,7 +114,14 @@ impl<'a> RepairJudge<'a> {
         for change in plan.changes() {
             changes.entry(change.setting.identity()).or_default().push(change);
         }
-        RepairJudge { plan, export, changes, gone: OnceCell::new(), trials: RefCell::default() }
+        RepairJudge {
+            plan,
+            export,
+            changes,
+            today: OnceCell::new(),
+            gone: OnceCell::new(),
+            trials: RefCell::default(),
+        }
     }
 
     /// Returns the change that cures a fault. A setting that a plan changes and changes back has none.
@@ -227,38 +235,41 @@ impl<'a> RepairJudge<'a> {
         Meaning::of_fault(self.plan.is_fix || !self.plan.changed_settings.iter().any(moves_roles))
     }
 
-    /// A new value is a repair if the old one brings a fault back.
+    /// A new value is a repair if it fixes a fault of the plan's estate, and brings no problem. Hiding one is no repair.
     fn try_old_value(&self, setting: &Setting) -> Meaning {
         let mut trials = self.trials.borrow_mut();
         let may_try = trials.len() < MAX_TRIALS && !self.gone().is_empty();
-        let brings_fault_back = || {
+        let fixes_fault = || {
             let mut cluster = self.export.clone();
-            let is_written = cluster.write(setting, &self.plan.initial_cluster.read(setting)).is_ok();
+            if cluster.write(setting, &self.plan.initial_cluster.read(setting)).is_err() {
+                return false;
+            }
             run_until_stable(&mut cluster);
-            is_written && !faults_of(&cluster.snapshot()).is_disjoint(self.gone())
+            let changes =
+                compare(&observe(&cluster, &cluster.snapshot(), self.export).faults, &self.today().faults);
+            changes.iter().any(|one| one.state == State::Fixed && self.gone().contains(&one.id))
+                && !changes.iter().any(|one| one.state == State::New && one.later >= Some(Weight::Problem))
         };
-        let is_repair = *trials.entry(setting.identity()).or_insert_with(|| may_try && brings_fault_back());
+        let is_repair = *trials.entry(setting.identity()).or_insert_with(|| may_try && fixes_fault());
         if is_repair { Meaning::Repair } else { Meaning::Drift }
+    }
+
+    fn today(&self) -> &Observation {
+        self.today.get_or_init(|| observe(self.export, self.export.description(), &self.plan.initial_cluster))
     }
 
     fn gone(&self) -> &BTreeSet<CauseId> {
         self.gone.get_or_init(|| {
-            let then = faults_of(self.plan.initial_cluster.description());
-            if then.is_empty() { then } else { &then - &faults_of(self.export.description()) }
+            let start = &self.plan.initial_cluster;
+            let then = observe(start, start.description(), self.export).faults;
+            if then.shown.is_empty() {
+                return BTreeSet::new();
+            }
+            let changes = compare(&then, &self.today().faults).into_iter();
+            changes
+                .filter(|one| one.state != State::Same && one.later < one.earlier)
+                .map(|one| one.id)
+                .collect()
         })
     }
-}
-
-/// Returns the causes of all problems and warnings.
-fn faults_of(description: &ClusterDescription) -> BTreeSet<CauseId> {
-    let report = description.report();
-    let serious = report.findings.iter().filter(|finding| finding.severity > Severity::Info);
-    let mut all = BTreeSet::from_iter(serious.flat_map(|finding| finding.causes().into_owned()));
-    let stop = AtomicBool::new(false);
-    if let Some(checkup) =
-        report.estate.as_deref().and_then(|estate| Checkup::unasked(estate, &report.findings, || None, &stop))
-    {
-        all.extend(checkup.causes().all.into_iter().map(|cause| cause.id));
-    }
-    all
 }

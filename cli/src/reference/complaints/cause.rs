@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use callboard_sim::impact::cause::CauseKind;
+use callboard_sim::model::unknown::WarningKind;
 use callboard_validator::rules::by_code;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
@@ -47,8 +48,9 @@ pub(crate) struct Cause {
     pub(crate) errors_only: bool,
     pub(crate) sign: Option<Sign>,
     pub(crate) log_waits: Vec<String>,
-    /// The words with which an import warns of it.
-    pub(crate) import_warning: Option<String>,
+    /// The kind of import warning that proves it.
+    #[serde(deserialize_with = "read_warning_kind")]
+    pub(crate) import_warning: Option<WarningKind>,
     /// Whether its fact only makes it possible.
     pub(crate) is_precondition: bool,
     pub(crate) needs: Vec<Need>,
@@ -175,4 +177,12 @@ pub(crate) fn causes_of_message(id: &str, rules: &[&str]) -> Vec<Cause> {
         }
     }
     causes
+}
+
+fn read_warning_kind<'de, D: Deserializer<'de>>(from: D) -> Result<Option<WarningKind>, D::Error> {
+    let name = String::deserialize(from)?;
+    let found = WarningKind::NAMED.iter().find(|(own, _)| *own == name);
+    found
+        .map(|(_, kind)| Some(*kind))
+        .ok_or_else(|| D::Error::custom(format!("no import warning has the kind {name}")))
 }

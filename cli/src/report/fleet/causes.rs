@@ -3,28 +3,52 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::impact::cause::CauseId;
+
 use super::older_reports::{self, OlderReport};
 use super::row::Row;
-use crate::analysis::checkup::causes::{CauseSet, Comparison, keys};
+use crate::analysis::checkup::causes::{self, Check, Evidence, Fault, Faults, Stage, State, Weight, keys};
 use crate::json::fleet::{CauseFactV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 
-fn to_set(row: &ClusterRowV1) -> CauseSet {
-    let facts = |state| row.causes_in(state).filter_map(|cause| Some((cause.id()?, cause.broken_now)));
-    CauseSet {
+fn to_fault(cause: &ClusterCauseV1) -> Fault {
+    let stage = cause.stage.as_deref().map_or_else(|| older_reports::stage_of(cause), Stage::named);
+    Fault { stage, ..Fault::new(Weight::of_problem(cause.broken_now)) }
+}
+
+fn to_faults(row: &ClusterRowV1, evidence: Evidence) -> Faults {
+    let facts = |state| row.causes_in(state).filter_map(|cause| Some((cause.id()?, to_fault(cause))));
+    Faults {
         shown: facts(CauseStateV1::New).chain(facts(CauseStateV1::Same)).collect(),
         unconfirmed: facts(CauseStateV1::NotChecked).collect(),
         masked: row.masked.iter().flatten().filter_map(CauseFactV1::to_id).collect(),
+        evidence,
     }
+}
+
+/// A report that does not list its unread checks is taken to have made those of today.
+fn restore_evidence(before: &ClusterRowV1, today: &ClusterRowV1) -> Evidence {
+    let unread = before.unread_checks.as_ref().or(today.unread_checks.as_ref()).into_iter().flatten();
+    let checks = unread.filter_map(|(keyword, places)| Some((Check::named(keyword)?, places)));
+    Evidence::of_stored_report(
+        checks.flat_map(|(check, places)| places.iter().map(move |place| check.at(place))),
+    )
 }
 
 pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
     if !row.was_read() {
         row.json.masked.clone_from(&before.masked);
+        row.json.unread_checks.clone_from(&before.unread_checks);
     }
-    let earlier = to_set(before);
-    let later = to_set(&row.json);
-    let comparison = Comparison::new(&earlier, &later);
+    let mut earlier = to_faults(before, restore_evidence(before, &row.json));
+    let later = to_faults(&row.json, row.evidence.clone());
     let open = Vec::from_iter(before.causes.iter().filter(|cause| cause.state != CauseStateV1::Fixed));
+    // An older report gives only a part of an identity, which is enough to ask whether its cause is gone.
+    let partial = open.iter().filter_map(|old| Some((older_reports::identify(old)?, to_fault(old))));
+    earlier.unconfirmed.extend(partial.filter(|(id, _)| !later.shown.contains_key(id)));
+    let states = BTreeMap::from_iter(
+        causes::compare(&earlier, &later).into_iter().map(|change| (change.id, change.state)),
+    );
+    let state_of = |id: Option<&CauseId>| states.get(id?).copied();
     let by_id = BTreeMap::from_iter(open.iter().filter_map(|cause| Some((cause.id()?, *cause))));
     let older = OlderReport::new(before, &open);
     // The keys under which an older report would list the causes of today.
@@ -35,7 +59,7 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
         let signs = id.as_ref().and_then(|id| row.signs.get(id)).unwrap_or(&plain);
         let twin = id.as_ref().and_then(|id| by_id.get(id)).copied();
         let is_shown = twin.is_none() && older.shows(signs);
-        let is_known = id.as_ref().is_some_and(|id| !comparison.is_new(id))
+        let is_known = state_of(id.as_ref()) == Some(State::Same)
             || is_shown && (!cause.broken_now || older.shows_harm(signs));
         let twin = twin.or(older.find(signs).filter(|_| is_shown));
         if let Some(twin) = twin {
@@ -45,6 +69,8 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
             cause.state = CauseStateV1::Same;
             cause.first_seen.clone_from(twin.map_or(&before.read_at, |twin| &twin.first_seen));
         } else {
+            // Nobody has been told of it yet, so it stays new although the cluster may be no worse.
+            cause.was_not_checked = state_of(id.as_ref()) == Some(State::NotRead);
             cause.may_have_been_masked =
                 twin.is_none() && (older.may_mask(signs) || id.is_some_and(|id| earlier.hides(&id)));
         }
@@ -57,10 +83,14 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
             None if taken.contains(&old.key) || older.is_second_key(old) => continue,
             None => older_reports::identify(old),
         };
-        let is_fixed = row.json.unknown.is_empty()
-            && id.is_some_and(|id| comparison.is_gone(&id) && row.evidence.rules_out(&id));
+        let is_fixed = row.json.unknown.is_empty() && state_of(id.as_ref()) == Some(State::Fixed);
         let state = if is_fixed { CauseStateV1::Fixed } else { CauseStateV1::NotChecked };
-        row.json.causes.push(ClusterCauseV1 { state, may_have_been_masked: false, ..(*old).clone() });
+        row.json.causes.push(ClusterCauseV1 {
+            state,
+            may_have_been_masked: false,
+            was_not_checked: false,
+            ..(*old).clone()
+        });
     }
     row.json.causes.sort_by_key(|cause| cause.state);
 }

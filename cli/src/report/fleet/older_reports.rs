@@ -15,7 +15,7 @@ use callboard_validator::rules::by_code;
 use serde_json::Value as Json;
 
 use crate::analysis::checkup::causes::keys::GAP_RULE;
-use crate::analysis::checkup::causes::{Cause, Part};
+use crate::analysis::checkup::causes::{Cause, Part, Stage};
 use crate::analysis::checkup::{Symptom, WrongSetting, is_primary};
 use crate::json::fleet::{ClusterCauseV1, ClusterRowV1};
 
@@ -170,9 +170,9 @@ fn patterns(estate: &Estate, cause: &Cause<'_>, role: &str) -> Vec<String> {
         NotSynchronizing if is_unjoined(estate, cause) => {
             vec![format!("replica {server} of {role} has not joined{ANY}{item}")]
         }
-        Flaw(_) | Rule(_) | WitnessOnNode | Unsupported | NodeDown | NodePaused | WitnessOffline
-        | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | BrokenLink | Outage | Takeover
-        | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => Vec::new(),
+        Flaw(_) | Rule(_) | Objection(_) | WitnessOnNode | Unsupported | NodeDown | NodePaused
+        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | BrokenLink | Outage
+        | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => Vec::new(),
     }
 }
 
@@ -290,6 +290,17 @@ impl<'a> OlderReport<'a> {
                 .values()
                 .any(|other| kind_of(&other.key) == "takeover" && other.problem == cause.problem)
     }
+}
+
+/// Returns the stage of a database in a report of 0.2.3, which stored only its sentence.
+pub(super) fn stage_of(cause: &ClusterCauseV1) -> Option<Stage> {
+    let id = cause.id().filter(|id| id.kind == CauseKind::NotSynchronizing)?;
+    let says =
+        |state: &str| Phrase::new(&format!("database {} is {state} on", id.item)).is_in(&words(&cause.text));
+    [("suspended", Stage::Stopped), ("not joined", Stage::Missing)]
+        .into_iter()
+        .find(|(state, _)| says(state))
+        .map(|(_, stage)| stage)
 }
 
 /// Returns as much of the identity of a stored cause as it takes to ask whether its facts were read again.

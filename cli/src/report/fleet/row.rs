@@ -64,6 +64,7 @@ impl Row {
             read_at: None,
             causes: Vec::new(),
             masked: None,
+            unread_checks: None,
             stored_texts: Vec::new(),
             unknown: Vec::new(),
             readings: Vec::new(),
@@ -96,6 +97,10 @@ impl Row {
             .find(|name| !name.is_empty() && *name != crate::report::DEFAULT_ESTATE_NAME);
         let mut row = Row::unread(stated.cloned().unwrap_or_default());
         row.evidence = Evidence::of(&checkup.exam);
+        let unread = row.json.unread_checks.insert(BTreeMap::new());
+        for one in row.evidence.checks_to_store() {
+            unread.entry(one.check.keyword().to_owned()).or_default().push(one.place.clone());
+        }
         row.json.nodes = estate.cluster.nodes.iter().map(|node| node.name.clone()).collect();
         row.json.nodes.sort();
         let replicas = estate.replicas.iter().map(|replica| &replica.server_name);

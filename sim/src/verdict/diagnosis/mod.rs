@@ -82,8 +82,7 @@ impl Repaired {
 impl Diagnosis {
     /// Diagnoses an estate that has a cluster.
     pub fn new(estate: &Estate, intent: &Intent, known: Known<'_>, stop: &AtomicBool) -> Diagnosis {
-        let mut defects = find_defects(estate);
-        defects.retain(|defect| !(intent.accepts_refusals && matches!(defect, Defect::BrokenChains(_))));
+        let defects = unaccepted_defects(estate, intent);
         let stated = match defects.contains(&Defect::NoQuorum) {
             true => Vec::new(),
             false => losses::try_each(estate, intent, known.survived),
@@ -104,11 +103,26 @@ impl Diagnosis {
         if intent.accepts_refusals
             || damage.any(|one| matches!(one, Damage::BrokenChain(_) | Damage::Refusal))
         {
-            unfit_targets
-                .retain(|one| !matches!(one.obstacle, Obstacle::Objection(Objection::ClientsRefused)));
+            unfit_targets.retain(|one| !refuses_clients(one));
         }
         let unread_states = defects::unread_states(estate);
         Diagnosis { defects, unread_states, losses, losses_before_repair, promises, unfit_targets }
+    }
+
+    /// Diagnoses an estate without trying any failure, which a cluster of any size can afford.
+    #[doc(hidden)]
+    pub fn without_failures(estate: &Estate, intent: &Intent) -> Diagnosis {
+        let defects = unaccepted_defects(estate, intent);
+        let mut unfit_targets = targets::find(defects::repair(estate, &defects).as_ref().unwrap_or(estate));
+        unfit_targets.retain(|one| !(intent.accepts_refusals && refuses_clients(one)));
+        Diagnosis {
+            defects,
+            unread_states: defects::unread_states(estate),
+            losses: Vec::new(),
+            losses_before_repair: None,
+            promises: PromiseResults::default(),
+            unfit_targets,
+        }
     }
 
     /// Returns the losses in the stated state. What is already down is left out.
@@ -146,4 +160,14 @@ impl Diagnosis {
             })
             || self.promises.breaches.iter().any(|breach| !other.promises.is_broken(breach.promise))
     }
+}
+
+fn unaccepted_defects(estate: &Estate, intent: &Intent) -> Vec<Defect> {
+    let mut defects = find_defects(estate);
+    defects.retain(|defect| !(intent.accepts_refusals && matches!(defect, Defect::BrokenChains(_))));
+    defects
+}
+
+fn refuses_clients(target: &UnfitTarget) -> bool {
+    matches!(target.obstacle, Obstacle::Objection(Objection::ClientsRefused))
 }

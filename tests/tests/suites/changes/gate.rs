@@ -56,10 +56,10 @@ fn a_new_problem_of_the_target_stops_the_plan_and_is_named() {
 #[test]
 fn what_does_not_affect_the_plan_lets_it_go() {
     let change = failover("", "");
-    for (keys, patch) in [("redo-time = 20", String::new()), ("", missing_logins(&["shop"], "N3"))] {
-        let said = gate(&change, "", &flaws::group(keys, &patch));
-        assert!(said.code == 0 && said.out.starts_with("GO") && !said.out.contains("Warning"), "{said:?}");
-    }
+    let said = gate(&change, "", &flaws::group("redo-time = 20", ""));
+    assert!(said.code == 0 && said.out.starts_with("GO") && !said.out.contains("Warning"), "{said:?}");
+    let said = gate(&change, "", &flaws::group("", &missing_logins(&["shop"], "N3")));
+    assert!(said.code == 0 && said.out.contains(r#"login "shop" is missing on N3"#), "{said:?}");
 }
 
 #[test]

@@ -18,6 +18,7 @@ mod redact_laws;
 mod repair_laws;
 mod saved_results;
 mod server_objects;
+mod source_laws;
 mod source_pairs;
 mod ssis_sources;
 mod symptom_laws;

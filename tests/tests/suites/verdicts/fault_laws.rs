@@ -31,6 +31,9 @@ const UNDONE: [[&str; 2]; 6] = [
     ["SSIS031-1.toml", "SSIS013-1.toml"],
 ];
 
+/// One of three nodes that has no SQL Server and is no possible owner does not belong to the instance.
+const UNDONE_FAULTS: [&str; 2] = ["service-missing", "possible owners"];
+
 /// Writes an estate, and stores its report.
 fn store(files: &Change, name: &str, text: &str) -> Option<Week> {
     files.write(name, text);
@@ -130,16 +133,13 @@ fn pairs<T>(all: &[T]) -> impl Iterator<Item = [&T; 2]> {
     all.iter().enumerate().flat_map(|(at, one)| all[..at].iter().map(move |other| [other, one]))
 }
 
-fn check_pairs_of_faults(count: usize) {
-    let all = Fault::of(&Layout::THREE_NODES);
+fn check_pairs_of_faults(all: &[Fault], count: usize) {
     let is_agent = |fault: &Fault| fault.name.starts_with("agent-");
     // A release has its own flaws, the states of one Agent are one fault, and no patch may overwrite the other.
     let can_meet = |[a, b]: &[&Fault; 2]| {
         a.layout == b.layout
             && (a.is_problem() || b.is_problem())
             && !(is_agent(a) && is_agent(b))
-            // One of three nodes that has no SQL Server and is no possible owner does not belong to the instance.
-            && [a.name.as_str(), b.name.as_str()] != ["service-missing", "possible owners"]
             && ![a, b].iter().any(|one| one.setup.contains("windows-server"))
     };
     let commute = |pair @ [a, b]: &[&Fault; 2]| {
@@ -148,16 +148,16 @@ fn check_pairs_of_faults(count: usize) {
     let mut wrong = Vec::new();
     let files = Change::between("", "");
     let mut singles: BTreeMap<String, (String, Week)> = BTreeMap::new();
-    let drawn = sample(SEED, pairs(&all).filter(can_meet).collect(), usize::MAX);
+    let drawn = sample(SEED, pairs(all).filter(can_meet).collect(), usize::MAX);
     for (number, pair @ [a, b]) in drawn.into_iter().filter(commute).take(count).enumerate() {
         let both = store(&files, "both.toml", &cluster(&pair, &[&a.patch, &b.patch])).unwrap();
+        let mut found = Vec::new();
         for (own, other) in [(a, b), (b, a)] {
             let unused = format!("{}.toml", singles.len());
             let (file, alone) = singles.entry(cluster(&pair, &[&own.patch])).or_insert_with_key(|text| {
                 let week = store(&files, &unused, text).unwrap();
                 (unused, week)
             });
-            let mut found = Vec::new();
             if number < ALWAYS_COMPARED || !only_adds(alone, &both, other.is_problem()) {
                 found.extend(compare_with_both(&files, file, other.is_problem()));
             }
@@ -167,6 +167,10 @@ fn check_pairs_of_faults(count: usize) {
             {
                 found.push(format!("{} is not named", own.name));
             }
+        }
+        if [a.name.as_str(), b.name.as_str()] == UNDONE_FAULTS {
+            assert!(!found.is_empty(), "this exception is no longer needed: {UNDONE_FAULTS:?}");
+        } else {
             wrong.extend(found.iter().map(|what| format!("{} and {}: {what}", a.name, b.name)));
         }
     }
@@ -175,13 +179,13 @@ fn check_pairs_of_faults(count: usize) {
 
 #[test]
 fn some_pairs_of_faults_hide_nothing() {
-    check_pairs_of_faults(if cfg!(feature = "thorough") { 20 } else { 3 });
+    check_pairs_of_faults(&Fault::of(&Layout::THREE_NODES), if cfg!(feature = "thorough") { 20 } else { 3 });
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn no_pair_of_faults_hides_anything() {
-    check_pairs_of_faults(usize::MAX);
+    check_pairs_of_faults(&Fault::of(&Layout::THREE_NODES), usize::MAX);
 }
 
 /// A bad example of a rule's page.
@@ -226,27 +230,27 @@ fn rules_of(files: &Change, file: &str) -> BTreeSet<String> {
 }
 
 /// Pairs up to `count` of the examples that are a problem by themselves, and returns the number of pairs.
-fn check_pairs_of_examples(count: usize) -> usize {
+fn check_pairs_of_examples(examples: Vec<Example>, count: usize) -> usize {
+    let mut needless = Vec::from(UNDONE);
     let files = Change::between("", "");
     let examine = |example: Example| {
         let alone = store(&files, &example.file, &laid_over(&example.base, &example.patch)?)?;
         let rules = rules_of(&files, &example.file);
         (!alone.causes.is_empty() && rules.contains(example.code)).then_some((example, rules, alone))
     };
-    let all =
-        Vec::from_iter(sample(SEED, rule_examples(), usize::MAX).into_iter().filter_map(examine).take(count));
+    let all = Vec::from_iter(sample(SEED, examples, usize::MAX).into_iter().filter_map(examine).take(count));
     let mut wrong = Vec::new();
     let mut tried = 0;
     for [(a, of_a, a_alone), (b, of_b, b_alone)] in pairs(&all).filter(|[(a, ..), (b, ..)]| a.base == b.base)
     {
-        let is_undone = UNDONE.iter().any(|pair| [a, b].iter().all(|one| pair.contains(&one.file.as_str())));
+        let exception = UNDONE.iter().find(|pair| [a, b].iter().all(|one| pair.contains(&one.file.as_str())));
         let in_turn = |first: &Example, second: &Example| laid_over(&files.read(&first.file), &second.patch);
         // A pair counts only if both are still there: neither overwrites or includes the other.
         let Some((both, _)) = in_turn(a, b).zip(in_turn(b, a)).filter(|(one, other)| are_equal(one, other))
         else {
             continue;
         };
-        if of_a.contains(b.code) || of_b.contains(a.code) || is_undone {
+        if of_a.contains(b.code) || of_b.contains(a.code) {
             continue;
         }
         let Some(week) = store(&files, "both.toml", &both) else { continue };
@@ -257,20 +261,38 @@ fn check_pairs_of_examples(count: usize) -> usize {
                 .into_iter()
                 .filter(|(_, alone)| tried <= ALWAYS_COMPARED || !only_adds(alone, &week, true));
             let found = open.filter_map(|(one, _)| compare_with_both(&files, &one.file, true));
-            wrong.extend(found.map(|what| format!("{} and {}: {what}", a.file, b.file)));
+            let found = Vec::from_iter(found.map(|what| format!("{} and {}: {what}", a.file, b.file)));
+            match exception {
+                Some(pair) if !found.is_empty() => needless.retain(|other| other != pair),
+                Some(_) | None => wrong.extend(found),
+            }
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    // A sample need not meet the exceptions.
+    assert!(count < usize::MAX || needless.is_empty(), "these exceptions are no longer needed: {needless:?}");
     tried
 }
 
 #[test]
 fn some_pairs_of_rule_examples_hide_nothing() {
-    assert!(check_pairs_of_examples(5) > 0);
+    assert!(check_pairs_of_examples(rule_examples(), 5) > 0);
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn no_pair_of_rule_examples_hides_anything() {
-    assert!(check_pairs_of_examples(usize::MAX) > 1_000);
+    assert!(check_pairs_of_examples(rule_examples(), usize::MAX) > 1_000);
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_each_exception_is_needed() {
+    let mut faults = Fault::of(&[Layout::Instance]);
+    faults.retain(|one| UNDONE_FAULTS.contains(&one.name.as_str()));
+    assert_eq!(faults.len(), 2);
+    check_pairs_of_faults(&faults, 1);
+    let mut examples = rule_examples();
+    examples.retain(|one| UNDONE.as_flattened().contains(&one.file.as_str()));
+    check_pairs_of_examples(examples, usize::MAX);
 }

@@ -2,9 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_sim::impact::readiness::{
-    ConditionState, Gravity, Listing, Meaning, Objection, Occasion, meaning_of_flaw,
-};
+use callboard_sim::impact::readiness::{ConditionState, Gravity, Listing, Meaning, Objection, Occasion};
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_tests::Overlay;
@@ -303,11 +301,10 @@ fn check_flaws(count: usize) {
         let mut trial =
             Trial::new(fault.layout, [&fault.layout.setup(), &fault.setup], &fault.patch, plan, "N2");
         match trial.find(|one| one.flaw().map(|flaw| flaw.kind) == fault.flaw()) {
-            Some(objection) => trial.check(&objection),
-            // Only a primary has this flaw, so no move from the stated state meets it.
-            None if fault.flaw() == Some(FlawKind::DatabaseSuspect) => {
-                trial.check_report(meaning_of_flaw(FlawKind::DatabaseSuspect).meaning);
-            }
+            Some(objection) if fault.node == trial.node => trial.check(&objection),
+            Some(_) => wrong.push(format!("{} needs no `usual-node`", fault.name)),
+            // No move meets a flaw that only a primary has. `gate_laws` holds the other commands to it.
+            None if fault.node != trial.node => {}
             None => wrong.push(format!("{} does not raise {}", trial.title, fault.name)),
         }
         wrong.append(&mut trial.wrong);

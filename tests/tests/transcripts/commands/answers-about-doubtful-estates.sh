@@ -51,6 +51,7 @@ callboard diff good.toml bad.toml --format brief | head -1
 sed "s/, { name = 'N3' }//" bad.toml > two-nodes.toml
 callboard diff bad.toml two-nodes.toml | labelled Verdict Result Note
 #> PARTLY WORSE  two-nodes.toml is better than bad.toml in 1 of 25 simulated cases, and worse in 6
+#> Result   only in two-nodes.toml, too few votes are left for quorum, and there is no witness
 #> Note     only in bad.toml, so not compared: 4 faults
 
 ## `diff` tells of a registry that differs between nodes, and still compares the role

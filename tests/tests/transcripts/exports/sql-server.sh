@@ -144,7 +144,7 @@ second 's/ CONNECTED/ DISCONNECTED/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` is DISCONNECTED
 #> [[replica]]    estimated-data-loss = 0  synchronization-state = "NOT SYNCHRONIZING"
-#> [[import-warning]]  could-decide = false  source = "changed.txt:6"  text = "replica `N2` of `Sales EU` is DISCONNECTED, for a reason that was not read"
+#> [[import-warning]]  kind = "disconnected"  availability-group = "Sales EU"  could-decide = false  object = "N2"  source = "changed.txt:6"  text = "replica `N2` of `Sales EU` is DISCONNECTED, for a reason that was not read"
 second 's/bills 1 SYNCHRONIZED/bills 0 SYNCHRONIZED/'
 #>   changed.txt: the query for replicas
 #> [[replica]]    estimated-data-loss = 0  synchronization-state = "SYNCHRONIZING"

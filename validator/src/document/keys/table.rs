@@ -708,4 +708,7 @@ keys! {
     + LogonCheck: CheckAccount "account" => changed_with_table(Text(Account)),
     + LogonCheck: CheckPassed "passed" => changed_with_table(Flag),
     + LogonCheck: CheckDetail "detail" => changed_with_table(Text(M::FreeText)),
+    + ImportWarning: WarningKind "kind" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
+    + ImportWarning: WarningObject "object" => changed_with_table(Text(M::HostEndpoint)),
+    + ImportWarning: WarningGroup "availability-group" => changed_with_table(Text(M::Resource)),
 }

@@ -13,6 +13,7 @@ mod shared_volumes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::model::unknown::{WarnedState, WarningKind};
 use callboard_sim::model::version::{SqlVersion, WindowsVersion, ssis_versions_of_service};
 
 use super::inventory::{FactValue, Inventory};
@@ -122,11 +123,6 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
     (files, unknown)
 }
 
-/// Returns the one import warning that stands for all that could not be read on a node which is down.
-pub fn down_node_warning(node: &str) -> String {
-    format!("`{node}` is down, and was not read")
-}
-
 /// Adds the findings that no other key records, so that a report of the estate is that of its exports.
 pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
     let Some(estate) = files.0.get_mut(ESTATE_FILE_NAME) else { return };
@@ -144,7 +140,8 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
                 false,
             ))
         } else if let Some(node) = notes.gaps_of_down_nodes.get(&note.text) {
-            down_nodes.insert(node).then(|| (note, down_node_warning(node), true))
+            // One warning stands for all that could not be read there.
+            down_nodes.insert(node).then(|| (note, format!("`{node}` is down, and was not read"), true))
         } else {
             Some((note, note.text.clone(), true))
         }
@@ -156,6 +153,18 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
         section.set_text("text", Some(&clean(&text)));
         if !could_decide {
             section.set_value("could-decide", FactValue::Flag(false));
+        }
+        let down = notes
+            .gaps_of_down_nodes
+            .get(&note.text)
+            .filter(|_| could_decide)
+            .map(|node| WarnedState::of_node(WarningKind::Down, node));
+        if let Some(state) = down.as_ref().or(notes.states.get(&note.text)) {
+            section.set_text("kind", Some(state.kind.name()));
+            section.set_text("object", Some(&clean(&state.object)));
+            if let Some(group) = &state.availability_group {
+                section.set_text("availability-group", Some(&clean(group)));
+            }
         }
         for (_, line) in section.to_toml_lines() {
             estate.extend(line.bytes().chain([b'\n']));

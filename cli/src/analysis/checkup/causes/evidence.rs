@@ -2,36 +2,39 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::decisions::served::listed_stores;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::{FlawCheck, meaning_of_flaw};
 use callboard_sim::model::distributed::LinkState;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::{CheckedNodes, FlawKind};
+use callboard_sim::model::flaw::{CheckedNodes, TakeoverCondition};
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::object::Object;
-use callboard_sim::model::replica_health::{ReplicaCheck, UnusableState};
-use callboard_sim::model::server_object::Cost;
-use callboard_sim::model::service::StartType;
+use callboard_sim::model::replica_health::ReplicaCheck;
+use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::diagnosis::Defect;
-use callboard_validator::finding::Severity;
 
+use super::check::{Check, PlacedCheck, checks_of, place_of};
 use super::states::of_link;
-use crate::analysis::checkup::effects::{RuleEffect, effect_of};
+use super::{Fault, Weight, lingering};
 use crate::analysis::checkup::settings::of_replica;
 use crate::analysis::checkup::{Exam, is_primary};
 
 /// The evidence that a cause which an examination did not find is not there. The default is none.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Evidence {
-    /// The facts that hold although they are no problem now, such as a missing login that nobody was seen to need.
+    /// The facts that hold although they are no problem now.
     lingering: BTreeSet<CauseId>,
-    /// The causes whose own figures were not read.
-    unmeasured: BTreeSet<CauseId>,
     /// The modes that were read and are right, which no doubt about a failover changes.
     right_modes: BTreeSet<CauseId>,
-    /// The checks that were not made, each with the name of a server or group that it was due for, and once with none.
-    unread: BTreeSet<(FlawCheck, String)>,
+    /// The checks that were not made.
+    pub(super) unread: BTreeSet<PlacedCheck>,
+    /// The import warnings that could decide. `None` if these and `unread` are not all that can keep a cause from
+    /// showing, as in a stored report or a cluster without quorum.
+    import_warnings: Option<BTreeSet<String>>,
+    /// Whether any server was read. Otherwise the estate was typed, or comes from exports of the cluster alone.
+    has_read_servers: bool,
     has_states: bool,
     has_settings: bool,
     has_failovers: bool,
@@ -49,14 +52,33 @@ impl Evidence {
         }
     }
 
+    /// Restores the evidence of a report from its [`Self::checks_to_store`].
+    pub(crate) fn of_stored_report(unread: impl IntoIterator<Item = PlacedCheck>) -> Evidence {
+        Evidence { unread: unread.into_iter().collect(), ..Evidence::complete() }
+    }
+
+    /// Knows only which checks were made, which takes no simulation.
+    pub(crate) fn of_checks(estate: &Estate) -> Evidence {
+        let mut evidence = Evidence::default();
+        evidence.add_unread_of_cluster(estate);
+        evidence.add_unread_of_replicas(estate);
+        evidence.add_unread_of_nodes(estate);
+        evidence
+    }
+
     pub(crate) fn of(exam: &Exam) -> Evidence {
         let Exam { estate, diagnosis, .. } = exam;
         let runs = !diagnosis.defects.contains(&Defect::NoQuorum);
         // What an import could not read may be just what showed a cause.
-        let has_settings = runs && estate.import_warnings.iter().all(|warning| !warning.could_decide);
+        let deciding = estate.import_warnings.iter().filter(|warning| warning.could_decide);
+        let warnings = BTreeSet::from_iter(deciding.map(|warning| warning.text.clone()));
+        let has_settings = runs && warnings.is_empty();
         let mut evidence = Evidence {
-            lingering: lingering_facts(exam),
+            lingering: lingering::find(exam),
             right_modes: right_modes(estate),
+            has_read_servers: estate.cluster.nodes.iter().any(|node| node.read_at.is_some())
+                || estate.replicas.iter().any(|replica| replica.read_at.is_some()),
+            import_warnings: runs.then_some(warnings),
             has_states: runs
                 && diagnosis.unread_states.is_empty()
                 && estate.replicas.iter().all(|replica| !replica.synchronization_state_is_unknown),
@@ -65,19 +87,76 @@ impl Evidence {
                 && diagnosis.promises.open.is_empty()
                 && diagnosis.losses.iter().all(|loss| loss.doubt.is_none()),
             has_objects: true,
-            ..Evidence::default()
+            ..Evidence::of_checks(estate)
         };
-        evidence.add_unread_of_replicas(estate);
-        evidence.add_unread_of_nodes(estate);
-        let unread = estate.links().filter(|(_, link)| link.state == LinkState::Unread);
-        evidence.unmeasured.extend(unread.map(|(group, link)| of_link(estate, group, link)));
+        if has_unlisted_replicas(estate) {
+            evidence.has_settings &= evidence.has_failovers && !estate.replicas.is_empty();
+        }
         evidence
     }
 
-    pub(crate) fn rules_out(&self, id: &CauseId) -> bool {
-        !self.lingering.contains(id) && self.was_read(id)
+    pub(crate) fn checks_to_store(&self) -> impl Iterator<Item = &PlacedCheck> {
+        self.unread.iter().filter(|one| one.can_decide())
     }
 
+    pub(crate) fn has_checked_instance(&self, server: &str, check: ReplicaCheck) -> bool {
+        self.has_made(&Check::Flaw(FlawCheck::Replica(check)).at(server))
+    }
+
+    pub(crate) fn has_made(&self, check: &PlacedCheck) -> bool {
+        !self.unread.contains(check)
+    }
+
+    pub(super) fn still_holds(&self, id: &CauseId) -> bool {
+        self.lingering.contains(id)
+    }
+
+    /// Returns whether a cause that a `later` export shows could have been there without showing in this one.
+    pub(super) fn may_overlook(&self, id: &CauseId, fault: &Fault, later: &Evidence) -> bool {
+        // People type the problems that they know of, but not each detail that only earns a warning.
+        let is_detail = matches!(id.kind, CauseKind::Flaw(_)) && fault.weight < Weight::Problem;
+        is_detail && !self.has_read_servers && later.has_read_servers
+            || self.lacks_check_of(later, id, fault)
+            || self.may_hang_on_any_fact(id) && !self.has_failovers && !self.reads_as_much_as(later)
+    }
+
+    /// Returns whether this export would show a cause that an `earlier` one has shown.
+    pub(super) fn has_read_again(&self, id: &CauseId, fault: &Fault, earlier: &Evidence) -> bool {
+        !self.lacks_check_of(earlier, id, fault) && (self.was_read(id) || self.reads_as_much_as(earlier))
+    }
+
+    /// A check that the other export has done without is not needed to show the cause.
+    fn lacks_check_of(&self, other: &Evidence, id: &CauseId, fault: &Fault) -> bool {
+        checks_of(id, fault.source.as_deref())
+            .iter()
+            .any(|check| !self.has_made(check) && other.has_made(check))
+    }
+
+    fn reads_as_much_as(&self, other: &Evidence) -> bool {
+        let warnings = self.import_warnings.as_ref().zip(other.import_warnings.as_ref());
+        // These two come and go with the state of a replica or a takeover, whatever was read.
+        let mut unread = self.unread.iter().filter(|one| !matches!(one.check, Check::Lag | Check::Cell(_)));
+        warnings.is_some_and(|(own, others)| own.is_subset(others)) && unread.all(|one| !other.has_made(one))
+    }
+
+    /// Returns whether a cause is concluded from many facts, rather than read by a check of its own.
+    #[deny(clippy::wildcard_enum_match_arm, reason = "each kind must have its row")]
+    fn may_hang_on_any_fact(&self, id: &CauseId) -> bool {
+        use CauseKind::*;
+        match id.kind {
+            Flaw(_) | Gap(_) | NoPermissions | NoService | BrokenLink | NodeDown | NodePaused
+            | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo => false,
+            ManualFailover | Asynchronous => !self.right_modes.contains(id),
+            Objection(condition) => {
+                matches!(condition, TakeoverCondition::Works | TakeoverCondition::ClientsConnect)
+            }
+            Rule(_) | PackagesUnserved | NoAddress | NotPossibleOwner | RequiredSecondaries | NoAutoStart
+            | AntiAffinity | NoWitness | WitnessOnNode | DiskOnly | NoVote | Unsupported | Outage
+            | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => true,
+        }
+    }
+
+    /// Returns whether nothing is open that could hide a cause, whatever another export has read.
     #[deny(
         clippy::wildcard_enum_match_arm,
         reason = "a kind without a check would be fixed by not being read"
@@ -88,23 +167,25 @@ impl Evidence {
             Flaw(kind) => self.has_checked(meaning_of_flaw(kind).check, id),
             NoPermissions => self.has_checked(FlawCheck::Replica(ReplicaCheck::Permissions), id),
             NoService => self.has_checked(FlawCheck::Services, id),
-            BrokenLink => self.has_states && self.has_settings && !self.unmeasured.contains(id),
+            BrokenLink => self.has_states && self.has_settings && self.has_made(&Check::Link.at_both(id)),
             Gap(_) => self.has_objects,
-            NodeDown | NodePaused | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag
-            | Redo => self.has_states && !self.unmeasured.contains(id),
+            Objection(condition) => self.has_made(&Check::Cell(condition).at_both(id)),
+            NodeDown | NodePaused | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing => {
+                self.has_states
+            }
+            Lag => self.has_states && self.has_made(&Check::Lag.at_both(id)),
+            Redo => self.has_states && self.has_checked_instance(&id.server, ReplicaCheck::Redo),
             ManualFailover | Asynchronous => {
                 self.has_failovers || self.has_settings && self.right_modes.contains(id)
             }
-            Rule(_) | PackagesUnserved | NoAddress | NotPossibleOwner | RequiredSecondaries | NoAutoStart
-            | AntiAffinity | NoWitness | WitnessOnNode | DiskOnly | NoVote | Unsupported | Outage
-            | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
-                self.has_failovers
-            }
+            PackagesUnserved => self.has_failovers && self.has_made(&Check::SetupFolder.anywhere()),
+            Rule(_) | NoAddress | NotPossibleOwner | RequiredSecondaries | NoAutoStart | AntiAffinity
+            | NoWitness | WitnessOnNode | DiskOnly | NoVote | Unsupported | Outage | Takeover
+            | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => self.has_failovers,
         }
     }
 
     fn has_checked(&self, check: FlawCheck, id: &CauseId) -> bool {
-        let place = if id.server.is_empty() { &id.object } else { &id.server };
         match check {
             FlawCheck::Nothing => false,
             FlawCheck::Cluster => self.has_failovers,
@@ -114,24 +195,49 @@ impl Evidence {
             | FlawCheck::Agent
             | FlawCheck::Folders
             | FlawCheck::Certificate
-            | FlawCheck::Directory => self.has_settings && !self.unread.contains(&(check, place.clone())),
+            | FlawCheck::Directory => {
+                self.has_settings && self.has_made(&Check::Flaw(check).at(place_of(id)))
+            }
         }
     }
 
     fn add_unread<'a>(&mut self, check: FlawCheck, places: impl IntoIterator<Item = &'a String>) {
-        let names = places.into_iter().map(|name| name.trim().to_lowercase());
-        self.unread.extend(names.chain([String::new()]).map(|name| (check, name)));
+        let check = Check::Flaw(check);
+        self.unread.extend(places.into_iter().map(|name| check.at(name)).chain([check.anywhere()]));
+    }
+
+    fn add_unread_of_cluster(&mut self, estate: &Estate) {
+        for fact in &estate.unknown {
+            self.unread.extend([Check::of_unknown(estate, *fact), Check::Key(fact.key).anywhere()]);
+        }
+        if estate.has_only_availability_groups {
+            self.unread.extend([Check::CLUSTER, Check::Flaw(FlawCheck::Directory)].map(Check::anywhere));
+        }
+        if has_unlisted_replicas(estate)
+            || estate.replicas.is_empty() && !self.has_made(&Check::Key("resource").anywhere())
+        {
+            self.unread.insert(Check::Replicas.anywhere());
+        }
+        if uses_unread_folder(estate) {
+            self.unread.insert(Check::SetupFolder.anywhere());
+        }
     }
 
     fn add_unread_of_replicas(&mut self, estate: &Estate) {
         let checks = || ReplicaCheck::NAMED.iter().map(|(_, check)| *check);
         for (id, replica) in estate.replicas.pairs() {
             if !is_primary(estate, id) && !replica.has_measured_lag() {
-                self.unmeasured.insert(of_replica(estate, CauseKind::Lag, id));
+                self.unread.insert(Check::Lag.at_both(&of_replica(estate, CauseKind::Lag, id)));
             }
-            if replica.is_unchecked(ReplicaCheck::Redo) {
-                self.unmeasured.insert(of_replica(estate, CauseKind::Redo, id));
+            if replica.synchronization_state_is_unknown {
+                self.unread.insert(Check::Synchronization.at_both(&of_replica(
+                    estate,
+                    CauseKind::NotSynchronizing,
+                    id,
+                )));
             }
+            let uncompared = ServerObjectKind::all().filter(|kind| !replica.compared.contains(kind));
+            self.unread.extend(uncompared.map(|kind| Check::Objects(kind).at(&replica.server_name)));
             let unchecked = checks().filter(|check| replica.is_unchecked(*check)).map(FlawCheck::Replica);
             for check in unchecked.chain(replica.log_backups.is_none().then_some(FlawCheck::LogBackups)) {
                 let nodes = estate.replica_nodes(id).iter().map(|node| &estate.cluster.nodes[node].name);
@@ -141,14 +247,10 @@ impl Evidence {
                 );
             }
         }
-        // Nothing is known about the replicas of a group that lists none.
-        if estate
-            .resources
-            .pairs()
-            .any(|(id, one)| one.is_availability_group() && estate.availability_group(id).is_none())
-        {
-            self.has_settings &= self.has_failovers && !estate.replicas.is_empty();
-        }
+        let objects = estate.availability_groups.iter().flat_map(|group| group.server_objects.iter());
+        self.unread.extend(objects.filter(|one| one.is_need_unknown).map(|one| Check::Need.at(&one.name)));
+        let links = estate.links().filter(|(_, link)| link.state == LinkState::Unread);
+        self.unread.extend(links.map(|(group, link)| Check::Link.at_both(&of_link(estate, group, link))));
     }
 
     fn add_unread_of_nodes(&mut self, estate: &Estate) {
@@ -187,36 +289,19 @@ fn right_modes(estate: &Estate) -> BTreeSet<CauseId> {
     all
 }
 
-fn lingering_facts(Exam { estate, findings, .. }: &Exam) -> BTreeSet<CauseId> {
-    let warnings = findings.iter().filter(|one| {
-        one.severity == Severity::Warning
-            && (one.flaw.is_some() || effect_of(one) == Some(RuleEffect::Refusal))
-    });
-    let mut all = BTreeSet::from_iter(warnings.flat_map(|one| one.causes().into_owned()));
-    for object in estate.availability_groups.iter().flat_map(|group| group.server_objects.iter()) {
-        // A job is copied disabled on purpose.
-        let wrong =
-            object.differences.iter().filter(|(_, one)| one.cost(object.kind, true) == Cost::NotWorking);
-        all.extend(wrong.map(|(on, _)| {
-            CauseId::new(CauseKind::Gap(object.kind))
-                .on(&estate.replicas[*on].server_name)
-                .about(&object.name)
-        }));
-    }
-    // An Agent that is disabled on every replica is no flaw, but it does not run either.
-    for service in estate.services.iter().filter(|one| one.start_type == StartType::Disabled) {
-        all.insert(CauseId::from_flaw(
-            FlawKind::AgentDisabled,
-            "",
-            &estate.cluster.nodes[service.node].name,
-            &service.name,
-        ));
-    }
-    for replica in estate.replicas.iter() {
-        let group = &estate.resources[replica.availability_group].name;
-        let suspect =
-            replica.health.unusable_databases.iter().filter(|(_, state)| *state == UnusableState::Suspect);
-        all.extend(suspect.map(|(name, _)| CauseId::from_flaw(FlawKind::DatabaseSuspect, group, "", name)));
-    }
-    all
+/// Nothing is known about the replicas of a group that lists none.
+fn has_unlisted_replicas(estate: &Estate) -> bool {
+    estate
+        .resources
+        .pairs()
+        .any(|(id, one)| one.is_availability_group() && estate.availability_group(id).is_none())
+}
+
+/// Returns whether a configuration file of SSIS names a folder into which the collector did not look.
+fn uses_unread_folder(estate: &Estate) -> bool {
+    let names_one = |content, node| {
+        listed_stores(estate, content, None, node).flatten().any(|store| estate.stores[store].is_unread)
+    };
+    let mut contents = estate.file_contents.iter().flatten().copied();
+    contents.any(|content| estate.cluster.nodes.ids().any(|node| names_one(content, node)))
 }

@@ -11,29 +11,13 @@ use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
 use callboard_validator::finding::Severity;
+use callboard_validator::rule::{Implication, RuleEffect};
+use callboard_validator::rules::{RULES, by_code};
 
 use super::states::of_node;
-use crate::analysis::checkup::effects::{
-    DCOM_RULE, EARLY_START_RULE, RuleEffect, SHARED_SERVICE_RULE, WRONG_TYPE_RULE, effect_of,
-    wrong_configuration,
-};
+use crate::analysis::checkup::effects::wrong_configuration;
 use crate::analysis::checkup::settings::{barring, of_replica, wrong_modes};
 use crate::analysis::checkup::{Exam, Symptom, WrongSetting};
-
-/// The rules that check what the configuration file of SSIS says.
-const CONTENT_RULES: &[&str] = &["SSIS007", "SSIS013", "SSIS014", "SSIS015", "SSIS016"];
-/// The rules whose error leaves others with nothing to check.
-const HIDDEN_RULES: [(&str, &[&str]); 6] = [
-    // No service is named, or none of that name is installed.
-    (WRONG_TYPE_RULE, &["SSIS009"]),
-    ("SSIS009", &[SHARED_SERVICE_RULE, EARLY_START_RULE]),
-    // The file is missing or malformed.
-    ("SSIS012", CONTENT_RULES),
-    ("SSIS021", CONTENT_RULES),
-    // The package folder is missing, or the file names another.
-    ("SSIS013", &["SSIS014"]),
-    ("SSIS016", &["SSIS007", "SSIS013", "SSIS014"]),
-];
 
 pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     let estate = &exam.estate;
@@ -41,12 +25,10 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     for defect in &exam.diagnosis.defects {
         all.extend(behind_defect(exam, defect));
     }
-    let has_error =
-        |code: &str| exam.findings.iter().any(|one| one.code == code && one.severity == Severity::Error);
-    for (_, hidden) in HIDDEN_RULES.into_iter().filter(|(code, _)| has_error(code)) {
-        all.extend(hidden.iter().copied().map(CauseKind::Rule).map(CauseId::new));
-    }
-    if has_error(WRONG_TYPE_RULE) {
+    let errors = || exam.findings.iter().filter(|one| one.severity == Severity::Error);
+    let hidden = errors().filter_map(|one| by_code(one.code)).flat_map(|rule| rule.hides);
+    all.extend(hidden.copied().map(CauseKind::Rule).map(CauseId::new));
+    if errors().any(|one| one.effect() == RuleEffect::ServiceNotRun) {
         all.extend(dormant_errors(exam));
     }
     for symptom in &exam.symptoms {
@@ -79,7 +61,7 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
 /// These are known, but do their harm only once a service runs.
 fn dormant_errors(exam: &Exam) -> Vec<CauseId> {
     let errors = exam.findings.iter().filter(|one| {
-        matches!(effect_of(one), Some(RuleEffect::WrongConfiguration | RuleEffect::NoStart))
+        matches!(one.effect(), RuleEffect::WrongConfiguration | RuleEffect::NoStart)
             && one.severity == Severity::Error
     });
     errors.flat_map(|one| one.causes().into_owned()).collect()
@@ -137,8 +119,12 @@ fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     if owners.len() < 2 && estate.availability_group_in_role(role).is_none() {
         for node in estate.cluster.all_nodes().difference(owners).iter() {
             // These count only on the node that the role would get first.
-            let rules = [EARLY_START_RULE, DCOM_RULE].into_iter().filter(|_| !estate.intended.is_empty());
-            all.extend(rules.map(|code| of_node(estate, CauseKind::Rule(code), node)));
+            let rules = RULES.iter().filter(|rule| {
+                !estate.intended.is_empty()
+                    && (rule.effect == RuleEffect::Refusal
+                        || rule.implies.contains(&Implication::StartsAtBoot))
+            });
+            all.extend(rules.map(|rule| of_node(estate, CauseKind::Rule(rule.code), node)));
             all.extend(barring(estate, role, node).flat_map(|one| one.causes(estate)));
             all.extend(
                 [CauseKind::NoAddress, CauseKind::Takeover]

@@ -1,13 +1,19 @@
 //! Lists each wrong fact of a cluster once, however many rules and failures show it.
 //!
 //! `states` has the causes of what is broken now, `calls` those of authentication, and `masks` what they would hide.
-//! `comparison` decides what is new and, with `evidence`, what is fixed. `keys` has the keys of stored reports.
+//! An `observation` adds the warnings and `objections`. `comparison` decides what is new or fixed between two, with
+//! the `stage` of each cause and the `evidence` of each `check`. `keys` has the keys of stored reports.
 
 pub(crate) mod calls;
+mod check;
 mod comparison;
 mod evidence;
 pub(crate) mod keys;
+mod lingering;
 mod masks;
+mod objections;
+mod observation;
+mod stage;
 mod states;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,12 +24,17 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::rule::RuleEffect;
 
 use self::calls::{FailingCall, FailingCalls};
-pub(crate) use self::comparison::{CauseSet, Comparison};
+pub(crate) use self::check::Check;
+pub(crate) use self::comparison::{Change, Fault, Faults, State, Weight, compare};
 pub(crate) use self::evidence::Evidence;
-pub(crate) use self::states::{failed_beside, states_of};
-use super::effects::{self, Fit, RuleEffect, Suspect};
+pub(crate) use self::objections::{PlacedObjection, find_twin};
+pub(crate) use self::observation::{Observation, Selection};
+pub(crate) use self::stage::Stage;
+pub(crate) use self::states::failed_beside;
+use super::effects::{self, Fit, Suspect};
 use super::{Checkup, Exam, Symptom};
 use crate::analysis::findings::flaws_of_finding;
 
@@ -36,6 +47,8 @@ pub(crate) struct Cause<'a> {
     pub(crate) symptom: &'a Symptom,
     pub(crate) part: Part<'a>,
     pub(crate) is_broken_now: bool,
+    /// The first defect that it explains.
+    pub(crate) harm: Option<&'a Defect>,
     /// The keys of the symptoms that state it, and then those of its effects. Never empty.
     pub(crate) keys: Vec<String>,
 }
@@ -72,7 +85,7 @@ impl Checkup {
         let mut causes =
             Causes { all: Vec::new(), masked: masks::find(&self.exam), positions: BTreeMap::new() };
         // Where a rule says what is wrong with a configuration, the packages that it lacks are only its effect.
-        let has_wrong_file = suspects.iter().any(|one| one.effect == Some(RuleEffect::WrongConfiguration));
+        let has_wrong_file = suspects.iter().any(|one| one.effect == RuleEffect::WrongConfiguration);
         for &(problem, symptom) in &symptoms {
             for (id, part) in split(estate, symptom) {
                 if id.kind == CauseKind::PackagesUnserved && has_wrong_file {
@@ -81,7 +94,7 @@ impl Checkup {
                 }
                 let is_broken_now = matches!(part, Part::Gap(gap) if symptom.locks_out(estate, gap));
                 let keys = vec![keys::of_symptom(estate, symptom, &id)];
-                causes.add(Cause { id, problem, symptom, part, is_broken_now, keys });
+                causes.add(Cause { id, problem, symptom, part, is_broken_now, harm: None, keys });
             }
         }
         // A defect can explain another that comes before it, so all are listed before any is traced.
@@ -93,7 +106,7 @@ impl Checkup {
             let found = trace(&self.exam, &suspects, symptom).into_iter();
             for Trace { id, part, origins } in found.flat_map(|one| one.by_call(&calls, is_broken_now)) {
                 let keys = vec![keys::of_symptom(estate, symptom, &id)];
-                traces.push((Cause { id, problem, symptom, part, is_broken_now, keys }, origins));
+                traces.push((Cause { id, problem, symptom, part, is_broken_now, harm: None, keys }, origins));
             }
         }
         traces.sort_by_key(|(_, origins)| !origins.is_empty());
@@ -198,13 +211,13 @@ impl<'a> Causes<'a> {
         }
         for at in found {
             self.all[at].absorb(&effect);
+            if let Symptom::Defect(defect) = effect.symptom
+                && !matches!(self.all[at].symptom, Symptom::Defect(_))
+            {
+                self.all[at].harm.get_or_insert(defect);
+            }
         }
         self.masked.insert(effect.id);
-    }
-
-    pub(crate) fn to_set(&self) -> CauseSet {
-        let shown = self.all.iter().map(|cause| (cause.id.clone(), cause.is_broken_now)).collect();
-        CauseSet { shown, masked: self.masked.clone(), ..CauseSet::default() }
     }
 }
 

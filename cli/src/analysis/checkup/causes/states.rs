@@ -11,16 +11,13 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Severity, Subject};
+use callboard_validator::rule::{Implication, RuleEffect};
+use callboard_validator::rules::by_code;
 use callboard_validator::words::names::same_name;
 
 use super::{Part, Trace};
-use crate::analysis::checkup::effects::{
-    EARLY_START_RULE, RuleEffect, SHARED_SERVICE_RULE, Suspect, clustered_primary, wrong_configuration,
-};
+use crate::analysis::checkup::effects::{Suspect, clustered_primary, wrong_configuration};
 use crate::analysis::checkup::settings::of_replica;
-
-/// The rules on a dependency or a checkpoint of SSIS, whose lack shows at a failover.
-const FAILOVER_RULES: [&str; 4] = ["SSIS007", "SSIS010", "SSIS011", "SSIS022"];
 
 pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &Defect) -> Vec<Trace<'a>> {
     let (id, origins) = match *defect {
@@ -46,11 +43,6 @@ pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &D
     vec![Trace { id, part: Part::Whole, origins }]
 }
 
-/// Identifies the states of a defect, whatever explains them.
-pub(crate) fn states_of(estate: &Estate, defect: &Defect) -> Vec<CauseId> {
-    trace(estate, &[], defect).into_iter().map(|one| one.id).collect()
-}
-
 pub(super) fn of_link(estate: &Estate, group: ResourceId, link: &Link) -> CauseId {
     CauseId::new(CauseKind::BrokenLink).of(&estate.resources[group].name).on(&link.partner)
 }
@@ -60,20 +52,22 @@ pub(super) fn of_node(estate: &Estate, kind: CauseKind, node: NodeId) -> CauseId
 }
 
 fn causing(estate: &Estate, suspects: &[Suspect<'_>], role: GroupId, effect: RuleEffect) -> Vec<CauseId> {
-    let own = suspects
-        .iter()
-        .filter(|one| one.effect == Some(effect) && one.victim == Some(HarmedObject::Role(role)));
+    let own =
+        suspects.iter().filter(|one| one.effect == effect && one.victim == Some(HarmedObject::Role(role)));
     own.flat_map(|one| one.symptom.causes(estate)).collect()
 }
 
 /// Lists the facts that best explain why SSIS runs with a wrong configuration now.
 fn misconfiguring(estate: &Estate, suspects: &[Suspect<'_>], role: GroupId) -> Vec<CauseId> {
+    let implies = |id: &CauseId, implication| {
+        by_code(id.kind.keyword()).is_some_and(|rule| rule.implies.contains(&implication))
+    };
     let mut errors = causing(estate, suspects, role, RuleEffect::WrongConfiguration);
     // What another node does at its start has no effect yet.
-    let owner = of_node(estate, CauseKind::Rule(EARLY_START_RULE), estate.groups[role].owner_node);
-    errors.retain(|one| one.kind != owner.kind || *one == owner);
+    let owner = &estate.cluster.nodes[estate.groups[role].owner_node].name;
+    errors.retain(|one| !implies(one, Implication::StartsAtBoot) || same_name(&one.server, owner));
     let (indirect, direct): (Vec<_>, Vec<_>) =
-        errors.into_iter().partition(|one| FAILOVER_RULES.contains(&one.kind.keyword()));
+        errors.into_iter().partition(|one| implies(one, Implication::ShowsAtFailover));
     if direct.is_empty() { indirect } else { direct }
 }
 
@@ -154,12 +148,12 @@ fn start_blockers(estate: &Estate, suspects: &[Suspect<'_>], id: ResourceId) -> 
     let mut all = Vec::new();
     for finding in suspects
         .iter()
-        .filter(|one| one.effect == Some(RuleEffect::NoStart))
+        .filter(|one| one.effect == RuleEffect::NoStart)
         .filter_map(|one| one.symptom.finding())
     {
         let is_own = finding.name_of(Subject::Resource) == Some(&resource.name)
             || finding.name_of(Subject::Role) == Some(&role.name);
-        if is_own && (finding.severity == Severity::Error || finding.code == SHARED_SERVICE_RULE) {
+        if is_own && (finding.severity == Severity::Error || finding.implies(Implication::SharedService)) {
             let is_here = |one: &CauseId| one.server.is_empty() || same_name(&one.server, owner);
             all.extend(finding.causes().into_owned().into_iter().filter(is_here));
         }

@@ -32,8 +32,9 @@ impl<'a> Coverage<'a> {
         // A warning that states a cause tells what was read, and not what was left out.
         let mut read = exam.clone();
         read.estate.import_warnings.retain(|warning| {
-            let mut stated = all_causes().filter_map(|cause| cause.import_warning.as_deref());
-            warning.could_decide && !stated.any(|words| warning.text.contains(words))
+            let mut stated = all_causes().filter_map(|cause| cause.import_warning);
+            warning.could_decide
+                && !stated.any(|kind| warning.state.as_ref().is_some_and(|state| state.kind == kind))
         });
         Coverage {
             estate: &exam.estate,

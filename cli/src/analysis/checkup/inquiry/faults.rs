@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::Gap;
-use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::impact::cause::CauseKind;
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::server_object::{Cost, ServerObjectKind};
 use callboard_sim::verdict::HarmedObject;
 use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::words::names::same_name;
 
-use super::question::mentions;
 use super::{Fact, Inquiry, Proof, role_of_group};
 use crate::analysis::checkup::Symptom;
 use crate::analysis::findings::role_of_finding;
@@ -30,7 +30,7 @@ impl Inquiry<'_> {
                 fact: Fact::Fault(fault),
                 problem: Some(&self.checkup.problems[fault.problem]),
                 role: self.role_of(fault.symptom),
-                nodes: self.nodes_of(std::slice::from_ref(&fault.id)),
+                nodes: self.nodes_of([&fault.id.server]),
             }));
         }
         proofs
@@ -44,7 +44,7 @@ impl Inquiry<'_> {
             // A disk in Available Storage may be that of any role.
             role: role_of_finding(self.estate, finding)
                 .filter(|role| !self.estate.groups[*role].is_available_storage),
-            nodes: self.nodes_of(&finding.causes()),
+            nodes: self.nodes_of(finding.causes().iter().map(|id| &id.server)),
         }
     }
 
@@ -86,23 +86,21 @@ impl Inquiry<'_> {
 
     /// Finds the states that no key of an estate holds, on the nodes for which nothing better is `known`.
     pub(super) fn find_import_warnings<'s>(&'s self, cause: &Cause, known: &[Proof<'_>]) -> Vec<Proof<'s>> {
-        let Some(words) = &cause.import_warning else { return Vec::new() };
         let estate = self.estate;
         let mut proofs = Vec::new();
-        for warning in estate.import_warnings.iter().filter(|one| one.text.contains(words.as_str())) {
-            let text = warning.text.to_lowercase();
-            let group = estate
-                .availability_groups
-                .iter()
-                .find(|one| mentions(&text, &format!("of `{}`", estate.resources[one.resource].name)));
+        for warning in &estate.import_warnings {
+            let Some(state) = warning.state.as_ref().filter(|state| Some(state.kind) == cause.import_warning)
+            else {
+                continue;
+            };
+            let group = state.availability_group.as_ref().and_then(|name| {
+                estate
+                    .availability_groups
+                    .iter()
+                    .find(|one| same_name(&estate.resources[one.resource].name, name))
+            });
             let role = group.map(|one| role_of_group(estate, one));
-            let nodes: NodeSet = estate
-                .cluster
-                .nodes
-                .pairs()
-                .filter(|(_, one)| mentions(&text, &one.name))
-                .map(|(id, _)| id)
-                .collect();
+            let nodes = self.nodes_of([&state.object]);
             if !known.iter().any(|one| one.role == role && nodes.difference(one.nodes).is_empty()) {
                 proofs.push(Proof { fact: Fact::ImportWarning(&warning.text), problem: None, role, nodes });
             }
@@ -118,8 +116,10 @@ impl Inquiry<'_> {
         Some(role)
     }
 
-    fn nodes_of(&self, ids: &[CauseId]) -> NodeSet {
-        let hosts = BTreeSet::from_iter(ids.iter().filter_map(|id| id.server.split('\\').next()));
+    fn nodes_of<'s>(&self, servers: impl IntoIterator<Item = &'s String>) -> NodeSet {
+        let hosts = BTreeSet::from_iter(
+            servers.into_iter().filter_map(|name| name.split('\\').next()).map(str::to_lowercase),
+        );
         let nodes = self.estate.cluster.nodes.pairs();
         nodes
             .filter(|(_, node)| hosts.contains(node.name.to_lowercase().as_str()))

@@ -12,10 +12,10 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::rule::RuleEffect;
 
 use super::coverage::has_sessions;
 use super::{Fact, Inquiry, Proof, role_of_group, role_of_replica};
-use crate::analysis::checkup::effects::{RuleEffect, effect_of};
 use crate::analysis::checkup::{Problem, Symptom, WrongSetting, is_primary};
 use crate::reference::complaints::{Cause, RoleKind, Sign};
 
@@ -244,7 +244,7 @@ impl Inquiry<'_> {
     /// The rule also reports a primary that is older, which does send its data.
     fn older_secondaries(&self) -> Vec<Proof<'_>> {
         let findings =
-            self.checkup.exam.findings.iter().filter(|one| effect_of(one) == Some(RuleEffect::OlderRelease));
+            self.checkup.exam.findings.iter().filter(|one| one.effect() == RuleEffect::OlderRelease);
         let proofs = findings.map(|one| self.prove_by_finding(one));
         proofs
             .filter(|one| {

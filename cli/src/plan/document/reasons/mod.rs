@@ -135,6 +135,7 @@ pub(super) fn plan_wide_safety_problem(
         instruction: None,
         clauses: Vec::new(),
         repeats_what_if: false,
+        gaps: None,
     }
 }
 

@@ -142,18 +142,21 @@ impl SafetyGate {
     /// Blocks the plan if two resources share an address, drive letter or name between steps, and warns if they
     /// share a probe port. Other temporary findings are harmless.
     fn check_duplicate_identifiers(&mut self, steps: &[PlanStep], checks: &[Checks], end: &Checks) {
-        let mut known: BTreeSet<&str> = end.findings.iter().map(|finding| finding.message.as_str()).collect();
+        let is_duplicate = |one: &&Finding| one.implies(Implication::Duplicate);
+        let mut known = Vec::from_iter(end.findings.iter().filter(is_duplicate));
+        let mut warned = BTreeSet::new();
         for ((step, one), checks) in (1..).zip(steps).zip(checks) {
             if one.changes.iter().any(|change| change.to == Value::ONLINE) {
-                for finding in checks.findings.iter().filter(|one| one.implies(Implication::Duplicate)) {
-                    if is_unacknowledged_error(finding) && known.insert(&finding.message) {
+                for finding in checks.findings.iter().filter(is_duplicate) {
+                    if known.iter().any(|old| old.severity >= finding.severity && old.covers(finding)) {
+                        continue;
+                    }
+                    if is_unacknowledged_error(finding) {
+                        known.push(finding);
                         let finding = finding.clone();
                         self.overridable_blockers
                             .push(OverridableBlocker::DuplicateIdentifier { step, finding });
-                    } else if finding.severity == Severity::Warning
-                        && !known.contains(finding.message.as_str())
-                        && known.insert(finding.code)
-                    {
+                    } else if finding.severity == Severity::Warning && warned.insert(finding.code) {
                         // Each of the two objects has the finding, and one warning covers both.
                         self.warnings
                             .push(PlanWarning::TemporaryDuplicate { step, finding: finding.clone() });

@@ -1,28 +1,39 @@
 //! Rehearses the remaining steps of an approved plan from a fresh export, and keeps what is new since the approval.
 
-mod defects;
+pub(crate) mod faults;
 mod novelty;
+mod partners;
 mod replay;
 
-use callboard_sim::impact::readiness::{ConditionState, Readiness};
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::SideEffect;
+use callboard_sim::impact::cause::CauseId;
+use callboard_sim::impact::readiness::{ConditionState, Gravity, Readiness};
 use callboard_sim::model::flaw::TakeoverCondition;
 use callboard_validator::change::{ClusterDescription, LiveCluster, Refusal};
 use callboard_validator::words::names::same_name;
 
-use self::defects::NewDefects;
+use self::faults::UnapprovedFaults;
+use self::partners::FaultyPartner;
 use self::replay::Replay;
 use super::gate::SafetyGate;
-use super::gate::reasons::{HardPlanBlocker, PlanWarning};
+use super::gate::reasons::{
+    HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, UnreadyTarget,
+};
 use super::health::healthy_replicas;
+use super::position::Position;
 use super::rehearsal::conditions::StepCondition;
 use super::step::PlanStep;
 use super::{Plan, SimulatedStep};
+use crate::analysis::checkup::causes::State;
 
 /// What today's cluster means for a plan. Steps have their numbers in that plan.
 pub(crate) struct Recheck {
     /// The blockers, uncertainties and warnings that nobody has approved.
     pub(crate) news: SafetyGate,
-    pub(crate) defects: NewDefects,
+    pub(crate) faults: UnapprovedFaults,
+    pub(crate) faulty_partners: Vec<FaultyPartner>,
     pub(crate) unchecked: Vec<UncheckedTarget>,
     /// Today's cluster before and after the remaining steps; `None` if one is refused, or the plan has no scenarios.
     pub(crate) ends: Option<[ClusterDescription; 2]>,
@@ -36,27 +47,42 @@ pub(crate) struct UncheckedTarget {
 }
 
 impl Recheck {
-    /// Rehearses the steps after the first `done`.
-    pub(crate) fn of(plan: &Plan, done: usize, export: &LiveCluster) -> Result<Recheck, Refusal> {
+    /// Rehearses the steps after a position.
+    pub(crate) fn of(plan: &Plan, position: &Position<'_>, export: &LiveCluster) -> Result<Recheck, Refusal> {
+        let done = position.done;
         let remaining = &plan.steps[done..];
         let has_scenarios = !plan.safety_gate.scenarios.is_empty();
         let planned = remaining.first().map_or(&plan.final_cluster, |first| first.step.cluster_before());
         let cluster = complete(export, planned);
-        let defects = NewDefects::find(plan, done, planned, cluster.clone());
+        let faults = UnapprovedFaults::find(plan, position, &cluster);
         if remaining.is_empty() {
             let ends = has_scenarios.then(|| [cluster.description().clone(), cluster.description().clone()]);
-            return Ok(Recheck { news: SafetyGate::default(), defects, unchecked: Vec::new(), ends });
+            return Ok(Recheck {
+                news: SafetyGate::default(),
+                faults,
+                faulty_partners: Vec::new(),
+                unchecked: Vec::new(),
+                ends,
+            });
         }
+        let faulty_partners = partners::find(plan, &cluster, &faults);
         let today = Replay::of(plan, remaining, cluster)?;
         let mut news = today.gate;
         news.hard_blockers.extend(find_new_upgrades(remaining, &today.steps));
         novelty::drop_approved(&mut news, &plan.safety_gate);
+        // What the plan's estate never looked for is no news, and is listed with the faults.
+        news.warnings.retain(|one| needs_approval(one) || !is_first_read(one, &faults));
         if news.hard_blockers.is_empty() {
             news.hard_blockers.extend(find_lost_replicas(remaining, &today.steps));
         }
         let ends = has_scenarios.then(|| describe_ends(plan, remaining, &today.steps)).flatten();
-        let mut recheck =
-            Recheck { news, defects, ends, unchecked: find_unchecked_targets(remaining, export) };
+        let mut recheck = Recheck {
+            news,
+            faults,
+            faulty_partners,
+            ends,
+            unchecked: find_unchecked_targets(remaining, export),
+        };
         // Halfway, the cluster is worse off than at the start in ways that the plan has foreseen.
         if done > 0 && (recheck.stops_plan() || !recheck.news.warnings.is_empty()) {
             novelty::drop_approved(&mut recheck.news, &Replay::of(plan, remaining, planned.clone())?.gate);
@@ -64,17 +90,67 @@ impl Recheck {
         Ok(recheck)
     }
 
+    /// Finds the faults of an export that is refused without a rehearsal.
+    pub(crate) fn find_faults(
+        plan: &Plan,
+        position: &Position<'_>,
+        export: &LiveCluster,
+    ) -> UnapprovedFaults {
+        UnapprovedFaults::find(plan, position, &complete(export, position.cluster))
+    }
+
+    /// Lists the causes that the results of the rehearsal name already.
+    pub(crate) fn causes_met(&self) -> BTreeSet<CauseId> {
+        let mut all = BTreeSet::new();
+        for blocker in &self.news.overridable_blockers {
+            if let OverridableBlocker::Unready(target) = blocker {
+                all.extend(causes_of(target));
+            } else if let OverridableBlocker::NotWorking(step) = blocker
+                && let SideEffect::NotWorking(gaps) = &step.effect
+                && let [only] = &gaps[..]
+            {
+                // A longer list may be cut short.
+                all.insert(CauseId::from_gap(only));
+            }
+        }
+        for doubt in &self.news.uncertainties {
+            if let PlanUncertainty::Unready(target) = doubt {
+                all.extend(causes_of(target));
+            }
+        }
+        for warning in &self.news.warnings {
+            if let PlanWarning::Unready(target) = warning {
+                all.extend(causes_of(target));
+            }
+        }
+        all
+    }
+
     /// A doubt stops the plan too, because the approver has not seen it.
     pub(crate) fn stops_plan(&self) -> bool {
-        let needs_approval = |one: &PlanWarning| {
-            let PlanWarning::Unready(target) = one else { return false };
-            target.met.objection.meaning().needs_approval
-        };
         !self.news.allows_plan_to_run(false)
+            || !self.faulty_partners.is_empty()
             || !self.news.uncertainties.is_empty()
             || !self.news.deciding_facts.is_empty()
             || self.news.warnings.iter().any(needs_approval)
     }
+}
+
+fn needs_approval(warning: &PlanWarning) -> bool {
+    matches!(warning, PlanWarning::Unready(target) if target.met.objection.meaning().needs_approval)
+}
+
+fn is_first_read(warning: &PlanWarning, faults: &UnapprovedFaults) -> bool {
+    let PlanWarning::Unready(target) = warning else { return false };
+    let causes = causes_of(target);
+    // A warning that passes by itself, such as an open transaction, matters on the day whatever was read before.
+    target.met.objection.meaning().diff == Gravity::Harm
+        && !causes.is_empty()
+        && causes.iter().all(|id| faults.state_of(id) == Some(State::NotRead))
+}
+
+fn causes_of(UnreadyTarget { cluster, met, .. }: &UnreadyTarget) -> Vec<CauseId> {
+    met.objection.causes(cluster.estate(), met.role, met.node)
 }
 
 /// Returns the export with what only the plan's estate knows. Those facts can refer to objects that a partial

@@ -1,0 +1,28 @@
+name: Full
+on:
+  schedule:
+    - cron: "17 2 * * 0"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  full:
+    runs-on: ubuntu-latest
+    # The domain controller and the builds for Windows and the browser need Debian's packages, and root.
+    container: rust:1-bookworm
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v4
+      - run: >-
+          apt-get update && apt-get install -y --no-install-recommends
+          rustc-web cargo-web rust-web-src gcc-mingw-w64-x86-64-win32 nodejs npm
+          wine wine64 chromium firefox-esr fonts-liberation
+      - name: Install PowerShell and Pester
+        run: |
+          curl -fsSL -o /tmp/microsoft.deb https://packages.microsoft.com/config/debian/12/packages-microsoft-prod.deb
+          dpkg -i /tmp/microsoft.deb
+          apt-get update && apt-get install -y powershell
+          pwsh -NoProfile -Command 'Install-Module Pester -MinimumVersion 5.0 -MaximumVersion 5.99 -Force'
+      - run: rustup target add wasm32-wasip1
+      - run: npm ci --prefix tests/browser --ignore-scripts && npm ci --prefix cli/page --ignore-scripts
+      - run: .ci/full

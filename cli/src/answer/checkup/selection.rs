@@ -1,0 +1,92 @@
+//! Words the faults that a comparison has selected, each once, and a problem as `report` words it.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::cause::CauseId;
+
+use super::causes::describe_cause;
+use super::defects::summarize;
+use super::naming::{self, Naming};
+use crate::analysis::checkup::causes::{Cause, Observation, PlacedObjection, Selection, Weight};
+use crate::analysis::findings::role_of_finding;
+use crate::answer::phrases::wording::format_node;
+use crate::text::phrases::display_host;
+use crate::text::side_effects::describe_gaps;
+use crate::text::takeover::{describe_flaw, describe_objection};
+
+/// Returns the clauses for the problems and those for the warnings, without the causes that are `told` elsewhere.
+pub(crate) fn describe_selection(
+    observation: &Observation,
+    selection: &Selection,
+    mut told: BTreeSet<CauseId>,
+) -> [Vec<String>; 2] {
+    let problems = describe_problems(observation, selection, &mut told);
+    let estate = observation.estate();
+    let mut tells_more = |ids: Vec<CauseId>| {
+        let count = told.len();
+        told.extend(ids);
+        told.len() > count
+    };
+    let gaps = selection.gaps.values().flatten().filter(|gap| tells_more(vec![CauseId::from_gap(gap)]));
+    let mut warnings = Vec::from_iter(gaps.map(|gap| {
+        format!("{} on {}", describe_gaps(std::slice::from_ref(gap)), display_host(&gap.replica))
+    }));
+    let objections = selection.objections.iter().filter(|one| {
+        one.weight() >= Weight::Doubt
+            && one.is_fault()
+            && (selection.problems.is_empty() || !one.repeats_problem())
+            && tells_more(one.ids(estate))
+    });
+    warnings.extend(naming::fold(
+        estate,
+        &Vec::from_iter(objections),
+        |one| Some(one.role),
+        |naming, one| describe_placed(naming, one),
+    ));
+    let findings = selection.findings.iter().filter(|one| tells_more(one.causes().into_owned()));
+    warnings.extend(naming::fold(
+        estate,
+        &Vec::from_iter(findings),
+        |one| role_of_finding(estate, one),
+        |naming, one| naming.finding(one),
+    ));
+    [problems, warnings]
+}
+
+fn describe_problems(
+    observation: &Observation,
+    selection: &Selection,
+    told: &mut BTreeSet<CauseId>,
+) -> Vec<String> {
+    if selection.problems.is_empty() {
+        return Vec::new();
+    }
+    let exam = &observation.checkup.exam;
+    let mut causes = observation.checkup.causes().all;
+    causes.retain(|one| selection.problems.contains_key(&one.id) && told.insert(one.id.clone()));
+    let describe = |naming: &Naming<'_>, cause: &Cause<'_>| {
+        let text = describe_cause(exam, naming, cause);
+        match cause.harm {
+            Some(defect) => format!("{}, because {text}", summarize(&naming.anew(), defect)),
+            None => text,
+        }
+    };
+    let mut clauses = naming::fold(&exam.estate, &causes, |one| one.symptom.role(&exam.estate), describe);
+    clauses.dedup();
+    clauses
+}
+
+fn describe_placed(
+    estate: &Naming<'_>,
+    PlacedObjection { role, node, objection }: &PlacedObjection,
+) -> String {
+    match objection.flaw() {
+        Some(flaw) => describe_flaw(estate, flaw),
+        None => format!(
+            "for {} on {}, {}",
+            estate.object(*role),
+            format_node(estate, *node),
+            describe_objection(estate, objection)
+        ),
+    }
+}
