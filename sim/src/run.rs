@@ -293,6 +293,8 @@ pub(crate) fn possibly_changed_resources(
 struct OutageTracker {
     offline_since: IdVec<ResourceId, Option<SimTime>>,
     is_available: IdVec<ResourceId, bool>,
+    /// The availability groups that could not commit from the start. They still have a primary to lose.
+    blocked: Vec<ResourceId>,
     outages: Vec<Outage>,
     /// The simulation state when outages were last checked.
     last_snapshot: AvailabilitySnapshot,
@@ -306,6 +308,7 @@ impl OutageTracker {
         OutageTracker {
             offline_since: interrupted,
             is_available: serving,
+            blocked: world.resources.ids().filter(|one| world.cannot_commit(estate, *one)).collect(),
             outages: Vec::new(),
             last_snapshot: AvailabilitySnapshot::new(world),
         }
@@ -313,6 +316,9 @@ impl OutageTracker {
 
     fn observe(&mut self, scenario: &Scenario, world: &World) {
         let estate = scenario.estate_version(world.estate);
+        for resource in self.blocked.extract_if(.., |one| !world.cannot_commit(estate, *one)) {
+            self.offline_since[resource] = (!world.serving(estate, resource)).then_some(world.now);
+        }
         for resource in possibly_changed_resources(estate, world, &self.last_snapshot) {
             let serves = world.serving(estate, resource);
             match (self.is_available[resource], serves) {

@@ -259,7 +259,10 @@ pub(crate) fn stranding_faults(sweep: &SweepResult) -> Vec<(ResourceId, &Action)
             let is_left = |one: &ReplicaId| !estate.replica_nodes(*one).difference(lost).is_empty();
             let mut left = view.group.replicas.iter().copied().filter(is_left).peekable();
             // A recovery fixes any other unfitness.
-            left.peek().is_some() && left.all(|one| view.unfitness(one) == Some(Unfitness::NoListenerAddress))
+            left.peek().is_some()
+                && left.all(|one| {
+                    view.has_unusable_copy(one) || view.unfitness(one) == Some(Unfitness::NoListenerAddress)
+                })
         };
         let own = downtimes.iter().filter(|one| one.availability_group == view.group.resource);
         found.extend(own.flat_map(single_faults).filter(strands).map(|fault| (view.group.resource, fault)));

@@ -58,7 +58,7 @@ impl RepairWords {
             Repair::StartEndpoint { .. } => switch(
                 "start",
                 format!("the endpoint of {place}"),
-                "stop it",
+                "stop it; DISABLED is not restored",
                 "another program uses its port.",
             ),
             Repair::ResumeDatabases { databases, .. } => {

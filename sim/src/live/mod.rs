@@ -24,7 +24,7 @@ use crate::history::record_text::sentence;
 use crate::model::dependency::DependencyExpression;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
-use crate::model::ids::{NodeSet, ReplicaId, ResourceId, ServiceId};
+use crate::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
 use crate::model::scenario::{Action, Scenario, SettingTarget};
 use crate::model::time::{Millis, SimTime};
 use crate::run::step_limit;
@@ -173,6 +173,12 @@ impl Simulation {
     /// Suspends data movement to a secondary, like `SET HADR SUSPEND` for each of its databases.
     pub fn suspend_replica(&mut self, replica: ReplicaId) {
         self.run_engine_command(&|cx| sessions::suspend(cx, replica));
+    }
+
+    /// Lets a secondary on `node` get data again, after the caller has ended what kept it from that.
+    #[doc(hidden)]
+    pub fn end_stall(&mut self, replica: ReplicaId, node: NodeId) {
+        self.run_engine_command(&|cx| sessions::resume(cx, replica, node));
     }
 
     /// Makes a secondary catch up anew, as after it was added or has got a new database (`ag:AG-07`).

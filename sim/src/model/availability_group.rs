@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::assumptions::{Assumptions, assumed};
 use super::estate::Estate;
+use super::flaw::FlawKind;
 use super::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
 use super::resource::{Resource, ResourceKind};
 use super::server_object::{DirectClient, ServerObject, ServerObjectKind};
@@ -152,28 +153,6 @@ impl Replica {
     pub fn grants_cluster_permissions(&self, assumptions: &Assumptions) -> bool {
         let by_default = || assumptions.has(assumed::SystemPermissions::Granted);
         self.missing_permissions.as_ref().map_or_else(by_default, Vec::is_empty)
-    }
-
-    /// Words why a replica that is simulated as suspended gets no data. One that is stated as NOT SYNCHRONIZING may
-    /// as well be disconnected or lack a database, and resuming it would not help.
-    #[doc(hidden)]
-    pub fn why_without_data(&self, name: &str) -> String {
-        if let Some((database, state)) = self.health.unusable_databases.first() {
-            return format!(
-                "database {database} is {} on {name}, and would not start after a forced failover",
-                state.name()
-            );
-        }
-        let has_no_stated_cause = self.synchronization_state == SynchronizationState::NotSynchronizing
-            && self.suspended_databases.is_empty();
-        match &self.missing_databases[..] {
-            [only] => format!("{name} has not joined the database {only}"),
-            [first, others @ ..] => {
-                format!("{name} has not joined the database {first} and {} more", others.len())
-            }
-            [] if has_no_stated_cause => format!("{name} is NOT SYNCHRONIZING"),
-            [] => format!("data movement to {name} is suspended"),
-        }
     }
 }
 
@@ -407,6 +386,25 @@ impl Estate {
             };
             !self.resources.iter().any(controls_service)
         })
+    }
+
+    /// Returns whether a node has a newer major version than one that has databases open at the start. A failover to
+    /// it upgrades them, which cannot be reversed (`ag:AG-101`).
+    #[doc(hidden)]
+    pub fn would_upgrade_databases(&self, node: NodeId) -> bool {
+        let mut flaws = self.resources.iter().flat_map(|resource| &resource.flaws);
+        flaws.any(|flaw| flaw.node == node && flaw.kind == FlawKind::NewerVersion)
+            || self.availability_groups.iter().any(|group| {
+                let owner = self.groups[self.resources[group.resource].group].owner_node;
+                let own =
+                    self.replica_able_to_run_on(group, node).and_then(|id| self.release_of_replica(id, node));
+                own.zip(self.release_of_replica(group.initial_primary, owner))
+                    .is_some_and(|(own, old)| own > old)
+            })
+    }
+
+    pub(crate) fn release_of_replica(&self, replica: ReplicaId, node: NodeId) -> Option<SqlVersion> {
+        self.replicas[replica].release.or_else(|| self.sql_release_on(node))
     }
 
     /// Returns the nodes on which a replica's SQL Server instance can run.

@@ -40,6 +40,8 @@ pub mod server_object;
 pub mod service;
 pub mod service_type;
 pub mod ssis;
+#[doc(hidden)]
+pub mod stall;
 pub mod states;
 pub mod storage;
 pub mod time;

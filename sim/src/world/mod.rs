@@ -542,6 +542,17 @@ impl World {
     /// Whether clients can really use a resource: it is online, its process responds and its node is up,
     /// whatever the cluster has detected so far.
     pub fn serving(&self, estate: &Estate, resource: ResourceId) -> bool {
+        !self.resources[resource].faults.is_commit_blocked && self.answers_clients(estate, resource)
+    }
+
+    /// Whether an availability group is Online and reachable, but lacks the secondaries to commit.
+    #[doc(hidden)]
+    pub fn cannot_commit(&self, estate: &Estate, resource: ResourceId) -> bool {
+        self.resources[resource].faults.is_commit_blocked && self.answers_clients(estate, resource)
+    }
+
+    #[inline]
+    fn answers_clients(&self, estate: &Estate, resource: ResourceId) -> bool {
         let group = &self.groups[estate.resources[resource].group];
         let node = &self.nodes[group.owner];
         let member = matches!(node.cluster, ClusterService::Member | ClusterService::Stopping(_));
@@ -549,7 +560,6 @@ impl World {
         let is_address = matches!(estate.resources[resource].kind, ResourceKind::IpAddress { .. });
         self.resources[resource].state == ResourceState::Online
             && !self.resources[resource].broken
-            && !self.resources[resource].faults.is_commit_blocked
             && !estate.resources[resource].unreachable_on.contains(group.owner)
             && !self.is_hung(estate, resource)
             && !self.lacks_path(estate, resource)

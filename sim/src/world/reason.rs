@@ -377,6 +377,7 @@ reasons! {
     DrainTargetNotUp ("the target of a drain must be another node that is Up") &["wsfc:W-DRAIN-01"];
     DrainInProgress ("the node is already being drained (error 5962)") &["wsfc:W-DRAIN-01"];
     DatabaseWouldNotStart ("a database there is reverting, initializing or suspect, and would not start") &["ag:AG-51"];
+    ResumeIsNotEnough ("a resume there does not end the fault that keeps data from that replica") &["ag:AG-05"];
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.

@@ -288,7 +288,7 @@ impl LiveCluster {
             let why = if !view.is_replica_up(replica) {
                 "its instance does not run".to_owned()
             } else if view.world.replica(replica).is_suspended {
-                view.estate.replicas[replica].why_without_data(&work.replica)
+                view.estate.why_without_data(replica, &work.replica)
             } else {
                 "it does not catch up".to_owned()
             };
@@ -313,6 +313,12 @@ impl LiveCluster {
         let (availability_group, node) = (view.group.resource, view.replica_node(replica));
         let suspends = same_word(text_or_empty(&value), SynchronizationState::NotSynchronizing.name());
         match (key, view.estate.replicas[replica].instance) {
+            // The simulated server sets this key after a join or a new connection too.
+            (Key::SynchronizationState, _)
+                if !suspends && view.is_replica_up(replica) && view.needs_more_than_resume(replica) =>
+            {
+                self.simulate(|simulation| simulation.end_stall(replica, node));
+            }
             (Key::SynchronizationState, _) if !suspends => {
                 self.start_action(&Action::ResumeReplica { availability_group, node })?;
             }

@@ -310,6 +310,7 @@ fn import_cluster(
     last.links.update(&exports);
     last.listings =
         instances::add_instances(std::mem::take(&mut last.listings), &last.links, &mut inventory, &mut notes);
+    replica_states::report_unexplained_disconnections(&inventory, &mut notes);
     last.roster.update(&exports, &inventory);
     last.roster.report(&inventory, &last.listings, &mut notes);
     let cluster = inventory.cluster_name().map(str::to_owned);

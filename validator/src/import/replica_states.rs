@@ -44,11 +44,6 @@ pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
 /// Reports why a replica gets no data. What the estate records of a secondary needs no import warning beside it.
 fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut Notes) {
     let [not_joined, _, suspended, _, disconnected] = WARNING_PROPERTIES;
-    let group = inventory.get(ObjectKind::AvailabilityGroup, &[replica.parent_name()]);
-    let primary = group.and_then(|group| group.text_fact(PRIMARY_REPLICA_PROPERTY));
-    let is_secondary = primary.is_some_and(|primary| !same_name(primary, replica.name()));
-    let host = host_of_server_name(replica.name());
-    let has_reason = is_node_down(inventory, host) || replica.text_fact("connect-error").is_some();
     let state = |kind| WarnedState::of_replica(kind, replica.name(), replica.parent_name());
     for (key, kind) in [(suspended, WarningKind::Suspended), (disconnected, WarningKind::Disconnected)] {
         notes.states.extend(replica.text_fact(key).map(|text| (text.to_owned(), state(kind))));
@@ -56,15 +51,32 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
     for key in WARNING_PROPERTIES {
         let Some(text) = replica.text_fact(key) else { continue };
         let is_recorded = key == not_joined || key == suspended || key == disconnected;
-        if is_secondary && is_recorded {
+        if is_recorded && is_secondary(replica, inventory) {
             notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
-            if key == disconnected && !has_reason {
-                let text = format!("{text}, for a reason that was not read");
-                notes.states.insert(text.clone(), state(WarningKind::Disconnected));
-                notes.exclusions.push(Note { place: replica.facts[key].at.clone(), text });
-            }
         } else {
             notes.push_finding(&replica.facts[key].at, text.to_owned());
+        }
+    }
+}
+
+fn is_secondary(replica: &InventoryObject, inventory: &Inventory) -> bool {
+    let group = inventory.get(ObjectKind::AvailabilityGroup, &[replica.parent_name()]);
+    let primary = group.and_then(|group| group.text_fact(PRIMARY_REPLICA_PROPERTY));
+    primary.is_some_and(|primary| !same_name(primary, replica.name()))
+}
+
+/// The reasons come from the instances, so call this once they are in the inventory.
+pub(super) fn report_unexplained_disconnections(inventory: &Inventory, notes: &mut Notes) {
+    let [.., disconnected] = WARNING_PROPERTIES;
+    for replica in inventory.objects_of_kind(ObjectKind::Replica) {
+        let Some(text) = replica.text_fact(disconnected) else { continue };
+        let has_reason = is_node_down(inventory, host_of_server_name(replica.name()))
+            || replica.text_fact("connect-error").is_some();
+        if is_secondary(replica, inventory) && !has_reason {
+            let text = format!("{text}, for a reason that was not read");
+            let state = WarnedState::of_replica(WarningKind::Disconnected, replica.name(), replica.parent_name());
+            notes.states.insert(text.clone(), state);
+            notes.exclusions.push(Note { place: replica.facts[disconnected].at.clone(), text });
         }
     }
 }

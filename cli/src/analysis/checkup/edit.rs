@@ -1,9 +1,12 @@
 //! The changes of an estate that cures are made of.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, SynchronizationState};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::platform::Platform;
+use callboard_sim::model::service::StartType;
 use callboard_validator::change::{ClusterDescription, Key, Repair};
 use callboard_validator::finding::{Finding, Subject};
 use serde_json::{Value as Json, json};
@@ -133,6 +136,20 @@ impl Edit {
         }
     }
 
+    /// Returns whether the edit makes a Manual instance in a cloud start with Windows. With tempdb on a temporary
+    /// disk, Microsoft has a task create the folder first, and then start the service. Tasks are not collected.
+    pub(crate) fn may_bypass_startup_task(&self, estate: &Estate) -> bool {
+        let Edit::Suggestion(finding) = self else { return false };
+        let mut manual = estate.services.iter().filter(|service| service.start_type == StartType::Manual);
+        estate.cluster.platform != Platform::OnPremises
+            && manual.any(|service| {
+                let host = &estate.cluster.nodes[service.node].name;
+                finding
+                    .causes()
+                    .contains(&CauseId::new(CauseKind::Rule("CLU048")).on(host).about(&service.name))
+            })
+    }
+
     /// Returns whether a person must decide on the edit, because it needs software or hardware, or changes
     /// the design.
     pub(crate) fn is_decision(&self, estate: &Estate) -> bool {
@@ -165,7 +182,9 @@ impl Edit {
             },
             Edit::StartType(node, ..) => !estate.cluster.nodes[node].starts_up,
             // No step changes what a client does.
-            Edit::Suggestion(ref finding) => finding.subject == Subject::Client,
+            Edit::Suggestion(ref finding) => {
+                finding.subject == Subject::Client || self.may_bypass_startup_task(estate)
+            }
             Edit::Replace(_)
             | Edit::Install(..)
             | Edit::RequiredSecondaries(..)

@@ -4,7 +4,6 @@ use std::sync::atomic::AtomicBool;
 
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::verdict::diagnosis::{Damage, Defect, IncompleteReplica, Known, find_defects};
 use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
@@ -40,14 +39,8 @@ fn candidate(estate: &Estate, defect: &Defect) -> Vec<Edit> {
 
 /// A node with another major version is in the middle of an upgrade, and a failover to it could not be reversed.
 fn for_paused_node(estate: &Estate, node: NodeId) -> Option<Edit> {
-    let mut flaws = estate.resources.iter().flat_map(|resource| &resource.flaws);
-    let is_upgraded = flaws.any(|flaw| flaw.node == node && flaw.kind == FlawKind::NewerVersion)
-        || estate.availability_groups.iter().any(|group| {
-            let own = estate.replica_able_to_run_on(group, node).and_then(|id| estate.replicas[id].release);
-            own.zip(estate.replicas[group.initial_primary].release)
-                .is_some_and(|(own, primary)| own > primary)
-        });
-    (!is_upgraded).then(|| Edit::Repair(Repair::ResumeNode { node: estate.cluster.nodes[node].name.clone() }))
+    (!estate.would_upgrade_databases(node))
+        .then(|| Edit::Repair(Repair::ResumeNode { node: estate.cluster.nodes[node].name.clone() }))
 }
 
 fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Edit> {

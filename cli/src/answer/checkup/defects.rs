@@ -7,17 +7,18 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::stall::Stall;
 use callboard_sim::model::time::Millis;
-use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::verdict::diagnosis::{Defect, cannot_commit};
 use callboard_validator::change::Repair;
 use callboard_validator::words::names::same_name;
 
 use super::naming::Naming;
 use crate::analysis::checkup::causes::failed_beside;
-use crate::answer::phrases::links;
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
+use crate::answer::phrases::{links, stalls};
 use crate::json::checkup::ProblemV1;
 use crate::plan::repair_command;
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
@@ -33,16 +34,10 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
         return;
     }
     problem.fix = vec![advise(estate, defect)];
-    let causes = super::replica_causes::find(estate, defect);
-    if defect.replica().is_some_and(|id| !estate.replicas[id].missing_databases.is_empty()) {
-        // These do not explain the databases that it has not joined.
-        problem.further_causes.extend(causes.iter().map(|cause| cause.clause.clone()));
-    } else if let [first, further @ ..] = &causes[..] {
-        problem.cause = Some(first.clause.clone());
-        problem.further_causes.extend(further.iter().map(|cause| cause.clause.clone()));
-        problem.fix.clear();
+    if is_commit_blocked(estate, defect) {
+        return;
     }
-    problem.fix.extend(causes.into_iter().map(|cause| cause.fix));
+    add_replica_causes(estate, defect, problem);
     if let Defect::Offline(role, named) = defect {
         let failed = failed_beside(estate, *role, named).into_iter();
         problem
@@ -56,6 +51,39 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
         }
         _ => None,
     };
+}
+
+/// Replaces the advice to find out why a replica gets no data or lags, where the estate shows it.
+fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut ProblemV1) {
+    let (mut clauses, mut steps) = (Vec::new(), Vec::new());
+    if let Defect::ReplicaWithoutData(id) = *defect {
+        for stall in estate.stalls(id) {
+            let cause = stalls::describe(estate, id, stall, estate.is_own());
+            // The summary has the databases that were not joined.
+            if !matches!(stall, Stall::NotJoined(_)) && !clauses.contains(&cause.clause) {
+                clauses.push(cause.clause);
+            }
+            steps.push(cause.fix);
+        }
+    } else if let Defect::ReplicaBehind(id) | Defect::ReplicaFarBehind(id) = *defect
+        && let Some(cause) = stalls::send_queue(&estate.replicas[id])
+    {
+        clauses.push(cause.clause);
+        steps.push(cause.fix);
+    }
+    let mut clauses = clauses.into_iter();
+    // A database can have been left out long before the other faults began.
+    if defect.replica().is_some_and(|id| estate.replicas[id].missing_databases.is_empty()) {
+        problem.cause = clauses.next().or(problem.cause.take());
+    }
+    problem.further_causes.extend(clauses);
+    if !steps.is_empty() {
+        problem.fix = steps;
+    }
+}
+
+fn is_commit_blocked(estate: &Estate, defect: &Defect) -> bool {
+    matches!(defect, Defect::Offline(_, resources) if resources.iter().all(|one| cannot_commit(estate, *one)))
 }
 
 /// Finds a reason for an offline resource that needs no look at the cluster log.
@@ -75,6 +103,10 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
     match defect {
         Defect::NoQuorum => "the cluster is down, because its running nodes have no quorum".to_owned(),
         Defect::ForcedQuorum => "the cluster runs with forced quorum".to_owned(),
+        Defect::Offline(role, _) if is_commit_blocked(estate, defect) => format!(
+            "role {} is Online, but cannot commit, because too few secondaries are synchronized",
+            format_role(estate, *role)
+        ),
         Defect::Offline(role, resources) => format!(
             "{} of role {} {} offline",
             format_resources(estate, resources),
@@ -144,6 +176,9 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
              cluster"
                 .to_owned()
         }
+        Defect::Offline(..) if is_commit_blocked(estate, defect) => {
+            "repair its secondaries, or lower REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT until then".to_owned()
+        }
         Defect::Offline(_, resources) => format!(
             "find out why {} {} offline, with `callboard explain` on the cluster log",
             format_resources(estate, resources),
@@ -160,17 +195,12 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         }
         Defect::NodePaused(node) => format!("resume {} when its maintenance is done", format_node(estate, *node)),
         Defect::WitnessOffline(_) => "check that every node reaches the witness, and bring it online".to_owned(),
-        Defect::ReplicaWithoutData(replica) => match list_missing_databases(estate, *replica) {
-            Some(databases) => {
-                format!("seed or restore {databases} on {}, and join the AG there", server(replica))
-            }
-            None => format!(
-                "find out why {} is not synchronizing: check connected_state_desc in \
-                 sys.dm_hadr_availability_replica_states and suspend_reason_desc in \
-                 sys.dm_hadr_database_replica_states",
-                server(replica)
-            ),
-        },
+        Defect::ReplicaWithoutData(replica) => format!(
+            "find out why {} is not synchronizing: check connected_state_desc in \
+             sys.dm_hadr_availability_replica_states and suspend_reason_desc in \
+             sys.dm_hadr_database_replica_states",
+            server(replica)
+        ),
         Defect::ReplicaBehind(replica) => format!(
             "find out why {} lags: check log_send_queue_size in sys.dm_hadr_database_replica_states",
             server(replica)
@@ -196,7 +226,7 @@ pub(super) fn name_replica(estate: &Naming<'_>, replica: ReplicaId) -> String {
 
 fn list_missing_databases(estate: &Estate, replica: ReplicaId) -> Option<String> {
     let names = &estate.replicas[replica].missing_databases;
-    (!names.is_empty()).then(|| join_list(names.iter().map(|name| display_host(name)), "and"))
+    (!names.is_empty()).then(|| stalls::list_databases(names))
 }
 
 fn describe_lag(estate: &Estate, replica: ReplicaId) -> Option<String> {

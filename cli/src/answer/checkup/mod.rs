@@ -8,7 +8,6 @@ mod mistakes;
 mod naming;
 mod other_side;
 mod remedies;
-mod replica_causes;
 mod run;
 mod selection;
 mod statements;

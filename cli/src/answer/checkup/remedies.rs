@@ -4,7 +4,9 @@ use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::decisions::served::UnservedCause;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{NodeId, ResourceId};
+use callboard_sim::model::platform::Platform;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
 use callboard_sim::verdict::diagnosis::{Damage, Obstacle, UnfitTarget};
@@ -232,6 +234,18 @@ fn describe_price(estate: &Estate, edit: &Edit) -> Option<String> {
         Edit::RequiredSecondaries(..) => "commits are guaranteed on fewer replicas".to_owned(),
         Edit::RestartAndFailOver(_) => "its failure can then interrupt the whole role".to_owned(),
         Edit::RelaxAntiAffinity => "roles that are kept apart can then share a server".to_owned(),
+        Edit::FixFlaw(_, flaw)
+            if flaw.kind == FlawKind::TempdbFolderMissing && estate.cluster.platform != Platform::OnPremises =>
+        {
+            "a temporary disk loses the folder again when the machine is deallocated or moved, so on such a disk a \
+             startup task must create it"
+                .to_owned()
+        }
+        Edit::Suggestion(_) if edit.may_bypass_startup_task(estate) => {
+            "if a startup task creates the tempdb folder and then starts SQL Server, it would start too early; keep \
+             Manual in that case"
+                .to_owned()
+        }
         Edit::Vote(_) if edit.is_decision(estate) => {
             "a failure of the other site, or of the link to it, then counts against quorum".to_owned()
         }

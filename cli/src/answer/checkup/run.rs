@@ -85,7 +85,7 @@ fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1,
     if words.result.is_some() {
         answer.withdraw(LabelV1::Fix, &Subject::Outage(words.role.clone().unwrap_or_default()));
     }
-    if words.command.is_some() {
+    if words.command.is_some() || words.remedy == RemedyV1::Decision {
         problem.lead().gaps().iter().for_each(|gap| answer.withdraw(LabelV1::ToDo, &Subject::of_gap(gap)));
     }
 }

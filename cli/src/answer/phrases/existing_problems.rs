@@ -102,8 +102,13 @@ pub(crate) fn describe_service_problems(
         clauses.push(format!("{service} already runs with the wrong configuration: {why}"));
     }
     let services = estate.groups.ids().flat_map(|role| impact::services(estate, role));
-    let offline: Vec<_> =
-        services.filter(|one| !world.serving(estate, *one) && is_unreported(*one)).collect();
+    let unusable = services.filter(|one| !world.serving(estate, *one) && is_unreported(*one));
+    let (blocked, offline): (Vec<_>, Vec<_>) = unusable.partition(|one| world.cannot_commit(estate, *one));
+    if !blocked.is_empty() {
+        let verb = singular_or_plural(blocked.len(), "is", "are");
+        clauses
+            .push(format!("{} {verb} Online, but already cannot commit", format_resources(estate, &blocked)));
+    }
     if !offline.is_empty() {
         let verb = singular_or_plural(offline.len(), "is", "are");
         clauses.push(format!("{} {verb} already offline", format_resources(estate, &offline)));

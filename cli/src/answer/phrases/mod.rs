@@ -13,6 +13,7 @@ pub(crate) mod recovery;
 pub(crate) mod replicas;
 pub(crate) mod risks;
 pub(crate) mod shared_volumes;
+pub(crate) mod stalls;
 pub(crate) mod takeover;
 pub(crate) mod unknown;
 pub(crate) mod validation;

@@ -13,6 +13,7 @@ use callboard_sim::verdict::availability::{
 use callboard_sim::verdict::{CommandFailure, FailedCommand};
 use callboard_sim::world::reason::Reason;
 
+use super::stalls;
 use super::wording::{format_node, format_nodes, format_resource, format_role, quoted_group_name};
 use crate::analysis::recovery::{Detour, Workaround, is_by_cluster};
 use crate::answer::{Statement, Subject};
@@ -64,8 +65,7 @@ fn describe_obstacle_alone(estate: &Estate, obstacle: FailoverObstacle, on: Node
     }
 }
 
-/// Whether a replica gets no data from the start. It is simulated as suspended, but the estate states no cause:
-/// it may as well be disconnected, reverting, or lack a database.
+/// Whether a replica gets no data from the start. It need not be suspended then.
 fn starts_without_data(estate: &Estate, unfit: &IneligibleReplica) -> bool {
     unfit.obstacle == FailoverObstacle::DataMovementSuspended
         && estate.replicas[unfit.replica].synchronization_state == SynchronizationState::NotSynchronizing
@@ -75,7 +75,7 @@ fn describe_failover_obstacles(estate: &Estate, unfit: &[IneligibleReplica]) -> 
     let mut clauses: Vec<String> = unfit
         .iter()
         .map(|replica| match starts_without_data(estate, replica) {
-            true => estate.replicas[replica.replica].why_without_data(&format_node(estate, replica.node)),
+            true => estate.why_without_data(replica.replica, &format_node(estate, replica.node)),
             false => describe_failover_obstacle(estate, replica.obstacle, replica.node),
         })
         .collect();
@@ -166,7 +166,7 @@ fn has_asynchronous_partners_only(estate: &Estate, unfit: &IneligibleReplica) ->
 
 /// Returns the advice for making a replica able to take over, as a clause.
 pub(crate) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) -> String {
-    let (on, replica) = (format_node(estate, unfit.node), &estate.replicas[unfit.replica]);
+    let on = format_node(estate, unfit.node);
     match unfit.obstacle {
         FailoverObstacle::SystemAccountLacksPermissions => {
             format!(
@@ -186,11 +186,9 @@ pub(crate) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) 
         }
         FailoverObstacle::NotSynchronized => format!("wait until {on} is synchronized"),
         FailoverObstacle::DataMovementSuspended if starts_without_data(estate, unfit) => {
-            let cure = match replica.missing_databases.is_empty() {
-                true => format!("reconnect {on} or resume data movement to it"),
-                false => format!("join the missing databases on {on}"),
-            };
-            format!("{cure} and wait until it is synchronized")
+            stalls::advise(estate, unfit.replica).unwrap_or_else(|| {
+                format!("reconnect {on} or resume data movement to it and wait until it is synchronized")
+            })
         }
         FailoverObstacle::DataMovementSuspended => {
             format!("resume data movement to {on} and wait until it is synchronized")
@@ -249,6 +247,8 @@ pub(crate) fn explain_failed_action(
         Some(Some(number)) if !is_given(number) && !has_other_error => {
             format!("SQL Server refuses ({number}): {why}")
         }
+        // SQL Server may accept that statement, without an effect.
+        Some(_) if refusal.sql_server_reason == Some(Reason::ResumeIsNotEnough) => why,
         Some(_) => format!("SQL Server refuses: {why}"),
         None => format!("{what}, because {why}"),
     };
@@ -292,6 +292,11 @@ fn advice_after_refusal(
             let force = tsql::forced_failover_statement(&estate.resources[refusal.availability_group].name);
             let advice = Statement::to_do("force the failover on the replica that should become the primary");
             return Some(advice.with_commands([CommandV1::on_server(force)]));
+        }
+        Some(Reason::ResumeIsNotEnough) => {
+            let group = estate.availability_group(refusal.availability_group)?;
+            let replica = estate.replica_able_to_run_on(group, refusal.target_node?)?;
+            return stalls::advise(estate, replica).map(Statement::to_do);
         }
         Some(Reason::AlreadyPrimary | Reason::Locked) => return None,
         _ if matches!(failure, CommandFailure::Refused(Verb::Set | Verb::Resume, _)) => return None,

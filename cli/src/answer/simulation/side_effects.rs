@@ -6,6 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::availability::LostDatabases;
 
+use crate::analysis::shared_objects::other_users;
 use crate::answer::phrases::recovery::fixes::advise_unfit_partner;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::wording::quoted_group_name;
@@ -85,7 +86,7 @@ pub(crate) fn add_side_effects(answer: &mut Answer, estate: &Estate, effects: &R
         answer.add(to_statement(estate, effect, format!("meanwhile, {clause}")));
     }
     let all = availability.side_effects.iter().chain(&availability.passing_side_effects);
-    answer.add_all(all.flat_map(|one| advice_on(&one.effect)).take(2 * MAX_CURES));
+    answer.add_all(all.flat_map(|one| advice_on(estate, &one.effect)).take(2 * MAX_CURES));
 }
 
 fn to_statement(estate: &Estate, effect: &SideEffect, clause: String) -> Statement {
@@ -138,16 +139,16 @@ fn describe_together<'a>(
     alike.into_iter().map(clause).collect()
 }
 
-fn advice_on(effect: &SideEffect) -> Vec<Statement> {
+fn advice_on(estate: &Estate, effect: &SideEffect) -> Vec<Statement> {
     match effect {
         SideEffect::NotWorking(gaps) => {
             let when = |gap: &Gap| {
                 if gap.cdc_job().is_some() { "after the failover" } else { "before the failover" }
             };
-            gaps.iter().take(MAX_CURES).map(|gap| cure(when(gap), gap)).collect()
+            gaps.iter().take(MAX_CURES).map(|gap| cure(estate, when(gap), gap)).collect()
         }
         SideEffect::JobsDisabled(jobs) => {
-            jobs.iter().take(MAX_CURES).map(|job| cure("after the failover", job)).collect()
+            jobs.iter().take(MAX_CURES).map(|job| cure(estate, "after the failover", job)).collect()
         }
         SideEffect::ClientsLeftBehind { hosts, .. } => {
             let hosts = join_list(hosts.iter().map(|host| display_host(host)), "and");
@@ -167,8 +168,15 @@ fn advice_on(effect: &SideEffect) -> Vec<Statement> {
     }
 }
 
-fn cure(when: &str, gap: &Gap) -> Statement {
+fn cure(estate: &Estate, when: &str, gap: &Gap) -> Statement {
     let Cure { step, command, .. } = Cure::of(gap);
+    let others =
+        Vec::from_iter(other_users(estate, gap).iter().map(|one| quoted_group_name(estate, one.group)));
+    if !others.is_empty() {
+        let others = join_list(others, "and");
+        return Statement::to_do(format!("{when}, decide whether to {step}; that can break {others} there"))
+            .about(Subject::of_gap(gap));
+    }
     let side_effect = describe_copy_side_effect(gap).map(|clause| format!("; {clause}")).unwrap_or_default();
     let commands = vec![AdviceCommandV1::untried(&step, &gap.replica, command.clone())];
     Statement::to_do(format!("{when}, {step}{side_effect}"))

@@ -63,11 +63,9 @@ impl AvailabilityGroupView<'_> {
     /// Checks the quorum and synchronization conditions for a replica to become primary. Only a forced
     /// failover skips them.
     fn check_can_become_primary(self, replica: ReplicaId, kind: Option<FailoverKind>) -> Result<(), Reason> {
-        let has_unusable_copy =
-            replica != self.primary() && !self.estate.replicas[replica].health.unusable_databases.is_empty();
         match kind {
             // SQL Server would accept a forced failover, but the group would not work afterwards.
-            _ if has_unusable_copy => Err(Reason::DatabaseWouldNotStart),
+            _ if self.has_unusable_copy(replica) => Err(Reason::DatabaseWouldNotStart),
             Some(FailoverKind::Forced) => Ok(()),
             _ if self.world.availability_group(self.group.resource).needs_forced_failover => {
                 Err(Reason::QuorumWasForced)

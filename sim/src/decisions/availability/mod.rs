@@ -135,9 +135,19 @@ impl<'a> AvailabilityGroupView<'a> {
 
     /// Returns the release of a replica's SQL Server instance, if the estate states it.
     pub fn release(self, replica: ReplicaId) -> Option<SqlVersion> {
-        self.estate.replicas[replica]
-            .release
-            .or_else(|| self.estate.sql_release_on(self.replica_node(replica)))
+        self.estate.release_of_replica(replica, self.replica_node(replica))
+    }
+
+    /// Returns whether a secondary has a fault that `SET HADR RESUME` does not end.
+    #[doc(hidden)]
+    pub fn needs_more_than_resume(self, replica: ReplicaId) -> bool {
+        self.estate.stalls_under(self.primary(), replica).into_iter().any(|stall| stall.outlasts_resume())
+    }
+
+    /// Returns whether a secondary has a database that would not start, even after a forced failover.
+    #[doc(hidden)]
+    pub fn has_unusable_copy(self, replica: ReplicaId) -> bool {
+        replica != self.primary() && !self.estate.replicas[replica].health.unusable_databases.is_empty()
     }
 
     /// Returns the oldest release among the replicas, which limits the options of the group.

@@ -53,6 +53,7 @@ impl AvailabilityGroupView<'_> {
                 if forces_quorum { !self.world.nodes[node].cut_off } else { self.is_replica_up(*replica) };
             self.is_instance_responding(*replica)
                 && has_quorum
+                && !self.has_unusable_copy(*replica)
                 && super::listener::has_listener_address_on(self.estate, self.group.resource, node)
         };
         let usable = self.group.replicas.iter().copied().filter(is_usable);
@@ -67,6 +68,7 @@ impl AvailabilityGroupView<'_> {
             (
                 is_unreachable(one),
                 !self.has_all_commits(one),
+                self.has_all_commits(one) && self.release(one) > self.release(self.primary()),
                 self.has_all_commits(one) && needs_grant(one),
                 self.risk_of_going_on_with(one),
                 needs_grant(one),

@@ -91,17 +91,14 @@ pub(crate) fn resume_data_movement(cx: &mut StepContext<'_>, resource: ResourceI
             view if !view.is_instance_responding(replica) => Err(Reason::InstanceDoesNotRun),
             view if !view.is_replica_up(replica) => Err(Reason::ReplicaLacksQuorum),
             _ if !cx.world.replica(replica).is_suspended => Err(Reason::AlreadyInThatState),
+            view if view.needs_more_than_resume(replica) => Err(Reason::ResumeIsNotEnough),
             _ => Ok(replica),
         });
     let replica = match checked {
         Ok(replica) => replica,
         Err(reason) => return record_refused_replica_command(cx, Verb::Resume, resource, node, reason),
     };
-    let state = cx.world.replica_mut(replica);
-    state.is_suspended = false;
-    let reason =
-        if std::mem::take(&mut state.has_diverged) { Reason::ResumeRollsBack } else { Reason::DbaResumes };
-    cx.record(Some(node), RecordKind::DataMovementSuspended { replica, suspended: false }, reason);
+    sessions::resume(cx, replica, node);
 }
 
 /// Runs `ALTER AVAILABILITY GROUP ... MODIFY REPLICA` on the primary, to change a replica's mode.

@@ -90,6 +90,13 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     all
 }
 
+/// Returns whether an availability group is Online in the stated state, but lacks the secondaries to commit.
+#[doc(hidden)]
+pub fn cannot_commit(estate: &Estate, resource: ResourceId) -> bool {
+    estate.availability_group(resource).is_some_and(|group| group.required_synchronized_secondaries > 0)
+        && World::new(&Scenario::without_script(estate.clone())).cannot_commit(estate, resource)
+}
+
 fn offline_resources(estate: &Estate, world: &World, role: GroupId) -> Option<Defect> {
     let group = &estate.groups[role];
     let is_down = |one: &ResourceId| !world.serving(estate, *one) && !estate.is_helper(*one);

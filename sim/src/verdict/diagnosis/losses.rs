@@ -95,9 +95,12 @@ pub(super) fn try_each(estate: &Estate, intent: &Intent, survived: &[&Action]) -
     let mut trial = Trial::new(without_helpers(estate));
     // A sweep measures only how long resources are offline, so a redo needs a run of its own.
     let has_redo = estate.replicas.iter().any(|replica| replica.redo_time.is_some());
+    // Nor does it watch a group that cannot commit from the start.
+    let may_be_blocked =
+        estate.availability_groups.iter().any(|group| group.required_synchronized_secondaries > 0);
     let simulate = |fault| {
         let mut loss = Loss { fault, consequences: Vec::new(), doubt: None, outages: Vec::new() };
-        if has_redo || !survived.contains(&&loss.fault) {
+        if has_redo || may_be_blocked || !survived.contains(&&loss.fault) {
             loss.simulate(&mut trial, intent);
         }
         loss

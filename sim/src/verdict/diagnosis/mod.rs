@@ -15,7 +15,7 @@ mod targets;
 
 use std::sync::atomic::AtomicBool;
 
-pub use self::defects::{Defect, find_defects};
+pub use self::defects::{Defect, cannot_commit, find_defects};
 pub use self::gaps::IncompleteReplica;
 #[doc(hidden)]
 pub use self::gaps::intended_partner;

@@ -17,6 +17,8 @@ pub(super) struct Candidates<'a> {
     pub(super) world: &'a World,
     /// The state in which the recovery began.
     pub(super) start: (&'a Estate, &'a World),
+    /// The nodes to which no role is to go.
+    pub(super) avoided: NodeSet,
 }
 
 impl<'a> Candidates<'a> {
@@ -53,7 +55,12 @@ impl<'a> Candidates<'a> {
     }
 
     pub(super) fn node_resumes(self) -> Vec<Action> {
-        let paused = self.world.working_members().iter().filter(|node| self.world.nodes[*node].paused);
+        let paused = self
+            .world
+            .working_members()
+            .difference(self.avoided)
+            .iter()
+            .filter(|node| self.world.nodes[*node].paused);
         paused.map(|node| Action::Resume { node, failback: Some(ResumeFailback::No) }).collect()
     }
 
@@ -102,7 +109,10 @@ impl<'a> Candidates<'a> {
         let mut resumes = Vec::new();
         for view in AvailabilityGroupView::all(self.estate, self.world) {
             let suspended = (view.secondaries()).filter(|one| {
-                self.world.replica(*one).is_suspended && view.is_replica_up(*one) && is_wanted(*one)
+                self.world.replica(*one).is_suspended
+                    && view.is_replica_up(*one)
+                    && !view.needs_more_than_resume(*one)
+                    && is_wanted(*one)
             });
             resumes.extend(suspended.map(|one| Action::ResumeReplica {
                 availability_group: view.group.resource,
@@ -202,7 +212,7 @@ impl<'a> Candidates<'a> {
     /// because the role then tries every other node.
     fn may_run_on(self, role: GroupId, node: NodeId) -> bool {
         let (estate, world) = (self.estate, self.world);
-        placement::possible_owners(estate, role).contains(node)
+        placement::possible_owners(estate, role).difference(self.avoided).contains(node)
             && estate.required_resources(role).all(|resource| {
                 let faults = &world.resources[resource].faults;
                 let lacks_network = match estate.resources[resource].kind {

@@ -8,7 +8,7 @@ use super::{Path, Step, Way};
 use crate::impact;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
-use crate::model::ids::{GroupId, ResourceId};
+use crate::model::ids::{GroupId, NodeSet, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::verb::{Action, Setting, SettingTarget, StartKind};
 use crate::run::Run;
@@ -39,6 +39,8 @@ pub(super) struct Search<'a> {
     work_limit: usize,
     /// The fixes that were tried, by their actions.
     fixes: Vec<(Action, TargetFix)>,
+    /// The nodes to which no role is to go.
+    avoided: NodeSet,
 }
 
 impl<'a> Search<'a> {
@@ -55,6 +57,7 @@ impl<'a> Search<'a> {
             needed,
             work_limit: 0,
             fixes: Vec::new(),
+            avoided: NodeSet::EMPTY,
         }
     }
 
@@ -68,7 +71,28 @@ impl<'a> Search<'a> {
         search
     }
 
+    /// Returns a way with the survivors that loses no data and upgrades no database, if another way might do so.
+    fn find_way_without_upgrade(&mut self) -> Option<Way> {
+        let nodes = self.start.working_members().iter();
+        self.avoided = nodes.filter(|node| self.estate.would_upgrade_databases(*node)).collect();
+        if self.avoided.is_empty() {
+            return None;
+        }
+        let path = self.path_without_loss();
+        self.avoided = NodeSet::EMPTY;
+        if self.is_done(&path) && !path.loses_data() { self.finish(path) } else { None }
+    }
+
+    fn path_without_loss(&mut self) -> Path {
+        let mut path = Path::at(self.start.clone());
+        self.start_roles(&mut path);
+        if self.is_done(&path) { path } else { self.force(&path, false) }
+    }
+
     pub(super) fn find_ways(&mut self) -> Vec<Way> {
+        if let Some(way) = self.find_way_without_upgrade() {
+            return vec![way];
+        }
         let mut unaided = Path::at(self.start.clone());
         self.start_roles(&mut unaided);
         if self.is_done(&unaided) {
@@ -103,11 +127,7 @@ impl<'a> Search<'a> {
 
     /// Returns the roles that the surviving components bring back without a loss of data.
     pub(super) fn restore_without_loss(&mut self) -> BTreeSet<GroupId> {
-        let mut path = Path::at(self.start.clone());
-        self.start_roles(&mut path);
-        if !self.is_done(&path) {
-            path = self.force(&path, false);
-        }
+        let path = self.path_without_loss();
         let (before, after) = (self.offline_roles(self.start), self.offline_roles(&path.end));
         if path.loses_data() || !after.is_subset(&before) { BTreeSet::new() } else { &before - &after }
     }
@@ -122,6 +142,7 @@ impl<'a> Search<'a> {
             estate: self.sequel.estate_version(path.end.estate),
             world: &path.end,
             start: (self.estate, self.start),
+            avoided: self.avoided,
         }
     }
 

@@ -44,12 +44,12 @@ END
 with ''
 #> PASS  A disk cannot depend on itself: 1 of 1 expectation met
 with "script = [{ at = '0s', do = 'node-power-off', target = 'N1' }]"
-#> FAIL  expected `a rehearsal`, but found not simulated: Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
+#> FAIL  Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
 with "expect.final = { N1 = 'Up' }"
-#> FAIL  expected `a rehearsal`, but found not simulated: Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
+#> FAIL  Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
 with "expect.by = [{ object = 'N1', state = 'Up', within = '1s' }]"
-#> FAIL  expected `a rehearsal`, but found not simulated: Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
+#> FAIL  Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
 with "expect.event = [{ id = 1135, node = 'N1' }]"
-#> FAIL  expected `a rehearsal`, but found not simulated: Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
+#> FAIL  Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
 with "expect.votes = ['N1']"
-#> FAIL  expected `a rehearsal`, but found not simulated: Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`
+#> FAIL  Windows would reject this cluster; 1 of 2 expectations not met in `A disk cannot depend on itself`

@@ -113,7 +113,7 @@ sed -n '/^\[expect\]/,$p' c.toml
 #> validate = ["CLU007:error"]
 #> promises = "kept"
 callboard run c.toml | head -1
-#> FAIL  expected `promise: G is Online once at rest after any-one-loss`, but found broken at 1 min 36.5 s: G is Offline on N1; 1 of 2 expectations not met in `Promised: G is Online once at rest after any-one-loss`
+#> FAIL  a recovery objective is broken at 1 min 36.5 s: G is Offline on N1; 1 of 2 expectations not met in `Promised: G is Online once at rest after any-one-loss`
 
 ## Before Windows Server 2012 a role does not wait the stated time for its preferred owner
 scenario shipped:m3 <<'END'

@@ -112,7 +112,7 @@ expect 'final = { SSIS = "Online@N2" }'
 expect 'by = [{ object = "SSIS", state = "Online@N2", within = "5m" }]'
 expect 'never = [{ object = "SSIS", state = "Online@N2" }]'
 expect 'final = { SSIS = "Online@N2 (any configuration)" }'
-#> FAIL  expected that SSIS is Online on N2 at the end, but found Online on N2 (configuration unknown); 1 of 1 expectation not met in `t`
-#> FAIL  expected that SSIS is Online on N2 within 300s, but found never seen; at the end: Online on N2 (configuration unknown); 1 of 1 expectation not met in `t`
-#> FAIL  expected that at no time SSIS is Online on N2, but found seen at 52 s; 1 of 1 expectation not met in `t`
+#> FAIL  SSIS is Online on N2 (configuration unknown) at the end; 1 of 1 expectation not met in `t`
+#> FAIL  it does not happen that SSIS is Online on N2 within 300s; 1 of 1 expectation not met in `t`
+#> FAIL  SSIS is Online on N2, seen at 52 s; 1 of 1 expectation not met in `t`
 #> PASS  t: 1 of 1 expectation met

@@ -6,7 +6,7 @@ use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
 use crate::model::assumptions::Assumption;
 use crate::model::availability_group::AvailabilityGroup;
-use crate::model::ids::ReplicaId;
+use crate::model::ids::{NodeId, ReplicaId};
 use crate::model::time::Millis;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
@@ -176,4 +176,13 @@ fn update_failover_readiness(
     state.is_excluded_from_owners &= !is_ready;
     cx.record(Some(node), RecordKind::ReadinessChanged { replica, ready: is_ready }, reason);
     false
+}
+
+/// Lets a secondary on `node` get data again.
+pub(crate) fn resume(cx: &mut StepContext<'_>, replica: ReplicaId, node: NodeId) {
+    let state = cx.world.replica_mut(replica);
+    state.is_suspended = false;
+    let reason =
+        if std::mem::take(&mut state.has_diverged) { Reason::ResumeRollsBack } else { Reason::DbaResumes };
+    cx.record(Some(node), RecordKind::DataMovementSuspended { replica, suspended: false }, reason);
 }

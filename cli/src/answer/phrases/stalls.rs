@@ -1,0 +1,125 @@
+//! Words why a replica gets no data or lags, where the export shows it.
+
+use callboard_sim::model::availability_group::Replica;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::{Flaw, FlawKind};
+use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::replica_health::UnusableState;
+use callboard_sim::model::stall::Stall;
+
+use crate::text::phrases::{display_host, join_list};
+use crate::text::printable;
+use crate::text::takeover::describe_fix;
+
+pub(crate) struct Cause {
+    pub(crate) clause: String,
+    pub(crate) fix: String,
+}
+
+/// Several groups have no databases in common, so `names_databases` is false for them.
+pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_databases: bool) -> Cause {
+    let replica = &estate.replicas[id];
+    let server = display_host(&replica.server_name);
+    match stall {
+        Stall::ServerDown => Cause {
+            clause: "its server is down".to_owned(),
+            fix: "check that it catches up once the server runs".to_owned(),
+        },
+        Stall::Endpoint(flaw) => endpoint(estate, replica, flaw),
+        Stall::Disconnected(error) => Cause {
+            clause: failed_connection(error),
+            fix: format!(
+                "check that {server} runs, and that it and the primary reach each other's endpoints"
+            ),
+        },
+        Stall::NotJoined(names) => {
+            let databases = list_databases(names);
+            Cause {
+                clause: format!("it has not joined {databases}"),
+                fix: format!("seed or restore {databases} on {server}, and join the AG there"),
+            }
+        }
+        Stall::Unusable(state) => unusable_databases(replica, state),
+        Stall::SuspendedOnPrimary(primary) => {
+            let Cause { clause, fix } = suspension(&estate.replicas[primary], names_databases);
+            Cause { clause: format!("{clause} on the primary"), fix }
+        }
+        Stall::Suspended => suspension(replica, names_databases),
+    }
+}
+
+/// Returns all the work that gets data to a replica, in order; `None` if the estate states no reason.
+pub(super) fn advise(estate: &Estate, id: ReplicaId) -> Option<String> {
+    let stalls = estate.stalls(id).into_iter().filter(|stall| *stall != Stall::ServerDown);
+    let steps = Vec::from_iter(stalls.map(|stall| describe(estate, id, stall, true).fix));
+    (!steps.is_empty()).then(|| steps.join("; then "))
+}
+
+pub(crate) fn list_databases(names: &[String]) -> String {
+    join_list(names.iter().map(|name| display_host(name)), "and")
+}
+
+fn unusable_databases(replica: &Replica, state: UnusableState) -> Cause {
+    let own = replica.health.unusable_databases.iter().filter(|(_, own)| *own == state);
+    let names = Vec::from_iter(own.map(|(name, _)| display_host(name)));
+    let (noun, verb) = if names.len() == 1 { ("database", "is") } else { ("databases", "are") };
+    let database = join_list(names, "and");
+    let server = display_host(&replica.server_name);
+    let step = match state {
+        UnusableState::Suspect => {
+            format!("find the cause in the error log of {server}, then resume or reseed {database} there")
+        }
+        UnusableState::Reverting | UnusableState::Initializing => {
+            format!("wait until {database} synchronizes on {server}, or reseed it")
+        }
+    };
+    Cause {
+        clause: format!("{noun} {database} {verb} {} there", state.name()),
+        fix: format!("{step}; do not force a failover, after which it would not start"),
+    }
+}
+
+fn failed_connection(error: &str) -> String {
+    format!("its last connection failed: {}", printable(error.trim_end_matches('.')))
+}
+
+fn endpoint(estate: &Estate, replica: &Replica, flaw: &Flaw) -> Cause {
+    let clause = match &replica.health.connect_error {
+        Some(error) if flaw.kind != FlawKind::EndpointStopped => failed_connection(error),
+        _ if flaw.subject == replica.server_name => flaw.kind.info().summary.to_owned(),
+        _ => format!("the endpoint of the primary {} is not started", display_host(&flaw.subject)),
+    };
+    Cause { clause, fix: describe_fix(estate, flaw) }
+}
+
+fn suspension(replica: &Replica, names_databases: bool) -> Cause {
+    let reason = replica.health.suspend_reason.as_deref();
+    let databases = &replica.suspended_databases;
+    let first = match reason.unwrap_or_default() {
+        "" => "look in its error log for why it was suspended",
+        "SUSPEND_FROM_USER" => "ask why somebody suspended it",
+        "SUSPEND_FROM_PARTNER" => "save the changes that the forced failover left behind",
+        _ => "correct the cause in its error log, such as a full disk",
+    };
+    let mut clause = "data movement is suspended".to_owned();
+    clause.extend(reason.map(|reason| format!(" ({})", printable(reason))));
+    if names_databases && !databases.is_empty() {
+        clause += &format!(" for {}", list_databases(databases));
+    }
+    Cause {
+        clause,
+        fix: format!(
+            "{first}, then run ALTER DATABASE with SET HADR RESUME on {}",
+            display_host(&replica.server_name)
+        ),
+    }
+}
+
+/// A small queue is normal, and explains no lag.
+pub(crate) fn send_queue(replica: &Replica) -> Option<Cause> {
+    let megabytes = replica.health.send_queue? / 1024;
+    (megabytes > 0).then(|| Cause {
+        clause: format!("{megabytes} MB of log had not been sent to it"),
+        fix: format!("check the network to {}, and its log disk", display_host(&replica.server_name)),
+    })
+}

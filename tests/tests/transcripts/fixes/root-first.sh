@@ -1,0 +1,83 @@
+# The fix of a fault starts at its root, and does nothing that cannot be reversed without need.
+
+## The connection comes before the join, and the join before the resume, in report and what-if alike
+trio '' "$suspended, $unjoined, connect-error = 'error 10060'"
+callboard report e.toml 2> /dev/null | labelled Fix
+#> Fix          check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run ALTER DATABASE with SET HADR RESUME on N2 (not simulated)
+callboard what-if e.toml failover Sales to N2 | labelled Problem 'To do'
+#> Problem  SQL Server refuses (41142): N2 is DISCONNECTED; Sales stays online on N1
+#> To do    fail over to N3 instead, or check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run ALTER DATABASE with SET HADR RESUME on N2 (not simulated)
+
+## The root can be on the primary
+trio 'endpoint-stopped = true' "$stalled" "$stalled"
+callboard what-if e.toml failover Sales to N2 | labelled 'To do'
+#> To do    run ALTER ENDPOINT with STATE = STARTED on N1 (not simulated)
+trio "suspended-databases = ['Orders'], suspend-reason = 'SUSPEND_FROM_USER'" "$stalled" "$stalled"
+callboard what-if e.toml failover Sales to N2 | labelled 'To do'
+#> To do    ask why somebody suspended it, then run ALTER DATABASE with SET HADR RESUME on N1 (not simulated)
+
+## A resume ends a suspension, and no other fault
+for fault in "$suspended" "$unjoined" "$stalled, endpoint-stopped = true" "$stalled, connect-error = 'error 10060'"; do
+    trio '' "$fault"
+    callboard what-if e.toml resume Sales node=N2 then failover Sales to N2 | labelled Verdict
+done
+#> YES  the cluster survives if you resume data movement of Sales to N2 and you fail over Sales to N2
+#> NO  something stops working if you resume data movement of Sales to N2 and you fail over Sales to N2
+#> NO  something stops working if you resume data movement of Sales to N2 and you fail over Sales to N2
+#> NO  something stops working if you resume data movement of Sales to N2 and you fail over Sales to N2
+
+## A recovery does not resume a replica that has not joined
+trio '' '' "$unjoined" "$one_required"
+callboard what-if e.toml lose N2 | labelled Recover
+#> Recover  bring N2 back; Sales is then online with no data loss (simulated)
+
+## A group that cannot commit is called that, and still has a primary to lose
+trio '' "$suspended" "$unjoined" "$one_required"
+callboard report e.toml 2> /dev/null | grep commit,
+#> Problem      broken now: role Sales is Online, but cannot commit, because too few secondaries are synchronized
+for fault in 'lose N1' 'reboot N1' 'service-kill Sales'; do callboard what-if e.toml $fault | labelled Verdict; done
+#> NO  you must recover manually if N1 loses power
+#> NO  do not restart N1 yet
+#> NO  you must recover manually if the SQL Server of Sales crashes
+
+## The table offers no forced failover to a copy that would not start
+trio '' "$stalled, reverting-databases = ['Cards']" "$stalled, suspect-databases = ['Cards']"
+callboard report e.toml 2> /dev/null | grep '^N1 is lost'
+#> N1 is lost                                                    manual     until you act     since last backup
+
+## Neither a recovery nor a fix plan resumes a node in the middle of an upgrade
+trio '' 'sql-server = "2022"'; sed -i 's/{ name = "N2"/&, state = "Paused"/' e.toml
+callboard what-if e.toml lose N1 | labelled Recover
+#> Recover  follow these steps; Sales is then online with no data loss (simulated):
+#>          1 fail over Sales to N3; run on N3:
+#>              ALTER AVAILABILITY GROUP [Sales] FAILOVER
+callboard plan e.toml --change fix | grep -c 'Resume node'
+#> 0
+
+## In a cloud, a Manual instance may have a startup task
+trio; sed -i 's/{ name = "N2"/&, service = [{ name = "MSSQLSERVER", start-type = "Manual" }]/' e.toml
+callboard plan e.toml --change fix | labelled Verdict
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
+sed -i '1i platform = "azure"' e.toml
+callboard report e.toml 2> /dev/null | labelled Fix
+#> Fix          manual step: set its startup type to Automatic: the cluster does not start a stand-alone instance
+#>              this clears the warning and makes no failover worse (simulated)
+#>              side effect: if a startup task creates the tempdb folder and then starts SQL Server, it would start too early; keep Manual in that case
+
+## In a cloud, a tempdb folder can be lost again
+trio; sed -i '1i platform = "azure"' e.toml
+sed -i "s/{ name = \"N2\"/&, service = [{ name = 'MSSQLSERVER', missing-folders = ['D:\\\\TempDB'] }]/" e.toml
+callboard plan e.toml --change fix | grep 'side effect'
+#>          side effect: a temporary disk loses the folder again when the machine is deallocated or moved, so on such a disk a startup task must create it
+
+## Advice on a login names the other group that needs it as it is
+trio
+sed -i 's/^group = \[/&{ name = "Mail", owner-node = "N2" }, /; /"Sales",.*\(databases\|replica-server\)/{p; s/Sales/Mail/g; s/"Cards", "Orders"/"Letters"/}' e.toml
+cat >> e.toml <<'END'
+server-object = [
+    { kind = "login", name = "app", availability-group = "Sales", differs-on = ["N2"] },
+    { kind = "login", name = "app", availability-group = "Mail", differs-on = ["N1", "N3"] },
+]
+END
+callboard what-if e.toml failover Sales to N2 | grep 'drop login'
+#> Fix          manual step: choose one SID for all servers, for example: drop login "app" on N2, and copy it from N1; then map its users in the databases of Mail again, with ALTER USER ... WITH LOGIN
