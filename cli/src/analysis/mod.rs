@@ -7,6 +7,7 @@ pub mod counter_example;
 pub mod difference;
 pub(crate) mod findings;
 pub mod lessons;
+pub(crate) mod log_errors;
 pub mod outcome;
 pub(crate) mod recovery;
 pub(crate) mod replay;

@@ -142,6 +142,11 @@ fn collect(collection: Collection) -> Statement {
             "run the collector on each node, then repeat this command with the folder of results",
             collector_command(),
         ),
+        Collection::Chain => {
+            let commands = ["new chain", "hop chain.toml"].map(CommandV1::callboard);
+            let clause = "describe your servers, to get the cause and its fix; add --error \"MESSAGE\" if you have one";
+            return Statement::next(Priority::Fetch, clause).with_commands(commands);
+        }
         Collection::Logs => (
             "collect cluster.log on any node, and give it to `callboard explain` with the ERRORLOG files",
             CommandV1::on_server(GET_CLUSTER_LOGS),

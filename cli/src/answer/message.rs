@@ -15,6 +15,7 @@ use crate::reference::messages::Entry;
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 use crate::reference::messages::heading::list_name;
 use crate::reference::messages::origin::Origin;
+use crate::reference::symptoms::commands::READ_REFUSED_LOGONS;
 use crate::saved_answer::NOTHING_READ;
 use crate::text::count_with_noun;
 use crate::text::phrases::truncate_chars;
@@ -69,7 +70,7 @@ fn apply_facts(
 }
 
 fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entry]) -> Answer {
-    let title = format_title(best, query);
+    let title = known_message::title_of_match(found, query);
     let mut answer = Answer::new(match found.quality {
         _ if found.is_ambiguous_message && !others.is_empty() => {
             Headline::new(ToneV1::Neutral, format!("{} MATCHES", found.matches.len()))
@@ -117,6 +118,7 @@ fn topic(query: &str, entries: &[&Entry], lesson: Option<&str>, is_verbose: bool
     let count = count_with_noun(entries.len(), "message").to_uppercase();
     let mut answer = Answer::new(Headline::new(ToneV1::Neutral, count).continued(clause));
     answer.table = list("ID", entries, query, if is_verbose { usize::MAX } else { MAX_TOPIC_ROWS });
+    answer.add_all((lesson == Some("double-hop")).then(lead_to_hop));
     let paste = "give `callboard explain` the full message or its ID";
     match lesson {
         _ if ["ssis", "integration services"].iter().any(|name| words.eq_ignore_ascii_case(name)) => answer
@@ -171,10 +173,7 @@ fn collect_log(origin: Origin) -> Statement {
         Origin::Cluster => {
             ("collect cluster.log on any node, and give the files to `callboard explain`", GET_CLUSTER_LOGS)
         }
-        Origin::Logon => (
-            "paste the failed logon from the Security log of the server",
-            "Get-WinEvent -FilterHashtable @{LogName='Security';Id=4625} -MaxEvents 5 | Format-List",
-        ),
+        Origin::Logon => ("paste the failed logon from the Security log of the server", READ_REFUSED_LOGONS),
         Origin::Unknown => (
             "give `callboard explain` SQL Server's ERRORLOG files and cluster.log; to collect that, run this on any node",
             GET_CLUSTER_LOGS,
@@ -198,7 +197,10 @@ fn add_logon_causes(answer: &mut Answer, query: &str, found: &MessageSearchResul
     );
     // A message with only a `reason` can be about a cluster too.
     let has_symptom = found.matches.first().is_some_and(|best| !best.traits.symptoms.is_empty());
+    let is_inside_event =
+        found.outer.is_some_and(|outer| outer.codes.iter().any(|code| code.event_source().is_some()));
     if is_settled
+        || is_inside_event
         || error.reason.is_some() && !has_symptom
         || error.targets == [ServiceType::AnalysisServices]
     {
@@ -209,8 +211,10 @@ fn add_logon_causes(answer: &mut Answer, query: &str, found: &MessageSearchResul
         let steps = causes.into_iter().take(MAX_LOGON_CAUSES).map(|cause| StepV1::new(cause, []));
         answer.add(Statement::new(LabelV1::Cause, "other common causes").with_steps(steps));
     }
+    answer.add(lead_to_hop());
+}
+
+fn lead_to_hop() -> Statement {
     let commands = ["new chain", "hop chain.toml --error \"MESSAGE\""].map(CommandV1::callboard);
-    answer.add(
-        Statement::to_do("describe your servers, to get the causes that fit them").with_commands(commands),
-    );
+    Statement::to_do("describe your servers, to get the causes that fit them").with_commands(commands)
 }

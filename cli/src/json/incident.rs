@@ -22,6 +22,12 @@ pub(crate) struct LogAnalysisV1 {
     pub(crate) history: Vec<ChangeV1>,
     /// Records that report trouble but belong to no incident, one of each kind.
     pub(crate) warnings: Vec<LogRecordV1>,
+    /// Each known error once: what was asked about, what is unresolved, and then the latest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) errors: Vec<LoggedErrorV1>,
+    /// The faults that have not ended when the logs do.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) unresolved: Vec<UnresolvedV1>,
     /// Caveats of the log analysis, such as logs whose clocks could not be compared.
     pub(crate) notes: Vec<String>,
     /// The number of lines that were read.
@@ -41,6 +47,34 @@ pub(crate) struct LogAnalysisV1 {
     /// The position of the incident that the answer begins with.
     #[serde(skip)]
     pub(crate) lead: usize,
+}
+
+/// A known error in the logs.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(crate) struct LoggedErrorV1 {
+    /// The id of the known message.
+    pub(crate) id: &'static str,
+    /// Its number and its meaning.
+    pub(crate) text: String,
+    /// How often it was logged.
+    pub(crate) count: usize,
+    /// Its last record, with the time as its log has it.
+    pub(crate) last: LogPositionV1,
+    /// `unresolved`, `logged` if the logs do not say whether it lasts, `in-incident`, `routine` or `resolved`.
+    pub(crate) state: &'static str,
+}
+
+/// A fault whose beginning the logs show, but not its end.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(crate) struct UnresolvedV1 {
+    /// The fault in words.
+    pub(crate) text: String,
+    /// The databases or replicas that it is about.
+    pub(crate) subjects: Vec<String>,
+    /// Its last record, with the time as its log has it.
+    pub(crate) last: LogPositionV1,
+    /// The id of the known error just before it, if there is one.
+    pub(crate) reason: Option<&'static str>,
 }
 
 /// The clock on which an answer has its times.

@@ -35,6 +35,9 @@ impl IncidentPrinter {
         if logs.incidents.is_empty() {
             return super::answer::print_answer(answer, &[], layout);
         }
+        for fault in &logs.unresolved {
+            layout.print_paragraph("Unresolved: ", Style::new().bold(), &to_sentence(&fault.text))?;
+        }
         let is_list = logs.incidents.len() > MAX_DETAILED_INCIDENTS && !self.is_verbose;
         let mut shown = Vec::from_iter(&logs.incidents);
         shown[..=logs.lead].rotate_right(1);

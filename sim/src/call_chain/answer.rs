@@ -7,6 +7,7 @@ use super::follow::{follow_calls, simulate_chain, simulate_settings};
 use super::hazards::FixHazard;
 use super::observed;
 use super::outcome::CallChainOutcome;
+use super::premises::find_premises;
 use super::repair::{Bystander, CallChainFix, find_fixes};
 use super::route::{CallRoute, all_routes};
 use super::symptom::ReportedError;
@@ -82,7 +83,7 @@ pub struct ChainAnswer {
     /// The defaults whose other values would change the result, likeliest first; `None` if they were not
     /// searched for, or the query had used up its budget for that.
     pub deciding_defaults: Option<Vec<DecidingDefault>>,
-    /// The fact that the estate must state before a fix that removes an SPN is offered.
+    /// The fact that the estate must state before a fix that removes an SPN, or that needs a port, is offered.
     pub needed_fact: Option<(FactOwner, ChainFact)>,
     /// For a chain that works with NTLM, the safest changes with which it uses Kerberos.
     pub kerberos_fix: Option<CallChainFix>,
@@ -149,8 +150,13 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
                 if uses_ntlm && kerberos_searches.next().is_some() {
                     answer.add_kerberos_fix(&search);
                 }
-            } else if matches!(answer.outcome.failure_causes[0].fault, ChainFault::CheckFailed { .. }) {
-                // No change of a setting makes the chain work before that is repaired.
+            } else if answer
+                .outcome
+                .failure_causes
+                .iter()
+                .all(|cause| matches!(cause.fault, ChainFault::CheckFailed { .. }))
+            {
+                // No setting needs a change.
                 answer.fixes = Some(Vec::new());
             } else if fix_searches.next().is_some() {
                 answer.fixes = Some(answer.withhold_guesses(search(&answer.route)));
@@ -168,7 +174,8 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
 }
 
 impl ChainAnswer {
-    /// Drops the fixes that would remove an SPN on the strength of a default, and notes the fact that they wait for.
+    /// Drops the fixes that would remove an SPN on the strength of a default, or register one without its port.
+    /// Notes the fact that they wait for.
     fn withhold_guesses(&mut self, mut fixes: Vec<CallChainFix>) -> Vec<CallChainFix> {
         let needed = |fix: &CallChainFix| fix.hazards.iter().find_map(FixHazard::needed_fact);
         self.needed_fact = fixes.first().and_then(needed);
@@ -213,6 +220,9 @@ fn try_defaults(answers: &mut [ChainAnswer], bystanders: &[Bystander<'_>], query
         let Some(rest) = budget.checked_sub(answer.route.legs.len().pow(2)) else { continue };
         budget = rest;
         answer.deciding_defaults = Some(find_deciding_defaults(&answer.route, &answer.role_placement, mode));
+        for fix in answer.fixes.iter_mut().flatten().take(1).chain(&mut answer.kerberos_fix) {
+            fix.premises = find_premises(fix, &answer.role_placement, mode);
+        }
         if let (Some(error), Some(found)) = (query.error, answer.error_trace.take()) {
             answer.error_trace =
                 Some(ErrorTrace { causes: trace::find_causes(error, answer, bystanders, mode), ..found });

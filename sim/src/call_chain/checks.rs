@@ -140,29 +140,40 @@ impl<'a> CheckedCall<'a> {
     }
 }
 
+/// Lists the failed checks that stop any call of a chain, in the order of the calls.
+pub(super) fn failed_checks(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    outcome: &CallChainOutcome,
+) -> Vec<FailureCause> {
+    let mut causes = Vec::new();
+    if route.context.checks.0.is_empty() {
+        return causes;
+    }
+    for hop in 0..=outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1) {
+        let call = CheckedCall::new(route, placement, outcome, hop);
+        let account = call.calling_account();
+        let failed = call
+            .required_checks()
+            .filter(|(kind, end)| call.check(*kind, *end, &account).is_some_and(|check| !check.passed));
+        causes.extend(failed.map(|(kind, end)| FailureCause {
+            hop_index: hop,
+            fault: ChainFault::CheckFailed { kind, end },
+        }));
+    }
+    causes
+}
+
 /// Ends a chain at the first call that a failed check stops. The faults that the simulation has found follow it.
 pub(super) fn stop_at_failed_check(
     route: &CallRoute,
     placement: &RolePlacement,
     outcome: CallChainOutcome,
 ) -> CallChainOutcome {
-    if route.context.checks.0.is_empty() {
-        return outcome;
-    }
-    for hop in 0..=outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1) {
-        let call = CheckedCall::new(route, placement, &outcome, hop);
-        let account = call.calling_account();
-        let mut failure_causes: Vec<FailureCause> = call
-            .required_checks()
-            .filter(|(kind, end)| call.check(*kind, *end, &account).is_some_and(|check| !check.passed))
-            .map(|(kind, end)| FailureCause { hop_index: hop, fault: ChainFault::CheckFailed { kind, end } })
-            .collect();
-        if !failure_causes.is_empty() {
-            failure_causes.extend_from_slice(&outcome.failure_causes);
-            let mut ended = unknown_from(&outcome, hop, UnknownOutcomeReason::ErrorReported);
-            ended.hops[hop].rule_ids.extend(failure_causes[0].fault.rules());
-            return CallChainOutcome { verdict: ChainVerdict::Refused, failure_causes, ..ended };
-        }
-    }
-    outcome
+    let mut failure_causes = failed_checks(route, placement, &outcome);
+    let Some(first) = failure_causes.first() else { return outcome };
+    let mut ended = unknown_from(&outcome, first.hop_index, UnknownOutcomeReason::ErrorReported);
+    ended.hops[first.hop_index].rule_ids.extend(first.fault.rules());
+    failure_causes.extend(outcome.failure_causes);
+    CallChainOutcome { verdict: ChainVerdict::Refused, failure_causes, ..ended }
 }

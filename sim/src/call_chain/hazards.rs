@@ -26,6 +26,8 @@ pub enum FixHazard {
     NarrowsResourceBased(String),
     /// This service is called by the account of a service today, and afterwards by each user.
     ChangesWhoArrives(String),
+    /// The fix changes an SPN of this named instance, whose port is not known. It is not offered.
+    LacksPort(String),
 }
 
 impl FixHazard {
@@ -33,6 +35,7 @@ impl FixHazard {
     pub(super) fn needed_fact(&self) -> Option<(FactOwner, ChainFact)> {
         match self {
             FixHazard::RemovesOnGuess(owner, fact) => Some((owner.clone(), *fact)),
+            FixHazard::LacksPort(service) => Some((FactOwner::Service(service.clone()), ChainFact::Port)),
             _ => None,
         }
     }
@@ -53,6 +56,10 @@ pub(super) fn find(
         }
         let RouteChange::Account(name, change) = change else { continue };
         let called = change.spn().and_then(|spn| Called::by(spn, before, after, placement));
+        if let Some(called) = called.as_ref().filter(|called| called.to.lacks_port(called.call)) {
+            hazards.push(FixHazard::LacksPort(called.to.service.name.clone()));
+            continue;
+        }
         let account = name.clone();
         let hazard = match change {
             AccountChange::RemoveSpn(spn) => Some(match called.and_then(|called| called.doubtful_fact()) {
@@ -101,13 +108,17 @@ impl<'a> Called<'a> {
         placement: &RolePlacement,
     ) -> Option<Self> {
         let spn = SpnParts::parse(spn)?;
-        after.legs.iter().enumerate().find_map(|(hop, leg)| {
+        let fitting = after.legs.iter().enumerate().filter_map(|(hop, leg)| {
             let to = after.endpoint(hop, placement);
             let asked = to.requested_spn(&leg.call)?;
             let asked = SpnParts::parse(&asked)?;
             let is_meant = asked.class.eq_ignore_ascii_case(spn.class) && has_same_host(asked, spn);
-            is_meant.then_some(Called { route: before, call: &leg.call, to, spn })
-        })
+            // One computer can have several instances.
+            let is_other_instance =
+                to.lacks_port(&leg.call) && asked.port_or_instance != spn.port_or_instance;
+            (is_meant && !is_other_instance).then_some(Called { route: before, call: &leg.call, to, spn })
+        });
+        fitting.min_by_key(|called| !called.to.lacks_port(called.call))
     }
 
     /// Returns a default on which the place of the SPN rests, and which is as likely wrong as right: the account

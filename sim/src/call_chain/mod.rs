@@ -25,6 +25,7 @@ mod logon;
 mod message;
 mod observed;
 mod outcome;
+mod premises;
 mod protocols;
 mod remedies;
 mod repair;
@@ -53,6 +54,8 @@ pub use fault::{
 pub use follow::simulate_chain;
 pub use hazards::FixHazard;
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
+#[doc(hidden)]
+pub use premises::FixPremise;
 pub use remedies::FixApproach;
 pub use repair::CallChainFix;
 pub use route::{CallRoute, RouteLeg, all_routes};

@@ -7,9 +7,12 @@
 use std::collections::BTreeMap;
 
 use super::change::{CallChange, RouteChange};
+use super::checks::failed_checks;
+use super::fault::FailureCause;
 use super::follow::follow_calls;
 use super::hazards::{self, FixHazard};
 use super::outcome::CallChainOutcome;
+use super::premises::FixPremise;
 use super::remedies::{CandidateRemedy, FixApproach, propose_remedies};
 use super::route::CallRoute;
 use super::side_effects::{self, ChainRepair};
@@ -42,6 +45,13 @@ pub struct CallChainFix {
     pub repairs: Vec<ChainRepair>,
     /// The harm that the fix can do to what the estate leaves out.
     pub hazards: Vec<FixHazard>,
+    /// The failed checks that would still stop the changed chain. Their repair is part of the fix.
+    #[doc(hidden)]
+    pub failed_checks: Vec<FailureCause>,
+    /// The unread facts with whose other values the fix would not work, likeliest first. They are searched for
+    /// the recommended fix only.
+    #[doc(hidden)]
+    pub premises: Vec<FixPremise>,
 }
 
 /// A chain as it is today, which a fix must not make worse.
@@ -85,6 +95,8 @@ pub(super) fn find_fixes(
             let mut fix = CallChainFix {
                 approach: approach.unwrap_or(FixApproach::CorrectSettings),
                 hazards: hazards::find(route, &fixed_route, placements[0], &changes),
+                failed_checks: failed_checks(&fixed_route, placements[0], &outcome),
+                premises: Vec::new(),
                 changes,
                 fixed_route,
                 outcome_after_fix: outcome,

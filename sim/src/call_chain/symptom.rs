@@ -76,6 +76,9 @@ pub struct ReportedError {
     /// The id of the known message, if it states its reason.
     #[doc(hidden)]
     pub reason: Option<&'static str>,
+    /// The database that the message names.
+    #[doc(hidden)]
+    pub database: Option<String>,
 }
 
 impl ReportedError {

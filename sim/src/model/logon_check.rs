@@ -3,6 +3,8 @@
 /// The largest difference between two clocks that Kerberos accepts by default, in seconds.
 pub const MAX_CLOCK_SKEW: u32 = 300;
 
+const ONLINE_LABEL: &str = "online: ";
+
 /// What a failed check means wherever no source says that it stops the logon.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Concern {
@@ -115,6 +117,20 @@ impl LogonCheck {
     /// Judges the offset of a clock from that of a domain controller, in seconds.
     pub fn of_clock(kind: CheckKind, offset: i32) -> LogonCheck {
         LogonCheck::new(kind, offset.unsigned_abs() <= MAX_CLOCK_SKEW).showing(&format!("{offset:+} s"))
+    }
+
+    /// Judges the databases of an instance. Only a message says which of them a call asks for.
+    pub fn of_databases(offline: &[String], online: &[String]) -> LogonCheck {
+        let detail = format!("{}; {ONLINE_LABEL}{}", offline.join(", "), online.join(", "));
+        LogonCheck::new(CheckKind::DatabaseState, offline.is_empty()).showing(detail.trim_start_matches("; "))
+    }
+
+    /// Returns `None` if the check has not seen the database. A result without a detail holds for all.
+    pub fn is_database_online(&self, name: &str) -> Option<bool> {
+        let Some(detail) = &self.detail else { return Some(self.passed) };
+        let (offline, online) = detail.split_once(ONLINE_LABEL).unwrap_or((detail, ""));
+        let has = |list: &str| list.split([',', ';']).any(|one| one.trim().eq_ignore_ascii_case(name));
+        if has(offline) { Some(self.passed) } else { has(online).then_some(true) }
     }
 
     pub fn clock_offset(&self) -> Option<i32> {

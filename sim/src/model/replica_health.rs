@@ -104,6 +104,8 @@ pub struct ReplicaHealth {
     /// In KB.
     pub send_queue: Option<u32>,
     pub log_reuse_waits: Vec<String>,
+    /// The databases that have those waits, other than the one for a log backup; empty if that is not known.
+    pub held_logs: Vec<String>,
 }
 
 impl Replica {

@@ -134,6 +134,8 @@ pub struct ReplicaDocument {
     /// "ACTIVE_TRANSACTION", "REPLICATION" or other values of `log_reuse_wait_desc`. Alone it is no fault.
     /// Default: not read.
     pub log_reuse_waits: Vec<Located<String>>,
+    /// The databases whose log waits for something else than a log backup, in a group of several. Default: not read.
+    pub held_logs: Vec<Located<String>>,
     /// The databases of the primary in which a transaction had been open for 10 minutes or more (assumed
     /// limit). Default: none.
     pub long_transactions: Vec<Located<String>>,

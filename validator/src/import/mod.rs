@@ -49,7 +49,10 @@ pub use archive::{ArchiveSource, stream_archived_files};
 #[doc(hidden)]
 pub use archive::{has_zip_signature, visit_archived_files};
 #[doc(hidden)]
-pub use chain::{ChainQuestion, CheckSite, shows_missing_login_mapping, site_of_check};
+pub use chain::{
+    ChainQuestion, CheckSite, UNNAMED_HOLDER, shows_missing_login_mapping, site_of_check,
+    why_checks_prove_nothing,
+};
 pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 #[doc(hidden)]
 pub use collector_parts::{COLLECTOR_PARTS, CollectorPart, Relevance};

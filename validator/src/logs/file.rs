@@ -7,7 +7,7 @@ use super::LogSummary;
 use super::cause::Cause;
 use super::clock::{ClockSetting, LogTimeZone, TimeZoneHints};
 use super::coverage::Contents;
-use super::errors::ErrorSamples;
+use super::errors::ErrorWatch;
 use super::failed_start::{FailedStart, StartEvent, StartWatch};
 use super::head::Head;
 use super::history::Step;
@@ -58,7 +58,7 @@ impl LogFile {
         text: &mut dyn BufRead,
         index: usize,
         room: &mut Room,
-        errors: &mut ErrorSamples,
+        errors: &mut ErrorWatch,
     ) -> io::Result<LogFile> {
         let file = LogFile { heads: vec![Head::default()], ..LogFile::default() };
         let mut reader = FileReader { file, index, ..FileReader::default() };
@@ -73,6 +73,7 @@ impl LogFile {
         })?;
         records.finish();
         reader.end_log(room);
+        errors.end_file();
         let mut file = reader.finish();
         file.summary = LogSummary { line_count, has_section_headings, ..file.summary };
         room.finish_file(std::mem::take(&mut file.observations));
@@ -84,7 +85,7 @@ impl LogFile {
         bytes: &mut dyn Read,
         index: usize,
         room: &mut Room,
-        errors: &mut ErrorSamples,
+        errors: &mut ErrorWatch,
         measurements: &mut Measurements,
     ) -> io::Result<LogFile> {
         let file = LogFile { heads: vec![Head::default()], ..LogFile::default() };
@@ -108,6 +109,7 @@ impl LogFile {
             }
         })?;
         reader.end_log(room);
+        errors.end_file();
         let mut file = reader.finish();
         // Events are written in the order of their buffers, of which each CPU can have its own.
         file.observations.sort_by_key(|one| one.time.map(|time| time.date_time));
@@ -145,7 +147,7 @@ struct FileReader {
 }
 
 impl FileReader {
-    fn add_record(&mut self, mut record: LogRecord, room: &mut Room, errors: &mut ErrorSamples) {
+    fn add_record(&mut self, mut record: LogRecord, room: &mut Room, errors: &mut ErrorWatch) {
         // Only SQL Server writes the states of a replica, whatever a tool has put before them.
         if record.kind.is_none() && record.time.is_some() && StateChange::parse(&record.text).is_some() {
             record.kind = Some(LogKind::SqlErrorLog);
@@ -169,7 +171,7 @@ impl FileReader {
             self.date_format = Some(format);
         }
         self.note_language(&record, error_number.is_some());
-        errors.add(&record, error_number);
+        errors.add(&record, error_number.is_some(), self.index, self.date_format);
         self.file.contents.add_record(&record);
         let sighting = signs::recognize(&record);
         let event = sighting.as_ref().map_or(StartEvent::Other, start_event);

@@ -44,7 +44,7 @@ pub use clock::{Clock, ClockDoubt, ClockSetting, ClockShift, LogTimeZone};
 #[doc(hidden)]
 pub use coverage::LogSource;
 #[doc(hidden)]
-pub use errors::is_routine_error;
+pub use errors::{ErrorKind, LastingFault, LastingKind, LogPlace, LoggedError};
 pub use history::{Change, Doubt, Downtime, Host, Outcome, RoleKind};
 pub use incident::Incident;
 #[doc(hidden)]
@@ -63,7 +63,7 @@ pub use timestamp::{DateFormat, Timestamp, parse_utc_offset};
 
 use clock::UtcOffsets;
 use coverage::Coverage;
-use errors::ErrorSamples;
+use errors::ErrorWatch;
 use file::LogFile;
 use incident::MAX_RECORD_GAP_MS;
 use reasons::{Evidence, Measurements};
@@ -79,7 +79,7 @@ const MAX_INCIDENTS: usize = 1_000;
 pub struct LogSet {
     files: Vec<LogFile>,
     room: Room,
-    errors: ErrorSamples,
+    errors: ErrorWatch,
     measurements: Measurements,
 }
 
@@ -142,9 +142,12 @@ pub struct LogDiagnosis {
     pub clock_doubts: Vec<(usize, ClockDoubt)>,
     /// The servers that have the name of their folder, because their translated logs state none.
     pub servers_named_by_folder: Vec<String>,
-    /// The text of the first error of each kind, whether or not it has a part in an incident.
+    /// The records that may be errors, whether or not they have a part in an incident.
     #[doc(hidden)]
-    pub error_samples: Vec<String>,
+    pub errors: Vec<LoggedError>,
+    /// The faults that last until a log says that they are over.
+    #[doc(hidden)]
+    pub lasting_faults: Vec<LastingFault>,
     /// The indexes of the error logs that begin before the previous one ends, so that a clock was wrong.
     #[doc(hidden)]
     pub overlapping_files: Vec<usize>,
@@ -206,7 +209,9 @@ impl LogSet {
     /// Reads a log like [`LogSet::read`]. Its path, with `/` between folders, shows which error logs are of
     /// one server: a log that was cycled does not name its own.
     pub fn read_named(&mut self, path: &str, text: &mut dyn BufRead) -> io::Result<LogSummary> {
-        let file = LogFile::read(text, self.files.len(), &mut self.room, &mut self.errors)?;
+        let index = self.files.len();
+        let file = LogFile::read(text, index, &mut self.room, &mut self.errors)
+            .inspect_err(|_| self.errors.forget(index))?;
         Ok(self.add(path, file))
     }
 
@@ -216,7 +221,10 @@ impl LogSet {
     pub fn read_xel(&mut self, path: &str, bytes: &mut dyn Read) -> io::Result<LogSummary> {
         let index = self.files.len();
         let file = LogFile::read_xel(bytes, index, &mut self.room, &mut self.errors, &mut self.measurements)
-            .inspect_err(|_| self.measurements.forget(index))?;
+            .inspect_err(|_| {
+                self.measurements.forget(index);
+                self.errors.forget(index);
+            })?;
         Ok(self.add(path, file))
     }
 
@@ -245,14 +253,10 @@ impl LogSet {
         file::name_only_group(&mut self.files);
         let files_after_gaps = servers::mark_gaps(&mut self.files);
         let mut servers = servers::identify(&mut self.files);
-        let mut diagnosis = LogDiagnosis {
-            files_after_gaps,
-            dropped_before,
-            error_samples: self.errors.texts,
-            ..LogDiagnosis::default()
-        };
+        let mut diagnosis = LogDiagnosis { files_after_gaps, dropped_before, ..LogDiagnosis::default() };
         let series = Vec::from_iter(self.files.iter().map(|file| file.series.clone()));
         let writers = Writers::new(&self.files);
+        (diagnosis.errors, diagnosis.lasting_faults) = self.errors.finish(&self.files, &writers);
         let mut coverage = Coverage::new(&self.files, &writers);
         self.measurements.sort();
         diagnosis.has_dropped_samples = self.measurements.has_dropped_oldest;

@@ -258,6 +258,7 @@ impl Lowering<'_, '_> {
             connect_error: document.connect_error.text().map(str::to_owned),
             send_queue: document.send_queue.value().copied(),
             log_reuse_waits: names(&document.log_reuse_waits),
+            held_logs: names(&document.held_logs),
         }
     }
 }

@@ -3,6 +3,7 @@
 
 mod basis;
 pub(crate) mod causes;
+pub(crate) mod cures;
 pub(crate) mod questions;
 pub(crate) mod readings;
 mod reason;

@@ -1,6 +1,7 @@
-//! Chooses the next question about a logon error: the first one that can tell its remaining causes apart.
+//! Chooses the next question about a logon error: the first one that can tell its remaining causes apart,
+//! or that reads a fact on which the fix rests.
 
-use callboard_sim::call_chain::{CallRoute, Odds, ReportedError};
+use callboard_sim::call_chain::{CallRoute, ChainAnswer, Odds, ReportedError};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::logon_check::{CallEnd, CheckKind};
 use callboard_sim::model::service_type::ServiceType;
@@ -18,20 +19,65 @@ pub(crate) enum Reply {
     Empty,
 }
 
+pub(crate) struct OpenQuestion {
+    pub(crate) question: ChainQuestion,
+    /// Whether the cause is known already.
+    pub(crate) is_for_fix: bool,
+}
+
 pub(crate) fn next_question(
-    route: &CallRoute,
+    answer: &ChainAnswer,
     error: &ReportedError,
     causes: &[RankedCause<'_>],
     replies: &[Reply],
-) -> Option<ChainQuestion> {
-    let first = causes.first()?;
+) -> Option<OpenQuestion> {
+    let about_causes = questions_about_causes(&answer.route, error, causes);
+    let about_fix = if leads_to_fix(causes) { questions_about_fix(answer) } else { Vec::new() };
+    let useful =
+        ChainQuestion::ALL.into_iter().filter(|one| about_causes.contains(one) || about_fix.contains(one));
+    let question = first_unanswered(useful.collect(), replies)?;
+    Some(OpenQuestion { question, is_for_fix: about_causes.is_empty() })
+}
+
+/// Whether the fixes of the chain answer the message: its first cause is simulated, or is proved and cured with them.
+pub(crate) fn leads_to_fix(causes: &[RankedCause<'_>]) -> bool {
+    causes
+        .first()
+        .is_some_and(|first| first.is_proved() || matches!(first.evidence, Evidence::Simulated { .. }))
+}
+
+fn questions_about_fix(answer: &ChainAnswer) -> Vec<ChainQuestion> {
+    let route = &answer.route;
+    let fix = answer.fixes.iter().flatten().chain(&answer.kerberos_fix).take(1);
+    let premises = fix.flat_map(|fix| &fix.premises).map(|one| (&one.owner, one.fact));
+    let facts = premises.chain(answer.needed_fact.iter().map(|(owner, fact)| (owner, *fact)));
+    let is_linked_server = |owner: &FactOwner| {
+        route.legs[0].service.service_type == ServiceType::SqlServer
+            && route.legs.get(1).is_some_and(|leg| *owner == FactOwner::Call(leg.call.index_in_file))
+    };
+    let source = |(owner, fact)| {
+        if fact == ChainFact::CallAs && is_linked_server(owner) {
+            Some(ChainQuestion::Names)
+        } else {
+            source_of(route, owner, fact)
+        }
+    };
+    facts.filter_map(source).collect()
+}
+
+fn questions_about_causes(
+    route: &CallRoute,
+    error: &ReportedError,
+    causes: &[RankedCause<'_>],
+) -> Vec<ChainQuestion> {
+    let Some(first) = causes.first() else { return Vec::new() };
     let is_settled = match &first.evidence {
         Evidence::Message { .. } => true,
         Evidence::Row { call, .. } => first.is_proved() || call.is_sql_login_overridden(),
         Evidence::Simulated { .. } | Evidence::OtherValue { .. } | Evidence::OtherAddress { .. } => false,
     };
     if is_settled {
-        return None;
+        return Vec::new();
     }
     // While the reason in the message stands, no other cause is worth a question.
     let named = named_causes(error);
@@ -41,12 +87,12 @@ pub(crate) fn next_question(
         && !causes.iter().any(casts_doubt)
         && !may_have_protocol_transition(route, causes)
     {
-        return None;
+        return Vec::new();
     }
     let is_useful = |question: &ChainQuestion| {
         causes.iter().any(|cause| cause.odds > Odds::Remote && bears_on(*question, route, cause))
     };
-    first_unanswered(ChainQuestion::ALL.into_iter().filter(is_useful).collect(), replies)
+    ChainQuestion::ALL.into_iter().filter(is_useful).collect()
 }
 
 /// A site that accepts only NTLM can still delegate, and only the directory says whether it may. Its account must be

@@ -8,7 +8,9 @@ use callboard_sim::model::call::{Caller, ProcessIdentity};
 use callboard_sim::model::service_type::ServiceType;
 use callboard_sim::second_hop::placement::RolePlacement;
 
+use super::cures::Cure;
 use super::{is_computer_account, without_repeats};
+use crate::reference::symptoms::Restart;
 
 /// An action on one computer that makes a change take effect.
 #[derive(Debug, PartialEq)]
@@ -26,6 +28,7 @@ pub(crate) enum RefreshAction {
         kind: ServiceType,
         hosting: Hosting,
     },
+    RestartServer,
     /// A service that is not restarted remembers a refused ticket for a while.
     Wait,
 }
@@ -46,15 +49,52 @@ pub(crate) enum Hosting {
 }
 
 /// Lists the actions that follow a fix and its repairs of other chains, in order.
-pub(crate) fn refreshes_after(fix: &CallChainFix, placement: &RolePlacement) -> Vec<Refresh> {
+pub(crate) fn refreshes_after(
+    fix: &CallChainFix,
+    cures: &[Cure<'_>],
+    placement: &RolePlacement,
+) -> Vec<Refresh> {
     let mut refreshes = along_route(&fix.fixed_route, placement, &fix.changes);
+    refreshes.extend(cures.iter().filter_map(after_cure));
     for repair in fix.repairs.iter().filter(|repair| repair.is_for_chain) {
         refreshes.extend(along_route(&repair.route, &repair.role_placement, &repair.changes));
     }
     if fix.changes.iter().any(|change| matches!(change, RouteChange::Account(..) | RouteChange::Trust(..))) {
         refreshes.push(purge_on_client(&fix.fixed_route.client));
     }
-    without_repeats(refreshes)
+    let mut needed: Vec<Refresh> = Vec::new();
+    for refresh in without_repeats(refreshes) {
+        if !needed.iter().any(|known| known.includes(&refresh)) {
+            needed.retain(|known| !refresh.includes(known));
+            needed.push(refresh);
+        }
+    }
+    needed
+}
+
+fn after_cure((row, call): &Cure<'_>) -> Option<Refresh> {
+    let action = match row.restart()? {
+        Restart::Service => restart(call.to),
+        Restart::Server => RefreshAction::RestartServer,
+    };
+    Some(Refresh { computer: call.to.computer.to_owned(), action })
+}
+
+impl Refresh {
+    /// Whether it makes another one needless. A clustered service is one service on all of its nodes.
+    fn includes(&self, other: &Refresh) -> bool {
+        match self.action {
+            RefreshAction::RestartServer => {
+                self.computer == other.computer
+                    && !matches!(
+                        other.action,
+                        RefreshAction::Restart { hosting: Hosting::AvailabilityGroup, .. }
+                    )
+            }
+            RefreshAction::Restart { .. } => self.action == other.action,
+            RefreshAction::Purge(_) | RefreshAction::FlushDns | RefreshAction::Wait => false,
+        }
+    }
 }
 
 pub(super) fn purge_on_client(client: &Caller) -> Refresh {

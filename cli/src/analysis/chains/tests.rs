@@ -65,7 +65,14 @@ fn the_likeliest_cause_comes_first_and_a_stated_one_stands_alone() {
         (ONE_HOP, Symptom::SspiContext, ("other value", "searched-spns")),
     ];
     for (calls, symptom, expected) in cases {
-        let error = ReportedError { symptom, targets: &[], account: None, is_over_tcp: false, reason: None };
+        let error = ReportedError {
+            symptom,
+            targets: &[],
+            account: None,
+            is_over_tcp: false,
+            reason: None,
+            database: None,
+        };
         let chain = simulate(calls, Some(&error));
         let causes = rank_causes(&error, &chain, chain.error_trace.as_ref().expect("the message fits"));
         let first = match &causes[0].evidence {

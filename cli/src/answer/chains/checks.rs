@@ -52,7 +52,7 @@ pub(super) fn confirming_output(fact: ChainFact) -> &'static str {
         ForwardsTicket => "no entry that allows delegation",
         AcceptedProtocols | OfferedProtocol => "only that protocol",
         Port | Instance => "another port or instance",
-        KernelMode => "useKernelMode=false",
+        KernelMode => "useKernelMode : False",
         AppPoolCredentials => "that value of useAppPoolCredentials",
         Host => "another name, or no entry for the server",
         CnameOf => "a second name",
@@ -248,7 +248,7 @@ impl<'a> Subject<'a> {
 
     /// Shows the latest logons at the server, each with its account, protocol and impersonation level.
     pub(super) fn read_logons(&self) -> Check {
-        self.on_target("Get-WinEvent -FilterHashtable @{ LogName = 'Security'; Id = 4624 } -MaxEvents 5 | Format-List Message")
+        self.on_target("Get-WinEvent -LogName Security -FilterXPath '*[System[EventID=4624]]' -MaxEvents 5 | Format-List Message")
     }
 
     pub(super) fn read_credential_guard(&self) -> Check {

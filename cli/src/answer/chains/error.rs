@@ -16,7 +16,7 @@ use crate::analysis::chains::causes::{Evidence, RankedCause, common_rows};
 use crate::json::chains::{CauseKind, ErrorCauseV1};
 use crate::reference::messages::Entry;
 use crate::reference::symptoms::commands::READ_CLOCK;
-use crate::reference::symptoms::{Cause, Finding, Place, Situation};
+use crate::reference::symptoms::{Cause, Finding, Place, Restart, Situation};
 use crate::text::phrases::to_sentence;
 use crate::text::powershell::string_literal_for_console as literal;
 
@@ -45,7 +45,7 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
             }
             let mut cause = chain.cause_from_fact(&variant.owner, variant.fact, ranked, text);
             cause.message.clone_from(&variant.outcome.error_message);
-            if let Some((_, fix)) = fix.map(|fix| describe_fix(answer, fix)) {
+            if let Some((_, fix)) = fix.map(|fix| describe_fix(answer, fix, &[])) {
                 cause.cure = Some(fix.change);
                 cause.cautions = fix.cautions.iter().map(|caution| to_sentence(caution)).collect();
                 cause.caution_clauses = fix.cautions;
@@ -131,6 +131,11 @@ pub(super) fn describe_row(row: &Cause, call: &Situation<'_>) -> ErrorCauseV1 {
         Place::Anywhere => None,
     };
     let check = Check { command: fill(command, &in_command), run_on }.traceable(call.route);
+    let restart = match row.restart() {
+        Some(Restart::Service) => "; then restart the service",
+        Some(Restart::Server) => "; then restart {server}",
+        None => "",
+    };
     let mut text = fill(row.text, &in_text);
     if let Finding::Proved(Some(detail)) = row.finding(call) {
         text += &format!(" ({})", truncate_identifier(&detail));
@@ -145,7 +150,7 @@ pub(super) fn describe_row(row: &Cause, call: &Situation<'_>) -> ErrorCauseV1 {
         command: check.command,
         run_on: check.run_on,
         message: None,
-        cure: Some(fill(row.cure, &in_text)),
+        cure: Some(describe_cure(row, call) + &fill(restart, &in_text)),
         confirmed_by: row.sign,
         kind: CauseKind::Check(row.kind()),
         cautions: Vec::new(),
@@ -153,6 +158,11 @@ pub(super) fn describe_row(row: &Cause, call: &Situation<'_>) -> ErrorCauseV1 {
         is_stated: false,
         odds: Odds::Expected,
     }
+}
+
+/// Words the cure of a row without its restart.
+pub(super) fn describe_cure(row: &Cause, call: &Situation<'_>) -> String {
+    fill(row.cure, &|placeholder| truncate_identifier(&name_of(placeholder, call)))
 }
 
 /// Lists the common causes of a message for a reader without a chain, those without a condition first.

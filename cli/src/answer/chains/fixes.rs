@@ -9,22 +9,39 @@ use callboard_sim::model::call::{Authentication, short_host_name};
 use callboard_sim::model::fact::ChainFact;
 use callboard_sim::second_hop::placement::RolePlacement;
 
+use super::error::{describe_cure, describe_row};
 use super::program_steps::LocalCommand;
 use super::refresh::{describe_refresh, with_inline_commands};
 use super::wording::{CallChainDescriber, format_account, format_chain_path, truncate_identifier};
+use crate::analysis::chains::causes::RankedCause;
+use crate::analysis::chains::cures::{Cure, cures_beside};
 use crate::analysis::chains::refresh::refreshes_after;
 use crate::analysis::chains::{is_computer_account, without_repeats};
 use crate::json::chains::{ChainFixV1, FixClauses, FixStepV1, edits};
 use crate::json::parts::{CommandV1, StepV1};
+use crate::reference::symptoms::Proof;
 use crate::text::phrases::{capitalize, display_host, join_list, quoted_name, to_sentence};
 use crate::text::powershell::{escape_comment, module_remark};
 
 /// Words a fix as clauses, and draws its entry in JSON from them.
-pub(super) fn describe_fix(answer: &ChainAnswer, fix: &CallChainFix) -> (ChainFixV1, FixClauses) {
+/// `listed` has the causes of a message, if there is one.
+pub(super) fn describe_fix(
+    answer: &ChainAnswer,
+    fix: &CallChainFix,
+    listed: &[RankedCause<'_>],
+) -> (ChainFixV1, FixClauses) {
     let target = CallChainWithFix { call_route: &fix.fixed_route, role_placement: &answer.role_placement };
-    let changes = describe_steps(target, fix);
+    let cures = cures_beside(answer, fix, listed);
+    let mut changes = Vec::from_iter(cures.iter().map(Step::of_cure));
+    changes.extend(describe_steps(target, fix));
+    let fixed = CallChainDescriber {
+        call_route: &fix.fixed_route,
+        outcome: &fix.outcome_after_fix,
+        ..CallChainDescriber::of(answer)
+    };
+    let (rests_on, premises) = fix.premises.iter().map(|premise| fixed.describe_premise(premise)).unzip();
     let refreshes: Vec<StepV1> =
-        refreshes_after(fix, &answer.role_placement).iter().map(describe_refresh).collect();
+        refreshes_after(fix, &cures, &answer.role_placement).iter().map(describe_refresh).collect();
     let mut cautions = Vec::from_iter(target.describe_remoting_conflict(&fix.changes));
     cautions.extend(describe_risks(fix));
     cautions
@@ -33,6 +50,7 @@ pub(super) fn describe_fix(answer: &ChainAnswer, fix: &CallChainFix) -> (ChainFi
         steps: changes.iter().flat_map(Step::to_numbered_steps).chain(refreshes.clone()).collect(),
         change: Vec::from_iter(changes.iter().map(|step| step.clause.as_str())).join("; "),
         result: describe_result(fix),
+        premises,
         cautions,
         who: without_repeats(changes.iter().map(|step| step.who.clone())),
     };
@@ -50,6 +68,7 @@ pub(super) fn describe_fix(answer: &ChainAnswer, fix: &CallChainFix) -> (ChainFi
         refresh_steps: refreshes,
         breaks: fix.newly_broken_chains.clone(),
         edits: edits::estate_edits(fix),
+        rests_on,
         who: clauses.who.clone(),
         steps,
     };
@@ -88,6 +107,28 @@ impl<'a> Step<'a> {
         }
     }
 
+    fn of_cure((row, call): &Cure<'_>) -> Step<'a> {
+        let cause = describe_row(row, call);
+        let computer = cause.run_on.as_deref().map(display_host);
+        let cure = describe_cure(row, call);
+        Step {
+            phase: Phase::Prepare,
+            clause: match &computer {
+                Some(computer) => format!("for {computer}, {cure}"),
+                None if matches!(row.proof, Proof::OfService(_) | Proof::ServiceState(_)) => {
+                    format!("for {}, {cure}", format_account(call.route, &call.checked().key_account()))
+                }
+                None => format!("{}; {cure}", cause.text),
+            },
+            commands: Vec::new(),
+            local_commands: Vec::new(),
+            who: computer.map_or_else(
+                || "a domain administrator".to_owned(),
+                |name| format!("an administrator of {name}"),
+            ),
+        }
+    }
+
     fn to_numbered_steps(&self) -> Vec<StepV1> {
         let clause = format!("{}{}", self.clause, module_remark(&self.commands.join("\n")));
         let mut steps = vec![StepV1::new(clause, self.commands.iter().map(CommandV1::on_server))];
@@ -119,6 +160,7 @@ fn describe_hazard(answer: &ChainAnswer, fix: &CallChainFix, hazard: &FixHazard)
                 CallChainDescriber::of(answer).describe_fact(owner, *fact).assumed
             )
         }
+        FixHazard::LacksPort(service) => format!("look up the port of {} first", quoted_name(service)),
         FixHazard::TakesSpn { account, host } => format!(
             "confirm first that no other service on {} runs as {}: its Kerberos logons would fail",
             display_host(host),

@@ -6,6 +6,7 @@ mod cmdlets;
 pub(super) mod error;
 mod facts;
 mod fixes;
+mod premises;
 mod program_steps;
 mod questions;
 mod refresh;

@@ -11,7 +11,7 @@ use callboard_validator::import::ChainQuestion;
 
 use super::cmdlets::sql_address;
 use super::wording::{CallChainDescriber, display_server};
-use crate::analysis::chains::questions::starts_at_iis;
+use crate::analysis::chains::questions::{OpenQuestion, starts_at_iis};
 use crate::analysis::chains::without_repeats;
 use crate::json::chains::NextQuestionV1;
 use crate::text::powershell::string_literal_for_console as literal;
@@ -63,7 +63,7 @@ foreach ($b in 'Microsoft\Edge', 'Google\Chrome') {
 const READ_IIS: &str = r#"$site = Read-Host 'IIS site or application, such as Default Web Site/shop'; Import-Module WebAdministration
 $iis = Get-WebConfiguration system.webServer/security/authentication/windowsAuthentication "IIS:\Sites\$site"
 if ($site) { "kernel-mode: $($iis.useKernelMode)"; "pool-credentials: $($iis.useAppPoolCredentials)" }
-if ($iis.enabled) { $iis.providers.Collection.value -replace '^', 'provider: ' }"#;
+if ($site -and $iis.enabled) { $iis.providers.Collection.value -replace '^', 'provider: ' }"#;
 
 /// Needs `$instance` and `$user`. The user's own mapping comes before the one for all logins. Everybody sees the
 /// server, but mappings can be hidden, so only a sysadmin can tell that there is none.
@@ -75,7 +75,8 @@ if ($map -and "$($map[0].uses_self_credential)" -or @($all)[0].sa -eq 1) {
   "uses-self: $($map[0].uses_self_credential -eq $true)"; "remote-login: $($map[0].remote_name)" }"#;
 
 impl CallChainDescriber<'_> {
-    pub(super) fn describe_question(self, question: ChainQuestion) -> NextQuestionV1 {
+    pub(super) fn describe_question(self, open: &OpenQuestion) -> NextQuestionV1 {
+        let OpenQuestion { question, is_for_fix } = *open;
         let route = self.call_route;
         let block = |lines: Vec<String>| {
             format!(
@@ -123,7 +124,7 @@ impl CallChainDescriber<'_> {
                 Some(server.clone()),
             ),
         };
-        NextQuestionV1 { id: question.name(), text, command, run_on, needs_collector }
+        NextQuestionV1 { id: question.name(), text, command, run_on, needs_collector, is_for_fix }
     }
 
     fn target_of(&self, hop: usize) -> ServiceEndpoint<'_> {

@@ -21,6 +21,9 @@ pub(super) fn describe_refresh(refresh: &Refresh) -> StepV1 {
         RefreshAction::Restart { service, kind, hosting } => {
             StepV1::new(describe_restart(&quoted_name(service), &server, *kind, *hosting), [])
         }
+        RefreshAction::RestartServer => {
+            StepV1::new(format!("restart {server} (this interrupts all of its services)"), [])
+        }
         RefreshAction::Wait => {
             StepV1::new(format!("wait 15 minutes for the cached Kerberos failure on {server} to expire"), [])
         }

@@ -14,8 +14,8 @@ use callboard_validator::written;
 use super::error::{describe_ranked_cause, describe_row};
 use super::fixes::describe_fix;
 use super::wording::CallChainDescriber;
-use crate::analysis::chains::causes::{other_faults, rank_causes};
-use crate::analysis::chains::questions::{Reply, next_question};
+use crate::analysis::chains::causes::{RankedCause, other_faults, rank_causes};
+use crate::analysis::chains::questions::{Reply, leads_to_fix, next_question};
 use crate::analysis::chains::without_repeats;
 use crate::json::chains::{
     BrokenChainV1, ChainBaselineV1, ChainClauses, ChainErrorV1, ChainHopV1, ChainQuestionV1, ChainV1,
@@ -66,16 +66,34 @@ pub(crate) fn with_error(
         chain = from_outcome(estate, CallChainDescriber { outcome: &trace.outcome, ..wording });
         chain.causes = error.causes.iter().map(|cause| cause.text.clone()).collect();
         chain.after_failover = as_stated.after_failover;
-        if error.simulated {
-            chain.kerberos_fix = as_stated.kerberos_fix;
-            chain.clauses.kerberos_fix = as_stated.clauses.kerberos_fix;
-        }
+    }
+    // A fix for faults that are only assumed says nothing to a message with another cause.
+    let has_proved_fault =
+        answer.outcome.failure_causes.iter().any(|cause| !wording.simulated().rests_on_default(cause));
+    if error.simulated || has_proved_fault && leads_to_fix(&ranked) {
+        add_fixes(&mut chain, answer, &ranked);
     }
     chain.clauses.other_faults = others;
     chain.error = Some(error);
-    chain.next_question = next_question(&answer.route, reported, &ranked, replies)
-        .map(|question| wording.describe_question(question));
+    chain.next_question = next_question(answer, reported, &ranked, replies)
+        .map(|question| wording.describe_question(&question));
     wording.with_warnings(chain, &ranked)
+}
+
+fn add_fixes(chain: &mut ChainV1, answer: &ChainAnswer, listed: &[RankedCause<'_>]) {
+    let describe = |fix| describe_fix(answer, fix, listed);
+    (chain.fixes, chain.clauses.fixes) = answer.fixes.iter().flatten().map(describe).unzip();
+    (chain.kerberos_fix, chain.clauses.kerberos_fix) = answer.kerberos_fix.as_ref().map(describe).unzip();
+    chain.question = ask_for_fact(answer);
+    chain.clauses.awaits_port = hop_that_awaits_port(answer).is_some();
+}
+
+/// Returns the call to the named instance for whose port the safest fix waits.
+fn hop_that_awaits_port(answer: &ChainAnswer) -> Option<usize> {
+    let (FactOwner::Service(name), ChainFact::Port) = answer.needed_fact.as_ref()? else { return None };
+    let route = &answer.route;
+    let hop = route.legs.iter().position(|leg| leg.service.name == *name)?;
+    route.endpoint(hop, &answer.role_placement).lacks_port(&route.legs[hop].call).then_some(hop)
 }
 
 fn cause_to_sentence(cause: &StepV1) -> String {
@@ -94,8 +112,15 @@ fn ask_for_fact(answer: &ChainAnswer) -> Option<ChainQuestionV1> {
     };
     if let Some((owner, fact)) = &answer.needed_fact {
         let assumed = wording.describe_fact(owner, *fact).assumed;
-        let text =
-            format!("whether {assumed}; if not, the SPN may be where it belongs, so no fix moves it yet");
+        let text = match hop_that_awaits_port(answer) {
+            Some(hop) => format!(
+                "the port of {}, which the fix needs: over TCP, drivers ask for the SPN with the port",
+                wording.display_callee(hop)
+            ),
+            None => {
+                format!("whether {assumed}; if not, the SPN may be where it belongs, so no fix moves it yet")
+            }
+        };
         return Some(question(owner, *fact, text));
     }
     let needs_port = |cause: &&FailureCause| {
@@ -132,10 +157,7 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
     let others = without_repeats(other_assumptions(answer).filter(|one| !is_deciding_default(answer, one)));
     assumed.extend(others.into_iter().map(|one| wording.describe_assumption(one)));
     let mut chain = from_outcome(estate, wording);
-    (chain.fixes, chain.clauses.fixes) =
-        answer.fixes.iter().flatten().map(|fix| describe_fix(answer, fix)).unzip();
-    (chain.kerberos_fix, chain.clauses.kerberos_fix) =
-        answer.kerberos_fix.as_ref().map(|fix| describe_fix(answer, fix)).unzip();
+    add_fixes(&mut chain, answer, &[]);
     let doubtful = answer.deciding_defaults.iter().flatten().filter(|one| one.is_doubtful);
     ChainV1 {
         assumed,
@@ -145,7 +167,7 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
         after_failover: !answer.is_placement_from_estate,
         fixes_omitted: answer.fixes.is_none(),
         before,
-        question: ask_for_fact(answer),
+
         ..chain
     }
 }

@@ -6,6 +6,7 @@ use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::Cipher;
 use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use callboard_sim::delegation::trust::{TrustDirection, TrustKind, logon_name};
+use callboard_validator::import::UNNAMED_HOLDER;
 
 use super::cmdlets::{account_argument, account_cmdlet, dsacls, server_option};
 use super::fixes::CallChainWithFix;
@@ -71,6 +72,12 @@ impl CallChainWithFix<'_> {
         let control = |setting: &str| [format!("Set-ADAccountControl -Identity {identity} {setting}")];
         match change {
             AccountChange::AddSpn(_) => step(format!("register {names} for {who}"), setspn("-S")),
+            AccountChange::RemoveSpn(_) if logon_name(name) == UNNAMED_HOLDER => step(
+                format!("find the other account that has {names}, and remove it there"),
+                spns.iter().map(|spn| literal(spn)).flat_map(|spn| {
+                    [format!("setspn -F -Q {spn}"), format!("setspn -D {spn} (Read-Host -Prompt 'Other account')")]
+                }),
+            ),
             AccountChange::RemoveSpn(_) => step(format!("remove {names} from {who}"), setspn("-D")),
             AccountChange::AllowDelegationTo(_) => step(
                 format!("allow {who} to delegate to {names} (constrained delegation)"),

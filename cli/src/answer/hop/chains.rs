@@ -29,10 +29,10 @@ pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>
     }
     statements::add_warnings(&mut answer, &ranked);
     statements::add_question(&mut answer, worst);
-    match worst.clauses.fixes.first() {
+    answer.add_all(statements::repairs(worst));
+    match statements::recommended_fix(worst) {
         Some(best) => statements::add_fix(&mut answer, worst, best, ""),
-        None if !worst.clauses.failed_checks.is_empty() => answer.add_all(statements::repairs(worst)),
-        None if worst.question.is_some() => {}
+        None if worst.question.is_some() || !worst.clauses.failed_checks.is_empty() => {}
         None => answer.add_all(advice_without_fix(worst)),
     }
     if change.is_none() && worst.arrival.is_success() {

@@ -9,7 +9,7 @@ use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::wording::{display_server, service_on_server};
 use crate::answer::{Answer, Headline, Priority, Statement, Weight};
 use crate::json::advice::AdviceV1;
-use crate::json::chains::{CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1, NextQuestionV1};
+use crate::json::chains::{CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1, FixClauses, NextQuestionV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::reference::messages::Entry;
 use crate::reference::messages::logon::explanation;
@@ -17,6 +17,7 @@ use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument};
 
 const MAX_CAUSES: usize = 3;
+const MAX_LAST_CHECKS: usize = 3;
 
 /// The way to hand the output of a question or a check back.
 pub(crate) struct FollowUp {
@@ -121,18 +122,17 @@ fn causes_answer(
         statements::suggest_collector(&mut answer, file, "update the file");
         return answer;
     };
-    let fix = chain
-        .clauses
-        .fixes
-        .first()
+    let fix = statements::recommended_fix(chain)
         .or(chain.clauses.kerberos_fix.as_ref())
-        .filter(|_| first.kind == CauseKind::Simulated);
+        .filter(|_| first.kind == CauseKind::Simulated || first.is_stated);
     let question = chain.next_question.as_ref();
-    add_causes(&mut answer, &error.causes, question.is_none());
+    let is_cause_open = question.is_some_and(|question| !question.is_for_fix);
+    add_causes(&mut answer, &error.causes, question.is_none(), is_cause_open);
+    answer.add_all(fix.filter(|_| !is_cause_open).and_then(|fix| statements::premises(fix, Odds::Rare)));
     let condition = if first.is_stated { "" } else { "for cause 1: " };
     match fix {
         // No change is proposed on a guess while a question can settle it.
-        Some(fix) if question.is_some() || !first.is_stated => {
+        Some(fix) if is_cause_open || !first.is_stated => {
             let group = statements::fix_with_warnings(chain, fix, condition);
             answer.add_group(group.into_iter().map(|one| one.weighing(Weight::Verbose)).collect());
             let brief = Statement::new(
@@ -141,23 +141,56 @@ fn causes_answer(
             );
             answer.add_all(question.is_none().then(|| brief.weighing(Weight::Count).without_advice()));
         }
+        Some(fix) if question.is_some() => {
+            answer.add(Statement::new(
+                LabelV1::Caution,
+                "answer the question below before you change or restart anything",
+            ));
+            statements::add_fix(&mut answer, chain, fix, "unless the answer shows another fault, ");
+        }
         Some(fix) => statements::add_fix(&mut answer, chain, fix, condition),
         None => {}
     }
     for (number, cause) in (1..).zip(&error.causes) {
-        let weight =
-            if number == 1 && fix.is_none() && question.is_none() { Weight::Normal } else { Weight::Verbose };
+        let weight = if (number == 1 || cause.is_stated) && fix.is_none() && !is_cause_open {
+            Weight::Normal
+        } else {
+            Weight::Verbose
+        };
         answer.add_group(fix_for_cause(number, cause).into_iter().map(|one| one.weighing(weight)).collect());
     }
     if let Some(question) = question {
+        let port = chain.question.iter().filter(|_| chain.clauses.awaits_port && !is_cause_open);
+        answer.state(LabelV1::Unknown, port.map(|port| port.text.clone()));
         ask(&mut answer, file, question, follow_up);
         return answer;
     }
     statements::add_question(&mut answer, chain);
     if !first.is_stated || fix.is_none() {
         add_next_step(&mut answer, first, follow_up);
+    } else {
+        answer.add_all(fix.and_then(|fix| last_checks(fix, follow_up)));
     }
     answer
+}
+
+/// Offers the checks of the unread facts that no question has settled, as far as `--answer` can judge them.
+fn last_checks(fix: &FixClauses, follow_up: &FollowUp) -> Option<Statement> {
+    let readable = fix.premises.iter().filter(|one| site_of_check(&one.command).is_some());
+    let steps = Vec::from_iter(readable.take(MAX_LAST_CHECKS).map(|one| {
+        StepV1::new(
+            format!("check{} that {}", place(one.run_on.as_deref()), one.assumed),
+            [CommandV1::on_server(&one.command)],
+        )
+    }));
+    if steps.is_empty() {
+        return None;
+    }
+    let clause = format!(
+        "before you change or restart anything, run these checks; to have them judged, save them with their output and add --answer {}",
+        follow_up.file
+    );
+    Some(Statement::to_do(clause).with_steps(steps))
 }
 
 fn add_next_step(answer: &mut Answer, first: &ErrorCauseV1, follow_up: &FollowUp) {
@@ -230,7 +263,7 @@ fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String 
 }
 
 /// Lists the likeliest causes. While a question is open, their checks are left to `-v`.
-fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool) {
+fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool, is_open: bool) {
     let instruction =
         |cause: &ErrorCauseV1| format!("check{} for {}", place(cause.run_on.as_deref()), cause.confirmed_by);
     let check = |cause: &ErrorCauseV1| {
@@ -245,13 +278,13 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool) 
         };
         StepV1::new(clause, [CommandV1::on_server(&cause.command)])
     };
-    let is_settled = shows_checks && (causes[0].is_stated || causes[0].kind == CauseKind::Message);
+    let is_settled = !is_open && (causes[0].is_stated || causes[0].kind == CauseKind::Message);
     let is_shown = |cause: &&ErrorCauseV1| {
         cause.odds > Odds::Remote && (cause.is_stated || cause.kind == CauseKind::Message || !is_settled)
     };
     let shown = causes.iter().take(MAX_CAUSES).take_while(is_shown).count().max(1);
     // A count would take as much room as the one line that it hides.
-    let shown = if !shows_checks && causes.len() == shown + 1 { causes.len() } else { shown };
+    let shown = if is_open && causes.len() == shown + 1 { causes.len() } else { shown };
     let lead = match causes {
         [first, ..] if first.kind == CauseKind::Message => "according to the message",
         _ if is_settled => "according to the facts that you gave",

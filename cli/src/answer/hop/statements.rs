@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
+use callboard_sim::call_chain::{ChainVerdict, HopProtocol, Odds};
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
+use crate::analysis::chains::without_repeats;
 use crate::answer::chains::checks::place;
 use crate::answer::{Answer, Headline, Priority, Statement, Weight};
 use crate::json::chains::{ChainDefaultV1, ChainV1, FixClauses};
@@ -81,8 +82,10 @@ pub(crate) fn add_warnings(answer: &mut Answer, chains: &[&ChainV1]) {
 /// Says how to repair what a check has shown, and how to get rid of its old result.
 pub(crate) fn repairs(chain: &ChainV1) -> Vec<Statement> {
     let checks = &chain.clauses.failed_checks;
+    // A simulated fix has them among its steps.
     let cures = checks
         .iter()
+        .filter(|_| recommended_fix(chain).is_none())
         .filter_map(|check| check.cure.as_ref())
         .map(|cure| Statement::new(LabelV1::Fix, cure).not_simulated());
     let repeat = checks.first().map(|check| {
@@ -110,6 +113,21 @@ pub(crate) fn fix_with_warnings(chain: &ChainV1, fix: &FixClauses, lead: &str) -
     let mut group = vec![steps.with_steps(fix.steps.clone()).simulated()];
     group.extend(fix.cautions.iter().map(|caution| Statement::new(LabelV1::Warning, caution)));
     group
+}
+
+/// A fix that drops the user's identity is not recommended only because the better one waits for a port.
+pub(super) fn recommended_fix(chain: &ChainV1) -> Option<&FixClauses> {
+    chain.clauses.fixes.first().filter(|_| !chain.clauses.awaits_port)
+}
+
+/// Names the unread facts with which a fix would fail, down to some odds.
+pub(super) fn premises(fix: &FixClauses, least: Odds) -> Option<Statement> {
+    let premises = fix.premises.iter().filter(|one| one.odds >= least);
+    let nouns = without_repeats(premises.clone().map(|one| one.noun));
+    let statement =
+        Statement::new(LabelV1::Unknown, format!("the fix rests on unread facts: {}", nouns.join(", ")));
+    let assumed = Vec::from_iter(premises.map(|one| one.assumed.as_str())).join("; ");
+    (!nouns.is_empty()).then(|| statement.with_detail(format!("it assumes that {assumed}")))
 }
 
 pub(crate) fn handover(fix: &FixClauses) -> Statement {
@@ -188,9 +206,13 @@ pub(super) fn add_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
     if let Some(name) = example_name(file) {
         let copy = format!("example {} -o my.toml", quote_argument(name));
         answer.suggest(Priority::Fix, "this is an example; copy it, and put in your own names", copy);
-    } else if !defaults.is_empty() {
+        return;
+    }
+    let unread = recommended_fix(chain).and_then(|fix| premises(fix, Odds::Common));
+    if !defaults.is_empty() || unread.is_some() {
         suggest_collector(answer, file, "verify the assumptions first");
     }
+    answer.add_all(unread);
 }
 
 fn default_with_check(default: &ChainDefaultV1) -> Statement {

@@ -3,10 +3,11 @@
 use callboard_validator::logs::{Cause, MentionedNames};
 
 use super::advice::IncidentAdvice;
-use super::headline;
+use super::focus::{Focus, Opening};
 use super::tables::{LogTables, MAX_LISTED_ROWS};
-use crate::answer::phrases::known_message::{self, format_title};
-use crate::answer::{Answer, Headline, Priority, Statement};
+use super::{errors, headline};
+use crate::answer::phrases::known_message::{self, title_of_match};
+use crate::answer::{Answer, Headline, Priority, Statement, Weight};
 use crate::json::answer::AnswerV1;
 use crate::json::incident::{IncidentV1, LogAnalysisV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
@@ -67,77 +68,105 @@ fn next(step: &StepV1) -> Statement {
     Statement::next(Priority::Proceed, &step.text).with_commands(step.commands.clone())
 }
 
-/// Describes what logs show. `known` is the message that the user asks about, or their most telling known error.
+/// Describes what logs show.
 pub(crate) fn describe_logs(
     logs: &LogAnalysisV1,
     tables: LogTables,
-    known: Option<&LoggedMessage>,
+    focus: &Focus<'_>,
     limits: RowLimits,
 ) -> Answer {
-    let is_several = logs.incidents.len() > 1;
-    let mut answer;
-    if let Some(incident) = logs.lead_incident() {
-        answer = Answer::new(headline::describe(logs, incident));
-        answer.state(LabelV1::Note, logs.highlights());
-        add_incident(&mut answer, incident, is_several);
-        add_tables(&mut answer, logs, incident, tables, limits);
-        if let Some(known) = known.filter(|_| incident.error.is_none()) {
-            let title =
-                Statement::verbatim(LabelV1::Message, format_title(known.found.matches[0], &known.text));
-            // The general advice on a message can be to fetch the very logs that show its cause.
-            let advice = if incident.cause == Cause::Unknown.name() {
-                known_message::cause_and_fix(&known.found)
-            } else {
-                vec![Statement::new(
-                    LabelV1::Note,
-                    "for its usual cause and fix, repeat this command without the logs",
-                )]
-            };
-            answer.add_group([title].into_iter().chain(advice).collect());
-        }
-    } else {
-        answer = without_incident(logs, known);
-        if !logs.warnings.is_empty() {
-            answer.add(Statement::new(
-                LabelV1::Warning,
-                "the lines report other trouble; the table shows the first of each kind",
-            ));
-            answer.table = tables.warnings(&logs.warnings, limits.history);
-            answer.state(LabelV1::Time, logs.clock.iter().map(|clock| clock.name.clone()));
-        }
+    let mut answer = errors::describe_open(logs, focus.errors, focus.opening == Opening::OpenFault);
+    if let Some(known) = &focus.known {
+        add_known_error(&mut answer, logs, known, focus);
     }
+    match logs.lead_incident() {
+        Some(incident) if focus.opening == Opening::Incidents => {
+            answer.head(headline::describe(logs, incident));
+            answer.state(LabelV1::Note, logs.highlights());
+            add_incident(&mut answer, incident, logs.incidents.len() > 1);
+            add_tables(&mut answer, logs, incident, tables, limits);
+        }
+        Some(incident) => add_incidents_in_brief(&mut answer, logs, incident, tables, limits),
+        None => add_absence_of_incidents(&mut answer, logs, focus, tables, limits),
+    }
+    let shown = answer.tables.get_or_insert_with(|| vec![answer.table.clone()]);
+    let place = if focus.opening == Opening::Incidents { shown.len() } else { 0 };
+    shown.insert(place, errors::short_table(logs, focus, tables));
+    answer.state(LabelV1::Note, errors::routine_clause(logs, focus.errors));
     answer.state(LabelV1::Unknown, logs.open_questions.clone());
     answer.state(LabelV1::Note, logs.remarks.clone());
     answer.basis = format!("Read {}; {NOT_TOUCHED}.", count_with_noun(logs.lines, "line"));
     answer
 }
 
-fn without_incident(logs: &LogAnalysisV1, known: Option<&LoggedMessage>) -> Answer {
-    let mut answer = Answer::default();
-    match known {
-        Some(LoggedMessage { text, found }) => {
-            answer.head(
-                Headline::new(ToneV1::Caution, "KNOWN ERROR").quoting(format_title(found.matches[0], text)),
-            );
-            answer.add_all(known_message::cause_and_fix(found));
-            answer.add_all(known_message::next_step(found));
-            answer.add(if logs.understood {
-                Statement::new(LabelV1::Note, NO_FAILOVER)
-            } else {
-                Statement::new(LabelV1::Unknown, NOT_UNDERSTOOD)
-            });
-        }
-        None if logs.understood => {
+fn add_known_error(answer: &mut Answer, logs: &LogAnalysisV1, known: &LoggedMessage, focus: &Focus<'_>) {
+    let title = title_of_match(&known.found, &known.text);
+    let mut advice = known_message::cause_and_fix(&known.found);
+    if focus.opening == Opening::KnownError {
+        answer.head(Headline::new(ToneV1::Caution, "KNOWN ERROR").quoting(title));
+        // It must not be read as the cause of an open fault below it.
+        let weight = if focus.errors.open.is_empty() { Weight::Normal } else { Weight::Alarm };
+        answer.add_all(advice.into_iter().map(|one| one.weighing(weight)));
+        answer.add_all(known_message::next_step(&known.found));
+        return;
+    }
+    // The general advice on a message can be to fetch the very logs that show its cause.
+    if !focus.is_apart && logs.lead_incident().is_some_and(|one| one.cause != Cause::Unknown.name()) {
+        advice = vec![Statement::new(
+            LabelV1::Note,
+            "for its usual cause and fix, repeat this command without the logs",
+        )];
+    }
+    let label = if focus.is_apart { LabelV1::Warning } else { LabelV1::Message };
+    answer.add_group([vec![Statement::verbatim(label, title)], advice].concat());
+}
+
+fn add_incidents_in_brief(
+    answer: &mut Answer,
+    logs: &LogAnalysisV1,
+    lead: &IncidentV1,
+    tables: LogTables,
+    limits: RowLimits,
+) {
+    let count = count_with_noun(logs.incidents.len(), "incident");
+    answer.add(Statement::new(
+        LabelV1::Note,
+        format!("the logs also have {count}, which -v shows in full: {}", lead.cause_text),
+    ));
+    answer.state(LabelV1::Risk, lead.risk.clone());
+    let others = Vec::from_iter(logs.incidents.iter().filter(|one| one.changes.is_empty()));
+    answer.tables =
+        Some(vec![tables.history(logs, limits.history), tables.incident_list(&others, limits.history)]);
+}
+
+fn add_absence_of_incidents(
+    answer: &mut Answer,
+    logs: &LogAnalysisV1,
+    focus: &Focus<'_>,
+    tables: LogTables,
+    limits: RowLimits,
+) {
+    match (focus.opening == Opening::Incidents, logs.understood) {
+        (true, true) => {
             answer.head(Headline::new(ToneV1::Neutral, "NO INCIDENT").saying(NO_FAILOVER));
             answer.add(Statement::new(LabelV1::Caution, "that says nothing about other times or nodes"));
         }
-        None => answer.head(Headline::new(ToneV1::Unknown, "UNKNOWN").continued(NOT_UNDERSTOOD)),
+        (true, false) => answer.head(Headline::new(ToneV1::Unknown, "UNKNOWN").continued(NOT_UNDERSTOOD)),
+        (false, true) => answer.add(Statement::new(LabelV1::Note, NO_FAILOVER)),
+        (false, false) => answer.add(Statement::new(LabelV1::Unknown, NOT_UNDERSTOOD)),
     }
     answer.add(Statement::next(
         Priority::Look,
         "if the trouble was at another time or on another node, give those logs to `callboard explain`",
     ));
-    answer
+    if !logs.warnings.is_empty() {
+        answer.add(Statement::new(
+            LabelV1::Warning,
+            "the lines report other trouble; the table shows the first of each kind",
+        ));
+        answer.table = tables.warnings(&logs.warnings, limits.history);
+        answer.state(LabelV1::Time, logs.clock.iter().map(|clock| clock.name.clone()));
+    }
 }
 
 fn add_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: bool) {

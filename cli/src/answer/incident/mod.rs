@@ -3,6 +3,8 @@
 mod advice;
 pub(crate) mod caveats;
 mod clock;
+pub(crate) mod errors;
+pub(crate) mod focus;
 mod headline;
 mod history;
 pub(crate) mod lines;
@@ -21,14 +23,15 @@ mod takeover;
 use std::collections::BTreeSet;
 
 use callboard_validator::logs::{
-    Cause, Incident, LogDiagnosis, LogKind, LogSummary, MentionedNames, Observation, SystemEvent, Timestamp,
+    Cause, Incident, LogDiagnosis, LogKind, LogPlace, LogSummary, MentionedNames, Observation, SystemEvent,
+    Timestamp,
 };
 
 use super::Statement;
 use crate::analysis::replay::Replays;
 use crate::json::incident::{ClockV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
 use crate::json::parts::StepV1;
-use crate::reference::messages::find::{LoggedMessage, search_log_errors};
+use crate::reference::messages::find::{LoggedMessage, search_start_error};
 use crate::text::phrases::{display_host, quoted_name, to_sentence};
 use advice::IncidentAdvice;
 use caveats::{Caveats, SkippedFile};
@@ -75,6 +78,8 @@ pub(crate) fn describe_diagnosis(
         warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
         notes: to_sentences(open_questions.iter().chain(&remarks)),
         clock,
+        errors: Vec::new(),
+        unresolved: Vec::new(),
         understood,
         unsettled: to_sentences(&open_questions),
         open_questions,
@@ -89,7 +94,7 @@ fn to_sentences<'a>(clauses: impl IntoIterator<Item = &'a String>) -> Vec<String
 
 fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFiles) -> IncidentV1 {
     let error = ResourceError::find_in_incident(incident);
-    let start_error = incident.failed_start().and_then(|first| search_log_errors([first.error_text()]));
+    let start_error = incident.failed_start().and_then(|first| search_start_error(first.error_text()));
     let takeover = TakeoverFailure::of(incident, error.as_ref());
     let mut clauses = summary(incident, error.as_ref().filter(|_| takeover.is_none()), files);
     if let Some(first) = incident.failed_start() {
@@ -327,16 +332,22 @@ fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecor
 }
 
 fn log_location(observation: &Observation, files: &LogFiles) -> LogPositionV1 {
-    let time = observation.time_on_clock();
+    let place =
+        LogPlace { file_index: observation.file_index, line: observation.line, time: observation.time };
+    locate(place, observation.time_on_clock(), files)
+}
+
+/// `time` is the one to show.
+fn locate(place: LogPlace, time: Option<Timestamp>, files: &LogFiles) -> LogPositionV1 {
     let format = |time: Option<Timestamp>| {
         time.filter(|time| time.has_full_date()).map(|time| format!("{:.3}", time.date_time))
     };
     LogPositionV1 {
         time: format(time),
-        logged_time: if time == observation.time { None } else { format(observation.time) },
-        file: Some(files[observation.file_index].0.clone()).filter(|name| !name.is_empty()),
-        line: observation.line,
-        is_event: files[observation.file_index].1.xel.is_some(),
+        logged_time: if time == place.time { None } else { format(place.time) },
+        file: Some(files[place.file_index].0.clone()).filter(|name| !name.is_empty()),
+        line: place.line,
+        is_event: files[place.file_index].1.xel.is_some(),
         time_of_day: time.map(|time| format!("{:.0}", time.date_time.time())).unwrap_or_default(),
     }
 }

@@ -6,7 +6,7 @@ use super::next_step;
 use super::resource_error::ResourceError;
 use crate::answer::phrases::known_message::GET_CLUSTER_LOGS;
 use crate::json::parts::{CommandV1, StepV1};
-use crate::reference::messages::find::{LoggedMessage, search_log_errors};
+use crate::reference::messages::find::{LoggedMessage, search_start_error};
 use crate::text::phrases::{display_host, quoted_name};
 
 pub(super) struct TakeoverFailure {
@@ -36,7 +36,7 @@ impl TakeoverFailure {
             let text = error.error_text();
             // The name of the resource is no part of the message.
             let message = text.split_once(">: ").map_or(text, |(_, message)| message);
-            described.known = search_log_errors([message]);
+            described.known = search_start_error(message);
             let quote = || format!("the cluster could not connect to SQL Server: \"{}\"", message.trim());
             described.why = Some(
                 described.known.as_ref().map_or_else(quote, |known| known.found.matches[0].title.to_owned()),

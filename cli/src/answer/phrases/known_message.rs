@@ -23,14 +23,29 @@ pub(crate) fn format_title(entry: &Entry, query: &str) -> String {
     }
 }
 
+/// Formats the title of the best match. The outer message gives the subject, and its inner error the reason.
+pub(crate) fn title_of_match(found: &MessageSearchResult, query: &str) -> String {
+    let best = found.matches[0];
+    match found.outer {
+        Some(outer) => format!("{}: {}", format_title(outer, query), best.title),
+        None => format_title(best, query),
+    }
+}
+
 /// States the cause and the fix of the best match, and how far they can be trusted.
 pub(crate) fn cause_and_fix(found: &MessageSearchResult) -> Vec<Statement> {
+    let best = found.matches.iter().take(1).filter(|entry| found.advice_applies(entry));
+    let causes =
+        best.flat_map(|entry| entry.cause.lines()).map(|line| Statement::verbatim(LabelV1::Cause, line));
+    causes.chain(fix(found)).collect()
+}
+
+pub(crate) fn fix(found: &MessageSearchResult) -> Vec<Statement> {
     let Some(Explanation { entry, destructive }) = found.explanations().first().copied() else {
         return Vec::new();
     };
     let mut statements = Vec::new();
     if found.advice_applies(&entry) {
-        statements.extend(entry.cause.lines().map(|line| Statement::verbatim(LabelV1::Cause, line)));
         statements.extend(entry.fix.lines().map(|line| Statement::verbatim(LabelV1::Fix, line)));
     }
     for block in entry.powershell {

@@ -1,11 +1,14 @@
 //! `explain` with logs: finds their incidents, and gives one answer for them, a question and the user's cluster.
 
-use callboard_validator::logs::{Cause, LogDiagnosis, LogSummary, is_routine_error};
+use callboard_validator::logs::{LogDiagnosis, LogSummary};
 
 use super::code_or_message::{Args, ExplainFormat};
 use super::input::ExplainInput;
 use super::text::TextQuery;
+use crate::analysis::log_errors::LogErrors;
 use crate::analysis::replay::Replays;
+use crate::answer::incident::errors;
+use crate::answer::incident::focus::{Asked, Focus};
 use crate::answer::incident::lines::{RowLimits, describe_logs};
 use crate::answer::incident::ranking::choose_lead;
 use crate::answer::incident::tables::LogTables;
@@ -18,18 +21,15 @@ use crate::json::explain::ExplainV1;
 use crate::json::incident::LogAnalysisV1;
 use crate::json::write_json;
 use crate::notices::NoticeKind;
-use crate::reference::complaints::{Collection, Complaint};
-use crate::reference::messages::find::{
-    LoggedMessage, MatchQuality, MessageSearchResult, search_log_errors, search_messages,
-};
+use crate::reference::complaints::{Collection, Complaint, terms_of};
+use crate::reference::messages::find::{LoggedMessage, MatchQuality, MessageSearchResult, search_messages};
 use crate::render;
 use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use crate::report;
 
-/// The maximum size of a log in which `explain` looks up the whole text. Of a longer one, it looks up a
-/// sample of each error.
+/// The maximum size of a log whose messages `matches` lists in JSON, even if none of them is an error.
 const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
 
 /// The symptoms that the story of an outage answers in full.
@@ -42,8 +42,8 @@ pub(super) struct LogFindings {
     pub(super) files: Vec<(String, LogSummary)>,
     /// The known messages in a short text, whether or not they are errors.
     pub(super) found: MessageSearchResult,
-    /// The message that the user asks about, or else the most telling known error if no incident has a cause.
-    known: Option<LoggedMessage>,
+    errors: LogErrors,
+    asked: Asked,
     /// What the user's question adds.
     reply: Option<Answer>,
 }
@@ -58,12 +58,8 @@ impl LogFindings {
         let replays = cluster.filter(|_| is_log).map(|path| replay_on(path, &diagnosis, io));
         let logs = answer::incident::describe_diagnosis(&diagnosis, &files, &skipped, replays.as_ref());
         let has_records = is_log || !logs.incidents.is_empty();
-        let known = if has_records {
-            find_known_error(&diagnosis, (!is_too_long).then_some(text.as_str()))
-        } else {
-            None
-        };
-        LogFindings { text, logs, files, found, known, reply: None }
+        let errors = if has_records { LogErrors::of(&diagnosis) } else { LogErrors::default() };
+        LogFindings { text, logs, files, found, errors, asked: Asked::default(), reply: None }
     }
 
     /// Takes up a question. Returns false if the logs have nothing to say to it, and it has an answer of its own.
@@ -73,15 +69,24 @@ impl LogFindings {
         let is_message =
             complaint.is_none() && found.quality == MatchQuality::Full && !found.matches.is_empty();
         self.logs.lead = choose_lead(&self.logs.incidents, query.text);
+        self.errors.prefer(query.text, complaint, found.matches.first().copied().filter(|_| is_message));
+        self.asked.is_about_outage = match complaint {
+            Some(complaint) => ABOUT_OUTAGES.contains(&complaint.name.as_str()),
+            None => !is_message && terms_of(query.text).contains(&"failover"),
+        };
         let lead = self.logs.lead_incident();
         let has_own_answer = is_message || complaint.is_some_and(|one| one.collect != Collection::Logs);
-        if lead.is_none() && self.known.is_none() && has_own_answer {
+        if lead.is_none() && !self.errors.has_findings() && has_own_answer {
             let scope = if self.logs.understood {
                 "your logs show"
             } else {
                 "what was understood of your logs shows"
             };
             io.notify(NoticeKind::Note, format!("{scope} no failover and no failed role"))?;
+            errors::add_to_analysis(&mut self.logs, &self.errors, &self.files);
+            if let Some(clause) = errors::routine_clause(&self.logs, &self.errors) {
+                io.notify(NoticeKind::Note, clause)?;
+            }
             for question in &self.logs.open_questions {
                 io.notify(NoticeKind::Warning, question)?;
             }
@@ -94,21 +99,10 @@ impl LogFindings {
         let is_open = |one: &&Complaint| !is_explained || !ABOUT_OUTAGES.contains(&one.name.as_str());
         self.reply = complaint.filter(is_open).map(|one| query.beside_logs(one, io));
         if is_message {
-            self.known = Some(LoggedMessage { text: query.text.to_owned(), found });
+            self.asked.message = Some(LoggedMessage { text: query.text.to_owned(), found });
         }
         Ok(true)
     }
-}
-
-fn find_known_error(diagnosis: &LogDiagnosis, short_log: Option<&str>) -> Option<LoggedMessage> {
-    let has_cause = diagnosis.incidents.iter().any(|incident| incident.cause != Cause::Unknown);
-    let without_noise =
-        |text: &str| String::from_iter(text.split_inclusive('\n').filter(|line| !is_routine_error(line)));
-    let whole = short_log.filter(|_| !has_cause).map(without_noise);
-    // Any error in a long log would pass for the cause of its incidents.
-    let samples =
-        diagnosis.error_samples.iter().map(String::as_str).filter(|_| diagnosis.incidents.is_empty());
-    search_log_errors(whole.as_deref()).or_else(|| search_log_errors(samples))
 }
 
 /// Replays the incidents on the user's cluster. The logs are explained even if that cluster can't be read.
@@ -125,11 +119,12 @@ pub(super) fn print_logs(
     args: &Args,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let LogFindings { logs, files, found, known, reply, .. } = findings;
+    let LogFindings { mut logs, files, found, errors, asked, reply, .. } = findings;
+    errors::add_to_analysis(&mut logs, &errors, &files);
+    let focus = Focus::choose(&logs, &errors, asked);
     let tables =
         LogTables { has_several_log_files: files.len() > 1, common_folder_len: common_folder_len(&files) };
-    let answer = fit_to_console(&logs, tables, known.as_ref(), reply.as_ref());
-    let of_incident = logs.lead_incident().and_then(|incident| incident.error.as_ref());
+    let answer = fit_to_console(&logs, tables, &focus, reply.as_ref());
     render::parts::announce_verdict(&answer.parts, io)?;
     match args.format {
         ExplainFormat::Html => {
@@ -140,14 +135,18 @@ pub(super) fn print_logs(
             let in_full = |layout: &mut LayoutWriter<'_>| {
                 IncidentPrinter { is_verbose: args.verbose, tables }
                     .print_log_analysis(&logs, &answer, layout)?;
-                let Some(LoggedMessage { text, found }) = &known else { return Ok(()) };
+                if args.verbose && !logs.errors.is_empty() {
+                    writeln!(layout.out)?;
+                    layout.print_table(&errors::table(logs.errors.iter(), tables))?;
+                }
+                let Some(LoggedMessage { text, found }) = &focus.known else { return Ok(()) };
                 writeln!(layout.out, "\nKnown messages in these lines:\n")?;
                 render::message::print_search_result(text, found, layout)
             };
             render::parts::print_answer(&answer.parts, &in_full, Detail::of(args.verbose), io)?;
         }
         ExplainFormat::Json => {
-            let found = of_incident.or(known.as_ref()).map_or(&found, |error| &error.found);
+            let found = focus.message(&logs).map_or(&found, |error| &error.found);
             let mut result = ExplainV1::found(query, found).with_logs(Some(logs));
             result.parts = Some(answer.parts);
             write_json(&result, io.out)?;
@@ -160,12 +159,12 @@ pub(super) fn print_logs(
 fn fit_to_console(
     logs: &LogAnalysisV1,
     tables: LogTables,
-    known: Option<&LoggedMessage>,
+    focus: &Focus<'_>,
     reply: Option<&Answer>,
 ) -> AnswerV1 {
     let mut limits = RowLimits::FULL;
     loop {
-        let mut answer = describe_logs(logs, tables, known, limits);
+        let mut answer = describe_logs(logs, tables, focus, limits);
         if let Some(reply) = reply {
             answer.append(reply.clone());
         }

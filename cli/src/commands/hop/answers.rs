@@ -59,10 +59,16 @@ pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<
             answers.replies.push(Reply::Empty);
             answers.remarks.clear();
         } else {
-            answers.remarks = merge(&name, estate, &mut folder, io.files.as_ref())?;
+            match merge(&name, estate, &mut folder, io.files.as_ref()) {
+                Ok(remarks) => {
+                    answers.remarks = remarks;
+                    merged.push(name.clone());
+                }
+                // A check that could not run decides nothing, but the earlier answers still count.
+                Err(error) => answers.remarks = import::why_checks_prove_nothing(&text).ok_or(error)?,
+            }
             answers.replies.extend(ChainQuestion::all_answered_by(&text).into_iter().map(Reply::To));
             answers.searched_hosts.extend(ChainQuestion::searched_hosts(&text));
-            merged.push(name.clone());
         }
         answers.files.push(name);
     }

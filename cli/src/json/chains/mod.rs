@@ -46,7 +46,7 @@ pub struct ChainV1 {
     /// Changes that make the chain work, each simulated, the safest first.
     pub fixes: Vec<ChainFixV1>,
     /// Whether the search for fixes was skipped, because too many chains of calls are broken.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub fixes_omitted: bool,
     /// The settings that the estate omits and for which callboard assumed defaults, if they decide the result
     /// of this chain of service calls or its recommended fix.
@@ -65,11 +65,12 @@ pub struct ChainV1 {
     /// The causes of the message of `--error`, if it can be about this chain.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<ChainErrorV1>,
-    /// With `--error`, the question that narrows down the causes. `--answer` takes its output.
+    /// With `--error`, the question that narrows down the causes, or that the fix rests on.
+    /// `--answer` takes its output.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next_question: Option<NextQuestionV1>,
     /// The faults that were read and are not among the causes, such as the findings of SQLCHECK.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
     /// Whether one of the warnings may stop the logon.
     #[serde(skip)]
@@ -106,6 +107,8 @@ pub(crate) struct ChainClauses {
     pub(crate) other_faults: Vec<StepV1>,
     /// The failed checks that stop the chain.
     pub(crate) failed_checks: Vec<ErrorCauseV1>,
+    /// Whether the safest fix is held back until a port is known.
+    pub(crate) awaits_port: bool,
 }
 
 /// The clauses behind a [`ChainFixV1`].
@@ -118,6 +121,18 @@ pub(crate) struct FixClauses {
     pub(crate) result: String,
     pub(crate) cautions: Vec<String>,
     pub(crate) who: Vec<String>,
+    pub(crate) premises: Vec<PremiseClauses>,
+}
+
+/// An unread fact on which a fix rests.
+#[derive(Debug, Clone)]
+pub(crate) struct PremiseClauses {
+    /// Its kind in a few words.
+    pub(crate) noun: &'static str,
+    pub(crate) odds: Odds,
+    pub(crate) assumed: String,
+    pub(crate) command: String,
+    pub(crate) run_on: Option<String>,
 }
 
 /// A fact that a fix waits for.
@@ -147,6 +162,9 @@ pub struct NextQuestionV1 {
     pub run_on: Option<String>,
     /// Whether it calls the script that `hop --collector` writes.
     pub needs_collector: bool,
+    /// Whether the cause is known, so that it only reads what the fix rests on.
+    #[serde(skip)]
+    pub(crate) is_for_fix: bool,
 }
 
 /// The bearing of an error message on a chain of calls.
@@ -154,7 +172,8 @@ pub struct NextQuestionV1 {
 pub struct ChainErrorV1 {
     /// The numbers of the calls that it can be about, from 1.
     pub hops: Vec<usize>,
-    /// Whether the chain gives it as the estate and its defaults have it. Only then does the chain have `fixes`.
+    /// Whether the chain gives it as the estate and its defaults have it. Only then, or if a cause is proved,
+    /// does the chain have `fixes`.
     pub simulated: bool,
     /// The causes that would give it, the likeliest first. Empty for a message that callboard does not know.
     pub causes: Vec<ErrorCauseV1>,
@@ -331,6 +350,9 @@ pub struct ChainFixV1 {
     pub breaks: Vec<Vec<String>>,
     /// The changes of the fix as edits of the estate file.
     pub edits: Vec<EstateEditV1>,
+    /// The unread facts with whose other values the fix would not work, the likeliest first. Only the first fix has them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub rests_on: Vec<ChainQuestionV1>,
 }
 
 /// One configuration change in the fix for a chain of calls.

@@ -61,6 +61,8 @@ pub(crate) enum Collection {
     Query,
     Collector,
     Logs,
+    /// A description of the chain of calls, for `hop`.
+    Chain,
 }
 
 impl Complaint {
@@ -79,6 +81,11 @@ impl Complaint {
         self.causes.iter().map(|id| &CAUSES[id])
     }
 
+    /// Whether a known message is a sign of one of its causes.
+    pub(crate) fn is_shown_by(&self, id: &str) -> bool {
+        self.causes().any(|cause| cause.messages.iter().any(|own| own == id))
+    }
+
     /// Returns the fact that shows the symptom itself, and so explains nothing.
     pub(crate) fn confirmation(&self) -> Option<&'static Cause> {
         self.confirmed_by.as_ref().map(|id| &CAUSES[id])
@@ -88,4 +95,18 @@ impl Complaint {
 /// Returns the terms of `messages/vocabulary.toml` that a description has.
 pub(crate) fn terms_of(text: &str) -> Vec<&'static str> {
     vocabulary::VOCABULARY.read(text)
+}
+
+/// Whether a text in lower case has a name as a whole word.
+pub(crate) fn mentions(text: &str, name: &str) -> bool {
+    let is_of_name = |letter: char| letter.is_alphanumeric() || letter == '_';
+    !name.is_empty()
+        && text.match_indices(&name.to_lowercase()).any(|(at, found)| {
+            !text[..at].ends_with(is_of_name) && !text[at + found.len()..].starts_with(is_of_name)
+        })
+}
+
+/// Whether a word is neither a term nor a filler, so that it may be a name.
+pub(crate) fn is_unknown_word(word: &str) -> bool {
+    terms_of(word).contains(&vocabulary::UNKNOWN) && !vocabulary::VOCABULARY.has_word(&word.to_lowercase())
 }

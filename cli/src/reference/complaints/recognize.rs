@@ -33,6 +33,7 @@ pub(crate) fn recognize(text: &str) -> Option<Recognition> {
 pub(super) struct Description {
     pub(super) terms: Vec<&'static str>,
     word_count: usize,
+    strange_words: usize,
     scores: BTreeMap<Class, f64>,
 }
 
@@ -47,11 +48,17 @@ impl Description {
             return None;
         }
         let scores = INDEX.score(text, &terms, left_out);
-        let description = Description { terms, word_count: VOCABULARY.split(text).len(), scores };
-        description.is_about_clusters(count_strange_words(text, left_out)).then_some(description)
+        let description = Description {
+            terms,
+            word_count: VOCABULARY.split(text).len(),
+            strange_words: count_strange_words(text, left_out),
+            scores,
+        };
+        description.is_about_clusters().then_some(description)
     }
 
-    fn is_about_clusters(&self, strange_words: usize) -> bool {
+    fn is_about_clusters(&self) -> bool {
+        let strange_words = self.strange_words;
         let count = |list: &str| {
             list.split_whitespace().filter(|term| self.terms.iter().any(|own| own == term)).count()
         };
@@ -62,7 +69,8 @@ impl Description {
             (1, 0) | (0, _) => strange_words * MIN_WORDS_PER_STRANGE_WORD <= self.word_count,
             (_, _) => true,
         };
-        VOCABULARY.own_subject.matches(&self.terms) || has_enough_terms && other < self.best_score()
+        VOCABULARY.own_subject.iter().any(|pattern| pattern.matches(&self.terms))
+            || has_enough_terms && other < self.best_score()
     }
 
     fn best_score(&self) -> f64 {
@@ -88,7 +96,11 @@ impl Description {
         let is_like_examples =
             best.score >= NEARLY * self.best_score() && best.score > self.scores[&Class::Unlisted];
         let is_complaint = !VOCABULARY.no_complaint.matches(&self.terms);
-        if best.has_phrase && !has_rival && is_complaint && (is_only_phrase || is_like_examples) {
+        // Many products fail over, have logs and take backups.
+        let is_ours = VOCABULARY.sure_subject.matches(&self.terms)
+            || self.strange_words * MIN_WORDS_PER_STRANGE_WORD <= self.word_count
+                && self.scores[&Class::OtherSubject] < best.score;
+        if best.has_phrase && is_ours && !has_rival && is_complaint && (is_only_phrase || is_like_examples) {
             return Recognition::Sure(best.complaint);
         }
         Recognition::Choice(ranked.iter().take(MAX_OFFERED).map(|one| one.complaint).collect())

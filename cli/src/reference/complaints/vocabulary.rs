@@ -27,7 +27,8 @@ pub(super) static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(|| {
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) struct Vocabulary {
-    pub(super) own_subject: Pattern,
+    pub(super) own_subject: Vec<Pattern>,
+    pub(super) sure_subject: Pattern,
     pub(super) other_subject: Vec<Pattern>,
     pub(super) technical_terms: String,
     pub(super) everyday_terms: String,

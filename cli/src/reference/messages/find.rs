@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use super::candidate::{Candidates, MatchRank};
 use super::choose::{self, Reading};
-use super::codes::ErrorCodeQuery;
+use super::codes::{ErrorCodeQuery, WIN32_HRESULT_PREFIX, parse_number};
 use super::inner::InnerError;
 use super::traits::MessageKind;
 use super::words::{MessageWord, WordSet, split_words};
@@ -18,6 +18,9 @@ use super::{Code, Entry, cluster_codes, contexts, entries, keywords};
 pub const MAX_MATCHES: usize = 5;
 
 const MAX_SIMILAR_MESSAGES: usize = 3;
+
+/// The words with which SQL Server says that a line needs no action.
+const NOTICE: &str = "informational message";
 
 /// Maximum words of a query in which typing errors are corrected.
 const MAX_WORDS_TO_SPELLCHECK: usize = 64;
@@ -44,7 +47,7 @@ pub(crate) enum MatchQuality {
 }
 
 /// The result of searching the known messages for a query.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct MessageSearchResult {
     /// The known messages that explain the query, the best match first.
     pub(crate) matches: Vec<&'static Entry>,
@@ -55,6 +58,8 @@ pub(crate) struct MessageSearchResult {
     pub(crate) quality: MatchQuality,
     /// The error inside the best match.
     pub(crate) inner: Option<InnerError>,
+    /// The message around the best match, if that is only its inner error. It says what has failed.
+    pub(crate) outer: Option<&'static Entry>,
     /// The ids of the matches whose own advice is for another inner error.
     void_advice: Vec<&'static str>,
     is_by_text: bool,
@@ -105,6 +110,13 @@ pub(crate) fn search_messages(query: &str) -> MessageSearchResult {
         let entry = entries().find(|entry| entry.id == decoded.id).unwrap_or(decoded);
         return MessageSearchResult::of(vec![entry], MatchQuality::Full);
     }
+    let quoting = find_by_inner_code(&words);
+    if !quoting.is_empty() {
+        return MessageSearchResult {
+            is_ambiguous_message: quoting.len() > 1,
+            ..MessageSearchResult::of(quoting, MatchQuality::Close)
+        };
+    }
     let hinted = find_by_hint(&words);
     let is_one_word = matches!(words[..], [only] if !only.is_number());
     if let Some((entry, length)) = hinted
@@ -125,31 +137,49 @@ pub(crate) fn search_messages(query: &str) -> MessageSearchResult {
     exact
 }
 
-/// Finds the most telling known error among some passages of a log.
-pub(crate) fn search_log_errors<'a>(passages: impl IntoIterator<Item = &'a str>) -> Option<LoggedMessage> {
-    let weigh = |passage: &str| {
-        let text = String::from_iter(
-            passage.split_inclusive('\n').filter(|line| !line.contains("informational message")),
-        );
-        let found = find_by_text_and_code(&split_words(&text));
-        let best = found.matches.first()?;
-        // Healthy clusters log bare status codes all day, and any server has refused logins.
-        let is_identified =
-            found.is_by_text || best.codes.iter().any(|code| matches!(code, Code::Sql(_) | Code::Event(..)));
-        let is_error = is_identified && best.traits.kind != MessageKind::Routine;
-        let order =
-            (found.quality == MatchQuality::InnerOnly, !best.traits.symptoms.is_empty(), best.traits.kind);
-        is_error.then_some((order, LoggedMessage { text, found }))
-    };
-    passages.into_iter().filter_map(weigh).min_by_key(|(order, _)| *order).map(|(_, message)| message)
+/// Looks up a passage of a log. Returns `None` unless it has a known error.
+pub(crate) fn search_log_error(passage: &str) -> Option<LoggedMessage> {
+    /// A server logs many notices that share a few words with an error.
+    const MIN_WORDS_OF_NOTICE: usize = 12;
+    let found = find_by_text_and_code(&split_words(passage));
+    let best = found.matches.first()?;
+    // Healthy clusters log bare status codes all day.
+    let is_identified =
+        found.is_by_text || best.codes.iter().any(|code| matches!(code, Code::Sql(_) | Code::Event(..)));
+    let is_chance = passage.contains(NOTICE) && found.matched_word_count < MIN_WORDS_OF_NOTICE;
+    let is_error = is_identified && !is_chance && best.traits.kind != MessageKind::Routine;
+    is_error.then(|| LoggedMessage { text: passage.to_owned(), found })
+}
+
+/// Finds the error with which a start failed, among the lines around it.
+pub(crate) fn search_start_error(lines: &str) -> Option<LoggedMessage> {
+    search_log_error(&String::from_iter(lines.split_inclusive('\n').filter(|line| !line.contains(NOTICE))))
 }
 
 /// A passage of a log that has a known error.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct LoggedMessage {
     pub(crate) text: String,
     /// It has at least one match.
     pub(crate) found: MessageSearchResult,
+}
+
+impl LoggedMessage {
+    pub(crate) fn entry(&self) -> &'static Entry {
+        self.found.matches[0]
+    }
+
+    /// Whether it was recognized by more than a number.
+    pub(crate) fn is_by_text(&self) -> bool {
+        self.found.is_by_text
+    }
+
+    /// SQL Server calls some faults informational too. The texts of their entries leave that out.
+    pub(crate) fn is_notice(&self) -> bool {
+        let mut known_texts = self.found.matches.iter().flat_map(|entry| entry.texts);
+        let is_harmless_error = self.text.contains("Severity");
+        self.text.contains(NOTICE) && (is_harmless_error || known_texts.any(|text| text.contains(NOTICE)))
+    }
 }
 
 impl MessageSearchResult {
@@ -225,6 +255,30 @@ fn find_by_id(query: &str) -> Vec<&'static Entry> {
     entries().filter(|entry| is_query(entry.id)).chain(entries().filter(is_source)).collect()
 }
 
+/// Finds the entries that know a lone code only as a part of their message.
+fn find_by_inner_code(query: &[MessageWord<'_>]) -> Vec<&'static Entry> {
+    /// Smaller numbers are states and counts too.
+    const MIN_CODE: u32 = 100;
+    let mut words =
+        query.iter().filter(|word| !word.is_one_of(&["error", "code", "status", "hresult", "msg"]));
+    let (Some((value @ MIN_CODE.., _)), None) = (words.next().and_then(parse_number), words.next()) else {
+        return Vec::new();
+    };
+    let is_meant = |known: u32| value == known || value == known | WIN32_HRESULT_PREFIX;
+    let lists = |names: &[&str]| names.iter().any(|name| name.parse().is_ok_and(is_meant));
+    let quotes = |entry: &Entry| {
+        let texts = entry.texts.iter().chain(entry.context).chain(entry.traits.phrases);
+        let mut numbers = texts.flat_map(|text| split_words(text)).filter_map(|word| parse_number(&word));
+        numbers.any(|(known, is_status)| is_status && is_meant(known))
+    };
+    let mut found = Vec::from_iter(entries().filter(|entry| lists(entry.traits.inner) || quotes(entry)));
+    if found.is_empty() {
+        found.extend(entries().filter(|entry| lists(entry.traits.covers)));
+    }
+    found.truncate(MAX_MATCHES);
+    found
+}
+
 /// Finds the entry with the longest hint in a query, and returns it with the number of those words.
 pub(super) fn find_by_hint(query: &[MessageWord<'_>]) -> Option<(&'static Entry, usize)> {
     let words = WordSet::new(query);
@@ -253,6 +307,9 @@ fn find_by_text_and_code(query: &[MessageWord<'_>]) -> MessageSearchResult {
             .is_some_and(|second| is_single_code || has_same_number(best, second)),
         quality: MatchQuality::None,
         inner: best.message.inner.clone(),
+        outer: inner
+            .is_some_and(|inner| inner.id == best.entry.id && inner.traits.outer.is_empty())
+            .then_some(best.message.entry),
         void_advice: void.map(|one| one.message.entry.id).collect(),
         matched_word_count: best.message.words.len(),
         is_by_text: !matches!(best.message.rank, MatchRank::Code(_)),

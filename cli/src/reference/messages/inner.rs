@@ -85,7 +85,7 @@ fn read_at(
         code.is_none() || query.get(text_start).is_some_and(|word| word.preceding_separator.contains('('));
     let text_end =
         (text_start..query.len()).find(|at| is_of_outer(*at) && is_of_outer(at + 1)).unwrap_or(query.len());
-    let by_text = || if has_text { find_text(text_start, numbering, outer.entry, query) } else { None };
+    let by_text = || if has_text { find_text(text_start, numbering, outer, query) } else { None };
     let entry = by_code.or_else(by_text);
     let text = if has_text { first_sentence(&query[text_start..text_end]) } else { decode(code) };
     entry.is_none_or(|entry| entry.id != outer.entry.id).then_some(InnerError { code, entry, text, position })
@@ -124,13 +124,18 @@ fn read_code(word: &MessageWord<'_>, numbering: Numbering) -> Option<Code> {
 fn find_text(
     position: usize,
     numbering: Numbering,
-    outer: &Entry,
+    outer: &Candidate,
     query: &[MessageWord<'_>],
 ) -> Option<&'static Entry> {
     let before = if numbering == Numbering::Provider { position.min(PROVIDER_WORDS) } else { 0 };
     let words = &query[position - before..query.len().min(position + MAX_INNER_WORDS)];
     let begins_there = |hit: &&texts::TextMatch| {
-        hit.known_message.id != outer.id
+        // The rest of the outer message is no inner error, although similar messages end with the same words.
+        let matched = &hit.matched_query_word_indexes;
+        let shared =
+            matched.iter().filter(|at| outer.words.binary_search(&(position - before + **at)).is_ok());
+        hit.known_message.id != outer.entry.id
+            && 2 * shared.count() <= matched.len()
             && hit
                 .matched_query_word_indexes
                 .iter()

@@ -72,13 +72,25 @@ fn report(message: &str, entries: impl Iterator<Item = &'static Entry>) -> Repor
         account: read_account(message, symptom),
         is_over_tcp: words.has_any(&["tcp"]),
         reason: with_reason.map(|entry| entry.id),
+        database: read_database(message),
     }
 }
 
-fn read_account(message: &str, symptom: Symptom) -> Option<String> {
-    // Consoles wrap a message, editors curl its quotes, and JSON doubles its backslashes.
+/// Consoles wrap a message, editors curl its quotes, and JSON doubles its backslashes.
+fn as_written(message: &str) -> String {
     let words: Vec<&str> = message.split_whitespace().collect();
-    let written = words.join(" ").replace(['‘', '’', '"', '“', '”', '„'], "'").replace(r"\\", r"\");
+    words.join(" ").replace(['‘', '’', '"', '“', '”', '„'], "'").replace(r"\\", r"\")
+}
+
+fn read_database(message: &str) -> Option<String> {
+    const LABEL: &str = "database '";
+    let written = as_written(message);
+    let start = written.to_ascii_lowercase().find(LABEL)? + LABEL.len();
+    Some(written[start..].split_once('\'')?.0.to_owned())
+}
+
+fn read_account(message: &str, symptom: Symptom) -> Option<String> {
+    let written = as_written(message);
     let text = written.to_ascii_lowercase();
     let after = |start: &str, end: char| written[text.find(start)? + start.len()..].split(end).next();
     let account = match symptom {

@@ -29,8 +29,8 @@ const MIN_RARE_TRIGRAMS_FOR_SUGGESTION: usize = 3;
 const ERROR_CODE_SCORE_BONUS: usize = 8;
 
 /// Words that change the meaning of a message if they are added or missing.
-const DECIDING_WORDS: [&str; 9] =
-    ["not", "no", "successfully", "succeeded", "ssl", "tcp", "pipes", "online", "offline"];
+const DECIDING_WORDS: [&str; 10] =
+    ["not", "no", "successfully", "succeeded", "ssl", "tcp", "pipes", "online", "offline", "terminated"];
 /// The weight from which a word is too rare to be replaced by chance.
 const MIN_WEIGHT_OF_RARE_WORD: usize = 3;
 
@@ -143,6 +143,8 @@ fn find_alignment_starts(query: &[MessageWord<'_>]) -> BTreeMap<usize, WordMatch
             } else {
                 text.words.len()
             };
+            // Words that run on where the text has a name are those of another message, such as its inner error.
+            let end = (start + 1..end).find(|at| text.words[*at].word.follows_placeholder).unwrap_or(end);
             let common =
                 text.words[start..end].iter().zip(&query[at..]).take_while(|(a, b)| a.word.hash == b.hash);
             let rank = (start < text.identifying_word_count, common.count());

@@ -42,6 +42,13 @@ pub(crate) enum Place {
     Anywhere,
 }
 
+/// What must be restarted for a cure to take effect.
+#[derive(Clone, Copy)]
+pub(crate) enum Restart {
+    Service,
+    Server,
+}
+
 /// One cause. `answer::chains::error` fills in the `{placeholders}`.
 pub(crate) struct Cause {
     pub(crate) id: &'static str,
@@ -90,6 +97,16 @@ impl Cause {
         }
     }
 
+    /// It is no part of `cure`, because a fix with several cures restarts only once.
+    pub(crate) fn restart(&self) -> Option<Restart> {
+        match self.proof {
+            Proof::ServiceState(AccountState::LockedOut) => None,
+            Proof::ServiceState(_) | Proof::OfService(CheckKind::ServicePassword) => Some(Restart::Service),
+            Proof::Check(CheckKind::SecurityLog) => Some(Restart::Server),
+            Proof::Check(_) | Proof::OfService(_) | Proof::Derived(_) => None,
+        }
+    }
+
     pub(crate) fn end(&self) -> CallEnd {
         match self.check.0 {
             Place::Caller => CallEnd::Caller,
@@ -101,6 +118,7 @@ impl Cause {
         let checked = call.checked();
         let account = match self.proof {
             Proof::OfService(_) | Proof::ServiceState(_) => checked.key_account(),
+            Proof::Check(CheckKind::SqlLogin) => call.refused_sql_login(),
             Proof::Check(_) | Proof::Derived(_) => call.refused_account(),
         };
         checked.check(self.kind()?, self.end(), &account)
@@ -111,6 +129,7 @@ impl Cause {
             (Proof::Derived(find), _) => find(call),
             (Proof::ServiceState(state), _) => findings::service_state(call, state),
             (_, None) => Finding::Open,
+            (Proof::Check(CheckKind::DatabaseState), Some(check)) => findings::database_state(call, check),
             (_, Some(check)) if check.passed => Finding::RuledOut,
             (_, Some(check)) => Finding::Proved(check.detail.clone()),
         }

@@ -4,7 +4,7 @@ use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
-use callboard_sim::model::logon_check::{CallEnd, CheckKind, MAX_CLOCK_SKEW};
+use callboard_sim::model::logon_check::{CallEnd, CheckKind, LogonCheck, MAX_CLOCK_SKEW};
 
 use super::{Finding, Situation};
 
@@ -61,5 +61,16 @@ pub(super) fn clocks_apart(call: &Situation<'_>) -> Finding {
         Some(seconds) if seconds > MAX_CLOCK_SKEW => Finding::Proved(Some(format!("{seconds} s"))),
         // Until both clocks are measured, their own causes stand for this one.
         _ => Finding::RuledOut,
+    }
+}
+
+/// Only the database that the message names can be its cause.
+pub(super) fn database_state(call: &Situation<'_>, check: &LogonCheck) -> Finding {
+    let name = &call.error.database;
+    let of_all = (check.passed || check.detail.is_none()).then_some(check.passed);
+    match name.as_ref().map_or(of_all, |name| check.is_database_online(name)) {
+        Some(true) => Finding::RuledOut,
+        Some(false) => Finding::Proved(name.clone()),
+        None => Finding::Open,
     }
 }

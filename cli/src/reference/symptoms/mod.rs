@@ -10,7 +10,7 @@ mod situation;
 
 use callboard_sim::delegation::account_state::AccountState;
 
-pub(crate) use cause::{Cause, Finding, Place, Proof};
+pub(crate) use cause::{Cause, Finding, Place, Proof, Restart};
 pub(crate) use causes::CAUSES;
 pub(crate) use proved::{MISSING_SPN, PROVED_CAUSES};
 pub(crate) use situation::Situation;

@@ -49,7 +49,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         check: (Place::Anywhere, "{get-key} -Properties Enabled"),
         sign: "False",
         proof: ServiceState(AccountState::Disabled),
-        cure: "enable it, and restart the service",
+        cure: "enable it",
     },
     Cause {
         id: "service-expired",
@@ -60,7 +60,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         check: (Place::Anywhere, "{get-key} -Properties AccountExpirationDate"),
         sign: "a date in the past",
         proof: ServiceState(AccountState::Expired),
-        cure: "give it a later expiration date, and restart the service",
+        cure: "give it a later expiration date",
     },
     Cause {
         id: "service-password-expired",
@@ -71,7 +71,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         check: (Place::Anywhere, "{get-key} -Properties PasswordExpired"),
         sign: "True",
         proof: ServiceState(AccountState::PasswordExpired),
-        cure: "set a new password, give it to the service, and restart that",
+        cure: "set a new password, and give it to the service",
     },
     Cause {
         id: "clocks-apart",
@@ -91,7 +91,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         only: "",
         text: "ASP.NET impersonation is off on {caller}, so the site logs on as itself unless its code impersonates",
         check: (Place::Caller, READ_IMPERSONATION),
-        sign: "no impersonate=true",
+        sign: "impersonate : False",
         proof: Check(Kind::Impersonation),
         cure: "give the site's account access, or turn impersonation on and set up delegation",
     },

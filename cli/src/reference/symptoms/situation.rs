@@ -23,6 +23,7 @@ static NO_MESSAGE: ReportedError = ReportedError {
     account: None,
     is_over_tcp: false,
     reason: None,
+    database: None,
 };
 
 impl<'a> Situation<'a> {
@@ -38,6 +39,13 @@ impl<'a> Situation<'a> {
     pub(super) fn refused_account(&self) -> String {
         let has_arrived = matches!(self.error.symptom, Symptom::LoginFailed | Symptom::Forbidden);
         self.error.account.clone().filter(|_| has_arrived).unwrap_or_else(|| self.checked().calling_account())
+    }
+
+    pub(super) fn refused_sql_login(&self) -> String {
+        match (&self.error.account, &self.call().calling_account) {
+            (None, Some(CallAccount::SqlLogin(login))) => login.clone(),
+            _ => self.refused_account(),
+        }
     }
 
     /// Whether a Windows account has arrived, although the call has a SQL login.

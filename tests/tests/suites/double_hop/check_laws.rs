@@ -71,12 +71,24 @@ fn faults_of(file: &Value, check: &Value) -> Vec<String> {
     faults.extend(
         (!is_first).then(|| format!("the bad output gives {} first: {}", bad[0]["id"], bad[0]["text"])),
     );
-    let again = good.iter().filter(|one| is_same(one, cause) || one["command"] == command);
+    let can_clear = check["cannot-clear"] != true;
+    faults.extend((!can_clear && good != before).then(|| "an empty result decides".to_owned()));
+    let again = good.iter().filter(|one| can_clear && (is_same(one, cause) || one["command"] == command));
     faults.extend(again.map(|one| format!("the good output leaves {}", one["text"])));
     let unmeasured =
         before.iter().filter(|one| one["command"] != command && !items(&check["also"]).contains(&one["id"]));
     let lost = unmeasured.filter(|one| !good.iter().any(|other| is_same(one, other)));
     faults.extend(lost.map(|one| format!("the good output rules out {}", one["id"])));
+    for output in items(&check["blind"]).iter().map(word) {
+        let saved = if output.starts_with("PS ") {
+            output.to_owned()
+        } else {
+            format!("PS C:\\> {command}\n{output}\n")
+        };
+        if causes(file, message, &[saved]) != before {
+            faults.push(format!("an output about something else decides: {output}"));
+        }
+    }
     let error = format!("PS C:\\> {command}\nAccess is denied.\n    + CategoryInfo : PermissionDenied\n");
     if answer(file, message, std::slice::from_ref(&error), "json").code == 0
         && causes(file, message, &[error]) != before

@@ -110,7 +110,7 @@ fn a_result_clears_only_its_own_computer_and_a_newer_one_replaces_it() {
     }
     assert!(ask("report", &broken, &["--format", "json"]).out.contains("the clock of C2"));
     let not_elevated = "I_NetLogonControl failed: Status = 5 0x5 ERROR_ACCESS_DENIED\n".to_owned();
-    assert!(answer(&linked(), ANONYMOUS, &[not_elevated], "text").err.contains("proves nothing"));
+    assert!(answer(&linked(), ANONYMOUS, &[not_elevated], "text").out.contains("proves nothing"));
 }
 
 #[test]

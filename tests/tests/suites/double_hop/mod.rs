@@ -16,6 +16,7 @@ mod hop_estate;
 mod hop_programs;
 mod hop_verify;
 mod lab;
+mod one_round;
 mod pasted;
 mod question_laws;
 mod questions;

@@ -139,14 +139,25 @@ fn print_health(computer: &Value, hidden: &Value) -> String {
 
 /// Returns the causes before the first answer, and after each.
 fn converse(file: &Value, truth: &CallRoute, message: &str, hidden: &Value) -> Vec<Vec<Value>> {
+    let causes = |chain: &Value| chain["error"]["causes"].as_array().cloned().unwrap_or_default();
+    answer_all(file, truth, message, hidden).0.iter().map(causes).collect()
+}
+
+/// Returns the chain before the first answer and after each, and the answers.
+pub(super) fn answer_all(
+    file: &Value,
+    truth: &CallRoute,
+    message: &str,
+    hidden: &Value,
+) -> (Vec<Value>, Vec<String>) {
     let message = &format!("{OUTER_MESSAGE}\n{message}");
     let mut file = file.clone();
     file["directory"]["account"] = json!([]);
-    let (mut answers, mut lists) = (Vec::new(), Vec::new());
+    let (mut answers, mut chains) = (Vec::new(), Vec::new());
     loop {
         let chain = after_answers(&file, message, &answers);
-        lists.push(chain["error"]["causes"].as_array().cloned().unwrap_or_default());
-        let Some(block) = chain["next_question"]["command"].as_str() else { return lists };
+        chains.push(chain.clone());
+        let Some(block) = chain["next_question"]["command"].as_str() else { return (chains, answers) };
         assert!(answers.len() < 3, "a fourth question: {file}");
         let id = chain["next_question"]["id"].as_str().unwrap();
         let health = || print_health(&chain["next_question"]["run_on"], hidden);
@@ -163,7 +174,7 @@ _ => output(id, &(print_server(truth, block).join("\n") + &health())),
 }
 
 /// A chain that people often have. Few of the fully random ones have SQL Server or unconstrained delegation.
-fn usual_estate(seed: u64) -> Value {
+pub(super) fn usual_estate(seed: u64) -> Value {
     let dice = &mut Dice(drawn::bytes(seed, 10).into_iter());
     let front = json!({ "kind": dice.pick(&["sql-server", "sql-server", "iis", "report-server"]), "account": r"CONTOSO\svc1" });
     let back = json!({ "kind": "sql-server", "account": r"CONTOSO\svc2" });
@@ -176,7 +187,7 @@ fn with_local_client(mut estate: Value) -> Value {
     estate
 }
 
-fn is_observable(truth: &Value, pointer: &str, key: &str) -> bool {
+pub(super) fn is_observable(truth: &Value, pointer: &str, key: &str) -> bool {
     let first = truth["service"][0]["kind"].as_str().unwrap();
     let is_iis = first == "iis" || first.starts_with("asp");
     match key {

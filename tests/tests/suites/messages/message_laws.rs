@@ -31,6 +31,11 @@ fn json(query: &str) -> Value {
 fn wrap(outer: &Entry, number: u32) -> Option<String> {
     let place = outer.traits.carries.first()?;
     let inner = if place.numbering == Numbering::Hex { format!("0x{number:x}") } else { number.to_string() };
+    wrap_text(outer, number, &inner)
+}
+
+fn wrap_text(outer: &Entry, number: u32, inner: &str) -> Option<String> {
+    let place = outer.traits.carries.first()?;
     let announces = |before: &str| {
         let before = words(before).join(" ");
         let mut phrases = place.after.iter().map(|phrase| words(phrase).join(" "));
@@ -214,4 +219,45 @@ fn explain_and_hop_agree_on_every_phrase_of_a_logon_error() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn its_own_text_finds_an_entry_with_each_inner_error_that_it_covers() {
+    let mut wrong = Vec::new();
+    let mut count = 0;
+    for outer in wrappers().step_by(STRIDE) {
+        let pairs = Vec::from_iter(entries().filter(|pair| pair.traits.outer.contains(&outer.id)));
+        let is_covered = |id| {
+            outer.traits.covers.contains(&id)
+                || pairs.iter().any(|pair| pair.context.is_empty() && pair.traits.inner.contains(&id))
+        };
+        for (inner, number) in inner_errors(outer.traits.carries[0].numbering)
+            .into_iter()
+            .filter(|(inner, _)| is_covered(inner.id))
+        {
+            let in_words = inner.texts.first().and_then(|text| wrap_text(outer, number, text));
+            for message in wrap(outer, number).into_iter().chain(in_words) {
+                for text in [format!("2026-03-10 09:12:44.10 {message}"), message] {
+                    let best = find(&text)[0];
+                    count += 1;
+                    if best.fix != outer.fix && pairs.iter().all(|pair| pair.id != best.id) {
+                        wrong.push(format!("{} gives {}: {text}", outer.id, best.id));
+                    }
+                }
+            }
+        }
+    }
+    println!("{count} texts");
+    assert!(wrong.is_empty() && count > 20, "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_outer_message_is_the_subject_and_an_inner_code_is_known_alone() {
+    let answer = json(
+        "The Spooler service failed to start due to the following error: There is not enough space on the disk.",
+    );
+    assert_eq!(answer["parts"]["clause"], "event 7000 · a service failed to start: the disk is full");
+    for code in ["0x80092004", "-2146885628"] {
+        assert_eq!(find(code)[0].id, "SQL error 26014");
+    }
 }

@@ -7,6 +7,7 @@ mod explain_answers;
 mod folder;
 mod given_logs;
 mod history;
+mod log_errors;
 mod logs;
 mod message_laws;
 mod outage_laws;

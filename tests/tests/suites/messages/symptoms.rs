@@ -200,3 +200,28 @@ fn only_error_1117_on_a_url_is_the_limit_of_a_blob() {
         assert_eq!(find(&text)[0].id == "SQL error 3202, blob limit", is_limit, "{text}");
     }
 }
+
+#[test]
+fn a_fault_of_another_database_is_no_cause() {
+    let two = SOUND.replace("[\"Stock\"]", "[\"Stock\", \"Orders\"]");
+    for (replica, fault) in [
+        ("DB1", "long-transactions = ['Stock']"),
+        ("DB1", "log-reuse-waits = ['REPLICATION']\nheld-logs = ['Stock']"),
+        ("DB2", "suspended-databases = ['Stock']\nsynchronization-state = 'NOT SYNCHRONIZING'"),
+    ] {
+        let name = format!("replica-server-name = \"{replica}\"");
+        let estate = two.replace(&name, &format!("{name}\n{fault}"));
+        for (database, word) in
+            [("Stock", "FOUND"), ("Orders", "NO CAUSE FOUND"), ("Payroll", "NO CAUSE FOUND")]
+        {
+            let answer = ask_with(&format!("the log of {database} keeps growing"), &estate);
+            assert_eq!(answer["parts"]["word"], word, "{database}: {fault}");
+        }
+    }
+}
+
+#[test]
+fn a_double_hop_in_words_leads_to_hop() {
+    let answer = explain(&["our intranet cannot pass credentials to the database"]);
+    assert!(answer.contains("callboard new chain") && answer.contains("callboard hop"), "{answer}");
+}

@@ -115,6 +115,7 @@ callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
 #>          2 purge the Kerberos tickets on Anna:
 #>              klist purge
 #> Warning  confirm first that Shop uses the key of WEB1$; an SPN on the wrong account stops logons that work with NTLM today
+#> Unknown  the fix rests on unread facts: the intranet zone, CNAME records, SPNs, enabled protocols
 #> Assumed  shop.contoso.example is an A record in DNS, not a CNAME; check on Anna:
 #>            Resolve-DnsName 'shop.contoso.example'
 #>

@@ -107,4 +107,4 @@ grep -o '<samp>SQL Server is term[^<]*' history.html
 ## The answer about a busy day fits a console
 file a/ERRORLOG; start 00:00:00 N1; primary 00:00:09; for hour in $(seq 10 19); do leaves $hour:00:00; secondary $hour:00:05; no_quorum $hour:10:00; waits $hour:30:00; primary $hour:30:02; done
 callboard explain . | fold -w 120 | wc -l
-#> 28
+#> 29

@@ -18,6 +18,9 @@ callboard explain . | labelled Verdict Impact
 #> 09:00:10  ERRORLOG.1 line 1  SQL Server starts on N2
 #> 09:00:12  ERRORLOG.1 line 7  SQL Server fails to start on N2
 #>
+#> LAST LOGGED          EVIDENCE           COUNT  KNOWN ERROR
+#> 2026-03-10 09:00:12  ERRORLOG.1 line 8  1      tempdb · SQL Server can't create tempdb, and does not start
+#>
 #> Next     fix the error, then check that SQL Server can start on every node:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
@@ -65,7 +68,7 @@ callboard explain . | labelled Verdict
 error 10:00:00 18204 "BackupDiskFile::CreateMedia: Backup device 'B:\a.trn' failed to create. Operating system error 112(There is not enough space on the disk.)."
 callboard explain . | labelled Verdict Note
 #> NO INCIDENT  these lines show no failover and no failed role
-#> KNOWN ERROR  error 112 · the disk is full
+#> KNOWN ERROR  SQL error 18204 · SQL Server can't open the backup file: the disk is full
 #> Note     these lines show no failover and no failed role
 
 ## Requested stops are planned, and line 1 counts the failovers

@@ -81,6 +81,7 @@ impl Key {
                     | Key::CheckDetail
                     | Key::SendQueue
                     | Key::LogReuseWaits
+                    | Key::HeldLogs
                     | Key::LongTransactions
                     | Key::OtherDatabases
                     | Key::ConnectError

@@ -711,4 +711,5 @@ keys! {
     + ImportWarning: WarningKind "kind" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
     + ImportWarning: WarningObject "object" => changed_with_table(Text(M::HostEndpoint)),
     + ImportWarning: WarningGroup "availability-group" => changed_with_table(Text(M::Resource)),
+    + Replica: HeldLogs "held-logs" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
 }

@@ -49,12 +49,16 @@ pub(super) enum Reading {
         spn: String,
         realm: String,
     },
-    EnabledLogins(Vec<String>),
+    /// The output does not show that it saw the right object. It holds the reason.
+    Undecided(&'static str),
+    /// A server has found one of its addresses for this name, perhaps without asking DNS.
+    LocallyResolved(String),
+    Logins(LoginList),
     Mappings(Vec<Mapping>),
     /// The data sources of the linked servers.
     LinkedServers(Vec<String>),
-    /// The words of each event 4625 in lower case, the newest first.
-    RefusedLogons(Vec<Vec<String>>),
+    /// The refused logons from the network, the newest first.
+    RefusedLogons(Vec<RefusedLogon>),
     /// The account that runs the client.
     User(String),
     /// The hosts to which browsers forward a TGT.
@@ -97,4 +101,20 @@ pub(super) struct Mapping {
     /// `None` stands for all logins.
     pub(super) login: Option<String>,
     pub(super) has_security_context: bool,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct LoginList {
+    pub(super) enabled: Vec<String>,
+    pub(super) disabled: Vec<String>,
+    /// Whether its reader may see the logins of others.
+    pub(super) is_complete: bool,
+}
+
+/// An event 4625.
+#[derive(Debug, Clone)]
+pub(super) struct RefusedLogon {
+    /// In lower case, from the refused account on.
+    pub(super) words: Vec<String>,
+    pub(super) domain: Option<String>,
 }

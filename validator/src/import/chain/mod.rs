@@ -15,7 +15,8 @@ use toml_edit::DocumentMut;
 pub use measurement::CheckSite;
 pub use read::answer::{ChainQuestion, shows_missing_login_mapping};
 pub use read::checks::{CheckOutput, CheckResult, describe_check};
-pub use read::printed::site_of_check;
+pub use read::printed::{site_of_check, why_checks_prove_nothing};
+pub use write::OTHER_ACCOUNT as UNNAMED_HOLDER;
 
 use super::folder::OutputFolderReader;
 use super::notes::Notes;

@@ -120,6 +120,8 @@ impl<'a> Writer<'a> {
         }
         let is_primary = self.replica.is_primary;
         let waits = self.rows_of_databases(Subject::LogWait).into_iter();
+        let held = waits.clone().filter(|row| row.state != "LOG_BACKUP").map(|row| &row.name);
+        self.set("held-logs", list(held).filter(|_| is_primary && self.databases.len() > 1));
         self.set("log-reuse-waits", list(waits.map(|row| &row.state)).filter(|_| is_primary));
         let open = self.rows_of_databases(Subject::Transaction).into_iter();
         let long =

@@ -4,7 +4,9 @@
 //! `coverage` decides whether their absence was measured.
 
 mod coverage;
+mod databases;
 mod faults;
+mod names;
 mod question;
 mod signs;
 
@@ -99,7 +101,9 @@ impl<'a> Inquiry<'a> {
         proofs.extend(warnings);
         let is_absent = proofs.is_empty();
         proofs.retain(|proof| {
-            self.question.is_concerned_by(proof, &roles) && !faults::is_harmless(&proof.fact, cause)
+            self.question.is_concerned_by(proof, &roles)
+                && !faults::is_harmless(&proof.fact, cause)
+                && !self.is_about_other_database(&proof.fact, cause.sign)
         });
         if proofs.is_empty() {
             let is_read = !roles.is_empty() && self.coverage.has(cause, &roles);
@@ -108,7 +112,9 @@ impl<'a> Inquiry<'a> {
                 (true, true) => Standing::RuledOut,
                 (true, false) => Standing::NotApplicable,
             }
-        } else if cause.is_precondition {
+        } else if cause.is_precondition
+            || proofs.iter().all(|proof| self.may_be_about_other_database(&proof.fact))
+        {
             Standing::NotChecked
         } else if self.question.states(cause) {
             Standing::Restates(proofs)
@@ -130,7 +136,7 @@ impl<'a> Inquiry<'a> {
                     && self.coverage.meets(Need::Sessions, &self.question.roles_of(Some(RoleKind::Group)))
             }
             Collection::Collector => self.coverage.meets(Need::Nodes, &[]),
-            Collection::Logs => false,
+            Collection::Logs | Collection::Chain => false,
         }
     }
 

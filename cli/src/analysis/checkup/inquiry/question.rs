@@ -6,8 +6,9 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::service::ServiceKind;
 
+use super::names::{calls_database, named_databases, names_object};
 use super::{Fact, Proof};
-use crate::reference::complaints::{Cause, Complaint, RoleKind, terms_of};
+use crate::reference::complaints::{Cause, Complaint, RoleKind, mentions, terms_of};
 
 /// The terms that point to one kind of role.
 const KINDS_BY_TERM: [(&str, RoleKind); 4] = [
@@ -28,18 +29,24 @@ pub(super) struct Question<'a> {
     pub(super) nodes: NodeSet,
     /// The kinds of which it names an object.
     object_kinds: Vec<ServerObjectKind>,
+    /// In lower case.
+    pub(super) databases: Vec<String>,
 }
 
 impl<'a> Question<'a> {
     pub(super) fn new(estate: &'a Estate, text: &str, complaint: Option<&'static Complaint>) -> Question<'a> {
-        let text = if Complaint::named(text).is_some() { String::new() } else { text.to_lowercase() };
+        let written = if Complaint::named(text).is_some() { "" } else { text };
+        let text = written.to_lowercase();
         let terms = if complaint.is_some() { terms_of(&text) } else { Vec::new() };
         Question {
             estate,
             complaint,
             roles: find_roles(estate, &text, &terms, complaint.and_then(|one| one.concerns)),
             nodes: find_nodes(estate, &text, &terms),
-            object_kinds: ServerObjectKind::all().filter(|kind| names_object(estate, &text, *kind)).collect(),
+            object_kinds: ServerObjectKind::all()
+                .filter(|kind| names_object(estate, written, *kind))
+                .collect(),
+            databases: named_databases(estate, written),
             text,
             terms,
         }
@@ -64,7 +71,13 @@ impl<'a> Question<'a> {
 
     /// Whether it names what only other causes break, such as a linked server where this one breaks jobs.
     pub(super) fn is_about_other_feature(&self, cause: &Cause) -> bool {
-        let is_named = |cause: &Cause| cause.about.iter().any(|term| self.terms.contains(&term.as_str()));
+        // "Kerberos authentication" is not about a login, unless the text names one.
+        let is_about_protocol =
+            self.terms.contains(&"kerberos") && !self.object_kinds.contains(&ServerObjectKind::Login);
+        let is_meant = |term: &str| {
+            self.terms.contains(&term) && !(is_about_protocol && ["login", "user"].contains(&term))
+        };
+        let is_named = |cause: &Cause| cause.about.iter().any(|term| is_meant(term));
         !cause.about.is_empty()
             && !is_named(cause)
             && self.complaint.is_some_and(|one| one.causes().any(is_named))
@@ -160,22 +173,8 @@ fn is_of_kind(estate: &Estate, role: GroupId, kind: RoleKind) -> bool {
 
 /// A database stands for its group only if the text calls it one, because many have everyday names.
 fn names_role(estate: &Estate, text: &str, role: GroupId) -> bool {
-    const FORMS: [(&str, &str); 8] = [
-        ("database ", ""),
-        ("db ", ""),
-        ("of ", ""),
-        ("", " database"),
-        ("", " db"),
-        ("", " log"),
-        ("'", "'"),
-        ("\"", "\""),
-    ];
     let group = &estate.groups[role];
     let databases = estate.availability_group_in_role(role).and_then(|one| one.databases.as_ref());
-    let mut phrases = databases
-        .into_iter()
-        .flatten()
-        .flat_map(|name| FORMS.map(|(before, after)| format!("{before}{name}{after}")));
     let mut kinds = group.resources.iter().map(|one| &estate.resources[*one].kind);
     // The name of the cluster stands for all of its roles.
     !group.core
@@ -183,29 +182,5 @@ fn names_role(estate: &Estate, text: &str, role: GroupId) -> bool {
             || kinds.any(
                 |kind| matches!(kind, ResourceKind::NetworkName { dns_name } if mentions(text, dns_name)),
             )
-            || phrases.any(|phrase| mentions(text, &phrase)))
-}
-
-/// The estate lists only the objects that differ. Any other is known by its quotes or its form, as in "login shop_app".
-fn names_object(estate: &Estate, text: &str, kind: ServerObjectKind) -> bool {
-    let is_name = |word: &str| word.starts_with(['\'', '"', '[']) || word.contains(['_', '\\']);
-    let mut nouns = [kind.info().noun].into_iter().chain(match kind {
-        ServerObjectKind::Login => Some("user"),
-        ServerObjectKind::LinkedServer => Some("server"),
-        ServerObjectKind::Job | ServerObjectKind::Credential | ServerObjectKind::Database => None,
-    });
-    let mut objects = estate.availability_groups.iter().flat_map(|group| group.server_objects.iter());
-    objects.any(|one| one.kind == kind && mentions(text, &one.name))
-        || nouns.any(|noun| {
-            text.split(noun).skip(1).filter_map(|rest| rest.strip_prefix(' ')?.split(' ').next()).any(is_name)
-        })
-}
-
-/// Whether a text in lower case has a name as a whole word.
-pub(super) fn mentions(text: &str, name: &str) -> bool {
-    let is_of_name = |letter: char| letter.is_alphanumeric() || letter == '_';
-    !name.is_empty()
-        && text.match_indices(&name.to_lowercase()).any(|(at, found)| {
-            !text[..at].ends_with(is_of_name) && !text[at + found.len()..].starts_with(is_of_name)
-        })
+            || databases.into_iter().flatten().any(|name| calls_database(text, name)))
 }

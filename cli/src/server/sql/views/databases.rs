@@ -142,7 +142,7 @@ pub(super) fn of_instance(viewer: Viewer<'_>) -> Table {
         is_master_key_encrypted_by_server: it.replica.is_some_and(|local| local.needs(FlawKind::MasterKeyClosed, &it.name)),
         is_published: it.replica.is_some_and(|local| local.is_replicated(&it.name)),
         is_cdc_enabled: false,
-        log_reuse_wait_desc: it.replica.and_then(|local| texts(local.stated(Key::LogReuseWaits)).next()).unwrap_or("NOTHING"),
+        log_reuse_wait_desc: it.replica.and_then(|local| log_reuse_wait(local, &it.name)).unwrap_or("NOTHING"),
     })
 }
 
@@ -270,4 +270,11 @@ pub(super) fn transactions_by_database(viewer: Viewer<'_>) -> Table {
         database_id: id,
         database_transaction_state: HAS_WRITTEN_LOG,
     })
+}
+
+fn log_reuse_wait<'a>(local: Member<'a>, database: &str) -> Option<&'a str> {
+    let held = Vec::from_iter(texts(local.stated(Key::HeldLogs)));
+    let is_held = held.iter().any(|name| same_name(name, database));
+    texts(local.stated(Key::LogReuseWaits))
+        .find(|wait| held.is_empty() || is_held != same_name(wait, "LOG_BACKUP"))
 }

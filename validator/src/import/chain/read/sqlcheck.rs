@@ -42,6 +42,7 @@ pub(super) fn parse(text: &str) -> Result<Facts, String> {
         .extend(lines.iter().any(is_guarded).then_some(CredentialGuard { is_running: true }));
     read_accounts(&lines, &mut facts);
     read_instances(&lines, &mut facts);
+    read_duplicates(&lines, &mut facts);
     facts.measurements = read_findings(&lines, name);
     facts.is_whole_sqlcheck = text.contains("End of Report");
     if facts.services.is_none()
@@ -172,9 +173,7 @@ fn read_suggested_spns(table: &Table, facts: &mut Facts) {
     {
         let spn = spn_of(&rows[0]);
         let status = folded(table.cell(&rows[0], "status"));
-        let has_it = |account: &&Account| account.spns.iter().flatten().any(|own| same_name(own, &spn));
-        let mut accounts: Vec<String> =
-            facts.accounts.iter().filter(has_it).map(|account| account.name.clone()).collect();
+        let mut accounts = listed_holders(facts, &spn);
         let named: Vec<String> = rows.iter().filter_map(|row| holder_in(table.cell(row, "status"))).collect();
         if !named.is_empty() {
             facts.spns_of_others.retain(|other| !same_name(other, &spn));
@@ -198,6 +197,30 @@ fn holder_in(status: &str) -> Option<String> {
     let (_, holder) = status
         .split_once(": ")
         .filter(|(what, _)| ["account", "duplicate"].iter().any(|word| folded(what).contains(word)))?;
+    parse_holder(holder)
+}
+
+/// Reads the lines `Duplicate SPN ... on account ...`, of which there is one for each other holder.
+fn read_duplicates(lines: Lines<'_>, facts: &mut Facts) {
+    let pairs =
+        lines.iter().filter_map(|line| line.split_once(": Duplicate SPN ")?.1.split_once(" on account "));
+    let mut holders: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for (spn, holder) in pairs.take(super::MAX_OBJECTS) {
+        holders.entry(spn.trim()).or_default().extend(parse_holder(holder));
+    }
+    for (spn, others) in holders.into_iter().filter(|(_, others)| !others.is_empty()) {
+        facts.spns_of_others.retain(|other| !same_name(other, spn));
+        let accounts = [listed_holders(facts, spn), others].concat();
+        facts.lookups.push(Lookup::Holders { spn: spn.to_owned(), accounts });
+    }
+}
+
+fn listed_holders(facts: &Facts, spn: &str) -> Vec<String> {
+    let has_it = |account: &&Account| account.spns.iter().flatten().any(|own| same_name(own, spn));
+    facts.accounts.iter().filter(has_it).map(|account| account.name.clone()).collect()
+}
+
+fn parse_holder(holder: &str) -> Option<String> {
     let (name, path) = holder.split_once(", ").unwrap_or((holder, ""));
     let name = Some(name.trim()).filter(|name| !name.is_empty() && !name.contains('='))?;
     Some(dns_domain(path).map_or_else(|| name.to_owned(), |domain| format!(r"{domain}\{name}")))

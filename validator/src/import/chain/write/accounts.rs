@@ -24,7 +24,8 @@ pub(super) const SPNS: &str = "service-principal-name";
 const DELEGATES_TO: &str = "ms-ds-allowed-to-delegate-to";
 const ACCEPTS_FROM: &str = "ms-ds-allowed-to-act-on-behalf-of-other-identity";
 /// The name that stands for an account which has an SPN, and which the file does not name.
-const OTHER_ACCOUNT: &str = "OTHER-ACCOUNT";
+#[doc(hidden)]
+pub const OTHER_ACCOUNT: &str = "OTHER-ACCOUNT";
 
 /// The tables of the estate's accounts, by their names as [`Domains::key`] writes them, in lower case.
 pub(super) struct AccountTables(BTreeMap<String, Entry>);

@@ -11,7 +11,7 @@ use super::calls::host_of;
 use super::checks::{forget_sqlcheck, record, record_if_notable};
 use super::domains::Domains;
 use super::editor::Editor;
-use super::readings::CallWriter;
+use super::readings::{CallWriter, describe_undecided};
 use super::same_host;
 use crate::document::keys::Key;
 use crate::import::chain::facts::{Facts, LoginMapping};
@@ -49,6 +49,9 @@ fn write_measurement(
     measurement: &Measurement,
 ) -> Option<String> {
     let Measurement { site, computer, reading } = measurement;
+    if let Reading::Undecided(reason) = reading {
+        return Some(describe_undecided(reason));
+    }
     // Windows cuts the name of a computer to 15 characters.
     let known =
         || calls.iter().flat_map(|call| [call.computer(CallEnd::Caller), call.computer(CallEnd::Server)]);
@@ -121,7 +124,7 @@ fn is_about(reading: &Reading, call: CheckedCall<'_>, domains: &Domains) -> bool
             ..
         })
         | Reading::Redirections(SqlAlias, _)
-        | Reading::EnabledLogins(_)
+        | Reading::Logins(_)
         | Reading::Mappings(_)
         | Reading::LinkedServers(_) => goes_to_sql,
         Reading::Result(LogonCheck { kind: WindowsAuthentication, .. })
@@ -136,7 +139,10 @@ fn is_about(reading: &Reading, call: CheckedCall<'_>, domains: &Domains) -> bool
         | Reading::DelegationAllowlist(_) => kind.is_web_site(),
         Reading::AllowedHosts(Loopback, _) => call.outcome.is_local,
         Reading::AllowedHosts(Credssp, _) => kind == ServiceType::WinRm,
-        Reading::Resolved { host: target, .. } | Reading::Realm { spn: target, .. } => call.goes_to(target),
+        Reading::Undecided(_) => false,
+        Reading::Resolved { host: target, .. }
+        | Reading::LocallyResolved(target)
+        | Reading::Realm { spn: target, .. } => call.goes_to(target),
         Reading::State { account, .. } | Reading::AesKeys { account, .. } => has_account(account),
         Reading::User(_) => call.hop == 0,
         Reading::Services(facts) => goes_to_sql || facts.sql_ports.is_empty(),

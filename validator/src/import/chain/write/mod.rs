@@ -13,6 +13,8 @@ mod observations;
 mod readings;
 mod services;
 
+pub use accounts::OTHER_ACCOUNT;
+
 use std::collections::BTreeSet;
 
 use callboard_sim::call_chain::{CallRoute, CheckedCall, all_routes, simulate_chain};

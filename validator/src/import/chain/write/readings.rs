@@ -18,7 +18,7 @@ use super::same_host;
 use super::services::write_services;
 use crate::document::keys::{Key, TableKind};
 use crate::import::chain::facts::{CallFacts, Facts};
-use crate::import::chain::measurement::{Mapping, Reading};
+use crate::import::chain::measurement::{LoginList, Mapping, Reading, RefusedLogon};
 use crate::words::accounts::Account;
 use crate::words::names::{folded, same_name};
 
@@ -79,7 +79,9 @@ impl CallWriter<'_, '_> {
                 let is_expected = call.route.explains_realm(call.hop, &RolePlacement::default(), realm);
                 self.record(LogonCheck::new(CheckKind::Realm, is_expected).for_target(spn).showing(realm));
             }
-            Reading::EnabledLogins(logins) => self.write_logins(logins),
+            Reading::Undecided(reason) => self.editor.report(describe_undecided(reason)),
+            Reading::LocallyResolved(host) => self.write_locally_resolved(host),
+            Reading::Logins(logins) => self.write_logins(logins),
             Reading::Mappings(mappings) => self.write_mappings(mappings),
             Reading::LinkedServers(sources) => self.write_linked_server(sources),
             Reading::RefusedLogons(events) => self.write_refused_logons(events),
@@ -183,40 +185,45 @@ impl CallWriter<'_, '_> {
         self.set(Key::CnameOf, name);
     }
 
+    fn write_locally_resolved(&mut self, host: &str) {
+        if same_host(host, self.call.computer(CallEnd::Server)) {
+            return self.write(&Reading::Undecided("a server answers for its own name without asking DNS"));
+        }
+        self.record_for_host(LogonCheck::new(CheckKind::Address, true));
+    }
+
     /// A message can name the user, or the service that calls.
-    fn write_logins(&mut self, enabled: &[String]) {
+    fn write_logins(&mut self, logins: &LoginList) {
         let call = self.call;
         let caller = call
             .hop
             .checked_sub(1)
             .and_then(|before| call.route.endpoint(before, &RolePlacement::default()).network_account());
         for account in caller.into_iter().chain([call.calling_account()]) {
-            let has_login = enabled
-                .iter()
-                .any(|login| login.contains('\\') && same_name(logon_name(login), logon_name(&account)));
-            self.record(LogonCheck::new(CheckKind::Login, has_login).for_account(&account));
+            let is_own =
+                |login: &String| login.contains('\\') && same_name(logon_name(login), logon_name(&account));
+            let has_login = logins.enabled.iter().any(is_own);
+            if has_login || logins.is_complete || logins.disabled.iter().any(is_own) {
+                self.record(LogonCheck::new(CheckKind::Login, has_login).for_account(&account));
+            } else {
+                self.editor.report(format!(
+                    "the list lacks {account}, but may not show all logins; run the check as a sysadmin"
+                ));
+            }
         }
     }
 
     /// The user's own mapping comes before the one for all logins.
     fn write_mappings(&mut self, mappings: &[Mapping]) {
         let user = self.call.calling_account();
-        let is_named = mappings.iter().any(|one| self.is_server(&one.server));
-        let is_linked = |one: &&Mapping| {
-            if is_named {
-                self.is_server(&one.server)
-            } else {
-                !same_host(host_of(&one.server), self.call.computer(CallEnd::Caller))
-            }
-        };
-        let linked: Vec<&Mapping> = mappings.iter().filter(is_linked).collect();
+        let linked = Vec::from_iter(mappings.iter().filter(|one| self.is_server(&one.server)));
+        // It may have another name, or its rows may be hidden from whoever ran the check.
+        if linked.is_empty() {
+            return self.report_unknown_linked_server();
+        }
         let of_user = linked.iter().filter(|one| {
             one.login.as_ref().is_none_or(|login| same_name(logon_name(login), logon_name(&user)))
         });
-        // A linked server without any mapping has no row, so a row under another name clears nothing.
-        if !is_named && of_user.clone().any(|one| one.has_security_context) {
-            return self.report_unknown_linked_server();
-        }
         let passed =
             of_user.max_by_key(|one| one.login.is_some()).is_some_and(|one| one.has_security_context);
         self.record_for_host(LogonCheck::new(CheckKind::LoginMapping, passed));
@@ -246,16 +253,28 @@ impl CallWriter<'_, '_> {
         self.editor.report(format!("it is not clear which linked server leads to {}; the third question of `hop --error` asks for its name", self.call.host()));
     }
 
-    fn write_refused_logons(&mut self, events: &[Vec<String>]) {
+    /// Whether an account is of a domain that the user can be in.
+    fn is_of_known_domain(&self, account: &str) -> bool {
+        let domain = Account::of(account).domain;
+        let expected = self.call.route.qualified_account_name(&self.call.calling_account());
+        !same_host(domain, self.call.computer(CallEnd::Caller))
+            && (!self.domains.is_stranger(account) || same_name(domain, Account::of(&expected).domain))
+    }
+
+    fn write_refused_logons(&mut self, events: &[RefusedLogon]) {
         let user = self.call.calling_account();
-        let names_user = |word: &String| same_name(Account::of(word).name, logon_name(&user));
-        let own = events.iter().find(|words| words.iter().any(names_user));
-        if own.is_none() && !events.is_empty() {
-            return self.editor.report(format!(
-                "none of these refused logons is one of {user}; repeat the error, and then the check"
-            ));
-        }
-        let has = |status: &str| own.is_some_and(|words| words.iter().any(|word| word == status));
+        let name = logon_name(&user);
+        let is_own = |event: &&RefusedLogon| {
+            event.words.iter().any(|word| same_name(Account::of(word).name, name))
+                && event
+                    .domain
+                    .as_ref()
+                    .is_none_or(|domain| self.is_of_known_domain(&format!(r"{domain}\{name}")))
+        };
+        let Some(own) = events.iter().find(is_own) else {
+            return self.editor.report(format!("none of these refused logons is one of {user} from the network; repeat the error, and then the check"));
+        };
+        let has = |status: &str| own.words.iter().any(|word| word == status);
         for (status, kind) in ACCOUNT_STATUSES {
             self.record(LogonCheck::new(kind, !has(status)).for_account(&user));
         }
@@ -268,11 +287,7 @@ impl CallWriter<'_, '_> {
     }
 
     fn write_user(&mut self, user: &str) {
-        let domain = Account::of(user).domain;
-        let expected = self.call.route.qualified_account_name(&self.call.calling_account());
-        let is_local = same_host(domain, self.call.computer(CallEnd::Caller));
-        let is_known = !is_local
-            && (!self.domains.is_stranger(user) || same_name(domain, Account::of(&expected).domain));
+        let is_known = self.is_of_known_domain(user);
         self.record(LogonCheck::new(CheckKind::DomainUser, is_known).showing(user));
         if is_known {
             self.set(Key::User, user);
@@ -306,4 +321,8 @@ fn covers(patterns: &[String], host: &str) -> bool {
             .strip_prefix('*')
             .map_or_else(|| same_name(pattern, host), |end| folded(host).ends_with(&folded(end)))
     })
+}
+
+pub(super) fn describe_undecided(reason: &str) -> String {
+    format!("this output proves nothing: {reason}")
 }

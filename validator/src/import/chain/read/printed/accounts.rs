@@ -3,9 +3,9 @@
 use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::model::logon_check::{CheckKind, LogonCheck};
 
-use super::{Readings, Run};
+use super::{Readings, Run, undecided};
 use crate::import::chain::facts::{Facts, WindowsService};
-use crate::import::chain::measurement::Reading;
+use crate::import::chain::measurement::{Reading, RefusedLogon};
 use crate::import::chain::read::table::Table;
 use crate::import::read::directory::dns_domain;
 use crate::import::record::{ExportRecord, ObjectKind};
@@ -13,6 +13,9 @@ use crate::import::record::{ExportRecord, ObjectKind};
 /// The SIDs of SYSTEM, LOCAL SERVICE and NETWORK, which are the same in every language.
 const WITHOUT_CREDENTIALS: [(&str, &str); 3] =
     [("S-1-5-18", "SYSTEM"), ("S-1-5-19", "LOCAL SERVICE"), ("S-1-5-2", "the group NETWORK")];
+
+/// The logon types of a call: Network, and NetworkCleartext.
+const NETWORK_LOGON_TYPES: [&str; 2] = ["3", "8"];
 
 pub(super) fn user(run: &Run<'_>) -> Readings {
     let [name] = run.result()? else { return None };
@@ -28,15 +31,30 @@ pub(super) fn token(run: &Run<'_>) -> Readings {
 
 pub(super) fn refused_logons(run: &Run<'_>) -> Readings {
     if run.mentions(&["no events were found", "nomatchingeventsfound"]) {
-        return Some(vec![Reading::RefusedLogons(Vec::new())]);
+        return undecided(
+            "a window that is not elevated finds no events, and neither does a server that audits no failed logons",
+        );
     }
     run.line_with(&["0xc0000"])?;
-    let words = |event: &[&str]| {
-        event.iter().flat_map(|line| line.split_whitespace()).map(str::to_lowercase).collect()
-    };
     let events =
         run.output.chunk_by(|_, next| !next.starts_with("Message") && !next.contains("failed to log on"));
-    Some(vec![Reading::RefusedLogons(events.map(words).collect())])
+    Some(vec![Reading::RefusedLogons(events.filter_map(refused_network_logon).collect())])
+}
+
+fn refused_network_logon(event: &[&str]) -> Option<RefusedLogon> {
+    let value = |lines: &[&str], label: &str| {
+        lines.iter().find_map(|line| Some(line.split_once(label)?.1.split_whitespace().next()?.to_owned()))
+    };
+    if value(event, "Logon Type:").is_some_and(|kind| !NETWORK_LOGON_TYPES.contains(&kind.as_str())) {
+        return None;
+    }
+    // The subject above it is the account that has reported the failure.
+    let refused =
+        &event[event.iter().position(|line| line.contains("For Which Logon Failed")).unwrap_or(0)..];
+    Some(RefusedLogon {
+        words: refused.iter().flat_map(|line| line.split_whitespace()).map(str::to_lowercase).collect(),
+        domain: value(refused, "Account Domain:").filter(|domain| domain != "-"),
+    })
 }
 
 fn state(run: &Run<'_>, state: AccountState) -> Readings {

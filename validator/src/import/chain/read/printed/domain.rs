@@ -52,7 +52,9 @@ fn channel_status(status: &str) -> Readings {
 }
 
 pub(super) fn secure_channel(run: &Run<'_>) -> Readings {
-    let line = run.line_with(&["status = "])?;
+    // With /sc_verify, a good connection can be followed by a failed verification.
+    let lines = run.output.iter().filter(|line| line.to_lowercase().contains("status = "));
+    let line = lines.min_by_key(|line| line.rsplit("= ").next().and_then(status_code) == Some(0))?;
     let status = line.rsplit_once("= ")?.1;
     // The query itself fails in a window that is not elevated, and for a misspelled domain.
     if line.contains("I_NetLogonControl") && [ACCESS_DENIED, NO_SUCH_DOMAIN].contains(&status_code(status)?) {

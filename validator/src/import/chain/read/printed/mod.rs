@@ -17,6 +17,10 @@ use crate::import::record::{ObjectKind, ParsedExport};
 /// `None` stands for an error or an incomplete output, which proves nothing.
 type Readings = Option<Vec<Reading>>;
 
+fn undecided(reason: &'static str) -> Readings {
+    Some(vec![Reading::Undecided(reason)])
+}
+
 /// All texts are in lower case.
 struct Reader {
     /// The program; `get-ad` stands for each of these cmdlets.
@@ -59,9 +63,10 @@ static READERS: &[Reader] = &[
     reader("env", "krb5_trace", Caller, domain::trace).known_by(&[": getting credentials "]),
     reader("get-adtrust", "* -properties msds-supportedencryptiontypes", Anywhere, domain::trust_encryption),
     reader("get-adtrust", "name, selectiveauthentication", Anywhere, domain::trust_authentication),
+    reader("resolve-dnsname", "get-netipaddress", Server, names::own_address),
     reader("resolve-dnsname", "", Caller, names::dns).known_by(&["section    ipaddress", "section    namehost", "dns name does not exist"]),
     reader("getent", " hosts ", Caller, names::getent),
-    reader("get-netipaddress", "resolve-dnsname", Server, names::own_address),
+    reader("get-netipaddress", "resolve-dnsname", Server, names::locally_resolved_address),
     reader("get-content", r"etc\hosts", Caller, names::hosts_file),
     reader("cat", "/etc/hosts", Caller, names::hosts_file),
     reader("get-itemproperty", r"client\connectto", Caller, names::sql_aliases),
@@ -94,9 +99,11 @@ static READERS: &[Reader] = &[
     reader("sqlcmd", "data_source from sys.servers", Middle, sql::linked_servers).known_by(&["data_source"]),
     reader("get-childitem", "trusted_connection", Caller, sql::connection_strings),
     reader("get-childitem", "'ntlm|domain'", Middle, sql::driver_settings),
-    reader("select-string", "<windowsauthentication", Server, web::iis),
+    reader("get-webconfiguration", "windowsauthentication", Server, web::iis),
+    reader("get-webconfiguration", "system.web/identity", Middle, web::impersonation),
+    reader("select-string", "<windowsauthentication", Server, web::file_search),
     reader("get-childitem", "select-string rswindows", Server, web::report_server),
-    reader("get-childitem", "select-string impersonate", Middle, web::impersonation),
+    reader("get-childitem", "select-string impersonate", Middle, web::file_search),
     reader("get-itemproperty", "authnegotiatedelegateallowlist", Caller, web::delegation_allowlist),
     reader("[security.policy.zone]::createfromurl", "securityzone", Caller, web::zone),
 ];
@@ -115,6 +122,12 @@ pub fn site_of_check(command: &str) -> Option<CheckSite> {
         || ["klist", "klist -f"].contains(&command)
         || command.contains("auth_scheme");
     reader_of(command).map(|reader| reader.site).or(has_own_format.then_some(Anywhere))
+}
+
+/// Returns the reasons if a text has only the output of checks, and each of them has failed to run.
+pub fn why_checks_prove_nothing(text: &str) -> Option<Vec<String>> {
+    let checks = PrintedChecks::read(text, &ParsedExport::default())?;
+    (!checks.has_facts() && !is_answer(text)).then_some(checks.failures)
 }
 
 /// The checks in a file. They count only for an estate with calls.

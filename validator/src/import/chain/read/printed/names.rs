@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use callboard_sim::model::logon_check::{CheckKind, LogonCheck};
 
-use super::{Readings, Run};
+use super::{Readings, Run, undecided};
 use crate::document::keys::Key;
 use crate::import::chain::measurement::Reading;
 use crate::words::names::{same_name, short_computer_name};
@@ -33,6 +33,11 @@ pub(super) fn dns(run: &Run<'_>) -> Readings {
         return Some(if is_address(host) { resolved(host, None) } else { unresolved(host) });
     }
     let rows: Vec<Vec<&str>> = run.output.iter().map(|line| line.split_whitespace().collect()).collect();
+    if rows.iter().any(|row| row.contains(&"Question")) {
+        return undecided(
+            "the computer has answered for its own name without DNS; run the check on the caller",
+        );
+    }
     let is_alias = |row: &&Vec<&str>| matches!(row[..], [_, "CNAME" | "PTR", _, _, _] | ["NameHost", ":", _]);
     let first = rows.iter().find(|row| is_alias(row) || row.last().is_some_and(|last| is_address(last)))?;
     Some(resolved(typed.unwrap_or(first[0]), rows.iter().rfind(is_alias).and_then(|row| row.last().copied())))
@@ -47,7 +52,19 @@ pub(super) fn getent(run: &Run<'_>) -> Readings {
     is_address(words.next()?).then(|| resolved(host, words.next()))
 }
 
+pub(super) fn locally_resolved_address(run: &Run<'_>) -> Readings {
+    if !run.is_true()? {
+        return own_address(run);
+    }
+    Some(vec![Reading::LocallyResolved(run.word_after("Resolve-DnsName")?.to_owned())])
+}
+
 pub(super) fn own_address(run: &Run<'_>) -> Readings {
+    if run.is_true()? && run.mentions(&["false"]) {
+        return undecided(
+            "the name also has an address of another computer, which is normal only for a listener or a farm",
+        );
+    }
     let check = LogonCheck::new(CheckKind::Address, run.is_true()?);
     Some(vec![Reading::Result(check.for_target(run.word_after("Resolve-DnsName")?))])
 }

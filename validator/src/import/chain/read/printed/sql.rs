@@ -1,16 +1,28 @@
 //! Reads the checks of SQL Server and of its clients.
 
-use callboard_sim::model::logon_check::CheckKind;
+use std::collections::BTreeMap;
 
-use super::{Readings, Run};
+use callboard_sim::model::logon_check::{CheckKind, LogonCheck};
+
+use super::{Readings, Run, undecided};
 use crate::document::keys::Key;
 use crate::import::chain::facts::{Facts, SqlPorts, WindowsService};
-use crate::import::chain::measurement::{Mapping, Reading};
+use crate::import::chain::measurement::{LoginList, Mapping, Reading};
 use crate::import::chain::read::table::Table;
 use crate::words::names::same_name;
 
+/// The limit on the SQL logins whose newest refusal is kept.
+const MAX_REFUSED_LOGINS: usize = 20;
+const NOTHING_FOUND: &str = "the search has found nothing, so it may have missed the files of the program";
+
 pub(super) fn extended_protection(run: &Run<'_>) -> Readings {
-    let level = run.values("ExtendedProtection")?.into_iter().max()?;
+    let mut levels = run.values("ExtendedProtection")?;
+    let level = levels.pop()?;
+    if levels.iter().any(|other| *other != level) {
+        return undecided(
+            "the instances of this computer differ; keep only the lines of the one that is called",
+        );
+    }
     let found = [("1", "Allowed"), ("2", "Required")].into_iter().find(|(value, _)| *value == level);
     Some(vec![Reading::unless_found(CheckKind::ExtendedProtection, found.map(|(_, word)| word))])
 }
@@ -40,28 +52,51 @@ fn names_where(run: &Run<'_>, column: &str, is_wanted: fn(&str) -> bool) -> Opti
     Some(rows.map(|row| table.cell(row, "name").to_owned()).collect())
 }
 
+/// A plain login sees only itself, `sa` and the roles. Whoever sees the logins of the services sees all.
 pub(super) fn logins(run: &Run<'_>) -> Readings {
-    Some(vec![Reading::EnabledLogins(names_where(run, "is_disabled", |value| {
-        value == "0" || same_name(value, "False")
-    })?)])
+    let enabled = names_where(run, "is_disabled", |value| !is_set(value))?;
+    let is_complete = match names_where(run, "sees_all", is_set) {
+        Some(rows) => !rows.is_empty(),
+        None => enabled.iter().any(|name| name.to_uppercase().starts_with(r"NT SERVICE\")),
+    };
+    let disabled = names_where(run, "is_disabled", is_set)?;
+    Some(vec![Reading::Logins(LoginList { enabled, disabled, is_complete })])
+}
+
+fn is_set(bit: &str) -> bool {
+    bit == "1" || same_name(bit, "True")
 }
 
 pub(super) fn databases(run: &Run<'_>) -> Readings {
-    let offline = names_where(run, "state_desc", |state| state != "ONLINE")?.join(", ");
-    Some(vec![Reading::unless_found(
-        CheckKind::DatabaseState,
-        Some(&*offline).filter(|names| !names.is_empty()),
-    )])
+    let offline = names_where(run, "state_desc", |state| state != "ONLINE")?;
+    let online = names_where(run, "state_desc", |state| state == "ONLINE")?;
+    Some(vec![Reading::Result(LogonCheck::of_databases(&offline, &online))])
 }
 
-/// Finds the newest refusal of a SQL login. The name of a Windows account has a backslash.
+/// Finds the newest refusal of each SQL login. The name of a Windows account has a backslash.
 pub(super) fn error_log(run: &Run<'_>) -> Readings {
     run.line_with(&["logdate", "login failed", "rows affected"])?;
     let entries = run
         .result()?
         .iter()
         .filter_map(|line| line.split_once("Login failed for user ")?.1.split(" [CLIENT").next());
-    Some(vec![Reading::unless_found(CheckKind::SqlLogin, entries.rev().find(|entry| !entry.contains('\\')))])
+    let mut newest = BTreeMap::new();
+    for entry in entries.rev() {
+        if let Some(login) =
+            entry.split('\'').nth(1).filter(|login| !login.is_empty() && !login.contains(['\\', '@']))
+            && newest.len() < MAX_REFUSED_LOGINS
+        {
+            newest.entry(login).or_insert(entry);
+        }
+    }
+    if newest.is_empty() {
+        return undecided(
+            "the error log has no refused SQL login, but it may be a new log, or the audit may be off",
+        );
+    }
+    let refusal =
+        |(login, entry)| LogonCheck::new(CheckKind::SqlLogin, false).for_account(login).showing(entry);
+    Some(newest.into_iter().map(refusal).map(Reading::Result).collect())
 }
 
 pub(super) fn mappings(run: &Run<'_>) -> Readings {
@@ -102,17 +137,39 @@ pub(super) fn linked_servers(run: &Run<'_>) -> Readings {
     )])
 }
 
-/// A connection string can have a password, so nothing of it is kept.
+/// A connection string can have a password, so only its server is kept.
 pub(super) fn connection_strings(run: &Run<'_>) -> Readings {
-    let text = run.result()?.concat().to_lowercase().replace([' ', '"', '\''], "");
-    let mut values = ["integratedsecurity=", "trusted_connection="]
-        .into_iter()
-        .flat_map(|keyword| text.split(keyword).skip(1));
-    let is_on = values.any(|value| ["true", "yes", "sspi"].iter().any(|on| value.starts_with(on)));
-    Some(vec![Reading::of(CheckKind::ConnectionString, !is_on)])
+    let text = run.result()?.concat().to_lowercase().replace(' ', "");
+    let hits = text.split(".config:").flat_map(|part| part.split(".json:"));
+    let mut checks = Vec::from_iter(hits.filter_map(connection_string));
+    if checks.is_empty() {
+        return undecided(NOTHING_FOUND);
+    }
+    // Of several for one server, the last one counts.
+    checks.sort_by_key(|check| !check.passed);
+    Some(checks.into_iter().map(Reading::Result).collect())
+}
+
+fn connection_string(text: &str) -> Option<LogonCheck> {
+    let value = |keywords: [&str; 2]| {
+        keywords
+            .into_iter()
+            .find_map(|keyword| Some(text.split_once(keyword)?.1.trim_start_matches(['"', '\''])))
+    };
+    let security = value(["integratedsecurity=", "trusted_connection="])?;
+    let is_on = ["true", "yes", "sspi"].iter().any(|on| security.starts_with(on));
+    let server = value(["server=", "datasource="])
+        .and_then(|rest| rest.trim_start_matches("tcp:").split([';', ',', '\\', '"', '\'']).next())
+        .filter(|host| host.starts_with(char::is_alphanumeric) && *host != "localhost");
+    Some(LogonCheck {
+        target: server.map(str::to_owned),
+        ..LogonCheck::new(CheckKind::ConnectionString, !is_on)
+    })
 }
 
 pub(super) fn driver_settings(run: &Run<'_>) -> Readings {
-    let is_clean = run.result()?.is_empty();
-    (is_clean || run.mentions(&["ntlm"])).then(|| vec![Reading::of(CheckKind::Driver, is_clean)])
+    if run.result()?.is_empty() {
+        return undecided(NOTHING_FOUND);
+    }
+    run.mentions(&["ntlm"]).then(|| vec![Reading::of(CheckKind::Driver, false)])
 }

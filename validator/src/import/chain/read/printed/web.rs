@@ -2,65 +2,55 @@
 
 use callboard_sim::model::logon_check::CheckKind;
 
-use super::{Readings, Run};
+use super::{Readings, Run, undecided};
 use crate::document::keys::Key;
 use crate::import::chain::facts::protocols;
 use crate::import::chain::measurement::Reading;
+use crate::words::names::same_name;
+
+const NO_SITE: &str =
+    "it shows the default of the server; enter the name of the site when the check asks for it";
 
 /// Returns the lines of `Select-String` as one text in lower case, without the blanks at which a console wraps.
 fn markup(run: &Run<'_>) -> Option<String> {
     Some(run.result()?.concat().to_lowercase().replace(' ', "").replace('\'', "\""))
 }
 
-/// The first element has the server's defaults. The output does not name the sites, so those that use Windows
-/// authentication must agree.
+/// Accepts the searches of configuration files that earlier releases printed.
+pub(super) fn file_search(_: &Run<'_>) -> Readings {
+    undecided(
+        "a search of files does not show which value applies to the site; use the check with Get-WebConfiguration",
+    )
+}
+
+/// Whether `Get-WebConfiguration` has read a site, and not the server.
+fn shows_site(run: &Run<'_>) -> Option<bool> {
+    let path = run.values("PSPath")?.pop()?.to_uppercase();
+    let has_location = run.values("Location")?.iter().any(|site| !site.is_empty());
+    Some(has_location || path.split_once("APPHOST/").is_some_and(|(_, site)| !site.is_empty()))
+}
+
+fn switch(run: &Run<'_>, name: &str) -> Option<bool> {
+    run.values(name)?.concat().to_lowercase().parse().ok()
+}
+
 pub(super) fn iis(run: &Run<'_>) -> Readings {
-    let text = markup(run)?;
-    let elements: Vec<&str> = text.split("<windowsauthentication").skip(1).collect();
-    let defaults = *elements.first()?;
-    let switch = |element: &str, name: &str| {
-        let value = |element: &str| {
-            element
-                .split('>')
-                .next()?
-                .split_once(&format!("{name}=\""))?
-                .1
-                .split('"')
-                .next()?
-                .parse::<bool>()
-                .ok()
-        };
-        value(element).or_else(|| value(defaults))
-    };
-    let settings = |element: &str| {
-        let has = |provider: &str| {
-            let added = format!("<addvalue=\"{provider}\"");
-            let is_removed =
-                element.contains("<clear") || element.contains(&format!("<removevalue=\"{provider}\""));
-            element.contains(&added) || defaults.contains(&added) && !is_removed
-        };
-        let accepted = protocols(has("negotiate"), has("negotiate:kerberos"), has("ntlm"));
-        (
-            accepted,
-            switch(element, "usekernelmode") != Some(false),
-            switch(element, "useapppoolcredentials") == Some(true),
-        )
-    };
-    let mut sites: Vec<_> =
-        elements.iter().copied().filter(|one| switch(one, "enabled") == Some(true)).map(settings).collect();
-    sites.dedup();
-    let mut readings = vec![Reading::of(CheckKind::WindowsAuthentication, !sites.is_empty())];
-    match sites[..] {
-        [] => {}
-        [(accepted, kernel_mode, pool_credentials)] => {
-            readings.extend(
-                (accepted != "none").then(|| Reading::Setting(Key::AcceptedAuthentication, accepted.into())),
-            );
-            readings.push(Reading::Setting(Key::UseKernelMode, kernel_mode.into()));
-            readings.push(Reading::Setting(Key::UseAppPoolCredentials, pool_credentials.into()));
-        }
-        _ => return None,
+    if !shows_site(run)? {
+        return undecided(NO_SITE);
     }
+    if !switch(run, "enabled")? {
+        return Some(vec![Reading::of(CheckKind::WindowsAuthentication, false)]);
+    }
+    let mut readings = vec![
+        Reading::of(CheckKind::WindowsAuthentication, true),
+        Reading::Setting(Key::UseKernelMode, switch(run, "useKernelMode")?.into()),
+        Reading::Setting(Key::UseAppPoolCredentials, switch(run, "useAppPoolCredentials")?.into()),
+    ];
+    let providers = run.values("providers")?.concat();
+    let has = |wanted: &str| providers.split(['{', '}', ',', ' ']).any(|one| same_name(one, wanted));
+    let accepted = protocols(has("Negotiate"), has("Negotiate:Kerberos"), has("NTLM"));
+    readings
+        .extend((accepted != "none").then(|| Reading::Setting(Key::AcceptedAuthentication, accepted.into())));
     Some(readings)
 }
 
@@ -76,12 +66,14 @@ pub(super) fn report_server(run: &Run<'_>) -> Readings {
 }
 
 pub(super) fn impersonation(run: &Run<'_>) -> Readings {
-    let text = markup(run)?.replace("<!--<identityimpersonate", "");
-    if !text.contains("impersonate=\"true\"") {
+    if !shows_site(run)? {
+        return undecided(NO_SITE);
+    }
+    if !switch(run, "impersonate")? {
         return Some(vec![Reading::of(CheckKind::Impersonation, false)]);
     }
-    let is_unanimous = !text.contains("impersonate=\"false\"") && !text.contains("username=");
-    is_unanimous.then(|| {
+    let acts_as_caller = run.values("userName")?.concat().is_empty();
+    acts_as_caller.then(|| {
         vec![Reading::of(CheckKind::Impersonation, true), Reading::Setting(Key::CallAs, "caller".into())]
     })
 }

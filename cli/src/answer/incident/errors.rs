@@ -1,0 +1,171 @@
+//! Words the known errors of some logs, and what is still wrong at their end.
+
+use callboard_validator::logs::{LastingKind, LogPlace};
+
+use super::LogFiles;
+use super::focus::{Focus, Opening};
+use super::tables::LogTables;
+use crate::analysis::log_errors::{ErrorState, KnownError, LogErrors, OpenFault, reasons_of};
+use crate::answer::phrases::known_message::{self, title_of_match};
+use crate::answer::{Answer, Headline, Priority, Statement};
+use crate::json::answer::TableV1;
+use crate::json::incident::{LogAnalysisV1, LogPositionV1, LoggedErrorV1, UnresolvedV1};
+use crate::json::parts::{LabelV1, ToneV1};
+use crate::reference::messages::heading::list_name;
+use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural, truncate_chars};
+use crate::text::{count_with_noun, printable};
+
+const MAX_FAULTS: usize = 3;
+const MAX_SUBJECTS: usize = 4;
+const FIRST_ROWS: usize = 4;
+const LATEST_ROWS: usize = 8;
+const MAX_ROUTINE: usize = 3;
+const MAX_QUOTED_CHARS: usize = 300;
+
+/// Fills in the errors and the open faults, each in its order.
+pub(crate) fn add_to_analysis(logs: &mut LogAnalysisV1, errors: &LogErrors, files: &LogFiles) {
+    let error = |error: &KnownError| LoggedErrorV1 {
+        id: error.message.entry().id,
+        text: title_of_match(&error.message.found, &error.message.text),
+        count: error.count,
+        last: position(error.last, files),
+        state: match error.state {
+            ErrorState::Unresolved => "unresolved",
+            ErrorState::Logged => "logged",
+            ErrorState::InIncident => "in-incident",
+            ErrorState::Routine | ErrorState::Notice => "routine",
+            ErrorState::Resolved => "resolved",
+        },
+    };
+    let fault = |fault: &OpenFault| UnresolvedV1 {
+        text: describe_fault(fault),
+        subjects: fault.subjects.clone(),
+        last: position(fault.latest.last, files),
+        reason: fault.reason.as_ref().map(|reason| reason.entry().id),
+    };
+    logs.errors = errors.known.iter().map(error).collect();
+    logs.unresolved = errors.open.iter().map(fault).collect();
+}
+
+fn position(place: LogPlace, files: &LogFiles) -> LogPositionV1 {
+    super::locate(place, place.time, files)
+}
+
+fn describe_fault(fault: &OpenFault) -> String {
+    let count = fault.subjects.len();
+    let names = fault.subjects.iter().take(MAX_SUBJECTS).map(|name| quoted_name(name));
+    let rest = (count > MAX_SUBJECTS).then(|| format!("{} more", count - MAX_SUBJECTS));
+    let names = join_list(names.chain(rest), "and");
+    let databases = format!("{} {names}", singular_or_plural(count, "database", "databases"));
+    let on = fault.latest.node.as_ref().map(|node| format!(" on {}", display_host(node))).unwrap_or_default();
+    match fault.latest.kind {
+        LastingKind::Suspended => format!("data movement of {databases} is suspended{on}"),
+        LastingKind::NotRecovered => format!("the recovery of {databases} has failed{on}"),
+        LastingKind::LogFull => format!("the transaction log of {databases} is full{on}"),
+        LastingKind::Disconnected => format!("the connection to {names} has timed out{on}"),
+    }
+}
+
+/// Describes the open faults. With `leads`, the first one is line 1.
+pub(super) fn describe_open(logs: &LogAnalysisV1, errors: &LogErrors, leads: bool) -> Answer {
+    let mut answer = Answer::default();
+    let mut groups = Vec::new();
+    for (fault, described) in errors.open.iter().zip(&logs.unresolved) {
+        let missing = match fault.latest.kind {
+            LastingKind::Suspended => "no resume",
+            LastingKind::NotRecovered => "no new start",
+            LastingKind::LogFull => "no log backup",
+            LastingKind::Disconnected => "no new connection",
+        };
+        let since = format!("the log shows {missing} after {}", time_or_line(&described.last));
+        let problem = if leads && groups.is_empty() {
+            answer.head(Headline::new(ToneV1::Bad, "UNRESOLVED").saying(&described.text));
+            answer.add(Statement::next(Priority::Fix, "check that it still holds, and apply the fix"));
+            since
+        } else {
+            format!("{}; {since}", described.text)
+        };
+        groups.push([vec![Statement::new(LabelV1::Problem, problem)], cause_and_fix(fault)].concat());
+    }
+    answer.add_first(MAX_FAULTS, groups);
+    answer
+}
+
+fn cause_and_fix(fault: &OpenFault) -> Vec<Statement> {
+    let own = fault.message.iter().map(|one| &one.found);
+    let known = fault.reason.as_ref();
+    let Some(before) = known.map(|one| &one.text).or(reasons_of(&fault.latest).first()) else {
+        return own.flat_map(known_message::cause_and_fix).collect();
+    };
+    let quote = truncate_chars(&printable(&before.replace('\n', " ")), MAX_QUOTED_CHARS);
+    let mut statements =
+        vec![Statement::verbatim(LabelV1::Cause, format!("The error just before it: {quote}"))];
+    statements.extend(known.iter().flat_map(|one| known_message::cause_and_fix(&one.found)));
+    // Its own cause only points to that error.
+    statements.extend(own.flat_map(known_message::fix));
+    statements
+}
+
+fn time_or_line(place: &LogPositionV1) -> String {
+    Some(place.date_and_time())
+        .filter(|time| !time.is_empty())
+        .unwrap_or_else(|| format!("line {}", place.line))
+}
+
+fn is_routine(error: &KnownError) -> bool {
+    matches!(error.state, ErrorState::Routine | ErrorState::Notice) && !error.is_asked
+}
+
+/// Lists the errors that are not routine, and that no incident tells of.
+pub(super) fn short_table(logs: &LogAnalysisV1, focus: &Focus<'_>, tables: LogTables) -> TableV1 {
+    let errors = focus.errors;
+    let is_told = |one: &KnownError| one.is_in_timeline && focus.opening == Opening::Incidents;
+    let listed = errors.known.iter().zip(&logs.errors).filter(|(one, _)| !is_routine(one) && !is_told(one));
+    // The latest always have a row, so that no older error displaces one.
+    let mut times = Vec::from_iter(listed.clone().map(|(one, _)| one.last.order()));
+    times.sort_unstable();
+    let oldest_shown = times.iter().rev().take(LATEST_ROWS).min().copied();
+    let kept = listed
+        .enumerate()
+        .filter(|(rank, (one, _))| *rank < FIRST_ROWS || Some(one.last.order()) >= oldest_shown);
+    let shown = table(kept.map(|(_, (_, described))| described), tables);
+    TableV1 { more: times.len() - shown.rows.len(), ..shown }
+}
+
+pub(crate) fn table<'a>(errors: impl Iterator<Item = &'a LoggedErrorV1>, tables: LogTables) -> TableV1 {
+    let row = |error: &LoggedErrorV1| {
+        let end = if error.state == "resolved" { " (resolved)" } else { "" };
+        vec![
+            error.last.date_and_time(),
+            tables.format_position(&error.last),
+            error.count.to_string(),
+            format!("{}{end}", error.text),
+        ]
+    };
+    TableV1::of(&["LAST LOGGED", "EVIDENCE", "COUNT", "KNOWN ERROR"], errors.map(row).collect(), usize::MAX)
+}
+
+/// Puts the errors that most servers log into one clause. Every failover brings notices, so those are left out.
+pub(crate) fn routine_clause(logs: &LogAnalysisV1, errors: &LogErrors) -> Option<String> {
+    let is_told = |one: &KnownError| {
+        one.is_in_timeline || one.state == ErrorState::Notice && !logs.incidents.is_empty()
+    };
+    let routine = Vec::from_iter(
+        errors.known.iter().zip(&logs.errors).filter(|(one, _)| is_routine(one) && !is_told(one)),
+    );
+    let describe = |(error, described): &(&KnownError, &LoggedErrorV1)| {
+        let name = if described.id == routine[0].1.id {
+            described.text.clone()
+        } else {
+            list_name(error.message.entry(), &error.message.text)
+        };
+        format!(
+            "{name} ({}, last at {})",
+            count_with_noun(error.count, "time"),
+            time_or_line(&described.last)
+        )
+    };
+    let rest = (routine.len() > MAX_ROUTINE).then(|| format!("{} more (-v)", routine.len() - MAX_ROUTINE));
+    let list = Vec::from_iter(routine.iter().take(MAX_ROUTINE).map(describe).chain(rest)).join("; ");
+    (!routine.is_empty()).then(|| format!("often routine: {list}"))
+}
