@@ -154,7 +154,8 @@ callboard explain SQLV1-1135 | head -1
 ## A message with a slip is found from three words on, and a word of under four letters is taken as it is
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'anonymus authority'
-#> LIKELY  symptom · the user's credentials do not reach the second server (double hop)
+#> NO MATCH  callboard does not know this message
+#> error: no match for `anonymus authority`
 found 'anonymus logon authority'
 #> 1 MESSAGE  mentions "anonymus logon authority". Is it the one that you got?
 #> ID               MEANING

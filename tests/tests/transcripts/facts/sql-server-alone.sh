@@ -201,8 +201,8 @@ echo 'Meldung 300, Ebene 14, Status 1, Zeile 4' | callboard explain - | grep ' �
 for kind in 'Cloud Witness' 'File Share Witness'; do
     callboard explain "Cluster resource '$kind' of type '$kind' in clustered role 'Cluster Group' failed. The error code was '0x5' ('Access is denied.')." | grep -m 1 ' · '
 done
-#> KNOWN  cloud witness denied · the cloud witness is denied access to its storage account
-#> KNOWN  share witness setup · the file share witness could not be set up
+#> KNOWN  event 1069 · a resource failed: the cloud witness is denied access to its storage account
+#> KNOWN  event 1069 · a resource failed: the file share witness could not be set up
 
 ## Replicas of which a secondary knows nothing have an unknown state, and only the primary can say that one has not joined
 rows() {

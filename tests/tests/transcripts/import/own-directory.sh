@@ -202,7 +202,9 @@ callboard hop shop/estate.toml | labelled Verdict Cause Unknown
 #> ms-ds-allowed-to-delegate-to = ["cifs/A.contoso.example", "cifs/B.contoso.example", "cifs/C.contoso.example", "cifs/D.contoso.example"]
 #> unknown = ["ms-ds-allowed-to-delegate-to"]
 #> UNKNOWN  callboard cannot tell whether Anna reaches Stock: the logon from DB1 to DB2 is uncertain
+#> Unknown  the fix rests on unread facts: SPNs, aliases, ports (1433 is assumed)
 #> Cause    the list `ms-ds-allowed-to-delegate-to` of CONTOSO\svc-sql was only partly collected, so it may contain the entry that this call needs; to check:
 #>            (Get-ADUser -Identity 'svc-sql' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
 #> FAILS AT HOP 2  DB1 cannot pass the user's credentials to DB2 (double hop), so Anna reaches Stock as NT AUTHORITY\ANONYMOUS LOGON
 #> Cause    the account CONTOSO\svc-sql uses constrained delegation, but MSSQLSvc/DB2.contoso.example:1433 is not on its delegation list
+#> Unknown  the fix rests on unread facts: SPNs, aliases, ports (1433 is assumed)

@@ -211,6 +211,7 @@ callboard hop my.toml
 #>          4 purge the Kerberos tickets on WS1:
 #>              klist purge
 #> Or       4 more options (--show fixes)
+#> Unknown  the fix rests on unread facts: the intranet zone, service accounts, the way of logging on, SPNs, aliases, enabled protocols, ports (1433 is assumed)
 #> Assumed  WEB1$ has no constrained delegation list; check:
 #>            (Get-ADComputer -Identity 'WEB1' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
 #>

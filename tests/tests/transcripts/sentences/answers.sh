@@ -103,7 +103,7 @@ callboard hop shipped:iis-to-sql-server
 #> Message: Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.
 #> Assumed: WEB1$ has no constrained delegation list; check: (Get-ADComputer -Identity 'WEB1' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
 #> Assumed: "Shop" runs as the computer account; check on WEB1: & $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName
-#> Assumed: "Shop" impersonates its callers; check on WEB1: Get-ChildItem C:\inetpub -Recurse -Filter web.config | Select-String impersonate
+#> Assumed: "Shop" impersonates its callers; check on WEB1: Get-WebConfiguration system.web/identity "IIS:\Sites\$(Read-Host Site)" | Format-List PSPath, Location, imp*, user*
 #> Assumed: CONTOSO\svc-sql has the SPNs of "Orders".
 #> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (2) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (3) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (4) Purge the Kerberos tickets on WS1: `klist purge`.
 #>        Or: in AD, let CONTOSO\svc-sql accept delegation from WEB1$ (resource-based). Then Anna connects as CONTOSO\anna. The delegating account can then impersonate any user to every service of the target account.
