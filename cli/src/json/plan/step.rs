@@ -153,7 +153,7 @@ pub(crate) struct ManualInstructionsV1 {
     /// The Windows PowerShell command, if the change can be scripted.
     pub(crate) command: Option<String>,
     /// The T-SQL of the task, in order, including statements in which a person must fill in a path.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schemars(default)]
     pub(crate) statements: Vec<SqlActionV1>,
 }
