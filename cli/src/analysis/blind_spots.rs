@@ -65,10 +65,10 @@ pub(crate) fn find_blind_spots(loaded: &LoadedScenario, assessed: &AssessedWhatI
                 return vec![BlindSpot::NoSteps];
             }
             ImpactCheck::Downtime { of, at_most: Some(limit) } => {
-                all.extend(examine_limit(assessed, *of, *limit))
+                all.extend(examine_limit(assessed, *of, *limit));
             }
             ImpactCheck::Access(access) if is_asked_early(scenario, access) => {
-                all.push(BlindSpot::EarlyRequest(access.client))
+                all.push(BlindSpot::EarlyRequest(access.client));
             }
             ImpactCheck::Downtime { at_most: None, .. }
             | ImpactCheck::Access(_)

@@ -27,7 +27,7 @@ pub(super) fn relax(loaded: &mut LoadedScenario, first: &SimulatedScenario, seed
         match &expected.check {
             ImpactCheck::Downtime { of, .. } => relaxed.impact.push(works(estate, *of)),
             ImpactCheck::Access(access) if access.verdict == RequestVerdict::Allowed.name() => {
-                relaxed.impact.push(expected.clone())
+                relaxed.impact.push(expected.clone());
             }
             // `what-if` says no to a move to the owner node, so the parts of its verdict are checked instead.
             ImpactCheck::Verdict { is_yes: true } if has_needless_step(loaded, seed) => {

@@ -13,7 +13,7 @@ use callboard_validator::words::names::same_name;
 use super::{Fact, Inquiry, Proof, role_of_group};
 use crate::analysis::checkup::Symptom;
 use crate::analysis::findings::role_of_finding;
-use crate::reference::complaints::{Cause, mentions};
+use crate::reference::complaints::Cause;
 
 impl Inquiry<'_> {
     pub(super) fn find_faults(&self, cause: &Cause) -> Vec<Proof<'_>> {
