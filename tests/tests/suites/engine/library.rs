@@ -208,7 +208,7 @@ fn a_folder_names_what_cannot_be_played() {
     let scenario = |more: &str| format!("title = \"t\"\nestate = '{}'\n{more}", estate.display());
     std::fs::write(folder.join("broken.toml"), scenario("[[script]]\nat = \"0s\"\ndo = \"pawse\"\n"))
         .unwrap();
-    std::fs::write(folder.join("sound.toml"), scenario("")).unwrap();
+    std::fs::write(folder.join("sound.toml"), scenario("expect.final = { N1 = 'Up' }")).unwrap();
     let said = callboard(&["run", folder.to_str().unwrap()]);
     std::fs::remove_dir_all(&folder).unwrap();
     let named = said.out.lines().any(|line| line.contains("broken.toml:5: no verb is named `pawse`"));
