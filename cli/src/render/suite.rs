@@ -3,10 +3,11 @@
 use std::io;
 
 use crate::analysis::outcome::{Outcome, SimulationResult};
+use crate::answer::runs::count_results;
 use callboard_validator::finding::Report;
 
 use crate::io::Io;
-use crate::text::{count_with_noun, printable};
+use crate::text::printable;
 
 /// Prints one line per scenario, then the details of the failures and a total.
 pub fn render(outcomes: &[Outcome], unreadable: &[(String, Report)], io: &mut Io<'_>) -> io::Result<()> {
@@ -41,13 +42,5 @@ pub(crate) fn print_section(
             writeln!(out, "    EXP001 {} ({})", printable(&judgement.text), printable(&judgement.detail))?;
         }
     }
-    let passed = outcomes.iter().filter(|one| one.passed() && !one.is_untested()).count();
-    let errors =
-        if unreadable.is_empty() { String::new() } else { format!(", {} not simulated", unreadable.len()) };
-    writeln!(
-        out,
-        "\n{}: {passed} passed, {} failed{errors}",
-        count_with_noun(outcomes.len() + unreadable.len(), "scenario"),
-        failed.len()
-    )
+    writeln!(out, "\n{}", count_results(outcomes, unreadable.len()))
 }

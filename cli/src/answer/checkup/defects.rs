@@ -35,6 +35,7 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
     }
     problem.fix = vec![advise(estate, defect)];
     if is_commit_blocked(estate, defect) {
+        problem.cause = Some("too few secondaries are synchronized".to_owned());
         return;
     }
     add_replica_causes(estate, defect, problem);
@@ -103,10 +104,9 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
     match defect {
         Defect::NoQuorum => "the cluster is down, because its running nodes have no quorum".to_owned(),
         Defect::ForcedQuorum => "the cluster runs with forced quorum".to_owned(),
-        Defect::Offline(role, _) if is_commit_blocked(estate, defect) => format!(
-            "role {} is Online, but cannot commit, because too few secondaries are synchronized",
-            format_role(estate, *role)
-        ),
+        Defect::Offline(role, _) if is_commit_blocked(estate, defect) => {
+            format!("role {} is Online, but cannot commit", format_role(estate, *role))
+        }
         Defect::Offline(role, resources) => format!(
             "{} of role {} {} offline",
             format_resources(estate, resources),

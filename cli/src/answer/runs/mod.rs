@@ -208,6 +208,18 @@ fn describe_run(outcome: &Outcome, impact: &ScenarioImpact, ways_out: &WaysOut) 
     answer
 }
 
+/// Says how the scenarios of a suite have ended. Each is counted once.
+pub(crate) fn count_results(outcomes: &[Outcome], unreadable: usize) -> String {
+    let failed = outcomes.iter().filter(|one| !one.passed()).count();
+    let untested = outcomes.iter().filter(|one| one.passed() && one.is_untested()).count();
+    let total = count_with_noun(outcomes.len() + unreadable, "scenario");
+    let mut counts = format!("{total}: {} passed, {failed} failed", outcomes.len() - failed - untested);
+    for (count, state) in [(untested, "without expectations"), (unreadable, "not simulated")] {
+        counts.extend((count > 0).then(|| format!(", {count} {state}")));
+    }
+    counts
+}
+
 pub(crate) fn scenario_suite_answer(
     outcomes: &[Outcome],
     unreadable: &[(String, Report)],
@@ -216,15 +228,7 @@ pub(crate) fn scenario_suite_answer(
     let (passed, failed): (Vec<&Outcome>, Vec<&Outcome>) = outcomes.iter().partition(|one| one.passed());
     let total = outcomes.len() + unreadable.len();
     let untested = passed.iter().filter(|one| one.is_untested()).count();
-    let mut counts = format!(
-        "{}: {} passed, {} failed",
-        count_with_noun(total, "scenario"),
-        passed.len() - untested,
-        failed.len()
-    );
-    for (count, state) in [(untested, "without expectations"), (unreadable.len(), "not simulated")] {
-        counts.extend((count > 0).then(|| format!(", {count} {state}")));
-    }
+    let counts = count_results(outcomes, unreadable.len());
     let headline = if passed.len() < total {
         Headline::new(ToneV1::Bad, "FAIL")
     } else if untested == total {

@@ -6,6 +6,7 @@ callboard run quiet.toml | head -1
 #> UNTESTED  A quiet day: the file expects nothing
 callboard run quiet.toml --format junit | grep -e '<testcase' -e '<skipped'
 #>         <testcase name="the rehearsal ends" classname="quiet.toml" file="quiet.toml">
+#>             <skipped/>
 
 ## Five unmet expectations are spelled out, and the others counted
 cat > wrong.toml <<'END'
@@ -14,7 +15,7 @@ estate = 'shipped:m3'
 expect.final = { N1 = 'Down', N2 = 'Down', N3 = 'Down', G = 'Failed', App = 'Failed', 'Cluster Group' = 'Failed' }
 END
 callboard run wrong.toml | without_basis
-#> FAIL  expected that N1 is Down at the end, but found Up; 6 of 6 expectations not met in `All is down`
+#> FAIL  N1 is Up at the end; 6 of 6 expectations not met in `All is down`
 #>
 #> Problem  wrong.toml:3 expects that N1 is Down at the end; found: Up
 #>          wrong.toml:3 expects that N2 is Down at the end; found: Up
@@ -90,10 +91,10 @@ callboard run up.toml down.toml --format json | grep -e '"passed"' -e '"failed"'
 ## The scenarios that pass are listed up to 18
 for n in $(seq 18); do printf "title = 'Day $n'\nestate = 'shipped:m3'\nexpect.final.N1 = 'Up'\n" > day-$n.toml; done
 callboard run . | grep -c '^pass'
-#> 0
+#> 18
 cp day-1.toml day-19.toml
 callboard run . | without_next
-#> UNTESTED  19 scenarios: 0 passed, 0 failed, 19 without expectations
+#> PASS  19 scenarios: 19 passed, 0 failed
 
 ## A brief answer has at most 2,000 characters: the ends of long lines give way
 name=$(printf 'x%.0s' $(seq 240))
@@ -108,4 +109,4 @@ printf "title = 'Up'\nestate = 'shipped:m3'\n" > up.toml
 printf "title = 'Typo'\nestate = 'shipped:m3'\nexpect.final.N9 = 'Up'\n" > typo.toml
 callboard run up.toml typo.toml --show expectations | grep 'not simulated'
 #> FAIL  2 scenarios: 0 passed, 0 failed, 1 without expectations, 1 not simulated
-#> 2 scenarios: 1 passed, 0 failed, 1 not simulated
+#> 2 scenarios: 0 passed, 0 failed, 1 without expectations, 1 not simulated

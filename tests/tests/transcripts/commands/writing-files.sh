@@ -183,7 +183,7 @@ callboard sweep estate.toml --counterexample ../found.toml > /dev/null
 grep '^estate' ../found.toml
 #> estate = "FOLDER/work/estate.toml"
 callboard run ../found.toml | head -1
-#> FAIL  expected `promise: Shop is Online once at rest after any-one-loss`, but found broken at 1 min 20.6 s: Shop is Offline on N2; 1 of 1 expectation not met in `Promised: Shop is Online once at rest after any-one-loss`
+#> FAIL  a recovery objective is broken at 1 min 20.6 s: Shop is Offline on N2; 1 of 1 expectation not met in `Promised: Shop is Online once at rest after any-one-loss`
 
 ## `--force` lets a counter-example replace an earlier one
 cat > estate.toml <<'END'

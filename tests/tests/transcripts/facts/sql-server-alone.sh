@@ -170,11 +170,11 @@ done
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: database Old bills is REVERTING on N2, and would not start after a forced failover
-#> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
+#> To do    wait until "Old bills" synchronizes on N2, or reseed it; do not force a failover, after which it would not start (not simulated)
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 has not joined the database Old bills
-#> To do    join the missing databases on N2 and wait until it is synchronized (not simulated)
+#> To do    seed or restore "Old bills" on N2, and join the AG there (not simulated)
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt
 

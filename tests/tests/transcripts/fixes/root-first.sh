@@ -33,8 +33,9 @@ callboard what-if e.toml lose N2 | labelled Recover
 
 ## A group that cannot commit is called that, and still has a primary to lose
 trio '' "$suspended" "$unjoined" "$one_required"
-callboard report e.toml 2> /dev/null | grep commit,
-#> Problem      broken now: role Sales is Online, but cannot commit, because too few secondaries are synchronized
+callboard report e.toml 2> /dev/null | grep -A1 'cannot commit'
+#> Problem      broken now: role Sales is Online, but cannot commit
+#> Cause        too few secondaries are synchronized
 for fault in 'lose N1' 'reboot N1' 'service-kill Sales'; do callboard what-if e.toml $fault | labelled Verdict; done
 #> NO  you must recover manually if N1 loses power
 #> NO  do not restart N1 yet

@@ -125,12 +125,12 @@ printf '%s\n' '#!/bin/sh' 'case "$*" in *" -All "*) echo "Access is denied." ;; 
 chmod +x powershell
 run() { callboard apply plan.json --backend powershell --powershell ./powershell "$@"; }
 run
-#> Warning: the collector failed (started with -NoProfile -NonInteractive -File FOLDER/export-2026-12-31T235329Z/collect.ps1 -All -Folder FOLDER/export-2026-12-31T235329Z), so today's cluster was not checked.
+#> Warning: the collector failed (Access is denied.), so today's cluster was not checked.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> error: nothing was changed: nobody is here to agree; add --yes, or preview with --what-if
 #> [exit 2]
 run --yes --step
-#> Warning: the collector failed (started with -NoProfile -NonInteractive -File FOLDER/export-2026-12-31T235329Z/collect.ps1 -All -Folder FOLDER/export-2026-12-31T235329Z), so today's cluster was not checked.
+#> Warning: the collector failed (Access is denied.), so today's cluster was not checked.
 #> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed.
 #> Run the same command with --what-if: it shows how far the plan has come.
 #> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -Step
@@ -161,7 +161,7 @@ callboard apply plan.json --format json |
 printf '%s\n' '#!/bin/sh' 'case "$*" in *-Json*) cat result.json ;; esac' > powershell
 chmod +x powershell
 callboard apply plan.json --backend powershell --powershell ./powershell --what-if
-#> Warning: the collector failed ({), so today's cluster was not checked.
+#> Warning: the collector failed without a message, so today's cluster was not checked.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> Nothing was changed.
 #> Step 1, preview: Drain N2
@@ -219,7 +219,7 @@ sed 's/^databases.*/&\nrequired-synchronized-secondaries-to-commit = 1/' now.tom
 approve strict.toml
 gate strict.toml 'synchronization-state = "NOT SYNCHRONIZING"'
 #> Warning  new since the plan: replica N2 of Sales is not synchronizing
-#>          new since the plan: "Sales AG" of role Sales is offline, because each commit needs more synchronized secondaries (1) than a failure leaves
+#>          new since the plan: role Sales is Online, but cannot commit, because each commit needs more synchronized secondaries (1) than a failure leaves
 
 ## A replica that the plan has taken down is not new
 take scenarios/estates/replica-pair.toml
