@@ -74,7 +74,8 @@ pub(super) fn report_unexplained_disconnections(inventory: &Inventory, notes: &m
             || replica.text_fact("connect-error").is_some();
         if is_secondary(replica, inventory) && !has_reason {
             let text = format!("{text}, for a reason that was not read");
-            let state = WarnedState::of_replica(WarningKind::Disconnected, replica.name(), replica.parent_name());
+            let state =
+                WarnedState::of_replica(WarningKind::Disconnected, replica.name(), replica.parent_name());
             notes.states.insert(text.clone(), state);
             notes.exclusions.push(Note { place: replica.facts[disconnected].at.clone(), text });
         }
