@@ -164,7 +164,7 @@ pub struct NextQuestionV1 {
     pub needs_collector: bool,
     /// Whether the cause is known, so that it only reads what the fix rests on.
     #[serde(skip)]
-    pub(crate) is_for_fix: bool,
+    pub is_for_fix: bool,
 }
 
 /// The bearing of an error message on a chain of calls.
