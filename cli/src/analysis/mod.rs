@@ -12,7 +12,6 @@ pub mod outcome;
 pub(crate) mod recovery;
 pub(crate) mod replay;
 pub(crate) mod sampling;
-pub(crate) mod shared_objects;
 pub(crate) mod single_failures;
 pub(crate) mod ssis_after_run;
 pub(crate) mod store_access;

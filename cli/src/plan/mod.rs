@@ -16,4 +16,4 @@ pub(crate) mod script;
 pub(crate) mod stops;
 pub(crate) mod stored;
 
-pub(crate) use self::commands::repairs::{joint_repair_command, repair_command};
+pub(crate) use self::commands::fixes::{fix_call, only_command};

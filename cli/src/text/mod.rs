@@ -1,6 +1,7 @@
 //! Text utilities for all outputs: escaping, quoting and line wrapping.
 
 mod fingerprint;
+pub(crate) mod fixes;
 pub(crate) mod like_groups;
 pub(crate) mod line;
 pub(crate) mod phrases;

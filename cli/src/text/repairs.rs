@@ -48,7 +48,11 @@ impl RepairWords {
             ),
             Repair::GrantSystem { login, .. } => RepairWords {
                 turns_on: login.map(|_| format!("the login of SYSTEM on {place}")),
-                ..addition(format!("grant SYSTEM its permissions on {place}"), "revoke them", WRONG_INSTANCE)
+                ..addition(
+                    format!(r"grant NT AUTHORITY\SYSTEM its permissions on {place}"),
+                    "revoke them",
+                    WRONG_INSTANCE,
+                )
             },
             Repair::GrantConnect { login, .. } => addition(
                 format!("grant {} CONNECT on the endpoint of {place}", quoted_name(login)),

@@ -1,10 +1,12 @@
 //! Words why a node cannot take a role over, for answers, plans and the report page alike.
 
+use callboard_sim::impact::fix::Fix;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::Flaw;
-use callboard_sim::model::ids::NodeId;
+use callboard_sim::model::ids::{GroupId, NodeId};
 
+use super::fixes;
 use super::phrases::{display_duration, display_host, quoted_name};
 use super::side_effects::describe_gaps;
 
@@ -17,7 +19,11 @@ pub(crate) fn describe_flaw(estate: &Estate, flaw: &Flaw) -> String {
 }
 
 pub(crate) fn describe_fix(estate: &Estate, flaw: &Flaw) -> String {
-    (flaw.kind.info().fix)(&quoted_name(&flaw.subject), &node_name(estate, flaw.node))
+    match estate.resources.find(|one| one.flaws.contains(flaw)) {
+        Some(resource) => fixes::describe(estate, &Fix::of_flaw(estate, resource, flaw)),
+        // A step of the run has changed the estate.
+        None => (flaw.kind.info().fix)(&quoted_name(&flaw.subject), &node_name(estate, flaw.node)),
+    }
 }
 
 /// Describes an objection to a node as a clause.
@@ -79,18 +85,16 @@ pub(crate) fn describe_objection_on(estate: &Estate, node: NodeId, objection: &O
 }
 
 /// Returns the imperative clause that removes an objection.
-pub(crate) fn describe_remedy(estate: &Estate, node: NodeId, objection: &Objection) -> String {
+pub(crate) fn describe_remedy(estate: &Estate, role: GroupId, node: NodeId, objection: &Objection) -> String {
+    let fix = Fix::of_objection(estate, role, node, objection).map(|fix| fixes::describe(estate, &fix));
     let node = node_name(estate, node);
-    match objection {
-        Objection::Flaw(_, flaw) | Objection::NoRestart(flaw) => describe_fix(estate, flaw),
-        Objection::LongRedo(_) => format!("let the redo queue of {node} drain, and import again"),
-        Objection::NoService(_) => {
-            format!("install or enable the service on {node}, or remove {node} from the possible owners")
+    match (objection, fix) {
+        (Objection::NoService(_) | Objection::NoAddress, Some(fix)) => {
+            format!("{fix}, or remove {node} from the possible owners")
         }
-        Objection::NoAddress => {
-            format!("give the role an address there, or remove {node} from the possible owners")
-        }
+        (_, Some(fix)) => fix,
+        (Objection::LongRedo(_), None) => format!("let the redo queue of {node} drain, and import again"),
         // A simulated move shows the others, with advice of its own.
-        _ => format!("set {node} up like the role's owner node"),
+        (_, None) => format!("set {node} up like the role's owner node"),
     }
 }

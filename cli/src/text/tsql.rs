@@ -1,6 +1,5 @@
 //! Builds T-SQL statements for an administrator to run. All names are escaped.
 
-use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::availability_group::SystemPermission;
 use callboard_sim::model::replica_health::LoginFault;
 
@@ -59,17 +58,6 @@ pub(crate) fn repair_local_system_login_statement(fault: LoginFault) -> String {
     match fault {
         LoginFault::Missing => format!("CREATE LOGIN [{LOCAL_SYSTEM_LOGIN}] FROM WINDOWS"),
         LoginFault::Disabled => format!("ALTER LOGIN [{LOCAL_SYSTEM_LOGIN}] ENABLE"),
-    }
-}
-
-/// Returns all statements that let the cluster in on a replica.
-pub(crate) fn admit_local_system_statements(replica: &Replica) -> String {
-    let all = SystemPermission::NAMED.iter().map(|(_, permission)| *permission);
-    let missing = replica.missing_permissions.clone().filter(|known| !known.is_empty());
-    let grant = grant_to_local_system_statement(missing.unwrap_or_else(|| all.collect()).into_iter());
-    match replica.system_login_fault() {
-        Some(fault) => format!("{}; {grant}", repair_local_system_login_statement(fault)),
-        None => grant,
     }
 }
 

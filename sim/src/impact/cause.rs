@@ -100,6 +100,10 @@ fn fold(name: &str) -> String {
     name.trim().to_lowercase()
 }
 
+pub(super) fn same_name(one: &str, other: &str) -> bool {
+    one.eq_ignore_ascii_case(other) || !one.is_ascii() && fold(one) == fold(other)
+}
+
 impl CauseId {
     pub fn new(kind: CauseKind) -> CauseId {
         CauseId { kind, object: String::new(), server: String::new(), item: String::new() }

@@ -5,6 +5,8 @@ mod aftermath;
 pub mod cause;
 mod coordinators;
 #[doc(hidden)]
+pub mod fix;
+#[doc(hidden)]
 mod objection;
 mod overload;
 mod packages;
@@ -12,6 +14,8 @@ mod packages;
 pub mod readiness;
 mod risk;
 mod roles;
+#[doc(hidden)]
+pub mod shared_objects;
 mod side_effects;
 mod upgrades;
 

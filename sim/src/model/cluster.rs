@@ -255,6 +255,9 @@ pub struct Node {
     pub starts_up: bool,
     /// Whether the node is paused when the scenario starts (`wsfc:W-NODE-06`).
     pub starts_paused: bool,
+    /// Whether Windows was waiting for a restart. It changes no run.
+    #[doc(hidden)]
+    pub has_restart_pending: bool,
     /// Whether the estate has an export of the node's registry. Without one, the values that a service reads
     /// there are unknown.
     pub registry_known: bool,

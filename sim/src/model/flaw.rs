@@ -213,7 +213,7 @@ flaws! { |subject, node|
         "let the transaction in {subject} end before a planned failover; DBCC OPENTRAN shows it";
     EndpointStopped "endpoint-stopped" StaysProtected StopsStart "start:T-52", "its endpoint is not started",
         "the endpoint of {subject} is not started, so no replica can connect to it",
-        "run ALTER ENDPOINT with STATE = STARTED on {subject}";
+        "start the endpoint of {subject}";
     EndpointCertificateExpired "endpoint-certificate-expired" StaysProtected StopsStart "start:T-53", "an endpoint certificate has expired",
         "the endpoint certificate of {subject} has expired, so the replicas cannot reconnect",
         "create a new certificate on {subject}, import it on the other replicas, and then set it with ALTER ENDPOINT";
@@ -249,9 +249,30 @@ impl FlawKind {
         )
     }
 
+    /// Returns the key of the estate and the value that remove it, if that is all that it takes.
+    pub fn sound_value(self) -> Option<(Holder, &'static str, &'static str)> {
+        Some(match self {
+            Self::NameCannotStart | Self::AccountDeleted => (Holder::Account, "exists", "true"),
+            Self::AccountDisabled => (Holder::Account, "user-account-control", "[]"),
+            Self::AccountLockedOut => (Holder::Account, "locked-out", "false"),
+            Self::AccountExpired => (Holder::Account, "expired", "false"),
+            Self::PasswordExpired => (Holder::Account, "password-expired", "false"),
+            Self::CertificateMissing | Self::PrivateKeyMissing => (Holder::Service, "certificate", "present"),
+            _ => return None,
+        })
+    }
+
     pub fn stops_start(self) -> bool {
         self.info().effect == FlawEffect::StopsStart
     }
+}
+
+/// The thing whose key shows a flaw.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Holder {
+    /// All nodes share it.
+    Account,
+    Service,
 }
 
 /// Something that one resource lacks on one node.

@@ -21,6 +21,7 @@ mod evaluated;
 #[doc(hidden)]
 pub mod expectations;
 mod failures;
+mod fixes;
 mod locations;
 mod missing_evidence;
 mod next_failure;

@@ -36,7 +36,7 @@ fn of_setting(setting: &Setting) -> String {
         Setting::PossibleOwners(resource) => format!("possible owners of {resource}"),
         Setting::Dependencies(resource) => format!("dependencies of {resource}"),
         Setting::Witness => "witness".to_owned(),
-        Setting::Repair(repair) => repair.identity(),
+        Setting::Repair(repair) => folded(&repair.identity()),
         Setting::ApplicationTest => "test of the applications".to_owned(),
         Setting::CloudTaskDone(task) => of_cloud_task(task),
         Setting::Checkpoint { resource, key } => format!("registry checkpoint {key} of {resource}"),

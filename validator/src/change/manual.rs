@@ -35,7 +35,7 @@ impl ManualTaskStatuses {
                 {
                     Value::PRESENT
                 }
-                Setting::Repair(repair) => repair.values()[0].clone(),
+                Setting::Repair(repair) => Value::around(repair)[0].clone(),
                 _ => Value::None,
             }
         })

@@ -16,7 +16,7 @@ mod drive_letter;
 mod earlier_defaults;
 mod edit;
 mod estate_files;
-mod flaws;
+mod fixes;
 mod groups;
 mod identity;
 mod listeners;
@@ -52,6 +52,8 @@ pub use cluster::{LiveCluster, Refusal};
 pub use contained::contained_database_names;
 pub use description::{AVAILABLE_STORAGE, CORE_ROLE, ClusterDescription, Kind};
 pub use estate_files::ESTATE_FILE;
+#[doc(hidden)]
+pub use fixes::property_set_by;
 pub use groups::{GROUP_KINDS, GroupOperation, GroupSpec, GroupTask};
 pub use listeners::{AddressSpec, ListenerResources, ListenerSpec, listener_resource_name};
 pub use object::UnsimulatedState;

@@ -60,7 +60,7 @@ impl LiveCluster {
                 .change_group(&work.availability_group, &work.directed(*to == Value::None))
                 .map(|()| self.manual_work.set_task_status(setting, to)),
             Setting::Repair(repair) => self
-                .set_repaired(repair, *to == repair.values()[1])
+                .set_repaired(repair, *to == Value::around(repair)[1])
                 .map(|()| self.manual_work.set_task_status(setting, to)),
             Setting::Witness => self.set_witness(to),
             Setting::Owner(role) => self.start_action(&Action::Move {

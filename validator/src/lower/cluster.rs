@@ -357,6 +357,7 @@ impl Lowering<'_, '_> {
                 capacity: survey.capacity_of(index),
                 starts_up,
                 starts_paused,
+                has_restart_pending: document.restart_pending.value().is_some_and(|flag| flag.0),
                 registry: registry.values_by_node[index].clone(),
                 registry_known: facts.registry_known,
                 open_keys: document

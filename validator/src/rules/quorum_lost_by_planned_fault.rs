@@ -89,6 +89,8 @@ fn check_single_failures<'a>(
     if !facts.is_empty() {
         let help = if even {
             "add a witness"
+        } else if cluster.witness.is_some_and(|witness| !estate.resources[witness.resource].starts_online) {
+            "bring the witness online"
         } else {
             "add a witness or give more nodes a vote, so that a majority remains without any one node"
         };

@@ -6,13 +6,13 @@
 use std::collections::BTreeMap;
 use std::mem::{Discriminant, discriminant};
 
+use callboard_sim::impact::fix::Repair;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::sweep::interchangeable::is_independent_availability_group;
 use callboard_sim::verdict::HarmedObject;
-use callboard_validator::finding::Subject;
 
-use super::{Edit, Symptom};
+use super::{Fix, Symptom};
 
 /// For each member of a batch, the number of the smaller batch in which it starts again.
 pub(super) struct Split(Vec<usize>);
@@ -74,24 +74,25 @@ pub(super) fn waves<'a>(estate: &Estate, symptoms: impl IntoIterator<Item = &'a 
 }
 
 /// Returns what the edits of the members of a batch must have in common.
-pub(super) fn shape(edits: &[Edit]) -> Vec<Discriminant<Edit>> {
+pub(super) fn shape(edits: &[Fix]) -> Vec<Discriminant<Fix>> {
     edits.iter().map(discriminant).collect()
 }
 
 /// Returns whether an edit can be tried beside those of other groups. One that is not listed here is tried alone.
-pub(super) fn is_confined(edit: &Edit) -> bool {
-    matches!(edit, Edit::Suggestion(finding) if matches!(finding.subject, Subject::Role | Subject::Resource))
+pub(super) fn is_confined(edit: &Fix) -> bool {
+    matches!(edit, Fix::Suggestion(suggestion) if suggestion.is_for_one_role)
+        || matches!(edit, Fix::Repair(repair) if !matches!(repair, Repair::GrantSystem { .. }))
         || matches!(
             edit,
-            Edit::AllowOwner(..)
-                | Edit::ResetOwners(_)
-                | Edit::Synchronous(_)
-                | Edit::Automatic(_)
-                | Edit::RequiredSecondaries(..)
-                | Edit::FailoverThreshold(..)
-                | Edit::RestartAndFailOver(_)
-                | Edit::AutoStart(_)
-                | Edit::Supply(_)
-                | Edit::FixFlaw(..)
+            Fix::AllowOwner(..)
+                | Fix::ResetOwners(_)
+                | Fix::Synchronous(_)
+                | Fix::Automatic(_)
+                | Fix::RequiredSecondaries(..)
+                | Fix::FailoverThreshold(..)
+                | Fix::RestartAndFailOver(_)
+                | Fix::AutoStart(_)
+                | Fix::Supply(_)
+                | Fix::RemoveFlaw(..)
         )
 }

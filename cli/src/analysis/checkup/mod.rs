@@ -1,6 +1,6 @@
 //! The one list of an estate's problems, which `report`, `validate`, `what-if` and `plan` share.
 //!
-//! `exam` lists the `symptom`s of one estate, `candidates` is the table of the `edit`s that may cure a
+//! `exam` lists the `symptom`s of one estate, `candidates` is the table of the fixes that may cure a
 //! symptom, `search` keeps those that do in a simulation, and `problem` joins the symptoms of one problem.
 //! `repairs` adds the edits for what is broken now, and `repetitions` marks the problems that only repeat that.
 //! `settings` and `effects` trace outages to wrong facts, and `causes` lists and compares those facts.
@@ -9,7 +9,6 @@ pub(crate) mod attribution;
 mod batches;
 mod candidates;
 pub(crate) mod causes;
-mod edit;
 mod effects;
 mod exam;
 pub(crate) mod inquiry;
@@ -25,6 +24,7 @@ mod takeover;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
+pub(crate) use callboard_sim::impact::fix::{Fix, is_primary};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::Verdict;
@@ -33,7 +33,7 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-pub(crate) use self::edit::{Edit, is_primary};
+pub(crate) use self::candidates::for_gaps;
 pub(crate) use self::effects::Fit;
 pub(crate) use self::exam::Exam;
 pub(crate) use self::problem::Problem;
@@ -70,7 +70,7 @@ pub(crate) enum Remedy {
 
 /// Edits that remove a mistake in a simulation, and make nothing else worse.
 pub(crate) struct Cure {
-    pub(crate) edits: Vec<Edit>,
+    pub(crate) edits: Vec<Fix>,
     /// The longest outage that is left of those that it cures.
     pub(crate) outage: Option<Millis>,
     /// Whether an unread fact can still spoil the result.

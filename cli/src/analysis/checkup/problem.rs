@@ -16,7 +16,7 @@ use callboard_validator::rules::{by_code, is_runtime_state_rule};
 use super::effects::{Fit, Suspect, best_fit};
 use super::settings::of_replica;
 use super::symptom::is_about_gap;
-use super::{Edit, Exam, Remedy, Symptom};
+use super::{Exam, Fix, Remedy, Symptom};
 use crate::text::phrases::natural_key;
 
 /// Wrong facts of one kind with their effects, or effects that no fact explains. They have one remedy.
@@ -118,7 +118,7 @@ fn is_evidence(
 #[derive(Default)]
 pub(super) struct Draft {
     pub(super) symptoms: Vec<Symptom>,
-    pub(super) edits: Vec<Edit>,
+    pub(super) edits: Vec<Fix>,
 }
 
 /// What the facts of one problem have in common: their victim, and a part of their identity. An effect has only a victim.

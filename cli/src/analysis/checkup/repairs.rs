@@ -2,14 +2,14 @@
 
 use std::sync::atomic::AtomicBool;
 
+use callboard_sim::impact::shared_objects::Gaps;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{GroupId, ReplicaId, ResourceId};
 use callboard_sim::verdict::diagnosis::{Damage, Defect, IncompleteReplica, Known, find_defects};
 use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
 
-use super::{Checkup, Cure, Edit, Exam, Problem, Reach, Remedy, Symptom};
-use crate::analysis::shared_objects::Gaps;
+use super::{Checkup, Cure, Exam, Fix, Problem, Reach, Remedy, Symptom};
 
 /// Returns whether a defect can have a repair that needs no other cure first.
 pub(super) fn may_be_repaired(estate: &Estate, defect: &Defect) -> bool {
@@ -17,12 +17,12 @@ pub(super) fn may_be_repaired(estate: &Estate, defect: &Defect) -> bool {
 }
 
 /// The table of repairs. What has failed by itself has none, because somebody must find the cause.
-fn candidate(estate: &Estate, defect: &Defect) -> Vec<Edit> {
-    match defect {
-        Defect::NodePaused(node) => Vec::from_iter(for_paused_node(estate, *node)),
+fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
+    let mut fixes = match defect {
+        Defect::NodePaused(node) => vec![Fix::resume_node(estate, *node)],
         Defect::ReplicaWithoutData(replica) => for_replica(estate, *replica),
         Defect::WitnessOffline(witness) => {
-            Vec::from_iter(was_taken_offline(estate, *witness).then_some(Edit::BringOnline(*witness)))
+            Vec::from_iter(was_taken_offline(estate, *witness).then_some(Fix::BringOnline(*witness)))
         }
         Defect::Offline(role, resources) => for_role(estate, *role, resources),
         Defect::NoQuorum
@@ -34,16 +34,12 @@ fn candidate(estate: &Estate, defect: &Defect) -> Vec<Edit> {
         | Defect::ReplicaBehind(_)
         | Defect::ReplicaFarBehind(_)
         | Defect::LongRedo(_) => Vec::new(),
-    }
+    };
+    fixes.retain(|fix| fix.is_routine(estate));
+    fixes
 }
 
-/// A node with another major version is in the middle of an upgrade, and a failover to it could not be reversed.
-fn for_paused_node(estate: &Estate, node: NodeId) -> Option<Edit> {
-    (!estate.would_upgrade_databases(node))
-        .then(|| Edit::Repair(Repair::ResumeNode { node: estate.cluster.nodes[node].name.clone() }))
-}
-
-fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Edit> {
+fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Fix> {
     let Some(group) = estate.availability_group(estate.replicas[replica].availability_group) else {
         return Vec::new();
     };
@@ -54,7 +50,7 @@ fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Edit> {
         .filter_map(|flaw| Repair::of_flaw(estate, group.resource, flaw))
         .filter(|repair| pair.iter().any(|id| estate.replicas[*id].server_name == repair.place()))
         .chain(pair.into_iter().filter_map(|id| Repair::of_suspension(estate, id)));
-    repairs.filter(|repair| repair.is_reachable(estate)).map(Edit::Repair).collect()
+    repairs.map(Fix::Repair).collect()
 }
 
 fn was_taken_offline(estate: &Estate, resource: ResourceId) -> bool {
@@ -63,7 +59,7 @@ fn was_taken_offline(estate: &Estate, resource: ResourceId) -> bool {
 }
 
 /// A role that is offline as a whole may be retired, and its address in use elsewhere.
-fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Edit> {
+fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Fix> {
     let group = &estate.groups[role];
     let members = || group.resources.iter().map(|id| &estate.resources[*id]);
     let mut failed = members().filter(|one| one.starts_failed).peekable();
@@ -79,7 +75,7 @@ fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Edit>
             || resource.dependents.iter().any(|one| offline.contains(one));
         !resource.starts_online && (offline.contains(id) || is_wanted && !estate.is_alternative(*id))
     };
-    group.resources.iter().copied().filter(|id| is_explained && is_due(id)).map(Edit::BringOnline).collect()
+    group.resources.iter().copied().filter(|id| is_explained && is_due(id)).map(Fix::BringOnline).collect()
 }
 
 /// Returns whether a plan could bring a resource online where it is.
@@ -103,14 +99,12 @@ fn repaired(
     defect: &Defect,
 ) -> Option<ClusterDescription> {
     let edits = candidate(estate, defect);
-    let is_barred = |edit: &Edit| {
-        matches!(edit, Edit::BringOnline(id) if !can_start(cured, &estate.resources[*id].name))
-            || matches!(edit, Edit::Repair(Repair::ResumeNode { node }) if from.has_restart_pending(node))
-    };
+    let is_barred =
+        |edit: &Fix| matches!(edit, Fix::BringOnline(id) if !can_start(cured, &estate.resources[*id].name));
     if edits.is_empty() || edits.iter().any(is_barred) {
         return None;
     }
-    let next = edits.iter().try_fold(from.clone(), |next, edit| edit.apply(estate, &next))?;
+    let next = edits.iter().try_fold(from.clone(), |next, edit| next.with_fix(estate, edit))?;
     defect.replica().is_none_or(|id| !next.gets_no_data(estate, id)).then_some(next)
 }
 
@@ -123,7 +117,7 @@ fn is_same_fault(one: &Defect, other: &Defect) -> bool {
     }
 }
 
-fn planned(edits: Vec<Edit>, reach: Reach) -> Remedy {
+fn planned(edits: Vec<Fix>, reach: Reach) -> Remedy {
     Remedy::Change(Cure { edits, outage: None, is_in_doubt: false, reach })
 }
 
@@ -182,7 +176,7 @@ impl Checkup {
     }
 
     /// Gives a repair to the problems without a cure that it has ended too.
-    fn plan_for_effects(&mut self, edits: &[Edit], after: &Exam) {
+    fn plan_for_effects(&mut self, edits: &[Fix], after: &Exam) {
         for problem in self.problems.iter_mut().filter(|one| !matches!(one.remedy, Remedy::Change(_))) {
             if !edits.is_empty()
                 && problem.symptoms.iter().all(|one| self.exam.shows(one) && !after.shows(one))
@@ -193,7 +187,7 @@ impl Checkup {
     }
 
     /// Returns the edits that have removed a defect: its own, or else the cures for its role.
-    fn edits_against(&self, defect: &Defect) -> Vec<Edit> {
+    fn edits_against(&self, defect: &Defect) -> Vec<Fix> {
         let estate = &self.exam.estate;
         let own = candidate(estate, defect);
         if !own.is_empty() {
@@ -215,7 +209,7 @@ impl Checkup {
         let mut split = Vec::new();
         for problem in &mut self.problems {
             let Remedy::Decision(cure) = &mut problem.remedy else { continue };
-            let [Edit::Supply(replica), Edit::Replace(_)] = cure.edits[..] else { continue };
+            let [Fix::Supply(replica), Fix::Replace(_)] = cure.edits[..] else { continue };
             let supply = cure.edits.remove(0);
             cure.reach = cure.reach.max(Reach::Together);
             let Gaps { harmless, shared } = Gaps::of(estate, replica);
@@ -228,7 +222,7 @@ impl Checkup {
                     gaps.clone_from(&shared);
                 }
             }
-            self.fixed = supply.apply(estate, self.fixed.as_ref().unwrap_or(stated));
+            self.fixed = self.fixed.as_ref().unwrap_or(stated).with_fix(estate, &supply);
             let role = estate.resources[estate.replicas[replica].availability_group].group;
             let symptom = Symptom::Incomplete(IncompleteReplica { role, replica, gaps: harmless });
             split.push(Problem::new(estate, vec![symptom], planned(vec![supply], Reach::Together)));

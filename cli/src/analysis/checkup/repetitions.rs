@@ -2,14 +2,13 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Defect;
-use callboard_validator::change::Repair;
 
-use super::{Problem, Remedy, Symptom};
+use super::{Fix, Problem, Remedy, Symptom};
 
 /// A server that is down covers its replicas, and any defect covers a finding that its own repair clears.
 pub(super) fn mark(problems: &mut [Problem], estate: &Estate) {
     let defects = problems.iter().filter(|one| matches!(one.lead(), Symptom::Defect(_)));
-    let mut of_defects = Vec::from_iter(defects.filter_map(|one| repairs(estate, one)).flatten());
+    let mut of_defects = Vec::from_iter(defects.filter_map(repairs).flatten());
     of_defects.dedup();
     let down = Vec::from_iter(problems.iter().filter_map(|one| {
         if let Symptom::Defect(Defect::NodeDown(node)) = one.lead() { Some(*node) } else { None }
@@ -26,14 +25,14 @@ pub(super) fn mark(problems: &mut [Problem], estate: &Estate) {
             !has_own_fault && !nodes.is_empty() && nodes.iter().all(|node| down.contains(&node))
         } else {
             matches!(problem.lead(), Symptom::Finding(_))
-                && repairs(estate, problem).is_some_and(|own| own.iter().all(|one| of_defects.contains(one)))
+                && repairs(problem).is_some_and(|own| own.iter().all(|one| of_defects.contains(one)))
         };
     }
 }
 
 /// Returns the repairs that cure a problem; `None` if it takes anything else.
-fn repairs(estate: &Estate, problem: &Problem) -> Option<Vec<Repair>> {
+fn repairs(problem: &Problem) -> Option<Vec<Fix>> {
     let Remedy::Change(cure) = &problem.remedy else { return None };
-    let all: Option<Vec<Repair>> = cure.edits.iter().map(|edit| edit.repair(estate)).collect();
-    all.filter(|all| !all.is_empty())
+    (!cure.edits.is_empty() && cure.edits.iter().all(|fix| matches!(fix, Fix::Repair(_))))
+        .then(|| cure.edits.clone())
 }

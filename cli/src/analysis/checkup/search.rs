@@ -14,7 +14,7 @@ use super::batches::{self, Split, agree};
 use super::candidates::{candidates, corrections};
 use super::effects::{Fit, Suspect};
 use super::problem::{Draft, find_overlaps, join};
-use super::{Checkup, Cure, Edit, Exam, Problem, Reach, Remedy, Symptom};
+use super::{Checkup, Cure, Exam, Fix, Problem, Reach, Remedy, Symptom};
 
 /// The work budget for all candidates, each of which costs nodes times resources.
 const WORK_BUDGET: usize = 400_000;
@@ -25,7 +25,7 @@ const MAX_EXAMS: usize = 200;
 type State = (ClusterDescription, Exam);
 
 /// The edits for each member of a batch, with the estate after all of them.
-type Cures = (Vec<Vec<Edit>>, State);
+type Cures = (Vec<Vec<Fix>>, State);
 
 pub(super) struct Search<'a> {
     stated: State,
@@ -176,7 +176,7 @@ impl<'a> Search<'a> {
             )
         }));
         let ends_all = |exam: &Exam| agree(due.iter().map(|own| !own.iter().any(|one| exam.shows(one))));
-        let decisions = |edits: Vec<Vec<Edit>>, exam: &Exam| {
+        let decisions = |edits: Vec<Vec<Fix>>, exam: &Exam| {
             Vec::from_iter(
                 edits
                     .into_iter()
@@ -228,13 +228,13 @@ impl<'a> Search<'a> {
     }
 
     /// Lists the candidates for a symptom that need a decision, or those that need none.
-    fn fitting_candidates(&self, symptom: &Symptom, may_decide: bool) -> Vec<Vec<Edit>> {
+    fn fitting_candidates(&self, symptom: &Symptom, may_decide: bool) -> Vec<Vec<Fix>> {
         let estate = &self.current.1.estate;
         let mut all = candidates(&self.current.1, symptom);
         all.retain_mut(|edits| {
-            edits.retain(|edit| may_decide || !edit.is_decision(estate));
+            edits.retain(|edit| may_decide || edit.is_routine(estate));
             !edits.is_empty()
-                && may_decide == (!is_plannable(edits) || edits.iter().any(|edit| edit.is_decision(estate)))
+                && may_decide == (!is_plannable(edits) || edits.iter().any(|edit| !edit.is_routine(estate)))
         });
         all
     }
@@ -277,7 +277,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the current estate after the edits for each symptom, if they cure it and make nothing worse.
-    fn try_edits(&mut self, edits: &[Vec<Edit>], batch: &[&Symptom]) -> Result<Option<State>, Split> {
+    fn try_edits(&mut self, edits: &[Vec<Fix>], batch: &[&Symptom]) -> Result<Option<State>, Split> {
         let edits = edits.concat();
         if !edits.iter().all(batches::is_confined) {
             // The edit of the first member may cure the others too.
@@ -299,8 +299,9 @@ impl<'a> Search<'a> {
         batches::require_single(batch.len()).map(|()| None)
     }
 
-    fn edited(&self, (description, exam): &State, edits: &[Edit]) -> Option<State> {
-        let edited = edits.iter().try_fold(description.clone(), |next, edit| edit.apply(&exam.estate, &next));
+    fn edited(&self, (description, exam): &State, edits: &[Fix]) -> Option<State> {
+        let edited =
+            edits.iter().try_fold(description.clone(), |next, edit| next.with_fix(&exam.estate, edit));
         examine(edited?, self.is_quick, self.stop)
     }
 
@@ -334,7 +335,7 @@ impl<'a> Search<'a> {
             return Ok(());
         }
         let others = self.cured.iter().enumerate().filter(|(other, _)| !batch.contains(other));
-        let edits: Vec<Edit> = others.flat_map(|(_, cure)| cure.edits.clone()).collect();
+        let edits: Vec<Fix> = others.flat_map(|(_, cure)| cure.edits.clone()).collect();
         let Some(next) = self.edited(&self.stated, &edits) else {
             return batches::require_single(batch.len());
         };
@@ -382,8 +383,8 @@ impl<'a> Search<'a> {
 }
 
 /// No step of a plan sets the owners of a group: they follow when SQL Server changes a replica.
-fn is_plannable(edits: &[Edit]) -> bool {
-    edits.iter().any(|edit| !matches!(edit, Edit::ResetOwners(_)))
+fn is_plannable(edits: &[Fix]) -> bool {
+    edits.iter().any(|edit| !matches!(edit, Fix::ResetOwners(_)))
 }
 
 fn examine(description: ClusterDescription, is_quick: bool, stop: &AtomicBool) -> Option<State> {
@@ -393,7 +394,7 @@ fn examine(description: ClusterDescription, is_quick: bool, stop: &AtomicBool) -
 }
 
 impl Cure {
-    fn new(edits: Vec<Edit>, symptoms: &[Symptom], after: &Exam) -> Cure {
+    fn new(edits: Vec<Fix>, symptoms: &[Symptom], after: &Exam) -> Cure {
         let mut cure = Cure { edits, outage: None, is_in_doubt: false, reach: Reach::Alone };
         if symptoms.iter().any(|one| after.shows(one)) {
             cure.reach = Reach::Partial;

@@ -1,6 +1,7 @@
 //! Finds the settings behind an outage. A simulated failure stops at the first, so they are read from the estate.
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::impact::fix::{Fix, are_near};
 use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance, SynchronizationState};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::group::Priority;
@@ -15,7 +16,6 @@ use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
 
-use super::edit::{Edit, are_near};
 use crate::analysis::findings::role_of_finding;
 
 /// A setting that is a choice in other clusters, and keeps this one from surviving a failure.
@@ -74,26 +74,26 @@ impl WrongSetting {
     }
 
     /// Returns the edits that correct it. A witness has none, because somebody must choose it.
-    pub(crate) fn edits(self, estate: &Estate) -> Vec<Edit> {
+    pub(crate) fn edits(self, estate: &Estate) -> Vec<Fix> {
         match self {
             Self::NotPossibleOwner(group, _) if estate.resources[group].is_availability_group() => {
-                vec![Edit::ResetOwners(group)]
+                vec![Fix::ResetOwners(group)]
             }
-            Self::NotPossibleOwner(resource, node) => vec![Edit::AllowOwner(resource, node)],
-            Self::Asynchronous(replica) => vec![Edit::Synchronous(replica)],
+            Self::NotPossibleOwner(resource, node) => vec![Fix::AllowOwner(resource, node)],
+            Self::Asynchronous(replica) => vec![Fix::Synchronous(replica)],
             Self::ManualFailover(replica) => {
                 let group = estate.availability_group(estate.replicas[replica].availability_group);
                 let stated = group.filter(|group| group.initial_possible_owners.is_some());
-                [Edit::Automatic(replica)]
+                [Fix::Automatic(replica)]
                     .into_iter()
-                    .chain(stated.map(|group| Edit::ResetOwners(group.resource)))
+                    .chain(stated.map(|group| Fix::ResetOwners(group.resource)))
                     .collect()
             }
-            Self::RequiredSecondaries(group, count) => vec![Edit::RequiredSecondaries(group, count - 1)],
-            Self::NoAutoStart(role) => vec![Edit::AutoStart(role)],
-            Self::AntiAffinity(_) => vec![Edit::RelaxAntiAffinity],
-            Self::DiskOnly => vec![Edit::NodeAndDiskMajority],
-            Self::NoVote(nodes) => nodes.iter().map(Edit::Vote).collect(),
+            Self::RequiredSecondaries(group, count) => vec![Fix::RequiredSecondaries(group, count - 1)],
+            Self::NoAutoStart(role) => vec![Fix::AutoStart(role)],
+            Self::AntiAffinity(_) => vec![Fix::RelaxAntiAffinity],
+            Self::DiskOnly => vec![Fix::NodeAndDiskMajority],
+            Self::NoVote(nodes) => nodes.iter().map(Fix::Vote).collect(),
             Self::NoWitness | Self::WitnessOnNode => Vec::new(),
         }
     }
@@ -164,7 +164,7 @@ fn of_quorum(estate: &Estate) -> Vec<WrongSetting> {
         .all_nodes()
         .difference(voters)
         .iter()
-        .filter(|node| !Edit::Vote(*node).is_decision(estate))
+        .filter(|node| Fix::Vote(*node).is_routine(estate))
         .collect();
     let all = [
         (WrongSetting::DiskOnly, cluster.disk_only),

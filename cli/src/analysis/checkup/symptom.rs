@@ -18,8 +18,8 @@ use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
 
 use super::WrongSetting;
-use super::edit::is_primary;
 use super::effects::{awaited_role, reports_effect};
+use super::is_primary;
 use crate::analysis::findings::role_of_finding;
 
 /// One sign of a problem. It states wrong facts, which are its `causes`, or else is only an effect of some.

@@ -3,7 +3,6 @@
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::verdict::diagnosis::Defect;
 
-use super::defects::name_replica;
 use super::naming::{self, Naming};
 use super::{describe_problem, word_problem};
 use crate::analysis::checkup::causes::{Cause, Part};
@@ -13,6 +12,7 @@ use crate::answer::model::unquote;
 use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
 use crate::json::parts::LineV1;
+use crate::text::fixes::name_replica;
 use crate::text::phrases::display_host;
 use crate::text::side_effects::describe_gaps;
 use crate::text::takeover::describe_flaw;

@@ -2,25 +2,25 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::FlawKind;
-use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::stall::Stall;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::{Defect, cannot_commit};
-use callboard_validator::change::Repair;
 use callboard_validator::words::names::same_name;
 
 use super::naming::Naming;
+use super::remedies;
 use crate::analysis::checkup::causes::failed_beside;
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
 use crate::answer::phrases::{links, stalls};
 use crate::json::checkup::ProblemV1;
-use crate::plan::repair_command;
+use crate::text::fixes::{self, name_replica};
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
 
 pub(super) const HOP_ADVICE: &str = "choose one of the fixes that `callboard hop` simulates";
@@ -45,13 +45,11 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
             .further_causes
             .extend(failed.map(|one| format!("{} has failed", format_resource(estate, one))));
     }
-    problem.command = match defect {
-        Defect::Offline(..) => Some("Get-ClusterLog -TimeSpan 60".to_owned()),
-        Defect::NodePaused(node) => {
-            Some(repair_command(&Repair::ResumeNode { node: estate.cluster.nodes[*node].name.clone() }))
-        }
-        _ => None,
-    };
+    if let Defect::Offline(..) = defect {
+        problem.command = Some("Get-ClusterLog -TimeSpan 60".to_owned());
+    } else if let Defect::NodePaused(node) = defect {
+        remedies::describe_fixes(estate, &[Fix::resume_node(estate, *node)], problem);
+    }
 }
 
 /// Replaces the advice to find out why a replica gets no data or lags, where the estate shows it.
@@ -190,10 +188,7 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         Defect::BrokenLink(_, link) => links::advise(link),
         Defect::BrokenChains(_) => HOP_ADVICE.to_owned(),
         Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
-        Defect::NodePaused(node) if awaits_restart(estate, *node) => {
-            format!("restart {}, which has a restart pending, and then resume it", format_node(estate, *node))
-        }
-        Defect::NodePaused(node) => format!("resume {} when its maintenance is done", format_node(estate, *node)),
+        Defect::NodePaused(node) => fixes::describe(estate, &Fix::resume_node(estate, *node)),
         Defect::WitnessOffline(_) => "check that every node reaches the witness, and bring it online".to_owned(),
         Defect::ReplicaWithoutData(replica) => format!(
             "find out why {} is not synchronizing: check connected_state_desc in \
@@ -211,17 +206,6 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
             server(replica)
         ),
     }
-}
-
-fn awaits_restart(estate: &Estate, node: NodeId) -> bool {
-    let mut flaws = estate.resources.iter().flat_map(|resource| &resource.flaws);
-    flaws.any(|flaw| flaw.node == node && flaw.kind == FlawKind::RestartPending)
-}
-
-pub(super) fn name_replica(estate: &Naming<'_>, replica: ReplicaId) -> String {
-    let replica = &estate.replicas[replica];
-    let role = estate.resources[replica.availability_group].group;
-    format!("replica {} of {}", display_host(&replica.server_name), estate.object(role))
 }
 
 fn list_missing_databases(estate: &Estate, replica: ReplicaId) -> Option<String> {

@@ -4,7 +4,6 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 
 use super::causes::describe_cause;
-use super::defects::name_replica;
 use super::naming::{self, Naming};
 use super::{MAX_LISTED, statements, word_problem};
 use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
@@ -18,6 +17,7 @@ use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::LabelV1;
 use crate::json::symptom::JudgedCauseV1;
 use crate::reference::complaints::{Cause, RoleKind};
+use crate::text::fixes::name_replica;
 use crate::text::phrases::{display_duration, display_host, quote_argument};
 use crate::text::printable;
 

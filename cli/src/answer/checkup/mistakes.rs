@@ -24,6 +24,7 @@ use crate::answer::phrases::wording::{
     describe_promise, format_node, format_nodes, format_resource, format_role,
 };
 use crate::json::checkup::ProblemV1;
+use crate::text::fixes::name_host;
 use crate::text::phrases::{display_host, join_list, quoted_name};
 use crate::text::side_effects::{describe_gaps, describe_state};
 use crate::text::takeover::{describe_flaw, describe_objection};
@@ -110,7 +111,7 @@ fn describe_fact(estate: &Naming<'_>, symptom: &Symptom) -> Option<String> {
         Symptom::UnfitTarget(target) => describe_unfitness(estate, target),
         Symptom::Setting(setting) => describe_setting(estate, *setting),
         Symptom::Harm(..) | Symptom::Incomplete(_) => {
-            format!("{} on {}", describe_gaps(symptom.gaps()), other_side::name_replica(symptom.gaps()))
+            format!("{} on {}", describe_gaps(symptom.gaps()), name_host(symptom.gaps()))
         }
         Symptom::Unsupported(windows, sql) => {
             format!("Microsoft does not support SQL Server {sql} on Windows Server {windows}")
@@ -238,7 +239,7 @@ fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String 
             "if {lost} fails, {} {} Online on {}, but {}",
             estate.subject(role),
             verb("is", "can be"),
-            other_side::name_replica(gaps),
+            name_host(gaps),
             describe_state(gaps)
         ),
         (_, Damage::BrokenChain(chain)) => {

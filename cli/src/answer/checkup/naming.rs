@@ -10,6 +10,7 @@ use callboard_validator::finding::Finding;
 
 use crate::answer::phrases::validation::finding_clause;
 use crate::answer::phrases::wording::{format_resource, format_role};
+use crate::text::fixes::Names;
 use crate::text::like_groups::{Groups, SomeGroups};
 use crate::text::line::likeness_of;
 
@@ -36,6 +37,24 @@ impl Deref for Naming<'_> {
 
     fn deref(&self) -> &Estate {
         self.estate
+    }
+}
+
+impl Names for Naming<'_> {
+    fn estate(&self) -> &Estate {
+        self.estate
+    }
+
+    fn role_name(&self, role: GroupId) -> String {
+        self.object(role)
+    }
+
+    fn resource_name(&self, resource: ResourceId) -> String {
+        self.resource(resource)
+    }
+
+    fn stands_for_many(&self) -> bool {
+        !self.is_own()
     }
 }
 

@@ -3,7 +3,7 @@
 use super::statements::{self, BROKEN_NOW};
 use super::{MAX_LISTED, describe_problem, describe_problems, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
-use crate::analysis::checkup::{Checkup, Edit, Problem, Remedy, Symptom};
+use crate::analysis::checkup::{Checkup, Problem, Remedy, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::parts::LabelV1;
@@ -27,7 +27,6 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
             Involvement::Cause(caused) => {
                 let words = describe_problem(&checkup.exam, problem);
                 withdraw_shallower(answer, problem, &words, &caused);
-                withdraw_untried_advice(answer, checkup, problem);
                 is_fix_next |= words.remedy == RemedyV1::Change;
                 causes.push(problem);
             }
@@ -87,18 +86,5 @@ fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1,
     }
     if words.command.is_some() || words.remedy == RemedyV1::Decision {
         problem.lead().gaps().iter().for_each(|gap| answer.withdraw(LabelV1::ToDo, &Subject::of_gap(gap)));
-    }
-}
-
-fn withdraw_untried_advice(answer: &mut Answer, checkup: &Checkup, problem: &Problem) {
-    let (Remedy::Change(cure) | Remedy::Decision(cure)) = &problem.remedy else { return };
-    for edit in &cure.edits {
-        if let Edit::GrantPermissions(replica) = edit {
-            let server = checkup.exam.estate.replicas[*replica].server_name.clone();
-            answer.withdraw(LabelV1::ToDo, &Subject::SystemPermissions(server));
-        } else if let Edit::AllowOwner(_, node) = edit {
-            let node = checkup.exam.estate.cluster.nodes[*node].name.clone();
-            answer.withdraw(LabelV1::ToDo, &Subject::BarredNode(node));
-        }
     }
 }

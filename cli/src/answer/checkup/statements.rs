@@ -120,6 +120,7 @@ pub(super) fn fix(one: &ProblemV1) -> Statement {
     }
     let lead = if one.remedy == RemedyV1::Decision { "manual step: " } else { "" };
     let fix = Statement::new(LabelV1::Fix, format!("{lead}{}", one.fix.join("; then ")))
+        .advising(one.fix.clone())
         .with_commands(one.command.iter().map(CommandV1::on_server))
         .with_remarks(one.result.iter().map(|result| format!("{result} (simulated)")))
         .with_remarks(side_effects(one));

@@ -6,6 +6,7 @@
 pub(crate) mod fetch;
 mod headline;
 mod layout;
+mod repeated_fixes;
 mod sentence;
 mod statement;
 #[cfg(test)]
@@ -249,6 +250,7 @@ impl Answer {
     /// Draws all forms of the answer.
     pub(crate) fn finish(mut self) -> AnswerV1 {
         let tone = self.tone();
+        repeated_fixes::remove(&mut self.groups);
         layout::sort(&mut self.groups, tone);
         self.unknown.sort_by_key(|fact| fact.influence);
         // One fact can matter in several ways, and is named once, for the weightiest.

@@ -29,10 +29,6 @@ pub(crate) enum Subject {
     Gaps(String),
     /// The service of a SQL Server instance.
     Instance(String),
-    /// The permissions of NT AUTHORITY\SYSTEM on an instance.
-    SystemPermissions(String),
-    /// A node that is not a possible owner.
-    BarredNode(String),
 }
 
 impl Subject {
@@ -95,6 +91,10 @@ pub(crate) struct Statement {
     pub(super) halves: Option<Box<Halves>>,
     /// The reason that the clause of a cause states.
     pub(super) explains: Option<Subject>,
+    /// The fixes that it advises. Each has one wording, which serves as its identity in all models of an estate.
+    pub(super) fixes: Vec<String>,
+    /// The clause that is left if another statement advises those fixes.
+    pub(super) alternative: Option<String>,
 }
 
 /// An effect and its reason. The reason moves to the line of a cause that explains the same subject.
@@ -145,6 +145,16 @@ impl Statement {
 
     pub(crate) fn explaining(self, explains: Option<Subject>) -> Statement {
         Statement { explains, ..self }
+    }
+
+    pub(crate) fn advising(self, fixes: Vec<String>) -> Statement {
+        Statement { fixes, ..self }
+    }
+
+    /// Offers something else before its own advice.
+    pub(crate) fn after_alternative(self, alternative: String) -> Statement {
+        let both = self.introduced_by(&format!("{alternative}, or "));
+        Statement { alternative: Some(alternative), ..both }
     }
 
     pub(crate) fn weighing(self, weight: Weight) -> Statement {

@@ -1,6 +1,6 @@
 //! Explains why a role stays offline or an administrator's action fails, and what to do about it.
 
-use callboard_sim::model::availability_group::ReplicaInstance;
+use callboard_sim::impact::fix::{Fix, Need, Repair};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::{GroupId, ResourceId};
@@ -10,10 +10,11 @@ use callboard_sim::verdict::{
 };
 use callboard_sim::world::reason::Reason;
 
-use super::replicas;
 use super::wording::{format_node, format_nodes, format_resource, format_resources, format_role};
+use super::{fixes, replicas};
 use crate::answer::{Statement, Subject};
 use crate::json::parts::LabelV1;
+use crate::text::fixes::describe_all;
 use crate::text::phrases::{display_duration, singular_or_plural};
 use crate::text::takeover::{describe_fix, describe_flaw};
 
@@ -42,7 +43,8 @@ pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
             node(flaw.node),
             describe_flaw(estate, flaw)
         );
-        return (clause, Some(Statement::to_do(format!("first {}", describe_fix(estate, flaw)))));
+        let fix = describe_fix(estate, flaw);
+        return (clause, Some(Statement::to_do(format!("first {fix}")).advising(vec![fix])));
     }
     let what = match (order.failure, &order.cause) {
         (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
@@ -85,21 +87,18 @@ pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         {
             group.map(|group| replicas::sql_failover_advice(estate, group))
         }
-        (CommandFailureCause::NotAPossibleOwner(to, _), _) => Some(
-            Statement::to_do(format!(
-                "choose another node, or prepare {} and make it a possible owner",
-                node(*to)
-            ))
-            .about(Subject::BarredNode(estate.cluster.nodes[*to].name.clone())),
-        ),
+        (CommandFailureCause::NotAPossibleOwner(to, barred), _) => {
+            let fixes =
+                describe_all(estate, &Vec::from_iter(barred.iter().map(|one| Fix::AllowOwner(*one, *to))));
+            let clause = format!("choose another node, or {} once it is prepared", fixes.concat());
+            Some(Statement::to_do(clause).advising(fixes))
+        }
         (CommandFailureCause::CandidateNodesPaused(paused), _) => {
             Some(replicas::advice_to_resume(estate, *paused))
         }
         (CommandFailureCause::BlockedByAntiAffinity, CommandFailure::DrainFailed(one)) => {
-            Some(Statement::to_do(format!(
-                "plan downtime for {}, or set ClusterEnforcedAntiAffinity to 0 first",
-                role(one)
-            )))
+            let fix = fixes::advise(estate, LabelV1::ToDo, &[Fix::RelaxAntiAffinity], " first");
+            Some(fix.after_alternative(format!("plan downtime for {}", role(one))))
         }
         (_, CommandFailure::DrainFailed(one)) => Some(Statement::to_do(format!(
             "make sure that {} can move to another node, or plan downtime for it",
@@ -200,52 +199,30 @@ pub(crate) fn describe_offline_cause(estate: &Estate, id: GroupId, cause: &Offli
 /// Returns the advice on the cause of an outage, beside its recovery. No change of the estate is simulated
 /// here: that is the job of `plan --change fix`.
 pub(crate) fn advice_on_cause(estate: &Estate, id: GroupId, cause: &OfflineCause) -> Option<Statement> {
-    let name = format_role(estate, id);
-    let subject = Subject::Outage(estate.groups[id].name.clone());
-    let hosts_replica = estate.replicas.iter().any(|one| matches!(one.instance, ReplicaInstance::Clustered(instance) if estate.resources[instance].group == id));
-    let change = match cause {
-        OfflineCause::NoPossibleOwner(_) if availability_group_of_role(estate, id).is_some() => format!(
-            "give {name} a synchronous replica with automatic failover; until then it needs a forced \
-             failover, which can lose data"
-        ),
-        // A node must never get two replicas of one group (CLU047).
-        OfflineCause::NoPossibleOwner(_) if hosts_replica => {
-            format!("add a node to {name} that has no other replica of its groups")
+    if let OfflineCause::ResourceHung(hung) = cause {
+        let hung = format_resource(estate, *hung);
+        return Some(Statement::to_do(format!(
+            "to notice such a hang, monitor {hung} from outside the cluster"
+        )));
+    }
+    if let OfflineCause::StoppedByPropertyChange(..) = cause {
+        return Some(Statement::to_do("plan an outage for this change"));
+    }
+    let fix = cause.fix(estate, id)?;
+    // The modes of a group and the restart action can be meant so. The checkup knows, and then has the advice.
+    let may_be_meant =
+        matches!(cause, OfflineCause::AvailabilityGroupDown(_) | OfflineCause::ResourcesFailed { .. })
+            && !matches!(fix, Fix::Repair(Repair::GrantSystem { .. }) | Fix::Provide(Need::Address(..)));
+    let ending = match fix {
+        _ if may_be_meant => return None,
+        Fix::Provide(Need::AutomaticPartner(_)) => {
+            "; until then it needs a forced failover, which can lose data"
         }
-        OfflineCause::NoPossibleOwner(_) => {
-            format!("make another node a possible owner of every resource in {name}")
-        }
-        OfflineCause::BlockedByAntiAffinity => {
-            "to let the roles share a node, set ClusterEnforcedAntiAffinity to 0".to_owned()
-        }
-        OfflineCause::NoAddressInSubnet(_) => {
-            format!("give {name} an address in every subnet")
-        }
-        OfflineCause::OutOfReach(_) => {
-            format!("use {}", estate.cluster.platform.ways_to_reach_a_role())
-        }
-        OfflineCause::FailoverThresholdReached { .. } => {
-            format!("for a failover drill, raise the FailoverThreshold of {name} first")
-        }
-        OfflineCause::AvailabilityGroupDown(outage) => {
-            return Some(replicas::prevention(estate, outage)?.about(subject).not_simulated());
-        }
-        OfflineCause::KeepsFailing { failure, fails_over: false } => format!(
-            "to let {name} fail over instead, give {} the default RestartThreshold and RestartPeriod",
-            format_resource(estate, failure.resource)
-        ),
-        OfflineCause::ResourceHung(hung) => {
-            let hung = format_resource(estate, *hung);
-            return Some(Statement::to_do(format!(
-                "to notice such a hang, monitor {hung} from outside the cluster"
-            )));
-        }
-        OfflineCause::StoppedByPropertyChange(..) => {
-            return Some(Statement::to_do("plan an outage for this change"));
-        }
-        _ => return None,
+        Fix::FailoverThreshold(..) => " or more before a failover drill",
+        _ => "",
     };
-    Some(Statement::new(LabelV1::Fix, change).about(subject).not_simulated())
+    let subject = Subject::Outage(estate.groups[id].name.clone());
+    Some(fixes::advise(estate, LabelV1::Fix, &[fix], ending).about(subject).not_simulated())
 }
 
 /// Returns the flaw that keeps the instance of a replica from starting, if that is what has failed.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::availability_group::{Replica, SynchronizationState};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
@@ -13,11 +14,12 @@ use callboard_sim::verdict::availability::{
 use callboard_sim::verdict::{CommandFailure, FailedCommand};
 use callboard_sim::world::reason::Reason;
 
-use super::stalls;
 use super::wording::{format_node, format_nodes, format_resource, format_role, quoted_group_name};
+use super::{fixes, stalls};
 use crate::analysis::recovery::{Detour, Workaround, is_by_cluster};
-use crate::answer::{Statement, Subject};
+use crate::answer::Statement;
 use crate::json::parts::{CommandV1, LabelV1};
+use crate::text::fixes::describe;
 use crate::text::phrases::{display_duration, display_host, join_list};
 use crate::text::side_effects::{HOW_TO_COMPARE, describe_not_compared};
 use crate::text::tsql;
@@ -119,93 +121,51 @@ pub(crate) fn describe_outage_cause(estate: &Estate, outage: &AvailabilityGroupO
     }
 }
 
-/// Returns the change that lets a replica take over, if a mistake in its setup keeps it from that.
-pub(crate) fn prevention(estate: &Estate, outage: &AvailabilityGroupOutage) -> Option<Statement> {
-    use FailoverObstacle::{NoListenerAddress, SystemAccountLacksPermissions};
-    let GroupOutageCause::NoFailoverTarget(unfit) = &outage.cause else { return None };
-    let nearest = unfit.first()?;
-    matches!(nearest.obstacle, SystemAccountLacksPermissions | NoListenerAddress).then(|| {
-        Statement::new(LabelV1::Fix, replica_repair_advice(estate, nearest))
-            .with_commands(repair_command(estate, nearest))
-    })
-}
-
 pub(super) fn advice_to_resume(estate: &Estate, paused: NodeSet) -> Statement {
-    Statement::to_do(format!("resume {} first: a paused node takes no roles", format_nodes(estate, paused)))
-}
-
-/// Returns the statement that goes with [`replica_repair_advice`], if one does the job.
-fn repair_command(estate: &Estate, unfit: &IneligibleReplica) -> Option<CommandV1> {
-    let replica = &estate.replicas[unfit.replica];
-    match unfit.obstacle {
-        FailoverObstacle::SystemAccountLacksPermissions => {
-            Some(CommandV1::on_server(tsql::admit_local_system_statements(replica)))
-        }
-        FailoverObstacle::NotAPossibleOwner
-        | FailoverObstacle::ManualFailoverMode
-        | FailoverObstacle::ManualFailoverModeOnPrimary => {
-            Some(failover_command(estate, replica.availability_group))
-        }
-        _ => None,
-    }
+    let resumes = Vec::from_iter(paused.iter().map(|node| Fix::resume_node(estate, node)));
+    fixes::advise(estate, LabelV1::ToDo, &resumes, ", because a paused node takes no roles")
 }
 
 pub(crate) fn failover_command(estate: &Estate, group: ResourceId) -> CommandV1 {
     CommandV1::on_server(tsql::failover_statement(&estate.resources[group].name))
 }
 
-/// Returns true if no replica of the group is synchronous, so that the primary is not, whichever that is.
-fn has_asynchronous_partners_only(estate: &Estate, unfit: &IneligibleReplica) -> bool {
-    let group = estate.replicas[unfit.replica].availability_group;
-    estate
-        .replicas
-        .iter()
-        .filter(|one| one.availability_group == group)
-        .all(|one| !one.modes.is_synchronous())
-}
-
-/// Returns the advice for making a replica able to take over, as a clause.
-pub(crate) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) -> String {
+/// Returns the advice for making a replica able to take over: its fix, or else what the state of the run calls for.
+pub(crate) fn advise_on_obstacle(estate: &Estate, unfit: &IneligibleReplica, ending: &str) -> Statement {
+    use FailoverObstacle::*;
     let on = format_node(estate, unfit.node);
+    let group = estate.replicas[unfit.replica].availability_group;
+    let wait = format!("wait until {on} is synchronized");
+    let to_do = |clause: String| Statement::to_do(clause + ending);
     match unfit.obstacle {
-        FailoverObstacle::SystemAccountLacksPermissions => {
-            format!(
-                "grant the permissions on {on}; on non-English Windows, use the name from SUSER_SNAME({})",
-                tsql::LOCAL_SYSTEM_SID
-            )
+        SystemAccountLacksPermissions | NoListenerAddress | NodePaused | OlderRelease => {
+            fixes::advise(estate, LabelV1::ToDo, unfit.fix(estate).as_slice(), ending)
         }
-        FailoverObstacle::NoListenerAddress => format!("give the listener an address in the subnet of {on}"),
-        FailoverObstacle::NodePaused => format!("resume {on}"),
-        FailoverObstacle::NotAPossibleOwner
-        | FailoverObstacle::ManualFailoverMode
-        | FailoverObstacle::ManualFailoverModeOnPrimary => {
-            format!("run a manual failover on {on}")
+        // A pair commits synchronously only if both replicas are set so (`ag:AG-03`). The run may have changed the
+        // primary, so no command is given.
+        AsynchronousCommit => {
+            let mut replicas = estate.replicas.iter().filter(|one| one.availability_group == group);
+            let too = if replicas.any(|one| one.modes.is_synchronous()) { "" } else { ", the primary too" };
+            let fix = describe(estate, &Fix::Synchronous(unfit.replica));
+            to_do(format!("{fix}{too}, and {wait}")).advising(vec![fix])
         }
-        FailoverObstacle::OlderRelease => {
-            format!("upgrade SQL Server on {on} and wait until it is synchronized")
+        AsynchronousCommitOnPrimary => to_do(format!("set the primary to synchronous commit, and {wait}")),
+        NotAPossibleOwner | ManualFailoverMode | ManualFailoverModeOnPrimary => {
+            to_do(format!("run a manual failover on {on}")).with_commands([failover_command(estate, group)])
         }
-        FailoverObstacle::NotSynchronized => format!("wait until {on} is synchronized"),
-        FailoverObstacle::DataMovementSuspended if starts_without_data(estate, unfit) => {
-            stalls::advise(estate, unfit.replica).unwrap_or_else(|| {
-                format!("reconnect {on} or resume data movement to it and wait until it is synchronized")
-            })
+        NotSynchronized => to_do(wait),
+        DataMovementSuspended if starts_without_data(estate, unfit) => stalls::advise(estate, unfit.replica)
+            .unwrap_or_else(|| {
+                to_do(format!(
+                    "reconnect {on} or resume data movement to it and wait until it is synchronized"
+                ))
+            }),
+        DataMovementSuspended => {
+            to_do(format!("resume data movement to {on} and wait until it is synchronized"))
         }
-        FailoverObstacle::DataMovementSuspended => {
-            format!("resume data movement to {on} and wait until it is synchronized")
-        }
-        FailoverObstacle::AsynchronousCommitOnPrimary => {
-            format!("make the primary synchronous and wait until {on} is synchronized")
-        }
-        // A pair commits synchronously only if both replicas are set so (`ag:AG-03`).
-        FailoverObstacle::AsynchronousCommit if has_asynchronous_partners_only(estate, unfit) => {
-            format!("make both {on} and the primary synchronous and wait until {on} is synchronized")
-        }
-        FailoverObstacle::AsynchronousCommit => {
-            format!("make {on} synchronous and wait until it is synchronized")
-        }
-        FailoverObstacle::InstanceStopped => format!("start SQL Server on {on}"),
-        FailoverObstacle::InstanceHangs => format!("restart SQL Server on {on}"),
-        FailoverObstacle::NotInCluster | FailoverObstacle::NodeDown => format!("bring {on} back"),
+        InstanceStopped => to_do(format!("start SQL Server on {on}")),
+        InstanceHangs => to_do(format!("restart SQL Server on {on}")),
+        NotInCluster | NodeDown => to_do(format!("bring {on} back")),
     }
 }
 
@@ -296,7 +256,7 @@ fn advice_after_refusal(
         Some(Reason::ResumeIsNotEnough) => {
             let group = estate.availability_group(refusal.availability_group)?;
             let replica = estate.replica_able_to_run_on(group, refusal.target_node?)?;
-            return stalls::advise(estate, replica).map(Statement::to_do);
+            return stalls::advise(estate, replica);
         }
         Some(Reason::AlreadyPrimary | Reason::Locked) => return None,
         _ if matches!(failure, CommandFailure::Refused(Verb::Set | Verb::Resume, _)) => return None,
@@ -307,12 +267,11 @@ fn advice_after_refusal(
     let instead =
         alternative.map(|ready| format!("fail over to {}{tool} instead", format_node(estate, ready)));
     let Some(unfit) = refusal.ineligible_replicas.first() else { return instead.map(Statement::to_do) };
-    let choices: Vec<String> = instead.into_iter().chain([replica_repair_advice(estate, unfit)]).collect();
-    let advice = Statement::to_do(choices.join(", or ")).with_commands(repair_command(estate, unfit));
-    let is_only_grant =
-        choices.len() == 1 && unfit.obstacle == FailoverObstacle::SystemAccountLacksPermissions;
-    let server = estate.replicas[unfit.replica].server_name.clone();
-    Some(if is_only_grant { advice.about(Subject::SystemPermissions(server)) } else { advice })
+    let advice = advise_on_obstacle(estate, unfit, "");
+    Some(match instead {
+        Some(instead) => advice.after_alternative(instead),
+        None => advice,
+    })
 }
 
 /// Returns the advice to fail over in SQL Server, for when the cluster refuses to move an availability group

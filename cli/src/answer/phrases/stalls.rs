@@ -1,5 +1,6 @@
 //! Words why a replica gets no data or lags, where the export shows it.
 
+use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawKind};
@@ -7,9 +8,12 @@ use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::replica_health::UnusableState;
 use callboard_sim::model::stall::Stall;
 
+use crate::answer::Statement;
+use crate::json::parts::CommandV1;
+use crate::plan::only_command;
 use crate::text::phrases::{display_host, join_list};
-use crate::text::printable;
 use crate::text::takeover::describe_fix;
+use crate::text::{fixes, printable};
 
 pub(crate) struct Cause {
     pub(crate) clause: String,
@@ -20,7 +24,7 @@ pub(crate) struct Cause {
 pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_databases: bool) -> Cause {
     let replica = &estate.replicas[id];
     let server = display_host(&replica.server_name);
-    match stall {
+    let cause = match stall {
         Stall::ServerDown => Cause {
             clause: "its server is down".to_owned(),
             fix: "check that it catches up once the server runs".to_owned(),
@@ -45,14 +49,22 @@ pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_d
             Cause { clause: format!("{clause} on the primary"), fix }
         }
         Stall::Suspended => suspension(replica, names_databases),
+    };
+    match Fix::of_stall(estate, id, stall).filter(|_| names_databases) {
+        Some(fix) => Cause { fix: fixes::describe(estate, &fix), ..cause },
+        None => cause,
     }
 }
 
 /// Returns all the work that gets data to a replica, in order; `None` if the estate states no reason.
-pub(super) fn advise(estate: &Estate, id: ReplicaId) -> Option<String> {
-    let stalls = estate.stalls(id).into_iter().filter(|stall| *stall != Stall::ServerDown);
-    let steps = Vec::from_iter(stalls.map(|stall| describe(estate, id, stall, true).fix));
-    (!steps.is_empty()).then(|| steps.join("; then "))
+pub(super) fn advise(estate: &Estate, id: ReplicaId) -> Option<Statement> {
+    let mut stalls = estate.stalls(id);
+    stalls.retain(|stall| *stall != Stall::ServerDown);
+    let steps = Vec::from_iter(stalls.iter().map(|stall| describe(estate, id, *stall, true).fix));
+    let fixes: Option<Vec<Fix>> = stalls.iter().map(|stall| Fix::of_stall(estate, id, *stall)).collect();
+    let command = fixes.and_then(|fixes| only_command(estate, &fixes)).map(CommandV1::on_server);
+    (!steps.is_empty())
+        .then(|| Statement::to_do(steps.join("; then ")).with_commands(command).advising(steps))
 }
 
 pub(crate) fn list_databases(names: &[String]) -> String {

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::fix::Fix;
 use callboard_sim::impact::readiness::{Gravity, MetObjection, Objection};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{FlawEffect, FlawKind, TakeoverCondition};
@@ -10,6 +11,7 @@ use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::verdict::{HarmKind, HarmedObject, RunEffects};
 
+use super::fixes;
 use super::wording::{format_node, format_nodes, format_role};
 use crate::answer::{Answer, Statement, Weight};
 use crate::json::parts::LabelV1;
@@ -25,7 +27,10 @@ pub(crate) fn add_objections(answer: &mut Answer, estate: &Estate, effects: &Run
     let mut all = Vec::new();
     for met @ MetObjection { role, node, objection, gravity } in objections {
         let problem = describe_objection_on(estate, *node, objection);
-        let remedy = Statement::to_do(describe_remedy(estate, *node, objection));
+        let remedy = match objection.flaw().and(Fix::of_objection(estate, *role, *node, objection)) {
+            Some(fix) => fixes::advise(estate, LabelV1::ToDo, &[fix], ""),
+            None => Statement::to_do(describe_remedy(estate, *role, *node, objection)),
+        };
         let statements = match (gravity, objection) {
             (Gravity::Harm, _) if is_cause_of_failure(met, &harms) => continue,
             (Gravity::Harm, _) => {

@@ -43,9 +43,9 @@ pub(in crate::answer) fn add_failover_side_effects(
         answer.state(LabelV1::Effect, [clause]);
     }
     for stopped in &availability.stopped_secondary_replicas {
-        let restart = replicas::replica_repair_advice(estate, stopped);
+        let restart = replicas::advise_on_obstacle(estate, stopped, "; the cluster will not do it for you");
         let subject = Subject::Instance(estate.replicas[stopped.replica].server_name.clone());
-        answer.add(Statement::to_do(format!("{restart}; the cluster will not do it for you")).about(subject));
+        answer.add(restart.about(subject));
     }
     for one in &availability.suspended_replicas {
         let clause = format!(

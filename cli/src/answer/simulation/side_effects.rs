@@ -1,12 +1,12 @@
 //! What a run costs availability groups besides their outages: what stays behind, readers, backups, the log.
 
 use callboard_sim::impact::readiness::Objection;
+use callboard_sim::impact::shared_objects::other_users;
 use callboard_sim::impact::{Gap, GroupSideEffect, SideEffect};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::availability::LostDatabases;
 
-use crate::analysis::shared_objects::other_users;
 use crate::answer::phrases::recovery::fixes::advise_unfit_partner;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::wording::quoted_group_name;

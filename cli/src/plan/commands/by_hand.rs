@@ -103,9 +103,6 @@ pub(in crate::plan) fn console_write_command(
         (Setting::Resource(_), Value::Resource { role, .. }) => {
             piped(&format!("Move-ClusterResource -Group {}", literal(&localized_role_name(after, role))))
         }
-        (Setting::State(_), _) => {
-            piped(if *to == Value::ONLINE { "Start-ClusterResource" } else { "Stop-ClusterResource" })
-        }
         (Setting::ObjectName { .. }, _) => {
             format!("({}).Name = {text}", object_lookup_command(kind, &from.to_string()))
         }
@@ -126,10 +123,6 @@ pub(in crate::plan) fn console_write_command(
                 String::from_iter(companions)
             ))
         }
-        (Setting::Property(_, of), _) => property_command(&object, of, to),
-        (Setting::PreferredOwners(_) | Setting::PossibleOwners(_), _) => {
-            piped(&format!("Set-ClusterOwnerNode -Owners {}", join_powershell_strings(&to.names(), ", ")))
-        }
         (Setting::Dependencies(_), _) => {
             piped(&format!("Set-ClusterResourceDependency -Dependency {}", dependency_expression(to)))
         }
@@ -142,11 +135,26 @@ pub(in crate::plan) fn console_write_command(
             "Get-ClusterCheckpoint | Where-Object {{ $_.Name -eq {} }} | Remove-ClusterCheckpoint -Force",
             literal(key)
         )),
-        _ => match node_local_command(setting, from, to) {
-            Some(command) => invoke_on_owning_node(setting, &command),
-            None => call.to_console_text(&object),
-        },
+        _ => plain_write_command(&object, setting, from, to).unwrap_or_else(|| call.to_console_text(&object)),
     }
+}
+
+/// Returns the command for a setting that needs to know nothing else of the cluster. `object` looks its owner up.
+pub(super) fn plain_write_command(
+    object: &str,
+    setting: &Setting,
+    from: &Value,
+    to: &Value,
+) -> Option<String> {
+    Some(match setting {
+        Setting::State(_) if *to == Value::ONLINE => format!("{object} | Start-ClusterResource"),
+        Setting::State(_) => format!("{object} | Stop-ClusterResource"),
+        Setting::Property(_, of) => property_command(object, of, to),
+        Setting::PreferredOwners(_) | Setting::PossibleOwners(_) => {
+            format!("{object} | Set-ClusterOwnerNode -Owners {}", join_powershell_strings(&to.names(), ", "))
+        }
+        _ => invoke_on_owning_node(setting, &node_local_command(setting, from, to)?),
+    })
 }
 
 /// Returns the command that changes a service, registry value, file or folder on the node that has it.

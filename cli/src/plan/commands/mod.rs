@@ -3,6 +3,7 @@
 pub(super) mod by_hand;
 mod call;
 mod cloud;
+pub(super) mod fixes;
 mod groups;
 pub(super) mod guide;
 mod manual;

@@ -19,9 +19,15 @@ pub(super) enum Commands {
 }
 
 /// Returns what a person can paste to make a repair.
-pub(crate) fn repair_command(repair: &Repair) -> String {
+pub(super) fn repair_command(repair: &Repair) -> String {
     if let Repair::ResumeNode { node } = repair {
         return format!("Resume-ClusterNode -Name {} -Failback NoFailback", literal(node));
+    }
+    // The script grants one permission at a time, so that it can check and revoke each.
+    if let Repair::GrantSystem { missing, login, .. } = repair {
+        let mut statements = Vec::from_iter(login.map(tsql::repair_local_system_login_statement));
+        statements.push(tsql::grant_to_local_system_statement(missing.iter().copied()));
+        return format!("{} -- {}", statements.join("; "), tsql::local_system_name_notice());
     }
     let command = match Commands::of(repair, false) {
         Commands::Windows { by_hand, .. } => by_hand,
@@ -34,7 +40,7 @@ pub(crate) fn repair_command(repair: &Repair) -> String {
 }
 
 /// Returns one command for some repairs; `None` if they are several, and not all T-SQL for one instance.
-pub(crate) fn joint_repair_command(repairs: &[Repair]) -> Option<String> {
+pub(super) fn joint_repair_command(repairs: &[Repair]) -> Option<String> {
     let (first, further) = repairs.split_first()?;
     if further.is_empty() {
         return Some(repair_command(first));

@@ -30,7 +30,8 @@ pub(super) fn describe_target(target: &UnreadyTarget) -> SafetyCheckProblemV1 {
             describe_objection_on(estate, met.node, &met.objection)
         ),
     };
-    let text = format!("{problem}. To fix it, {}.", describe_remedy(estate, met.node, &met.objection));
+    let text =
+        format!("{problem}. To fix it, {}.", describe_remedy(estate, met.role, met.node, &met.objection));
     safety_problem_at_step(
         *step,
         met.objection.meaning().keyword,

@@ -89,7 +89,7 @@ fn read_repair(WorkReader { export, open, evidence }: &WorkReader<'_>, repair: &
         Repair::GrantConnect { .. } => has_checked(ReplicaCheck::Connect),
         Repair::StartEndpoint { .. } => has_checked(ReplicaCheck::Endpoint),
     };
-    let [faulty, repaired] = repair.values();
+    let [faulty, repaired] = Value::around(repair);
     if open.contains(&repair.identity()) { Some(faulty) } else { is_read.then_some(repaired) }
 }
 

@@ -1,5 +1,6 @@
 //! Simulated plan steps. Each change keeps the cluster's state before and after it.
 
+use callboard_sim::impact::fix::Repair;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
@@ -81,7 +82,12 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         Setting::Property(name, property) => (property.of, name),
         Setting::Adapter(adapter) => (Kind::Node, &adapter.node),
         Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
-        Setting::Repair(repair) => repair.owner(),
+        Setting::Repair(repair) => match &**repair {
+            Repair::ResumeDatabases { group, .. } => (Kind::Resource, group),
+            // An instance is no object of the cluster.
+            _ if repair.is_in_sql_server() => (Kind::Estate, ""),
+            _ => (Kind::Node, repair.place()),
+        },
         Setting::Witness => (Kind::Quorum, ""),
         Setting::PackagesCopied(moved) => {
             moved.to.volume.as_ref().map_or((Kind::Estate, ""), |at| (at.kind(), at.name()))

@@ -2,8 +2,8 @@
 
 use super::Path;
 use super::candidates::Candidates;
-use super::fixes::TargetFix;
 use super::search::Search;
+use crate::impact::fix::Fix;
 use crate::impact::readiness::{Objection, Readiness};
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::ids::{GroupId, NodeId};
@@ -40,7 +40,7 @@ impl Search<'_> {
             for &(role, node) in &targets {
                 for _ in 0..MAX_FIXES {
                     let Some(fix) = self.candidates(&fixed).next_fix(role, node) else { break };
-                    self.make_fix(&mut fixed, fix);
+                    self.make_fix(&mut fixed, fix, node);
                 }
             }
             self.fail_over(&mut fixed, false, false);
@@ -80,7 +80,7 @@ impl Candidates<'_> {
         nodes
     }
 
-    fn next_fix(self, role: GroupId, node: NodeId) -> Option<TargetFix> {
+    fn next_fix(self, role: GroupId, node: NodeId) -> Option<Fix> {
         let Candidates { estate, world, .. } = self;
         let mut objections = Readiness::of(estate, world, role, node).objections;
         if objections.contains(&Objection::NotPossibleOwner) {
@@ -92,12 +92,13 @@ impl Candidates<'_> {
         {
             objections.retain(|objection| !matches!(objection, Objection::NoRestart(_)));
         }
-        let mut fixes = objections.iter().filter_map(|objection| TargetFix::of(estate, objection, node));
-        fixes.find(TargetFix::is_settable)
+        let mut fixes =
+            objections.iter().filter_map(|objection| Fix::of_objection(estate, role, node, objection));
+        fixes.find(|fix| fix.assignment(estate).is_some())
     }
 
     /// Only SQL Server Setup proves that a node which is no possible owner has the storage of a role.
-    fn allow_installed_node(self, role: GroupId, node: NodeId) -> Option<TargetFix> {
+    fn allow_installed_node(self, role: GroupId, node: NodeId) -> Option<Fix> {
         let estate = self.estate;
         let members = &estate.groups[role].resources;
         let has_stand_alone_instance = estate.replicas.iter().any(|replica| {
@@ -108,6 +109,6 @@ impl Candidates<'_> {
         let barred = members.iter().find(|one| {
             !estate.resources[**one].possible_owners.contains(node) && !estate.is_alternative(**one)
         })?;
-        is_installed.then_some(TargetFix::AllowOwner(*barred, node))
+        is_installed.then_some(Fix::AllowOwner(*barred, node))
     }
 }

@@ -13,9 +13,9 @@ mod way_back;
 
 use std::collections::BTreeSet;
 
-use self::fixes::TargetFix;
 use self::search::Search;
 use crate::decisions::quiescence::{self, Quiescence};
+use crate::impact::fix::Fix;
 use crate::model::estate::Estate;
 use crate::model::ids::{EstateId, GroupId, Id, ResourceId};
 use crate::model::scenario::Scenario;
@@ -74,7 +74,7 @@ pub struct Step {
     pub before: World,
     /// The fix of a failover target that the step makes, if it is one.
     #[doc(hidden)]
-    pub fix: Option<TargetFix>,
+    pub fix: Option<Fix>,
     loses_data: bool,
 }
 

@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::candidates::Candidates;
-use super::fixes::TargetFix;
+use super::fixes::Assignment;
 use super::{Path, Step, Way};
 use crate::impact;
+use crate::impact::fix::Fix;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
-use crate::model::ids::{GroupId, NodeSet, ResourceId};
+use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::verb::{Action, Setting, SettingTarget, StartKind};
 use crate::run::Run;
@@ -38,7 +39,7 @@ pub(super) struct Search<'a> {
     /// The amount of work at which the current phase stops trying.
     work_limit: usize,
     /// The fixes that were tried, by their actions.
-    fixes: Vec<(Action, TargetFix)>,
+    fixes: Vec<(Action, Fix)>,
     /// The nodes to which no role is to go.
     avoided: NodeSet,
 }
@@ -273,12 +274,24 @@ impl<'a> Search<'a> {
         }
     }
 
-    pub(super) fn make_fix(&mut self, path: &mut Path, fix: TargetFix) {
-        let next = self.sequel.add_version(path.end.estate, |estate| fix.apply(estate));
-        if let Some(action) = fix.to_action(self.sequel.estate_version(next), (path.end.estate, next)) {
-            self.fixes.push((action.clone(), fix));
-            self.take(path, vec![action]);
-        }
+    pub(super) fn make_fix(&mut self, path: &mut Path, fix: Fix, node: NodeId) {
+        let version = path.end.estate;
+        let Some(Assignment { key, value, .. }) = fix.assignment(self.sequel.estate_version(version)) else {
+            return;
+        };
+        let action = Action::Set(Setting {
+            of: if let Fix::AllowOwner(resource, _) = fix {
+                SettingTarget::Resource(resource)
+            } else {
+                SettingTarget::Node(node)
+            },
+            property: key.to_owned(),
+            value,
+            next: vec![(version, self.sequel.add_version(version, |estate| fix.assign(estate, node)))],
+            side_effects: SettingSideEffects::default(),
+        });
+        self.fixes.push((action.clone(), fix));
+        self.take(path, vec![action]);
     }
 
     pub(super) fn roles_without_primary(&self, path: &Path) -> BTreeSet<GroupId> {

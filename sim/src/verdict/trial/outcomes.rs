@@ -219,6 +219,7 @@ pub fn are_nodes_identical(estate: &Estate) -> bool {
             capacity,
             starts_up,
             starts_paused,
+            has_restart_pending: _,
             registry_known,
             registry,
             open_keys,

@@ -13,13 +13,13 @@ use crate::change::{ClusterDescription, Key, Kind, LiveCluster, Refusal, Setting
 use crate::words::names::same_name;
 
 impl ClusterDescription {
-    /// Returns a copy with a repair. `estate` is a model with the same replicas and primaries.
-    #[doc(hidden)]
-    pub fn with_repair(&self, estate: &Estate, repair: &Repair) -> ClusterDescription {
-        self.with_fault_of(estate, repair, false)
-    }
-
-    fn with_fault_of(&self, estate: &Estate, repair: &Repair, is_faulty: bool) -> ClusterDescription {
+    /// `estate` is a model with the same replicas and primaries.
+    pub(in crate::change) fn with_fault_of(
+        &self,
+        estate: &Estate,
+        repair: &Repair,
+        is_faulty: bool,
+    ) -> ClusterDescription {
         let mut next = self.clone();
         let flag = json!(is_faulty.then_some(true));
         match repair {

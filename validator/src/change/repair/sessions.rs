@@ -1,11 +1,11 @@
 //! What a repair, or its rollback, does to the data movement between replicas.
 
+use callboard_sim::impact::fix::has_running_node;
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
 use serde_json::Value as Json;
 
-use super::has_running_node;
 use crate::change::object::{list_items, text_or_empty};
 use crate::change::{ClusterDescription, Key};
 use crate::words::keywords::same_word;

@@ -5,6 +5,7 @@
 //! an Always On availability group".
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
@@ -12,18 +13,17 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind};
 use callboard_sim::verdict::recovery::{Path, Way, WayBack};
 use callboard_sim::world::{Machine, World};
-use callboard_validator::change::Repair;
 
-use super::{fixes, phrases};
+use super::phrases;
 use crate::answer::phrases::failure_causes::availability_group_of_role;
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_resources};
 use crate::json::advice::AdviceCommandV1;
 use crate::json::parts::{CommandV1, StepV1};
-use crate::plan::repair_command;
+use crate::plan::fix_call;
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
 use crate::text::phrases::{natural_key, to_sentence};
 use crate::text::powershell::string_literal_for_console as literal;
-use crate::text::{printable, tsql};
+use crate::text::{fixes, printable, tsql};
 
 /// A server, and the command to run there.
 type Call = (String, String);
@@ -127,7 +127,7 @@ fn of_path(
     let mut commands = Vec::new();
     for step in &path.steps {
         if let Some(fix) = &step.fix {
-            commands.push(simulated(&fixes::describe(estate, fix), fixes::command(estate, fix)));
+            commands.push(simulated(&fixes::describe(estate, fix), fix_call(estate, fix)));
             continue;
         }
         let server = |action: &Action| for_action(estate, &step.before, action).map(|(server, _)| server);
@@ -185,9 +185,7 @@ fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
             };
             Some((name(node), command))
         }
-        Action::Resume { node, .. } => {
-            Some((name(node), repair_command(&Repair::ResumeNode { node: name(node) })))
-        }
+        Action::Resume { node, .. } => fix_call(estate, &Fix::resume_node(estate, node)),
         Action::ServiceKill(target) => {
             let (node, service) = windows_service(estate, world, target)?;
             let process = format!(

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::Gap;
+use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::server_object::Cost;
@@ -22,6 +23,7 @@ use crate::answer::{Priority, Statement, Weight};
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
 use crate::text::count_with_noun;
+use crate::text::fixes::describe;
 use crate::text::like_groups::Groups;
 use crate::text::line::{GROUP, Line};
 use crate::text::phrases::singular_or_plural;
@@ -50,7 +52,9 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
     let instructions = commands::of_recovery(estate, way);
     let mut steps = commands::to_steps(&instructions);
     let has_commands = steps.iter().any(|step| !step.commands.is_empty());
+    let mut fixes = fixes_in(estate, &way.path);
     if steps.len() > MAX_SHOWN_STEPS {
+        fixes.clear();
         let more = steps.split_off(MAX_SHOWN_STEPS - 1).len();
         steps.push(StepV1::new(format!("{more} more steps (--show recovery)"), []));
     }
@@ -58,7 +62,9 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
     let lead = if is_last_resort(recovery, at) { "as a last resort, " } else { "" };
     let outcome = describe_outcome(estate, recovery, way);
     let statement = if has_commands {
-        Statement::new(label, format!("{lead}follow these steps; {outcome}")).with_steps(steps)
+        Statement::new(label, format!("{lead}follow these steps; {outcome}"))
+            .with_steps(steps)
+            .advising(fixes)
     } else {
         Statement::new(label, format!("{lead}{}; {outcome}", describe_steps(estate, &way.path)))
     };
@@ -76,6 +82,18 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
             commands: commands::of_way_back(estate, way, back).iter().map(Instruction::to_json).collect(),
         }),
     })
+}
+
+fn fixes_in(estate: &Estate, path: &Path) -> Vec<String> {
+    let resumes = path.actions().filter_map(|action| {
+        if let Action::Resume { node, .. } = action { Some(Fix::resume_node(estate, *node)) } else { None }
+    });
+    path.steps
+        .iter()
+        .filter_map(|step| step.fix.clone())
+        .chain(resumes)
+        .map(|fix| describe(estate, &fix))
+        .collect()
 }
 
 fn label_of_way(at: usize) -> LabelV1 {
@@ -107,7 +125,7 @@ fn describe_steps(estate: &Estate, path: &Path) -> String {
         .steps
         .iter()
         .map(|step| match &step.fix {
-            Some(fix) => fixes::describe(estate, fix),
+            Some(fix) => describe(estate, fix),
             None => phrases::describe(estate, &step.before, &step.actions),
         })
         .collect();

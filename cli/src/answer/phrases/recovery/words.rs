@@ -6,7 +6,7 @@ use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::verb::{Action, StartKind};
 use callboard_sim::record_text::object_name;
-use callboard_sim::verdict::recovery::fixes::{TargetFix, is_of_account};
+use callboard_sim::verdict::recovery::fixes::Assignment;
 use callboard_sim::verdict::recovery::{Path, Step};
 use callboard_validator::words::names::same_name;
 
@@ -18,9 +18,11 @@ fn of_step(estate: &Estate, Step { actions, fix, .. }: &Step) -> Vec<String> {
     let first = &actions[0];
     let mut targets: Vec<String> = actions.iter().filter_map(|action| target(estate, action)).collect();
     let mut keys = keys(estate, first);
-    if let Some((name, node)) = fix.as_ref().and_then(|fix| target_of_fix(estate, fix)) {
-        targets = vec![name.clone()];
-        keys.extend(node.map(|node| ("node", estate.cluster.nodes[node].name.clone())));
+    if let Some(Assignment { target: Some(name), node, .. }) =
+        fix.as_ref().and_then(|fix| fix.assignment(estate))
+    {
+        targets = vec![name.to_owned()];
+        keys.extend(node.map(|node| ("node", node.to_owned())));
     }
     if !targets.iter().all(|name| is_plain(name)) {
         targets.iter_mut().for_each(|name| name.insert_str(0, "target="));
@@ -31,17 +33,6 @@ fn of_step(estate: &Estate, Step { actions, fix, .. }: &Step) -> Vec<String> {
     }
     let keys = keys.into_iter().map(|(key, value)| format!("{key}={value}"));
     [first.verb().info().name.to_owned()].into_iter().chain(targets).chain(keys).collect()
-}
-
-/// Returns the target of a fix that is no object of the cluster, and the node of a service.
-fn target_of_fix<'a>(estate: &'a Estate, fix: &'a TargetFix) -> Option<(&'a String, Option<NodeId>)> {
-    Some(match fix {
-        TargetFix::GrantPermissions(replica, _) => (&estate.replicas[*replica].server_name, None),
-        TargetFix::EnableService(id) => (&estate.services[*id].name, Some(estate.services[*id].node)),
-        TargetFix::RemoveFlaw(_, flaw) if is_of_account(flaw) => (&flaw.subject, None),
-        TargetFix::RemoveFlaw(_, flaw) => (flaw.service.as_ref()?, Some(flaw.node)),
-        TargetFix::AllowOwner(..) => return None,
-    })
 }
 
 /// Returns whether a name can't be taken for an option, a key, a list or a keyword.

@@ -1,11 +1,11 @@
 //! Checks that no step replaces a login, job or other object that another group uses.
 
+use callboard_sim::impact::shared_objects::other_users;
 use callboard_validator::change::{ReplicaOperation, Setting};
 use callboard_validator::words::names::same_name;
 
 use super::SafetyGate;
 use super::reasons::OverridableBlocker;
-use crate::analysis::shared_objects::other_users;
 use crate::plan::planner::step::PlanStep;
 
 impl SafetyGate {

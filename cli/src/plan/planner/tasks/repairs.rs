@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::{Repair, ReplicaOperation, Setting};
+use callboard_validator::change::{Repair, ReplicaOperation, Setting, Value};
 use callboard_validator::words::names::folded;
 
 use super::Task;
@@ -13,7 +13,7 @@ pub(super) fn repair_task(repair: Repair) -> Task {
     let title = to_sentence(&RepairWords::of(&repair).step).trim_end_matches('.').to_owned();
     let sequel = repair.sequel();
     [repair].into_iter().chain(sequel).fold(Task::new(title), |task, part| {
-        let [_, repaired] = part.values();
+        let [_, repaired] = Value::around(&part);
         task.with_write(Setting::Repair(Box::new(part)), repaired)
     })
 }

@@ -1,21 +1,21 @@
 //! Finds the groups that the replacement of a login, job or other object would harm. Such an object belongs to an
 //! instance, so the one that is wrong for one group can be right for another.
 
-use callboard_sim::impact::Gap;
-use callboard_sim::model::availability_group::AvailabilityGroup;
-use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{ReplicaId, ResourceId};
-use callboard_sim::model::server_object::{Cost, Difference};
-use callboard_validator::words::names::same_name;
+use super::Gap;
+use super::cause::same_name;
+use crate::model::availability_group::AvailabilityGroup;
+use crate::model::estate::Estate;
+use crate::model::ids::{ReplicaId, ResourceId};
+use crate::model::server_object::{Cost, Difference};
 
 /// A group for which an object is right as it is.
-pub(crate) struct OtherUser {
-    pub(crate) group: ResourceId,
+pub struct OtherUser {
+    pub group: ResourceId,
     /// False if the estate does not show whether the group uses the object.
-    pub(crate) is_certain: bool,
+    pub is_certain: bool,
 }
 
-pub(crate) fn other_users(estate: &Estate, gap: &Gap) -> Vec<OtherUser> {
+pub fn other_users(estate: &Estate, gap: &Gap) -> Vec<OtherUser> {
     let user = |group: &AvailabilityGroup| {
         let replica_on = |server: &str| {
             group.replicas.iter().copied().find(|id| same_name(&estate.replicas[*id].server_name, server))
@@ -40,15 +40,15 @@ pub(crate) fn other_users(estate: &Estate, gap: &Gap) -> Vec<OtherUser> {
 }
 
 /// The gaps that keep a group from working on a replica.
-pub(crate) struct Gaps {
+pub struct Gaps {
     /// Those that can be closed without harm.
-    pub(crate) harmless: Vec<Gap>,
+    pub harmless: Vec<Gap>,
     /// Those whose object another group may use as it is.
-    pub(crate) shared: Vec<Gap>,
+    pub shared: Vec<Gap>,
 }
 
 impl Gaps {
-    pub(crate) fn of(estate: &Estate, replica: ReplicaId) -> Gaps {
+    pub fn of(estate: &Estate, replica: ReplicaId) -> Gaps {
         let all = Gap::find(estate, replica, Cost::NotWorking).into_iter();
         let (harmless, shared) = all.partition(|gap| other_users(estate, gap).is_empty());
         Gaps { harmless, shared }
