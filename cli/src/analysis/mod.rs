@@ -5,6 +5,7 @@ pub(crate) mod chains;
 pub(crate) mod checkup;
 pub mod counter_example;
 pub mod difference;
+pub(crate) mod fault_recoveries;
 pub(crate) mod findings;
 pub mod lessons;
 pub(crate) mod log_errors;

@@ -8,7 +8,7 @@ use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{GroupId, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::Millis;
@@ -23,6 +23,7 @@ use callboard_sim::verdict::trial::Harm;
 use callboard_sim::world::World;
 
 use super::checkup::Exam;
+use super::fault_recoveries::{FaultRecoveries, KeyStep};
 use super::sweep::SweepResult;
 
 /// The way in which service returns after a failure, from the best to the worst.
@@ -34,9 +35,7 @@ pub(crate) enum RecoveryMode {
     Unknown,
     /// A random choice of the cluster decides whether somebody must act.
     ManualByChance,
-    Manual,
-    /// Unless the fault is repaired, only a forced failover to this node helps.
-    ForcedFailover(NodeId),
+    Manual(KeyStep),
     /// A role comes back Online, but clients cannot use it.
     NotWorking,
 }
@@ -78,6 +77,7 @@ pub(crate) fn list<'a, T>(
     sweep: &SweepResult,
     components: &'a [Component<'a, T>],
     is_data_uncertain: bool,
+    mut recoveries: FaultRecoveries<'_>,
 ) -> Vec<FailureRow<'a, T>> {
     let estate = &sweep.vocabulary.estate;
     let risks = Risks { sweep, stranding: stranding_faults(sweep), is_uncertain: is_data_uncertain };
@@ -100,7 +100,13 @@ pub(crate) fn list<'a, T>(
         let passing = own.flat_map(|part| &part.cases).filter(passes).map(downtime_of);
         let downtime =
             passing.chain(loss.outages.iter().filter_map(|hit| hit.downtime())).max().unwrap_or_default();
-        let (recovery, data) = risks.judge(recovery_of_loss(loss), &is_own);
+        let mut recovery = recovery_of_loss(loss);
+        if let RecoveryMode::Manual(step) = &mut recovery
+            && let Some(fault) = sweep.vocabulary.script.iter().find(|one| is_own(&one.action))
+        {
+            *step = recoveries.key_step(&fault.action);
+        }
+        let data = risks.data_at_risk(recovery, &is_own);
         add(
             Scope::Losses,
             FailureRow { losses: vec![&loss.fault], components: Vec::new(), recovery, downtime, data },
@@ -118,13 +124,20 @@ pub(crate) fn list<'a, T>(
             continue;
         }
         let is_own = |fault: &Action| faults_of(part).any(|own| own == fault);
-        // A sweep watches only services, so it misses a disk that stays lost while they restart without it.
-        let (recovery, data) = match risks.judge(recovery_of_component(part.survives, harm), &is_own) {
-            (RecoveryMode::ForcedFailover(node), data) => (RecoveryMode::ForcedFailover(node), data),
-            _ if is_data_disk(estate, worst) => (RecoveryMode::Manual, DataRisk::SinceBackup),
-            judged => judged,
-        };
-        let needs_person = matches!(recovery, RecoveryMode::Manual | RecoveryMode::ForcedFailover(_));
+        let mut recovery = recovery_of_component(part.survives, harm);
+        let mut data = risks.data_at_risk(recovery, &is_own);
+        // The faults of a component need different steps, so its row names only one that costs data.
+        if let RecoveryMode::Manual(step) = &mut recovery
+            && let Some(fault) = risks.costliest_fault(&is_own)
+            && let forced @ KeyStep::ForcedFailover(_) = recoveries.key_step(fault)
+        {
+            *step = forced;
+        } else if is_data_disk(estate, worst) {
+            // A sweep watches only services, so it misses a disk that stays lost while they restart without it.
+            recovery = RecoveryMode::Manual(KeyStep::Other);
+            data = DataRisk::SinceBackup;
+        }
+        let needs_person = matches!(recovery, RecoveryMode::Manual(_));
         let scope = if needs_person { Scope::OneKind(part.kind) } else { Scope::AnyKind };
         add(scope, FailureRow { losses: Vec::new(), components: vec![part], recovery, downtime, data });
     }
@@ -172,7 +185,7 @@ fn recovery_of_loss(loss: &Loss) -> RecoveryMode {
     };
     let outages: Vec<&Consequence> = loss.consequences.iter().filter(is_outage).collect();
     if outages.iter().any(|harm| !harm.is_by_chance) {
-        RecoveryMode::Manual
+        RecoveryMode::Manual(KeyStep::Other)
     } else if outages.len() < loss.consequences.len() {
         RecoveryMode::NotWorking
     } else if !outages.is_empty() {
@@ -187,7 +200,7 @@ fn recovery_of_loss(loss: &Loss) -> RecoveryMode {
 fn recovery_of_component(survives: Survives, harm: Option<Harm>) -> RecoveryMode {
     match (survives, harm) {
         (Survives::Unknown, _) => RecoveryMode::Unknown,
-        (_, Some(Harm::Offline | Harm::DataLoss)) => RecoveryMode::Manual,
+        (_, Some(Harm::Offline | Harm::DataLoss)) => RecoveryMode::Manual(KeyStep::Other),
         (_, Some(Harm::UntilRetry)) => RecoveryMode::AtRetry,
         (Survives::Wrong | Survives::No, _) | (_, Some(Harm::WrongConfiguration)) => RecoveryMode::NotWorking,
         (Survives::Yes, _) => RecoveryMode::Automatic,
@@ -202,10 +215,19 @@ struct Risks<'a> {
 }
 
 impl Risks<'_> {
-    /// Returns the data at risk in the faults that `is_own` accepts, and the recovery that follows from it.
-    fn judge(&self, recovery: RecoveryMode, is_own: &dyn Fn(&Action) -> bool) -> (RecoveryMode, DataRisk) {
+    /// Returns the fault whose recovery loses the most, among those that `is_own` accepts.
+    fn costliest_fault(&self, is_own: &dyn Fn(&Action) -> bool) -> Option<&Action> {
+        let downtimes = self.sweep.availability_groups.downtimes.iter();
+        let costly = downtimes.filter(|one| matches!(one.data_loss, DataLoss::Possible { .. }));
+        let own =
+            costly.filter_map(|one| Some((one.data_loss, single_faults(one).find(|fault| is_own(fault))?)));
+        own.max_by_key(|(loss, _)| *loss).map(|(_, fault)| fault)
+    }
+
+    /// Returns the data that the recovery from those faults loses.
+    fn data_at_risk(&self, recovery: RecoveryMode, is_own: &dyn Fn(&Action) -> bool) -> DataRisk {
         if self.stranding.iter().any(|(_, fault)| is_own(fault)) {
-            return (recovery, DataRisk::SinceBackup);
+            return DataRisk::SinceBackup;
         }
         let downtimes = self.sweep.availability_groups.downtimes.iter();
         let own = Vec::from_iter(downtimes.filter(|one| single_faults(one).any(is_own)));
@@ -215,17 +237,11 @@ impl Risks<'_> {
         let is_open = self.is_uncertain || has_groups && recovery == RecoveryMode::Unknown;
         let least = if is_open { DataLoss::Unknown } else { DataLoss::None };
         let loss = worst.map_or(least, |one| one.data_loss.max(least));
-        let recovery = match (recovery, loss, worst.and_then(|one| one.required_failover)) {
-            (RecoveryMode::Manual, DataLoss::Possible { .. }, Some(failover)) => {
-                RecoveryMode::ForcedFailover(failover.new_primary_node)
-            }
-            _ => recovery,
-        };
         let databases =
             own.iter().flat_map(|one| lost(one).iter().map(|name| (one.availability_group, name)));
         match BTreeSet::from_iter(databases).len() {
-            0 => (recovery, DataRisk::OfFailover(loss)),
-            count => (recovery, DataRisk::Databases(count)),
+            0 => DataRisk::OfFailover(loss),
+            count => DataRisk::Databases(count),
         }
     }
 }
@@ -283,7 +299,7 @@ mod tests {
             (Survives::No, Some(Harm::Outage), RecoveryMode::NotWorking),
             (Survives::Wrong, Some(Harm::WrongConfiguration), RecoveryMode::NotWorking),
             (Survives::No, Some(Harm::UntilRetry), RecoveryMode::AtRetry),
-            (Survives::No, Some(Harm::Offline), RecoveryMode::Manual),
+            (Survives::No, Some(Harm::Offline), RecoveryMode::Manual(KeyStep::Other)),
         ] {
             assert_eq!(recovery_of_component(survives, harm), expected, "{survives:?}, {harm:?}");
         }

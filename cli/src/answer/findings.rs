@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
+use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
 use super::{Answer, Headline, Priority, Statement, Unknown, Weight, checkup};
 use crate::json::answer::{AnswerV1, TableV1};
@@ -103,12 +104,13 @@ pub(crate) fn severity_label(severity: Severity) -> &'static str {
     if severity == Severity::Info { "note" } else { severity.name() }
 }
 
-/// `problems` are those of the only file, if it is an estate that was examined.
+/// `examined` is the only file, if it is an estate that was examined.
 pub(crate) fn validation_answer(
     names: &[String],
     reports: &[Report],
-    problems: Option<&ProblemsV1>,
+    examined: Option<&ExaminedFile>,
 ) -> AnswerV1 {
+    let problems = examined.map(|file| &file.problems);
     let findings = sorted_findings(reports);
     let files = match names {
         [one] => one.clone(),
@@ -124,7 +126,7 @@ pub(crate) fn validation_answer(
     if let Some(problems) = problems {
         checkup::add_problems(&mut answer, &files, problems, checkup::Form::BesideFindings);
     }
-    show_findings(&mut answer, reports);
+    show_findings(&mut answer, reports, examined);
     propose_next_step(&mut answer, names, reports);
     let rows = findings.iter().map(|(place, finding, _)| {
         vec![
@@ -199,7 +201,7 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
 }
 
 /// Shows each finding with its fix. Beside errors or warnings, notes are only counted.
-fn show_findings(answer: &mut Answer, reports: &[Report]) {
+fn show_findings(answer: &mut Answer, reports: &[Report], examined: Option<&ExaminedFile>) {
     let listed = listed_findings(reports);
     let has_worse = listed.iter().any(|one| one.finding.severity > Severity::Info);
     let mut lines = Vec::new();
@@ -215,10 +217,14 @@ fn show_findings(answer: &mut Answer, reports: &[Report]) {
         let say = |label, text: &str| Statement::verbatim(label, text).weighing(weight).without_advice();
         lines.push(say(label, &format!("{} {file_location}: {}", finding.code, finding.message)));
         lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
-        lines.extend(match &finding.acknowledged {
-            Some(reason) => Some(say(LabelV1::Accepted, reason)),
-            None => finding.help.as_ref().map(|help| say(LabelV1::Fix, help)),
-        });
+        let fixes = examined.map_or_else(Vec::new, |file| file.fixes_of(finding));
+        match &finding.acknowledged {
+            Some(reason) => lines.push(say(LabelV1::Accepted, reason)),
+            None if fixes.is_empty() => {
+                lines.extend(finding.help.as_ref().map(|help| say(LabelV1::Fix, help)))
+            }
+            None => lines.extend(fixes),
+        }
     }
     let notes =
         reports.iter().flat_map(|report| &report.findings).filter(|one| one.severity == Severity::Info);

@@ -96,6 +96,14 @@ impl ProblemV1 {
     pub(crate) fn is_planned(&self) -> bool {
         self.remedy == RemedyV1::Change
     }
+
+    /// Returns what the fix plan ends, if that is less than the harm.
+    pub(crate) fn solved_part(&self) -> Option<String> {
+        self.outlasts_plan.then(|| match &self.cause {
+            Some(cause) => format!("only one cause: {cause}"),
+            None => format!("only in part: {}", self.summary),
+        })
+    }
 }
 
 /// One thing to fix, with its remedy.
@@ -142,10 +150,18 @@ pub struct ProblemV1 {
     /// The role that suffers; null if it is the whole cluster, or no role.
     #[serde(default)]
     pub role: Option<String>,
-    /// Whether an entry of `broken_now` covers it, as a server that is down covers its replicas.
+    /// Whether another entry covers it, as a server that is down covers its replicas, or has the same fix.
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_repetition: bool,
+    /// Whether the fix plan removes only its cause, because the failover also needs a fix that is left to a person.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub outlasts_plan: bool,
+    /// Whether `validate` has its fix beside a finding.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub has_own_finding: bool,
     /// The replica that lacks the server objects which `cause` names.
     #[doc(hidden)]
     #[serde(skip)]

@@ -124,7 +124,7 @@ impl DiagnosisV1 {
                 }
             }
             StatusV1::Mistakes => {
-                format!("{name} has {}", count_with_noun(self.problems.mistakes.len(), "problem"))
+                format!("{name} has {}", count_with_noun(self.problems.counts()[1], "problem"))
             }
             StatusV1::Unknown => format!("no problem found in {name}, but some facts are missing"),
         };

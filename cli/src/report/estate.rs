@@ -29,6 +29,7 @@ use super::survival::{self, BareComponent, Component};
 use super::table::FailureTableV1;
 use super::takeover::{self, TakeoverRowV1};
 use crate::analysis::checkup::Checkup;
+use crate::analysis::fault_recoveries::FaultRecoveries;
 use crate::analysis::single_failures;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::unknown;
@@ -108,7 +109,8 @@ impl EstateReportV1 {
         let world = World::new(&Scenario::without_script(estate.clone()));
         let Survival { components: parts, is_complete, is_uncertain } = survival::judge(swept, report, stop);
         let checkup = check_up(swept, report, &parts, describe, stop);
-        let parts = survival::describe_replays(swept, report, &checkup, parts);
+        let mut recoveries = FaultRecoveries::new(estate);
+        let parts = survival::describe_replays(swept, report, &checkup, parts, &mut recoveries);
         let mut verdict = describe_caveats(swept, is_complete, &world);
         let roles = roles::reported_roles(estate);
         verdict.extend(statements::build_survival_verdict(estate, &parts));
@@ -125,7 +127,7 @@ impl EstateReportV1 {
         );
         answer.unknown.extend(collect_unknown_facts(sweep_summary, &parts));
         let data = DataLossRiskV1::from_sweep(swept, is_uncertain, &mut answer);
-        let failures = single_failures::list(&checkup.exam, swept, &parts, data.is_uncertain);
+        let failures = single_failures::list(&checkup.exam, swept, &parts, data.is_uncertain, recoveries);
         answer.table = recovery_table::draw(&checkup.exam, estate, &failures);
         let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
         EstateReportV1 {

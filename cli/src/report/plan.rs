@@ -232,7 +232,14 @@ fn describe_data_loss(failover: &DataLossV1) -> Line {
 
 fn describe_cures(document: &PlanV1) -> Vec<String> {
     let cured = document.origin.problems.iter().flat_map(|problems| problems.planned());
-    cured.map(|mistake| format!("It fixes a problem: {}.", mistake.text)).collect()
+    cured
+        .map(|mistake| {
+            format!(
+                "It fixes {}.",
+                mistake.solved_part().unwrap_or_else(|| format!("a problem: {}", mistake.text))
+            )
+        })
+        .collect()
 }
 
 fn describe_risks(document: &PlanV1) -> Vec<String> {

@@ -8,6 +8,7 @@ use callboard_sim::model::verb::Action;
 use super::design_limits::describe_condition;
 use super::replay::FailureTimelineV1;
 use crate::analysis::checkup::Exam;
+use crate::analysis::fault_recoveries::KeyStep;
 use crate::analysis::single_failures::{DataRisk, FailureRow, RecoveryMode};
 use crate::answer::checkup::name_loss;
 use crate::answer::phrases::wording::format_node;
@@ -59,8 +60,14 @@ fn describe_recovery(estate: &Estate, recovery: RecoveryMode) -> String {
         RecoveryMode::AtRetry => "automatic, on retry".to_owned(),
         RecoveryMode::Unknown => "unknown".to_owned(),
         RecoveryMode::ManualByChance => "may be manual".to_owned(),
-        RecoveryMode::Manual => "manual".to_owned(),
-        RecoveryMode::ForcedFailover(node) => format!("forced failover to {}", format_node(estate, node)),
+        RecoveryMode::Manual(step) => match step {
+            KeyStep::Other => "manual".to_owned(),
+            KeyStep::Failover(node) => format!("manual failover to {}", format_node(estate, node)),
+            KeyStep::Fix => "manual, after a fix".to_owned(),
+            KeyStep::ForcedQuorum(node) => format!("forced quorum on {}", format_node(estate, node)),
+            KeyStep::ForcedFailover(node) => format!("forced failover to {}", format_node(estate, node)),
+            KeyStep::BringBack => "manual: bring it back".to_owned(),
+        },
         RecoveryMode::NotWorking => "Online, but not working".to_owned(),
     }
 }

@@ -12,6 +12,7 @@ use serde::Serialize;
 
 use super::replay::{FailureTimelineV1, WhatIfSimulation};
 use crate::analysis::checkup::Checkup;
+use crate::analysis::fault_recoveries::FaultRecoveries;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::recovery::WaysOut;
 use crate::analysis::sweep::SweepResult;
@@ -46,18 +47,21 @@ pub(super) fn describe_replays<'a>(
     report: &Report,
     checkup: &Checkup,
     parts: Vec<BareComponent<'a>>,
+    recoveries: &mut FaultRecoveries<'_>,
 ) -> Vec<Component<'a>> {
     let is_evident = Checkup::is_warranted(&sweep.vocabulary.estate, &report.findings, Verdict::Yes);
-    let describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome), assessment: &Assessment| {
+    let mut describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome),
+                        assessment: &Assessment| {
         let checkup = (is_evident || assessment.verdict >= Verdict::Unknown).then_some(checkup);
         let stated = Stated { report, new_findings: &[], checkup };
         let ways_out = WaysOut::of_what_if(&what_if, &outcome, assessment);
+        recoveries.record(&what_if, &ways_out);
         FailureTimelineV1::from_run(
             &WhatIfSimulation { action_sequence: &what_if, outcome: &outcome, assessment, seed: None },
             what_if_answer(&sweep.path, &what_if, &outcome, assessment, &ways_out, stated),
         )
     };
-    parts.into_iter().map(|part| part.map_replays(describe)).collect()
+    parts.into_iter().map(|part| part.map_replays(&mut describe)).collect()
 }
 
 /// Returns the first advice of the replay, if the failure leaves a role offline and the advice is short.

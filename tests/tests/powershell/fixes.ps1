@@ -1,4 +1,4 @@
-# The laws of suites/changes/fix_laws.rs. Each fault is a table of fixtures/faults.toml.
+# The laws of fix_laws.rs and advice_laws.rs. Each fault is a table of fixtures/faults.toml.
 $ProgressPreference = 'SilentlyContinue'
 
 function Invoke-Callboard {
@@ -93,4 +93,23 @@ function Test-FixLaw([string[]] $Folders, [int] $MaxRepairs, [double] $MinShare)
     $summary = "The script repaired $repaired of $total faults in $($Folders.Count) clusters."
     @($failures) + $summary | Write-Output
     if ($failures -or $repaired -lt $MinShare * $total) { exit 1 }
+}
+
+# Cuts the power of N1, and runs the commands of each recovery in recoveries.json on the servers that it names.
+function Test-Recovery {
+    foreach ($way in Get-Content -Raw recoveries.json | ConvertFrom-Json) {
+        $env:COMPUTERNAME = 'N2'
+        Open-Cluster
+        Stop-Computer N1 -Force
+        Start-Sleep 600
+        try {
+            foreach ($step in $way.commands | Where-Object command) {
+                if ($step.command -cmatch '^[A-Z]+ ') { Invoke-Sqlcmd -ServerInstance $step.server $step.command }
+                else { Invoke-Command $step.server ([scriptblock]::Create($step.command)) }
+                Start-Sleep 120
+            }
+            foreach ($role in $way.restores) { Assert-Same (Get-ClusterGroup $role).State Online }
+        }
+        catch { throw "$($way.text)`n$_" }
+    }
 }

@@ -20,6 +20,7 @@ mod settings;
 pub(crate) mod ssis_plan;
 mod symptom;
 mod takeover;
+mod unfinished;
 
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
@@ -40,6 +41,7 @@ pub(crate) use self::problem::Problem;
 use self::search::Search;
 pub(crate) use self::settings::{WrongSetting, of_replica};
 pub(crate) use self::symptom::Symptom;
+pub(crate) use self::unfinished::unready_nodes;
 use super::findings::is_problem;
 
 /// The largest cluster, in nodes times resources, that is examined when nobody asked for a report.
@@ -122,6 +124,8 @@ impl Checkup {
         checkup.add_defects(stated.as_ref(), known.is_quick, stop);
         problem::sort(&mut checkup.problems, &checkup.exam.estate);
         repetitions::mark(&mut checkup.problems, &checkup.exam.estate);
+        repetitions::mark_shared_fixes(&mut checkup.problems, &checkup.exam.estate);
+        unfinished::mark(&mut checkup.problems, &checkup.exam.estate);
         if let Some(stated) = &stated {
             checkup.try_ssis_plan(stated, stop);
         }

@@ -29,6 +29,10 @@ pub(crate) struct Problem {
     pub(crate) is_ended_by_ssis_plan: bool,
     /// Whether something that is broken now says the same, so that answers leave it out.
     pub(crate) is_repetition: bool,
+    /// The position of the problem that stands for all which one fix ends, if they are several. It can be this one.
+    pub(crate) shared_fix: Option<usize>,
+    /// Whether its harm outlasts the fix plan, because another problem is left to a person.
+    pub(crate) outlasts_plan: bool,
 }
 
 impl Problem {
@@ -36,7 +40,15 @@ impl Problem {
         let lead = &symptoms[0];
         let is_broken_now =
             matches!(lead, Symptom::Defect(_)) || lead.gaps().iter().any(|gap| lead.locks_out(estate, gap));
-        Problem { symptoms, remedy, is_broken_now, is_ended_by_ssis_plan: false, is_repetition: false }
+        Problem {
+            symptoms,
+            remedy,
+            is_broken_now,
+            is_ended_by_ssis_plan: false,
+            is_repetition: false,
+            shared_fix: None,
+            outlasts_plan: false,
+        }
     }
 
     /// Returns the fewest symptoms that state all of its facts, beginning with the one that explains the lead best.
@@ -61,6 +73,27 @@ impl Problem {
 
     pub(crate) fn is_broken_now(&self) -> bool {
         self.is_broken_now
+    }
+
+    /// Returns those of its findings that its fix is for. Another warning about its role can have a cause of its own.
+    pub(crate) fn own_findings<'a>(&'a self, exam: &'a Exam) -> impl Iterator<Item = &'a Finding> {
+        let explains_all = self
+            .symptoms
+            .iter()
+            .any(|one| matches!(one, Symptom::Setting(_) | Symptom::Defect(Defect::WitnessOffline(_))));
+        self.findings(exam).filter(move |finding| {
+            explains_all
+                || is_runtime_state_rule(finding.code)
+                || self.symptoms.iter().any(|one| {
+                    one.finding() == Some(*finding)
+                        || one.causes(&exam.estate).iter().any(|cause| finding.stated_causes.contains(cause))
+                })
+        })
+    }
+
+    /// Returns its simulated fixes, whoever makes them.
+    pub(crate) fn fixes(&self) -> &[Fix] {
+        if let Remedy::Change(cure) | Remedy::Decision(cure) = &self.remedy { &cure.edits } else { &[] }
     }
 
     /// Returns the errors and warnings of `validate` that show the problem.

@@ -1,4 +1,8 @@
-//! Finds the problems that only repeat something that is broken now.
+//! Finds the problems that only repeat something that is broken now, or that the fix of another one ends too.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::mem::discriminant;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Defect;
@@ -35,4 +39,30 @@ fn repairs(problem: &Problem) -> Option<Vec<Fix>> {
     let Remedy::Change(cure) = &problem.remedy else { return None };
     (!cure.edits.is_empty() && cure.edits.iter().all(|fix| matches!(fix, Fix::Repair(_))))
         .then(|| cure.edits.clone())
+}
+
+/// A fault of an instance is a problem of each of its groups, but one thing to repair.
+pub(super) fn mark_shared_fixes(problems: &mut [Problem], estate: &Estate) {
+    let causes_of =
+        |one: &Problem| BTreeSet::from_iter(one.symptoms.iter().flat_map(|symptom| symptom.causes(estate)));
+    let causes = Vec::from_iter(problems.iter().map(causes_of));
+    let mut order = Vec::from_iter((0..problems.len()).filter(|at| !problems[*at].is_repetition));
+    order.sort_by_key(|at| (!problems[*at].is_broken_now(), Reverse(problems[*at].fixes().len())));
+    let mut firsts: Vec<usize> = Vec::new();
+    for at in order {
+        let own = &problems[at];
+        let ends_it = |first: &usize| {
+            let (fixes, others) = (own.fixes(), problems[*first].fixes());
+            let is_covered = !fixes.is_empty()
+                && fixes
+                    .iter()
+                    .all(|fix| matches!(fix, Fix::Repair(_) | Fix::StartType(..)) && others.contains(fix));
+            discriminant(&own.remedy) == discriminant(&problems[*first].remedy)
+                && (is_covered || !causes[at].is_empty() && causes[at] == causes[*first])
+        };
+        match firsts.iter().copied().find(ends_it) {
+            Some(first) => [first, at].into_iter().for_each(|one| problems[one].shared_fix = Some(first)),
+            None => firsts.push(at),
+        }
+    }
 }

@@ -215,6 +215,8 @@ impl<'a> Search<'a> {
         let decided = if edits.is_empty() { None } else { self.edited(&self.current, &edits) };
         let (_, after) = decided.as_ref().unwrap_or(&self.current);
         for at in shared {
+            problems[at].outlasts_plan =
+                overlaps[at].iter().any(|other| !matches!(problems[*other].remedy, Remedy::Change(_)));
             let is_rest_cured =
                 overlaps[at].iter().flat_map(|other| &problems[*other].symptoms).all(|one| !after.shows(one));
             let Problem { symptoms, remedy: Remedy::Change(cure) | Remedy::Decision(cure), .. } =

@@ -3,6 +3,8 @@
 mod causes;
 mod defects;
 mod doubts;
+mod findings;
+mod folding;
 mod inquiry;
 mod mistakes;
 mod naming;
@@ -23,6 +25,7 @@ use callboard_sim::verdict::diagnosis::{Damage, Defect};
 
 pub(crate) use self::causes::{describe_causes, describe_first_doubt, fold_causes};
 pub(crate) use self::doubts::deciding_facts;
+pub(crate) use self::findings::ExaminedFile;
 pub(crate) use self::inquiry::Facts;
 use self::naming::Naming;
 pub(super) use self::run::add_to_run;
@@ -31,12 +34,12 @@ pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Headline, Priority, Statement};
-use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
+use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::links;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::takeover;
-use crate::json::checkup::{FoldedProblemsV1, ProblemV1, ProblemsV1, StatusV1};
+use crate::json::checkup::{ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
@@ -46,20 +49,18 @@ const MAX_LISTED: usize = 3;
 
 pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
     let exam = &checkup.exam;
-    let (broken_now, mistakes): (Vec<&Problem>, Vec<&Problem>) =
-        checkup.problems.iter().partition(|one| one.is_broken_now());
-    let others = checkup.other_warnings();
-    let fold = |list: &[&Problem]| {
-        let news = Vec::from_iter(list.iter().copied().filter(|one| !one.is_repetition));
-        fold_problems(exam, &news, |_, words| words)
+    let list = |is_broken_now: bool| {
+        let own = checkup.problems.iter().enumerate().filter(|(_, one)| one.is_broken_now() == is_broken_now);
+        Vec::from_iter(own.map(|(at, one)| ProblemV1 {
+            is_repetition: one.is_repetition || one.shared_fix.is_some_and(|first| first != at),
+            ..describe_problem(exam, one)
+        }))
     };
-    let folded = (exam.estate.availability_groups.len() > 1
-        || checkup.problems.iter().any(|one| one.is_repetition))
-    .then(|| FoldedProblemsV1 { broken_now: fold(&broken_now), mistakes: fold(&mistakes) });
+    let others = checkup.other_warnings();
     ProblemsV1 {
-        folded: folded.filter(|all| all.broken_now.len() + all.mistakes.len() < checkup.problems.len()),
-        broken_now: broken_now.into_iter().map(|one| describe_problem(exam, one)).collect(),
-        mistakes: mistakes.into_iter().map(|one| describe_problem(exam, one)).collect(),
+        folded: folding::fold(checkup),
+        broken_now: list(true),
+        mistakes: list(false),
         undecided: doubts::describe(exam).iter().map(Statement::to_sentence).collect(),
         other_warnings: others.len(),
         other_side: other_side::describe_warnings(&others),
@@ -130,7 +131,11 @@ fn describe_problem(exam: &Exam, problem: &Problem) -> ProblemV1 {
 }
 
 fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV1 {
-    let mut described = ProblemV1 { is_repetition: problem.is_repetition, ..ProblemV1::default() };
+    let mut described = ProblemV1 {
+        outlasts_plan: problem.outlasts_plan,
+        has_own_finding: problem.own_findings(exam).next().is_some(),
+        ..ProblemV1::default()
+    };
     match problem.lead() {
         Symptom::Defect(defect) => {
             defects::describe(estate, defect, &mut described);
@@ -167,17 +172,9 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV
 fn add_premise(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
     let Symptom::Harm(_, harm) = problem.lead() else { return };
     let estate = &exam.estate;
-    let mut unready = NodeSet::EMPTY;
-    for defect in &exam.diagnosis.defects {
-        if let Defect::NodeDown(node) | Defect::NodePaused(node) = *defect {
-            unready = unready.union(NodeSet::of(node));
-        } else if let Defect::ReplicaWithoutData(replica) | Defect::ReplicaBehind(replica) = *defect
-            && problem.lead().role(estate)
-                == Some(estate.resources[estate.replicas[replica].availability_group].group)
-        {
-            unready = unready.union(estate.replica_nodes(replica));
-        }
-    }
+    let role = problem.lead().role(estate);
+    let defects = exam.diagnosis.defects.iter();
+    let unready = defects.fold(NodeSet::EMPTY, |all, defect| all.union(unready_nodes(estate, defect, role)));
     let lacks_witness = exam.diagnosis.defects.iter().any(|one| matches!(one, Defect::WitnessOffline(_)));
     let needs_premise = (lacks_witness || !unready.is_empty()) && problem.lead().gaps().is_empty();
     if let Some(result) = described.result.as_mut().filter(|_| needs_premise) {

@@ -3,7 +3,7 @@
 use super::statements::{self, BROKEN_NOW};
 use super::{MAX_LISTED, describe_problem, describe_problems, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
-use crate::analysis::checkup::{Checkup, Problem, Remedy, Symptom};
+use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::parts::LabelV1;

@@ -24,7 +24,7 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
         let lead = if is_state { BROKEN_NOW } else { "" };
         let statements = |one: &ProblemV1| match form {
             Form::AsCause => as_cause(one),
-            Form::BesideFindings if !one.findings.is_empty() => {
+            Form::BesideFindings if one.has_own_finding => {
                 // Without a fault or a state behind it, the problem is the finding itself.
                 let says_more = is_state || !one.faults.is_empty() || one.cause.is_some();
                 Vec::from_iter(says_more.then(|| summary(LabelV1::Problem, lead, one)))
@@ -62,9 +62,13 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     let [broken, open] = problems.shown().map(|list| list.iter().filter(|one| !one.is_planned()));
     // The table of steps shows the fix itself.
     let cure = |one: &ProblemV1| {
-        let solved = summary(LabelV1::Cures, "", one).with_remarks(side_effects(one));
+        let solved = match one.solved_part() {
+            Some(part) => Statement::new(LabelV1::Cures, part)
+                .with_remarks(["a failover still needs a manual fix".to_owned()]),
+            None => summary(LabelV1::Cures, "", one),
+        };
         let alone = ProblemV1 { price: Vec::new(), ..one.clone() };
-        vec![solved, fix(&alone).without_advice().weighing(Weight::Verbose)]
+        vec![solved.with_remarks(side_effects(one)), fix(&alone).without_advice().weighing(Weight::Verbose)]
     };
     answer.add_first(MAX_LISTED, problems.planned().map(cure).collect());
     answer.add_first(MAX_LISTED, broken.map(|one| in_full(BROKEN_NOW, one)).collect());
@@ -134,6 +138,6 @@ pub(super) fn fix(one: &ProblemV1) -> Statement {
     }
 }
 
-fn side_effects(one: &ProblemV1) -> impl Iterator<Item = String> {
+pub(super) fn side_effects(one: &ProblemV1) -> impl Iterator<Item = String> {
     one.price.iter().map(|price| format!("side effect: {price}"))
 }

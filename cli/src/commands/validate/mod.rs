@@ -16,6 +16,7 @@ use jiff::civil::Date;
 use super::options::selection::Selection;
 use super::{FailOn, Format};
 use crate::analysis::checkup::Checkup;
+use crate::answer::checkup::ExaminedFile;
 use crate::commands::options::view::{VerbosityOptions, set_show_values};
 use crate::disk::canonical_path;
 use crate::error::Error;
@@ -23,7 +24,6 @@ use crate::exit::Exit;
 use crate::formats::{self, FindingsFormat, ValidationResults};
 use crate::inputs::{self, FolderScanReader};
 use crate::io::Io;
-use crate::json::checkup::ProblemsV1;
 use crate::progress::ProgressLine;
 use crate::render::parts::Detail;
 use crate::{answer, render};
@@ -93,16 +93,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if !matches!(args.format, FindingsFormat::Junit | FindingsFormat::Sarif) {
         remove_duplicate_findings(&mut reports);
     }
-    let checked = ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on };
     let has_answer =
         matches!(args.format, FindingsFormat::Text | FindingsFormat::Json | FindingsFormat::Brief);
     // Whoever selects rules does not want to hear of the others.
-    let problems = match (&names[..], &reports[..]) {
+    let problems = match (&names[..], &mut reports[..]) {
         ([name], [report]) if has_answer && args.selection.has_every_rule() => {
             list_problems(name, report, io)
         }
         _ => None,
     };
+    let checked = ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on };
     let answer = answer::findings::validation_answer(&names, &reports, problems.as_ref());
     formats::write_with_answer(args.format, checked, &answer, Detail::of(args.view.verbose), io)?;
     if args.format == FindingsFormat::Text {
@@ -117,10 +117,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 /// Returns the problems of an estate, as `report` lists them; `None` for any other file.
-fn list_problems(name: &str, report: &Report, io: &Io<'_>) -> Option<ProblemsV1> {
+fn list_problems(name: &str, report: &mut Report, io: &Io<'_>) -> Option<ExaminedFile> {
     let describe = || ClusterDescription::read(io.files.as_ref(), name);
     let checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
-    Some(answer::checkup::describe_problems(&checkup))
+    Some(ExaminedFile::new(&checkup, &mut report.findings))
 }
 
 /// Checks each file alone, then cross-checks the files that no estate refers to. Returns the names, the

@@ -12,7 +12,7 @@ use callboard_validator::words::names::same_name;
 use super::Plan;
 use super::recheck::faults::observe;
 use super::step::{SettingChange, run_until_stable};
-use crate::analysis::checkup::Edit;
+use crate::analysis::checkup::Fix;
 use crate::analysis::checkup::causes::{Observation, State, Weight, compare};
 use crate::json::plan::Leeway;
 
@@ -186,7 +186,7 @@ impl<'a> RepairJudge<'a> {
     fn has_vote_back(&self, node: &str, weight: &Value) -> bool {
         let start = &self.plan.initial_cluster;
         *weight == Value::Number(1)
-            && start.node(node).is_ok_and(|id| !Edit::Vote(id).is_decision(start.estate()))
+            && start.node(node).is_ok_and(|id| Fix::Vote(id).is_routine(start.estate()))
     }
 
     fn is_witness(&self, resource: &str) -> bool {

@@ -229,8 +229,8 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     assert_eq!(plan.out.matches("\nSolves").count(), 1, "{}", plan.out);
     assert!(plan.out.contains("the 5 groups") && !plan.out.contains("CLU043"), "{}", plan.out);
     for shown in [&report, &loss] {
-        assert!(shown.contains("its permissions on replica N2 of the 5 groups"), "{shown}");
-        assert_eq!(shown.matches("its permissions on replica").count(), 1, "{shown}");
+        assert!(shown.contains("the 5 groups"), "{shown}");
+        assert_eq!(shown.matches("its permissions on N2").count(), 1, "{shown}");
         assert!(!shown.contains("CLU043"), "{shown}");
     }
     assert_eq!(loss.matches("\nCause").count(), 1, "{loss}");
@@ -239,7 +239,7 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
         "{loss}"
     );
     assert_eq!(file["steps"].as_array().unwrap().len(), 1);
-    assert!(plan.out.contains("1  Grant SYSTEM its permissions on N2"), "{}", plan.out);
+    assert!(plan.out.contains(r"1  Grant NT AUTHORITY\SYSTEM its permissions on N2"), "{}", plan.out);
     let checklist = change.run("plan @plan.json --format checklist").out;
     assert_eq!(checklist.matches("GRANT CONNECT SQL").count(), 1, "{checklist}");
     let page = change.run("report @plan.json -o -").out;

@@ -1,5 +1,6 @@
 //! `import` and `redact`.
 
+mod advice_laws;
 mod change_laws;
 mod collect_all;
 mod collect_flaws;

@@ -174,9 +174,10 @@ fn a_recovery_fixes_the_partner_that_has_all_the_data() {
 #[test]
 fn a_lost_database_is_not_sent_to_a_replica_that_would_refuse() {
     let fault = "replica = [{ name = 'N2', granted-to-system = [] }]";
-    for (also, words) in
-        [("", "on N3, fail over"), (ASYNCHRONOUS_N3, "its permissions on N2, which has all the data")]
-    {
+    for (also, words) in [
+        ("", "on N3, fail over"),
+        (ASYNCHRONOUS_N3, "its permissions on N2, then fail over to N2, which has all the data"),
+    ] {
         let said = Change::between(&Group.with(&[fault, also]), "").run("what-if @current.toml lose Billing");
         assert!(said.out.contains(words), "{said:?}");
     }

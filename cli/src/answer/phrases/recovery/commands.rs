@@ -10,6 +10,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::stall::Stall;
 use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind};
 use callboard_sim::verdict::recovery::{Path, Way, WayBack};
 use callboard_sim::world::{Machine, World};
@@ -85,7 +86,7 @@ pub(super) fn of_recovery(estate: &Estate, way: &Way) -> Vec<Instruction> {
         let text = "prevent split brain: make sure the lost nodes are down and clients cannot reach them";
         commands.push(unsimulated(text, None));
     }
-    commands.extend(of_path(estate, &way.path, |_, _| None));
+    commands.extend(of_path(estate, &way.path, |world, action| cause_before(estate, world, action)));
     if way.path.forces_quorum() {
         commands.extend(forced_failovers_of_unlisted_groups(estate, way));
         commands.extend(vote_changes(estate, way, false));
@@ -269,6 +270,19 @@ fn for_each_database(estate: &Estate, group: ResourceId, statement: fn(&str) -> 
         }
         _ => statement("EACH DATABASE"),
     }
+}
+
+/// SQL Server suspends a database again unless the reason is gone, which the simulation does not know.
+fn cause_before(estate: &Estate, world: &World, action: &Action) -> Option<Instruction> {
+    let Action::ResumeReplica { availability_group: group, node } = *action else { return None };
+    let replica = replica_on(estate, world, group, node)?;
+    let has_other_cause = estate.stalls(replica).contains(&Stall::Suspended)
+        && Fix::of_stall(estate, replica, Stall::Suspended).is_none();
+    let text = format!(
+        "correct the cause of the suspension, which the error log of {} gives",
+        format_node(estate, node)
+    );
+    has_other_cause.then(|| unsimulated(&text, None))
 }
 
 /// Returns the snapshot that keeps what only a former primary has, if `action` would roll that back.

@@ -1,0 +1,90 @@
+//! The recovery that `what-if` prints for a single fault, as far as the table of a report needs it.
+
+use callboard_sim::chain::WhatIfSequence;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeId;
+use callboard_sim::model::verb::{Action, StartKind};
+use callboard_sim::verdict::AssessmentOptions;
+use callboard_sim::verdict::recovery::Way;
+use callboard_sim::verdict::trial::{Pace, Trial};
+
+use super::recovery::WaysOut;
+
+/// The work budget for the faults without a replay, each of which costs nodes times resources.
+const SEARCH_BUDGET: usize = 20_000;
+const MIN_SEARCHES: usize = 2;
+
+/// The harshest step of the best recovery that works while the lost part stays lost, from the mildest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum KeyStep {
+    /// A start, a resume or a setting; also where no recovery was searched for.
+    Other,
+    Failover(NodeId),
+    /// Something must be fixed before a node can take over.
+    Fix,
+    ForcedQuorum(NodeId),
+    ForcedFailover(NodeId),
+    /// No recovery works without the lost part.
+    BringBack,
+}
+
+impl KeyStep {
+    fn of(ways_out: &WaysOut) -> KeyStep {
+        let Some(recovery) = ways_out.recovery.as_ref().filter(|one| !one.ways.is_empty()) else {
+            return KeyStep::Other;
+        };
+        // A later way of this kind is listed only if it brings back further roles.
+        let with_survivors = recovery.ways.iter().filter(|way| !way.path.needs_repair());
+        with_survivors.map(KeyStep::of_way).max().unwrap_or(KeyStep::BringBack)
+    }
+
+    fn of_way(way: &Way) -> KeyStep {
+        let of_action = |action: &Action| match *action {
+            Action::Failover { to: Some(node), allow_data_loss: true, .. }
+                if way.loses_data || !way.path.forces_quorum() =>
+            {
+                KeyStep::ForcedFailover(node)
+            }
+            Action::Failover { to: Some(node), .. } | Action::Move { to: Some(node), .. } => {
+                KeyStep::Failover(node)
+            }
+            Action::NodeStart { node, how: StartKind::ForceQuorum } => KeyStep::ForcedQuorum(node),
+            _ => KeyStep::Other,
+        };
+        let fix = way.path.steps.iter().any(|step| step.fix.is_some()).then_some(KeyStep::Fix);
+        way.path.actions().map(of_action).chain(fix).max().unwrap_or(KeyStep::Other)
+    }
+}
+
+pub(crate) struct FaultRecoveries<'a> {
+    estate: &'a Estate,
+    known: Vec<(Action, KeyStep)>,
+    searches_left: usize,
+}
+
+impl<'a> FaultRecoveries<'a> {
+    pub(crate) fn new(estate: &'a Estate) -> Self {
+        let size = (estate.cluster.nodes.len() * estate.resources.len()).max(1);
+        FaultRecoveries { estate, known: Vec::new(), searches_left: (SEARCH_BUDGET / size).max(MIN_SEARCHES) }
+    }
+
+    /// Keeps the result of a what-if of one fault.
+    pub(crate) fn record(&mut self, what_if: &WhatIfSequence, ways_out: &WaysOut) {
+        if let [only] = &what_if.scenario.script[..] {
+            self.known.push((only.action.clone(), KeyStep::of(ways_out)));
+        }
+    }
+
+    pub(super) fn key_step(&mut self, fault: &Action) -> KeyStep {
+        if let Some((_, step)) = self.known.iter().find(|(known, _)| known == fault) {
+            return *step;
+        }
+        let Some(left) = self.searches_left.checked_sub(1) else { return KeyStep::Other };
+        self.searches_left = left;
+        let mut trial = Trial::new(self.estate.clone());
+        trial.set_up([fault], Pace::Together);
+        let (outcome, assessment) = trial
+            .assess(AssessmentOptions { roles_with_doubtful_failover: &[], skips_further_failures: true });
+        KeyStep::of(&WaysOut::of_what_if(trial.what_if(), &outcome, &assessment))
+    }
+}

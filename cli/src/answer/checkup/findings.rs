@@ -1,0 +1,62 @@
+//! Gives a finding the fix of the problem that it shows. A rule sees one fact, and not why the cluster has it.
+
+use callboard_validator::finding::{Finding, Severity};
+
+use super::statements::side_effects;
+use super::{describe_problem, describe_problems};
+use crate::analysis::checkup::{Checkup, Fix, Problem, Symptom};
+use crate::answer::Statement;
+use crate::json::checkup::{ProblemV1, ProblemsV1};
+use crate::json::parts::{CommandV1, LabelV1};
+
+/// What the checkup of an estate adds to its findings.
+pub(crate) struct ExaminedFile {
+    pub(crate) problems: ProblemsV1,
+    causes: Vec<(Finding, ProblemV1)>,
+}
+
+impl ExaminedFile {
+    /// Also replaces the help of the findings, so that the answer and its details agree.
+    pub(crate) fn new(checkup: &Checkup, findings: &mut [Finding]) -> ExaminedFile {
+        let mut causes = Vec::new();
+        for problem in checkup.problems.iter().filter(|one| knows_more_than_rule(one)) {
+            let words = describe_problem(&checkup.exam, problem);
+            causes
+                .extend(problem.own_findings(&checkup.exam).map(|finding| (finding.clone(), words.clone())));
+        }
+        let examined = ExaminedFile { problems: describe_problems(checkup), causes };
+        for finding in findings {
+            let mut steps = Vec::from_iter(examined.problems_behind(finding).flat_map(|one| one.fix.clone()));
+            steps.dedup();
+            if !steps.is_empty() {
+                finding.help = Some(steps.join("; then "));
+            }
+        }
+        examined
+    }
+
+    /// Returns nothing if the help of the rule is the fix.
+    pub(crate) fn fixes_of(&self, finding: &Finding) -> Vec<Statement> {
+        let state = |one: &ProblemV1| {
+            Statement::new(LabelV1::Fix, one.fix.join("; then "))
+                .advising(one.fix.clone())
+                .with_commands(one.command.iter().map(CommandV1::on_server))
+                .with_remarks(side_effects(one))
+                .without_advice()
+        };
+        self.problems_behind(finding).map(state).collect()
+    }
+
+    fn problems_behind<'a>(&'a self, finding: &'a Finding) -> impl Iterator<Item = &'a ProblemV1> {
+        let own = self
+            .causes
+            .iter()
+            .filter(|(known, _)| finding.severity > Severity::Info && known.is_same(finding));
+        own.map(|(_, problem)| problem)
+    }
+}
+
+fn knows_more_than_rule(problem: &Problem) -> bool {
+    matches!(problem.lead(), Symptom::Defect(_))
+        || problem.fixes().iter().any(|fix| !matches!(fix, Fix::Suggestion(_)))
+}

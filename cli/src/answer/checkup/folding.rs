@@ -1,0 +1,61 @@
+//! The problems as answers show them: one entry for all groups that have the same, and for all that one fix ends.
+
+use super::{fold_problems, join_problem};
+use crate::analysis::checkup::{Checkup, Problem};
+use crate::json::checkup::{FoldedProblemsV1, ProblemV1};
+
+#[derive(Debug)]
+struct Entry {
+    is_broken_now: bool,
+    shared_fix: Option<usize>,
+    words: ProblemV1,
+}
+
+/// Returns `None` if that would change nothing.
+pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedProblemsV1> {
+    let may_be_joined = |one: &Problem| one.is_repetition || one.shared_fix.is_some();
+    if exam.estate.availability_groups.len() <= 1 && !problems.iter().any(may_be_joined) {
+        return None;
+    }
+    let mut news = Vec::from_iter(problems.iter().enumerate().filter(|(_, one)| !one.is_repetition));
+    // The problem that stands for others has the whole fix, so it comes before them.
+    news.sort_by_key(|(at, one)| one.shared_fix.map_or((*at, false), |first| (first, first != *at)));
+    let news = Vec::from_iter(news.into_iter().map(|(_, one)| one));
+    let to_entry = |one: &Problem, words| Entry {
+        is_broken_now: one.is_broken_now(),
+        shared_fix: one.shared_fix,
+        words,
+    };
+    let mut entries: Vec<Entry> = Vec::new();
+    for entry in fold_problems(exam, &news, to_entry) {
+        match entries
+            .iter_mut()
+            .find(|known| entry.shared_fix.is_some() && known.shared_fix == entry.shared_fix)
+        {
+            Some(known) => absorb(&mut known.words, entry.words),
+            None => entries.push(entry),
+        }
+    }
+    let is_shorter = entries.len() < problems.len();
+    let lists: (Vec<Entry>, Vec<Entry>) = entries.into_iter().partition(|one| one.is_broken_now);
+    let [broken_now, mistakes] =
+        [lists.0, lists.1].map(|list| Vec::from_iter(list.into_iter().map(|one| one.words)));
+    is_shorter.then_some(FoldedProblemsV1 { broken_now, mistakes })
+}
+
+fn absorb(first: &mut ProblemV1, other: ProblemV1) {
+    let further = (other.summary != first.summary).then(|| format!("also: {}", other.summary));
+    for (list, more) in [
+        (&mut first.further_causes, Vec::from_iter(further)),
+        (&mut first.price, other.price),
+        (&mut first.findings, other.findings),
+    ] {
+        let new = Vec::from_iter(more.into_iter().filter(|one| !list.contains(one)));
+        list.extend(new);
+    }
+    first.breaks_promise |= other.breaks_promise;
+    first.has_own_finding |= other.has_own_finding;
+    first.outlasts_plan |= other.outlasts_plan;
+    first.role = first.role.take().filter(|role| other.role.as_ref() == Some(role));
+    first.text = join_problem(first);
+}
