@@ -3,19 +3,33 @@ trio
 sed -i '/"N2", failover/s/AUTOMATIC/MANUAL/' e.toml
 callboard report e.toml | labelled Fix
 callboard validate e.toml | labelled Fix
-#>
+#> Fix          set replica N2 of Sales to automatic failover:
+#>                ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
+#>              with this fix, Sales is back within about 25 s of a failure (simulated)
+#> Fix      set replica N2 of Sales to automatic failover:
+#>            ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 
 ## A witness that is offline is not to be added
 trio
 sed -i 's/type = "Cloud Witness"/&, state = "Offline"/; /server-name = "N3"/d; s/, { name = "N3" }//' e.toml
 callboard validate e.toml | labelled Warning Fix
-#>
+#> Warning  CLU007 e.toml:3: the cluster can stop if N1 or N2 fails
+#> Fix      bring Witness online:
+#>            Get-ClusterResource -Name 'Witness' | Start-ClusterResource
+#> Warning  CLU040 e.toml:7: the witness `Witness` is Offline, so it has no vote
 
 ## The command of a fix is printed once, although the recovery makes that fix too
 trio '' 'granted-to-system = ["CONNECT SQL"]'
 sed -i '/server-name = "N3"/d' e.toml
 callboard what-if e.toml lose N1 | labelled Fix Recover Or
-#>
+#> Fix      grant NT AUTHORITY\SYSTEM its permissions on N2
+#>          with this fix, Sales is back within about 25 s of a failure (simulated)
+#> Recover  bring N1 back; Sales is then online with no data loss (simulated)
+#> Or       follow these steps; Sales is then online with no data loss (simulated):
+#>          1 grant NT AUTHORITY\SYSTEM its permissions on N2; run on N2:
+#>              GRANT ALTER ANY AVAILABILITY GROUP, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.
+#>          2 fail over Sales to N2; run on N2:
+#>              ALTER AVAILABILITY GROUP [Sales] FAILOVER
 
 ## The table has the recovery of `what-if`
 for keys in 'granted-to-system = []' "$suspended" 'reverting-databases = ["Orders"]'; do
@@ -24,21 +38,41 @@ for keys in 'granted-to-system = []' "$suspended" 'reverting-databases = ["Order
     sed -i '/server-name = "N3"/d' e.toml
     callboard report e.toml | grep '^N1 is lost'
 done
-#>
+#> N1 is lost                                                    manual failover to N3  until you act     none
+#> N1 is lost                                                    manual, after a fix  until you act     none
+#> N1 is lost                                                    manual failover to N3  until you act     none
+#> N1 is lost                                forced failover to N2  until you act     possible
+#> N1 is lost                                                    manual failover to N3  until you act     none
+#> N1 is lost                                                    manual: bring it back  until you act     since last backup
 
 ## A plan does not solve an outage that a suspended partner still causes afterwards
 trio '' "$suspended"
 sed -i '/"N2", failover/s/AUTOMATIC/MANUAL/; /server-name = "N3"/d' e.toml
 callboard plan e.toml --change fix | labelled Solves Problem
-#>
+#> Problem  broken now: replica N2 of Sales is not synchronizing
+#> Solves   only one cause: replica N2 is set to manual failover
+#>          a failover still needs a manual fix
 
 ## A fix plan does not turn automatic failover back on in the middle of an upgrade
 trio '' 'sql-server = "2022"'
 sed -i '/"N2", failover/s/AUTOMATIC/MANUAL/; /server-name = "N3"/d' e.toml
 callboard plan e.toml --change fix | without_basis
+#> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
 #>
+#> Problem  needs a manual fix: Sales stays offline if N1 fails
+#> Cause    replica N2 is set to manual failover
+#> Fix      manual step: set replica N2 of Sales to automatic failover
+#>          this removes the cause, but a failover also needs the other problems fixed (simulated)
+#>          side effect: a failover to N2 then upgrades the databases for good
+#> Problem  needs a manual fix: replica N2 of Sales runs SQL Server 2022 and the primary 2019, so a failover to it upgrades the databases for good (CLU049)
+#> Fix      finish the upgrade: "callboard plan" gives the remaining steps (not simulated)
+#>
+#> Your cluster was not touched. More: -v
 
 ## A recovery resumes a database that SQL Server has suspended only after its cause
 trio '' '' "$suspended" "$one_required"
 callboard what-if e.toml lose N2 | labelled Recover
-#>
+#> Recover  follow these steps; Sales is then online with no data loss (simulated):
+#>          1 correct the cause of the suspension, which the error log of N3 gives (not simulated)
+#>          2 resume data movement of Sales to N3; run on N3:
+#>              ALTER DATABASE [Cards] SET HADR RESUME; ALTER DATABASE [Orders] SET HADR RESUME

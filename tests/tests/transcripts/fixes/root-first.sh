@@ -11,10 +11,12 @@ callboard what-if e.toml failover Sales to N2 | labelled Problem 'To do'
 ## The root can be on the primary
 trio 'endpoint-stopped = true' "$stalled" "$stalled"
 callboard what-if e.toml failover Sales to N2 | labelled 'To do'
-#> To do    run ALTER ENDPOINT with STATE = STARTED on N1 (not simulated)
+#> To do    start the endpoint of N1 (not simulated):
+#>            ALTER ENDPOINT [Hadr_endpoint] STATE = STARTED -- If the endpoint has another name, use that of sys.database_mirroring_endpoints.
 trio "suspended-databases = ['Orders'], suspend-reason = 'SUSPEND_FROM_USER'" "$stalled" "$stalled"
 callboard what-if e.toml failover Sales to N2 | labelled 'To do'
-#> To do    ask why somebody suspended it, then run ALTER DATABASE with SET HADR RESUME on N1 (not simulated)
+#> To do    resume data movement of Orders on N1 (not simulated):
+#>            ALTER DATABASE [Orders] SET HADR RESUME
 
 ## A resume ends a suspension, and no other fault
 for fault in "$suspended" "$unjoined" "$stalled, endpoint-stopped = true" "$stalled, connect-error = 'error 10060'"; do
@@ -44,7 +46,7 @@ for fault in 'lose N1' 'reboot N1' 'service-kill Sales'; do callboard what-if e.
 ## The table offers no forced failover to a copy that would not start
 trio '' "$stalled, reverting-databases = ['Cards']" "$stalled, suspect-databases = ['Cards']"
 callboard report e.toml 2> /dev/null | grep '^N1 is lost'
-#> N1 is lost                                                    manual     until you act     since last backup
+#> N1 is lost                                                    manual: bring it back  until you act     since last backup
 
 ## Neither a recovery nor a fix plan resumes a node in the middle of an upgrade
 trio '' 'sql-server = "2022"'; sed -i 's/{ name = "N2"/&, state = "Paused"/' e.toml
@@ -61,7 +63,8 @@ callboard plan e.toml --change fix | labelled Verdict
 #> READY  1 step, no outage, takes about 1 s, can be rolled back
 sed -i '1i platform = "azure"' e.toml
 callboard report e.toml 2> /dev/null | labelled Fix
-#> Fix          manual step: set its startup type to Automatic: the cluster does not start a stand-alone instance
+#> Fix          manual step: set the startup type of the service MSSQLSERVER on N2 to Automatic:
+#>                Invoke-Command -ComputerName 'N2' { Set-Service -Name 'MSSQLSERVER' -StartupType Automatic }
 #>              this clears the warning and makes no failover worse (simulated)
 #>              side effect: if a startup task creates the tempdb folder and then starts SQL Server, it would start too early; keep Manual in that case
 
