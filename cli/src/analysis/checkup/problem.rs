@@ -8,7 +8,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, NodeSet};
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::verdict::HarmedObject;
-use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, Defect};
 use callboard_validator::finding::{Finding, Subject};
 use callboard_validator::rule::{Implication, RuleEffect};
 use callboard_validator::rules::{by_code, is_runtime_state_rule};
@@ -77,10 +77,14 @@ impl Problem {
 
     /// Returns those of its findings that its fix is for. Another warning about its role can have a cause of its own.
     pub(crate) fn own_findings<'a>(&'a self, exam: &'a Exam) -> impl Iterator<Item = &'a Finding> {
-        let explains_all = self
-            .symptoms
-            .iter()
-            .any(|one| matches!(one, Symptom::Setting(_) | Symptom::Defect(Defect::WitnessOffline(_))));
+        let explains_all = self.symptoms.iter().any(|one| {
+            matches!(
+                one,
+                Symptom::Setting(_)
+                    | Symptom::Harm(_, Consequence { damage: Damage::Outage(_), .. })
+                    | Symptom::Defect(Defect::WitnessOffline(_))
+            )
+        });
         self.findings(exam).filter(move |finding| {
             explains_all
                 || is_runtime_state_rule(finding.code)

@@ -67,7 +67,8 @@ fn check_advice(files: &Change, input: &str, fault: &Fault) -> Vec<String> {
         let is_once = clauses.len() == advice.len() && advice.len() <= fault.objects.unwrap_or(1);
         let must_advise =
             !call.starts_with("what-if") || labelled(&answer, &["Cause"]).any(|line| fault.is_named_in(line));
-        if !is_once || must_advise && advice.is_empty() {
+        let is_step = labelled(&answer, &["Recover", "Or"]).any(|line| has_words(line, &fault.fix));
+        if !is_once || must_advise && advice.is_empty() && !is_step {
             wrong.push(format!("{call}\n{answer}"));
         }
     }

@@ -10,7 +10,7 @@ use callboard_sim::world::{Machine, World};
 use crate::answer::phrases::actions::{describe_connection, service_name};
 use crate::answer::phrases::failure_causes::availability_group_of_role;
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_role};
-use crate::text::phrases::join_list;
+use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes actions that differ only in their targets, and begin in the state `world`.
 pub(super) fn describe(estate: &Estate, world: &World, actions: &[Action]) -> String {
@@ -39,7 +39,9 @@ pub(super) fn describe(estate: &Estate, world: &World, actions: &[Action]) -> St
             }
             StartKind::Normal => format!("start the Cluster service on {targets}"),
         },
-        Action::Resume { .. } => format!("resume {targets}"),
+        Action::Resume { .. } => {
+            format!("resume {} {targets}", singular_or_plural(actions.len(), "node", "nodes"))
+        }
         Action::ServiceKill(service) => {
             format!("kill the hung process of {}", describe_service(estate, *service))
         }
