@@ -122,7 +122,10 @@ fn judged_causes(complaint: &Complaint, facts: &Facts<'_>) -> (Answer, Vec<Judge
         }
         answer.add(if !facts.inquiry.has_result_of(complaint.collect) {
             collect(complaint.collect)
-        } else if judged.iter().any(|(_, standing)| matches!(standing, Standing::NotChecked)) {
+        } else if judged
+            .iter()
+            .any(|(_, standing)| matches!(standing, Standing::NotChecked | Standing::OfSomeDatabase(_)))
+        {
             Statement::next(Priority::Fetch, "go through what was not checked, from the top")
         } else {
             Statement::next(Priority::Fetch, "collect the facts again while it happens")

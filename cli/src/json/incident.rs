@@ -75,6 +75,8 @@ pub(crate) struct UnresolvedV1 {
     pub(crate) last: LogPositionV1,
     /// The id of the known error just before it, if there is one.
     pub(crate) reason: Option<&'static str>,
+    /// Whether the log is not in English, so that the end of the fault may have been missed.
+    pub(crate) may_have_ended: bool,
 }
 
 /// The clock on which an answer has its times.

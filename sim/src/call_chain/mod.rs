@@ -56,7 +56,7 @@ pub use hazards::FixHazard;
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
 #[doc(hidden)]
 pub use premises::FixPremise;
-pub use remedies::FixApproach;
+pub use remedies::{FixApproach, proposed_alias};
 pub use repair::CallChainFix;
 pub use route::{CallRoute, RouteLeg, all_routes};
 pub use side_effects::ChainRepair;

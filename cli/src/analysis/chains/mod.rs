@@ -4,6 +4,7 @@
 mod basis;
 pub(crate) mod causes;
 pub(crate) mod cures;
+pub(crate) mod guesses;
 pub(crate) mod questions;
 pub(crate) mod readings;
 mod reason;

@@ -12,6 +12,7 @@ use callboard_sim::model::call::Authentication;
 use callboard_sim::model::fact::FactOwner;
 use callboard_validator::document::keys::Key;
 
+use super::cmdlets::spn_to_search;
 use super::error::describe_row;
 use super::wording::{CallChainDescriber, display_caller, domain_of, truncate_identifier};
 use crate::analysis::chains::is_computer_account;
@@ -38,7 +39,10 @@ impl CallChainDescriber<'_> {
                 Some(self.describe_fact(&FactOwner::Account(account.clone()), *fact).check.command)
             }
             UnknownOutcomeReason::OtherRealmObserved(realm) => {
-                Some(format!("setspn -T {} -Q {}", literal(realm), literal(&self.spn(cause.hop_index))))
+                let hop = cause.hop_index;
+                let to = self.call_route.endpoint(hop, self.role_placement);
+                let spn = spn_to_search(&self.spn(hop), to, &self.call_route.legs[hop].call);
+                Some(format!("setspn -T {} -Q {}", literal(realm), literal(&spn)))
             }
             _ => None,
         }

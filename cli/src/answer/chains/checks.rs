@@ -8,7 +8,7 @@ use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::ServiceType;
 use callboard_validator::import::{CheckSite, site_of_check};
 
-use super::cmdlets::{account_argument, account_cmdlet, dsacls, server_option, sqlcmd};
+use super::cmdlets::{account_argument, account_cmdlet, dsacls, server_option, spn_to_search, sqlcmd};
 use super::wording::CallChainDescriber;
 use crate::reference::symptoms::commands::{READ_IIS_AUTHENTICATION, READ_IMPERSONATION, TRACE_KERBEROS};
 use crate::text::phrases::display_host;
@@ -181,7 +181,10 @@ impl<'a> Subject<'a> {
         let owners = self.route.spn_owners(self.name).1;
         let forest = owners.first().and_then(|owner| self.route.trusts.domain_of_account(owner));
         let scope = forest.map(|domain| format!(" -T {}", literal(domain))).unwrap_or_default();
-        Check::anywhere(format!("setspn{scope} -F -Q {}", literal(self.name)))
+        Check::anywhere(format!(
+            "setspn{scope} -F -Q {}",
+            literal(&spn_to_search(self.name, self.to, self.call))
+        ))
     }
 
     pub(super) fn read_trust(&self, property: &str) -> Check {
@@ -243,7 +246,7 @@ impl<'a> Subject<'a> {
     }
 
     pub(super) fn read_permissions(&self) -> Check {
-        Check::anywhere(dsacls(self.route, self.name))
+        Check::anywhere(dsacls(self.route, self.name, &account_cmdlet(self.route, "Get", self.name)))
     }
 
     /// Shows the latest logons at the server, each with its account, protocol and impersonation level.

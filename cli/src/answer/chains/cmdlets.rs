@@ -3,21 +3,27 @@
 use callboard_sim::call_chain::{CallRoute, ServiceEndpoint};
 use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::delegation::trust::logon_name;
+use callboard_sim::model::call::Call;
 
 use crate::text::powershell::string_literal_for_console as literal;
 
 /// Returns the start of a cmdlet call for an account, such as `Set-ADComputer -Identity 'WEB1'`.
 pub(super) fn account_cmdlet(route: &CallRoute, verb: &str, account: &str) -> String {
+    let (noun, identity) = account_noun(route, account);
+    format!("{verb}-AD{noun} -Identity {}{}", literal(identity), server_option(route, account))
+}
+
+/// Returns the noun of the cmdlets for an account, and the name by which they find it.
+pub(super) fn account_noun<'a>(route: &CallRoute, account: &'a str) -> (&'static str, &'a str) {
     let name = logon_name(account);
-    let (noun, identity) = match route.directory.account(account).map(|account| account.kind) {
+    match route.directory.account(account).map(|account| account.kind) {
         Some(AccountKind::Computer | AccountKind::VirtualComputerObject) => {
             ("Computer", name.trim_end_matches('$'))
         }
         Some(AccountKind::ManagedServiceAccount) => ("ServiceAccount", name),
         None if name.ends_with('$') => ("Computer", name.trim_end_matches('$')),
         Some(AccountKind::User) | None => ("User", name),
-    };
-    format!("{verb}-AD{noun} -Identity {}{}", literal(identity), server_option(route, account))
+    }
 }
 
 /// Returns `-Server` with the domain of an account, after a blank; nothing if the estate has only one domain.
@@ -38,12 +44,24 @@ pub(super) fn account_argument(route: &CallRoute, account: &str) -> String {
     }
 }
 
-/// Returns the start of a `dsacls` command for the object of an account.
-pub(super) fn dsacls(route: &CallRoute, account: &str) -> String {
-    let name = format!("({}).DistinguishedName", account_cmdlet(route, "Get", account));
+/// Returns the start of a `dsacls` command for the object of an account, which the command `get` finds.
+pub(super) fn dsacls(route: &CallRoute, account: &str, get: &str) -> String {
+    let name = format!("({get}).DistinguishedName");
     match route.trusts.domain_of_account(account) {
         Some(domain) => format!("dsacls ({} + {name})", literal(&format!(r"\\{domain}\"))),
         None => format!("dsacls {name}"),
+    }
+}
+
+/// Returns what `setspn -Q` must search for. Where the name of an instance stands in for its port, that is any port.
+pub(super) fn spn_to_search(spn: &str, to: ServiceEndpoint<'_>, call: &Call) -> String {
+    match spn.rsplit_once(':') {
+        Some((start, suffix))
+            if to.lacks_port(call) && to.service.instance_name.as_deref() == Some(suffix) =>
+        {
+            format!("{start}:*")
+        }
+        Some(_) | None => spn.to_owned(),
     }
 }
 

@@ -8,7 +8,7 @@ use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_validator::document::keys::Key;
 
 use super::checks::{Check, confirming_output};
-use super::cmdlets::{account_cmdlet, sql_address};
+use super::cmdlets::{account_cmdlet, spn_to_search, sql_address};
 use super::facts::describe_assumed_account;
 use super::fixes::describe_fix;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
@@ -45,7 +45,7 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
             }
             let mut cause = chain.cause_from_fact(&variant.owner, variant.fact, ranked, text);
             cause.message.clone_from(&variant.outcome.error_message);
-            if let Some((_, fix)) = fix.map(|fix| describe_fix(answer, fix, &[])) {
+            if let Some((_, fix)) = fix.map(|fix| describe_fix(answer, fix, &[], &[])) {
                 cause.cure = Some(fix.change);
                 cause.cautions = fix.cautions.iter().map(|caution| to_sentence(caution)).collect();
                 cause.caution_clauses = fix.cautions;
@@ -211,6 +211,7 @@ fn name_of(placeholder: &str, call: &Situation<'_>) -> String {
         }
         "host-spn" => format!("HOST/{}", call.to.full_name()),
         "spn" => call.outcome.spn.clone().unwrap_or_else(|| call.to.canonical_spn()),
+        "spn-to-search" => spn_to_search(&name_of("spn", call), call.to, call.call()),
         "spn-without-port" => call.to.spn_without_port(call.call()).unwrap_or_default(),
         "key" => format_account(call.route, &call.checked().key_account()),
         "key-pattern" => format!(r"*\{}", logon_name(&call.checked().key_account())),

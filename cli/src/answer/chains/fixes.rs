@@ -7,6 +7,7 @@ use callboard_sim::call_chain::{
 };
 use callboard_sim::model::call::{Authentication, short_host_name};
 use callboard_sim::model::fact::ChainFact;
+use callboard_sim::model::logon_check::LogonCheck;
 use callboard_sim::second_hop::placement::RolePlacement;
 
 use super::error::{describe_cure, describe_row};
@@ -15,6 +16,7 @@ use super::refresh::{describe_refresh, with_inline_commands};
 use super::wording::{CallChainDescriber, format_account, format_chain_path, truncate_identifier};
 use crate::analysis::chains::causes::RankedCause;
 use crate::analysis::chains::cures::{Cure, cures_beside};
+use crate::analysis::chains::guesses::{Guess, find_guesses};
 use crate::analysis::chains::refresh::refreshes_after;
 use crate::analysis::chains::{is_computer_account, without_repeats};
 use crate::json::chains::{ChainFixV1, FixClauses, FixStepV1, edits};
@@ -24,16 +26,23 @@ use crate::text::phrases::{capitalize, display_host, join_list, quoted_name, to_
 use crate::text::powershell::{escape_comment, module_remark};
 
 /// Words a fix as clauses, and draws its entry in JSON from them.
-/// `listed` has the causes of a message, if there is one.
+/// `listed` has the causes of a message, if there is one, and `checks` the logon checks of the estate.
 pub(super) fn describe_fix(
     answer: &ChainAnswer,
     fix: &CallChainFix,
     listed: &[RankedCause<'_>],
+    checks: &[LogonCheck],
 ) -> (ChainFixV1, FixClauses) {
-    let target = CallChainWithFix { call_route: &fix.fixed_route, role_placement: &answer.role_placement };
+    let guesses = find_guesses(fix, &answer.role_placement);
+    let target = CallChainWithFix {
+        call_route: &fix.fixed_route,
+        role_placement: &answer.role_placement,
+        guesses: &guesses,
+    };
     let cures = cures_beside(answer, fix, listed);
     let mut changes = Vec::from_iter(cures.iter().map(Step::of_cure));
     changes.extend(describe_steps(target, fix));
+    let prompts = Vec::from_iter(guesses.iter().map(|guess| Step::of_guess(target, guess)));
     let fixed = CallChainDescriber {
         call_route: &fix.fixed_route,
         outcome: &fix.outcome_after_fix,
@@ -47,18 +56,24 @@ pub(super) fn describe_fix(
     cautions
         .extend(without_repeats(&fix.hazards).into_iter().map(|hazard| describe_hazard(answer, fix, hazard)));
     let clauses = FixClauses {
-        steps: changes.iter().flat_map(Step::to_numbered_steps).chain(refreshes.clone()).collect(),
+        steps: prompts
+            .iter()
+            .chain(&changes)
+            .flat_map(Step::to_numbered_steps)
+            .chain(refreshes.clone())
+            .collect(),
         change: Vec::from_iter(changes.iter().map(|step| step.clause.as_str())).join("; "),
         result: describe_result(fix),
         premises,
         cautions,
         who: without_repeats(changes.iter().map(|step| step.who.clone())),
     };
-    let steps: Vec<FixStepV1> = changes.iter().map(Step::to_json).collect();
+    let steps: Vec<FixStepV1> = prompts.iter().chain(&changes).map(Step::to_json).collect();
     let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
     let afterwards = Vec::from_iter(refreshes.iter().map(with_inline_commands)).join("; ");
+    let cured = Vec::from_iter(cures.iter().filter_map(|(row, call)| row.result(call)));
     let json = ChainFixV1 {
-        change: Vec::from_iter(steps.iter().map(|step| step.change.as_str())).join(" "),
+        change: Vec::from_iter(steps[prompts.len()..].iter().map(|step| step.change.as_str())).join(" "),
         powershell: (!commands.is_empty()).then(|| commands.join("\n")),
         verdict: fix.outcome_after_fix.verdict.name(),
         arrives_as: fix.outcome_after_fix.account_at_last_service().map(str::to_owned),
@@ -67,7 +82,7 @@ pub(super) fn describe_fix(
         afterwards: (!refreshes.is_empty()).then(|| format!("Then {afterwards}.")),
         refresh_steps: refreshes,
         breaks: fix.newly_broken_chains.clone(),
-        edits: edits::estate_edits(fix),
+        edits: [edits::estate_edits(fix), edits::check_edits(checks, &cured)].concat(),
         rests_on,
         who: clauses.who.clone(),
         steps,
@@ -104,6 +119,17 @@ impl<'a> Step<'a> {
             commands,
             local_commands: chain.local_commands(&changes[0]),
             who,
+        }
+    }
+
+    fn of_guess(chain: CallChainWithFix<'a>, guess: &Guess) -> Step<'a> {
+        let (clause, command) = chain.ask_for(guess);
+        Step {
+            phase: Phase::Prepare,
+            clause,
+            commands: vec![command],
+            local_commands: Vec::new(),
+            who: "whoever runs the commands below".to_owned(),
         }
     }
 
@@ -198,7 +224,8 @@ fn describe_steps<'a>(target: CallChainWithFix<'a>, fix: &'a CallChainFix) -> Ve
     let own = fix.changes.chunk_by(belong_to_same_step);
     let mut steps: Vec<_> = own.map(|changes| Step::new(target, changes)).collect();
     for repair in &fix.repairs {
-        let other = CallChainWithFix { call_route: &repair.route, role_placement: &repair.role_placement };
+        let other =
+            CallChainWithFix { call_route: &repair.route, role_placement: &repair.role_placement, ..target };
         let kept = match repair.is_for_chain {
             true => format_chain_path(repair.route.client_and_service_names()),
             false => "PowerShell remoting".to_owned(),
@@ -308,6 +335,7 @@ fn describe_risks(fix: &CallChainFix) -> Vec<String> {
 pub(super) struct CallChainWithFix<'a> {
     pub(super) call_route: &'a CallRoute,
     pub(super) role_placement: &'a RolePlacement,
+    pub(super) guesses: &'a [Guess],
 }
 
 impl<'a> CallChainWithFix<'a> {

@@ -1,5 +1,6 @@
 //! Words the result, the causes and the fixes of a chain of service calls, for every command that shows one.
 
+mod arguments;
 mod causes;
 pub(crate) mod checks;
 mod cmdlets;

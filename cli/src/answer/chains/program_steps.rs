@@ -12,7 +12,6 @@ use super::fixes::CallChainWithFix;
 use super::wording::{display_caller, display_server, format_account, truncate_identifier};
 use crate::json::chains::{FixStepV1, edits};
 use crate::text::phrases::{display_host, quoted_name};
-use crate::text::powershell::string_literal_for_console as literal;
 
 /// A command that must run on a certain computer.
 pub(super) struct LocalCommand<'a> {
@@ -257,7 +256,7 @@ impl<'a> CallChainWithFix<'a> {
         let hop = self.call_route.legs.iter().position(|leg| leg.call.index_in_file == *position);
         let hop = hop.expect("a fix changes its own chain");
         let to = self.hop_endpoint(hop);
-        let host = literal(&to.called_host(&self.call_route.legs[hop].call));
+        let host = self.host_argument(&to.called_host(&self.call_route.legs[hop].call));
         let is_windows = hop > 0 || !self.call_route.client.runs_linux();
         let on_caller = |lead, command| {
             is_windows.then(|| LocalCommand { lead, computer: self.calling_computer(hop), command })

@@ -71,7 +71,7 @@ pub(crate) fn with_error(
     let has_proved_fault =
         answer.outcome.failure_causes.iter().any(|cause| !wording.simulated().rests_on_default(cause));
     if error.simulated || has_proved_fault && leads_to_fix(&ranked) {
-        add_fixes(&mut chain, answer, &ranked);
+        add_fixes(&mut chain, estate, answer, &ranked);
     }
     chain.clauses.other_faults = others;
     chain.error = Some(error);
@@ -80,8 +80,8 @@ pub(crate) fn with_error(
     wording.with_warnings(chain, &ranked)
 }
 
-fn add_fixes(chain: &mut ChainV1, answer: &ChainAnswer, listed: &[RankedCause<'_>]) {
-    let describe = |fix| describe_fix(answer, fix, listed);
+fn add_fixes(chain: &mut ChainV1, estate: &Estate, answer: &ChainAnswer, listed: &[RankedCause<'_>]) {
+    let describe = |fix| describe_fix(answer, fix, listed, &estate.call_graph.checks);
     (chain.fixes, chain.clauses.fixes) = answer.fixes.iter().flatten().map(describe).unzip();
     (chain.kerberos_fix, chain.clauses.kerberos_fix) = answer.kerberos_fix.as_ref().map(describe).unzip();
     chain.question = ask_for_fact(answer);
@@ -157,7 +157,7 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
     let others = without_repeats(other_assumptions(answer).filter(|one| !is_deciding_default(answer, one)));
     assumed.extend(others.into_iter().map(|one| wording.describe_assumption(one)));
     let mut chain = from_outcome(estate, wording);
-    add_fixes(&mut chain, answer, &[]);
+    add_fixes(&mut chain, estate, answer, &[]);
     let doubtful = answer.deciding_defaults.iter().flatten().filter(|one| one.is_doubtful);
     ChainV1 {
         assumed,

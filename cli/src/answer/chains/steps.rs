@@ -8,9 +8,11 @@ use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use callboard_sim::delegation::trust::{TrustDirection, TrustKind, logon_name};
 use callboard_validator::import::UNNAMED_HOLDER;
 
-use super::cmdlets::{account_argument, account_cmdlet, dsacls, server_option};
+use super::arguments::AccountArguments;
+use super::cmdlets::{dsacls, server_option};
 use super::fixes::CallChainWithFix;
 use super::wording::{domain_of, format_account, truncate_identifier};
+use crate::analysis::chains::guesses::AccountUse;
 use crate::json::chains::FixStepV1;
 use crate::text::phrases::join_list;
 use crate::text::powershell::string_literal_for_console as literal;
@@ -63,11 +65,10 @@ impl CallChainWithFix<'_> {
             format_account(self.call_route, name),
             join_list(spns.iter().map(|spn| truncate_identifier(spn)), "and"),
         );
-        let (member, server) = (literal(logon_name(name)), server_option(route, name));
-        let (identity, qualified) = (format!("{member}{server}"), literal(&account_argument(route, name)));
-        let (get, set) = (account_cmdlet(route, "Get", name), account_cmdlet(route, "Set", name));
+        let AccountArguments { identity, qualified, get, set, .. } =
+            self.account_arguments(name, AccountUse::of(change));
         let setspn = |option: &str| -> Vec<String> {
-            spns.iter().map(|spn| format!("setspn {option} {} {qualified}", literal(spn))).collect()
+            spns.iter().map(|spn| format!("setspn {option} {} {qualified}", self.spn_argument(spn))).collect()
         };
         let control = |setting: &str| [format!("Set-ADAccountControl -Identity {identity} {setting}")];
         match change {
@@ -81,26 +82,27 @@ impl CallChainWithFix<'_> {
             AccountChange::RemoveSpn(_) => step(format!("remove {names} from {who}"), setspn("-D")),
             AccountChange::AllowDelegationTo(_) => step(
                 format!("allow {who} to delegate to {names} (constrained delegation)"),
-                spns.iter().map(|spn| format!("{set} -Add @{{ 'msDS-AllowedToDelegateTo' = {} }}", literal(spn))),
+                spns.iter().map(|spn| format!("{set} -Add @{{ 'msDS-AllowedToDelegateTo' = {} }}", self.spn_argument(spn))),
             ),
             AccountChange::RemoveDelegationTo(_) => step(
                 format!("remove {names} from the delegation list of {who}, where it has no effect"),
                 spns.iter().map(|spn| format!("{set} -Remove @{{ 'msDS-AllowedToDelegateTo' = {} }}", literal(spn))),
             ),
             AccountChange::AllowToAuthenticate(user) => {
-                let grant = literal(&format!("{}:CA;Allowed to Authenticate", account_argument(route, user)));
+                let grant = self.account_arguments(user, AccountUse::Caller).grant;
                 step(
                     format!("grant {} the right \"Allowed to authenticate\" on {who}", format_account(route, user)),
-                    [format!("{} /G {grant}", dsacls(route, name))],
+                    [format!("{} /G {grant}", dsacls(route, name, &get))],
                 )
             }
             AccountChange::AcceptDelegationFrom(other) => {
                 const RBCD_PROPERTY: &str = "PrincipalsAllowedToDelegateToAccount";
                 let from = format_account(self.call_route, other);
+                let get_front = self.account_arguments(other, AccountUse::Caller).get;
                 // A distinguished name is looked up in the domain of the changed account only.
                 let front = match route.trusts.share_domain(name, other) {
-                    true => format!("({}).DistinguishedName", account_cmdlet(route, "Get", other)),
-                    false => format!("({})", account_cmdlet(route, "Get", other)),
+                    true => format!("({get_front}).DistinguishedName"),
+                    false => format!("({get_front})"),
                 };
                 let commands = [
                     format!("$allowed = @(({get} -Properties {RBCD_PROPERTY}).{RBCD_PROPERTY})"),

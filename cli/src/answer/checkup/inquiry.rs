@@ -80,6 +80,14 @@ impl Facts<'_> {
                         state,
                     ));
                 }
+                Standing::OfSomeDatabase(proofs) => {
+                    let fact = describe_fact(exam, &Naming::own(&exam.estate), cause, &proofs[0].fact);
+                    answer.state(
+                        LabelV1::Unknown,
+                        [format!("{fact}; your files do not say for which database")],
+                    );
+                    self.add_unchecked(answer, cause);
+                }
                 Standing::RuledOut => ruled_out.extend(cause.label.as_deref()),
                 Standing::NotChecked => self.add_unchecked(answer, cause),
                 Standing::NotApplicable => {}

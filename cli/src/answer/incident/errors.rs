@@ -42,6 +42,7 @@ pub(crate) fn add_to_analysis(logs: &mut LogAnalysisV1, errors: &LogErrors, file
         subjects: fault.subjects.clone(),
         last: position(fault.latest.last, files),
         reason: fault.reason.as_ref().map(|reason| reason.entry().id),
+        may_have_ended: fault.latest.is_translated,
     };
     logs.errors = errors.known.iter().map(error).collect();
     logs.unresolved = errors.open.iter().map(fault).collect();
@@ -58,10 +59,11 @@ fn describe_fault(fault: &OpenFault) -> String {
     let names = join_list(names.chain(rest), "and");
     let databases = format!("{} {names}", singular_or_plural(count, "database", "databases"));
     let on = fault.latest.node.as_ref().map(|node| format!(" on {}", display_host(node))).unwrap_or_default();
+    let is = if fault.latest.is_translated { "was" } else { "is" };
     match fault.latest.kind {
-        LastingKind::Suspended => format!("data movement of {databases} is suspended{on}"),
+        LastingKind::Suspended => format!("data movement of {databases} {is} suspended{on}"),
         LastingKind::NotRecovered => format!("the recovery of {databases} has failed{on}"),
-        LastingKind::LogFull => format!("the transaction log of {databases} is full{on}"),
+        LastingKind::LogFull => format!("the transaction log of {databases} {is} full{on}"),
         LastingKind::Disconnected => format!("the connection to {names} has timed out{on}"),
     }
 }
@@ -77,9 +79,19 @@ pub(super) fn describe_open(logs: &LogAnalysisV1, errors: &LogErrors, leads: boo
             LastingKind::LogFull => "no log backup",
             LastingKind::Disconnected => "no new connection",
         };
-        let since = format!("the log shows {missing} after {}", time_or_line(&described.last));
+        let time = time_or_line(&described.last);
+        let (headline, since) = if described.may_have_ended {
+            (
+                Headline::new(ToneV1::Unknown, "MAY BE UNRESOLVED"),
+                format!(
+                    "it was logged at {time}; the log is not in English, so its end may have been missed"
+                ),
+            )
+        } else {
+            (Headline::new(ToneV1::Bad, "UNRESOLVED"), format!("the log shows {missing} after {time}"))
+        };
         let problem = if leads && groups.is_empty() {
-            answer.head(Headline::new(ToneV1::Bad, "UNRESOLVED").saying(&described.text));
+            answer.head(headline.saying(&described.text));
             answer.add(Statement::next(Priority::Fix, "check that it still holds, and apply the fix"));
             since
         } else {

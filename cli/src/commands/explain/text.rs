@@ -42,7 +42,7 @@ impl TextQuery<'_> {
             return Ok(answer::complaint::list(self.cluster));
         }
         let lesson = lessons::names().find(|name| name.replace('-', " ").eq_ignore_ascii_case(text.trim()));
-        let complaint = match self.recognize(found).filter(|_| lesson.is_none()) {
+        let complaint = match self.recognize(found, self.cluster.is_some()).filter(|_| lesson.is_none()) {
             Some(Recognition::Choice(offered)) => {
                 return Ok(answer::complaint::offer(&offered, self.cluster));
             }
@@ -61,9 +61,9 @@ impl TextQuery<'_> {
         })
     }
 
-    /// Returns the symptom that the text surely means.
+    /// Returns the symptom that the text surely means beside some logs.
     pub(super) fn complaint(&self, found: &MessageSearchResult) -> Option<&'static Complaint> {
-        match self.recognize(found)? {
+        match self.recognize(found, true)? {
             Recognition::Sure(complaint) => Some(complaint),
             Recognition::Choice(_) => None,
         }
@@ -84,7 +84,7 @@ impl TextQuery<'_> {
         Some(Facts { path: self.cluster?, inquiry: Inquiry::new(checkup, skipped, self.text, complaint) })
     }
 
-    fn recognize(&self, found: &MessageSearchResult) -> Option<Recognition> {
+    fn recognize(&self, found: &MessageSearchResult, has_files: bool) -> Option<Recognition> {
         if let Some(complaint) = Complaint::named(self.text) {
             return Some(Recognition::Sure(complaint));
         }
@@ -94,7 +94,7 @@ impl TextQuery<'_> {
         }
         let is_topic = found.quality == MatchQuality::Topic
             && self.text.split_whitespace().count() <= MAX_WORDS_OF_TOPIC;
-        complaints::recognize(self.text)
+        complaints::recognize(self.text, has_files)
             .filter(|one| may_be_description && !is_topic || matches!(one, Recognition::Sure(_)))
     }
 }

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use callboard_sim::call_chain::ChainAnswer;
 use callboard_sim::model::call::short_host_name;
+use callboard_validator::document::keys::Key;
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile, resolve};
 use callboard_validator::import::{self, ChainQuestion, ESTATE_FILE_NAME, ImportError, Options};
 
@@ -13,6 +14,8 @@ use crate::disk::{DiskFiles, portable_file_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
+use crate::json::chains::ChainV1;
+use crate::json::chains::edits::EstateEditV1;
 
 #[derive(Default)]
 pub(super) struct Answers {
@@ -22,9 +25,22 @@ pub(super) struct Answers {
     pub(super) remarks: Vec<String>,
     /// The hosts that the answers about the directory have searched for.
     searched_hosts: Vec<String>,
+    /// For each logon check, its number in the user's file, unless only an answer has it.
+    check_numbers: Vec<Option<usize>>,
 }
 
 impl Answers {
+    /// Makes the edits of logon checks fit the user's file, which lacks the checks of the answers.
+    pub(super) fn renumber_edits(&self, chain: &mut ChainV1) {
+        let is_check = |edit: &EstateEditV1| edit.table == Key::LogonChecks.name();
+        for fix in chain.fixes.iter_mut().chain(&mut chain.kerberos_fix).filter(|_| !self.files.is_empty()) {
+            for edit in fix.edits.iter_mut().filter(|edit| is_check(edit)) {
+                edit.number = edit.number.and_then(|number| *self.check_numbers.get(number - 1)?);
+            }
+            fix.edits.retain(|edit| !is_check(edit) || edit.number.is_some());
+        }
+    }
+
     /// Leaves the question about the directory open if it was answered only for servers of other chains.
     pub(super) fn set_aside_other_servers(&mut self, chains: &[ChainAnswer]) {
         let Some(other) = self.searched_hosts.first() else { return };
@@ -52,6 +68,7 @@ pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<
     }
     io.cache_standard_input();
     let mut folder = BTreeMap::from([(ESTATE_FILE_NAME.to_owned(), inputs::read_file_bytes(estate, io)?)]);
+    let own_checks = check_subjects(&inputs::read_text(estate, FileNameOrigin::Typed, io)?);
     let mut merged = Vec::new();
     for name in paths.iter().map(|path| portable_file_name(path)) {
         let text = inputs::read_text(&name, FileNameOrigin::Typed, io)?;
@@ -80,8 +97,20 @@ pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<
     }
     let others = std::mem::replace(&mut io.files, Box::new(DiskFiles));
     let bytes = folder.remove(ESTATE_FILE_NAME).unwrap_or_default();
+    let number_in_file = |subject| own_checks.iter().position(|own| *own == subject).map(|at| at + 1);
+    answers.check_numbers =
+        check_subjects(&String::from_utf8_lossy(&bytes)).into_iter().map(number_in_file).collect();
     io.files = Box::new(WithAnswers { estate: estate.to_owned(), bytes, others });
     Ok(answers)
+}
+
+/// Lists what each logon check of an estate is about.
+fn check_subjects(estate: &str) -> Vec<[Option<String>; 4]> {
+    let document: toml::Table = estate.parse().unwrap_or_default();
+    let checks = document.get(Key::LogonChecks.name()).and_then(toml::Value::as_array);
+    let keys = [Key::CheckKind, Key::CheckComputer, Key::CheckTarget, Key::CheckAccount];
+    let subject = |check: &toml::Value| keys.map(|key| Some(check.get(key.name())?.as_str()?.to_lowercase()));
+    checks.into_iter().flatten().map(subject).collect()
 }
 
 /// Imports one answer into `folder`, and returns the remarks on it.

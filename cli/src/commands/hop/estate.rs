@@ -176,6 +176,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => answer::chains::result::from_answer(&estate, chain),
     };
     hops.chains = chains.iter().map(to_json).collect();
+    hops.chains.iter_mut().for_each(|chain| answers.renumber_edits(chain));
     let mut stores_answer = None;
     if !rows.is_empty() {
         let mut effect = None;

@@ -9,6 +9,7 @@ use callboard_sim::delegation::account::{Account, UserAccountControl};
 use callboard_sim::delegation::hop::ImpersonationLevel;
 use callboard_sim::delegation::trust::Trust;
 use callboard_sim::model::call::{Authentication, CallAccount, ProcessIdentity};
+use callboard_sim::model::logon_check::LogonCheck;
 use callboard_validator::document::keys::Key;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -18,12 +19,12 @@ use serde_json::{Value, json};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "EditV1")]
 pub struct EstateEditV1 {
-    /// The estate table to edit: `directory.account`, `directory.trust`, `service`, `call` or `client`.
+    /// The estate table to edit: `directory.account`, `directory.trust`, `service`, `call`, `client` or `logon-check`.
     pub table: &'static str,
-    /// The `name` key that identifies the estate table to edit; null for a call or a trust. If it names an
+    /// The `name` key that identifies the estate table to edit; null for a call, a trust or a check. If it names an
     /// account that the estate does not list, that account must be added.
     pub name: Option<String>,
-    /// The position, from 1, of the edited `[[call]]` or `[[directory.trust]]` among those in the estate file;
+    /// The position, from 1, of the edited `[[call]]`, `[[logon-check]]` or `[[directory.trust]]` among those in the estate file;
     /// a trust beyond the last must be added. Null if another kind of table is edited.
     pub number: Option<usize>,
     /// The estate key whose value changes.
@@ -45,6 +46,23 @@ pub(crate) fn estate_edits(fix: &CallChainFix) -> Vec<EstateEditV1> {
             let (number, key) = (Some(leg.call.index_in_file + 1), Key::ObservedAuthentication.name());
             edits.push(EstateEditV1 { table: "call", name: None, number, key, value: Value::Null });
         }
+    }
+    edits
+}
+
+/// Marks the checks that a fix cures as passed. Their details were measured before it.
+pub(crate) fn check_edits(all: &[LogonCheck], cured: &[&LogonCheck]) -> Vec<EstateEditV1> {
+    let mut edits = Vec::new();
+    for (number, check) in (1..).zip(all).filter(|(_, check)| !check.passed && cured.contains(check)) {
+        let edit = |key: Key, value| EstateEditV1 {
+            table: Key::LogonChecks.name(),
+            name: None,
+            number: Some(number),
+            key: key.name(),
+            value,
+        };
+        edits.push(edit(Key::CheckPassed, json!(true)));
+        edits.extend(check.detail.as_ref().map(|_| edit(Key::CheckDetail, Value::Null)));
     }
     edits
 }

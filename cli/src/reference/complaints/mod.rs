@@ -2,10 +2,11 @@
 //! `messages/symptoms.toml`. The code says "complaint", because a checkup and a chain have symptoms of their own.
 //!
 //! `recognize` decides what a text means, from its `vocabulary`, the `pattern`s of plain phrases and its `similarity`
-//! to the examples. `pasted` keeps messages out, and `audit` tests the data.
+//! to the examples. `pasted` keeps messages out, `owner` other products, and `audit` tests the data.
 
 mod audit;
 mod cause;
+mod owner;
 mod pasted;
 mod pattern;
 mod recognize;

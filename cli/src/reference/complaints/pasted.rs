@@ -3,13 +3,13 @@
 use super::vocabulary::{VOCABULARY, lowercase_words};
 
 /// The punctuation of PowerShell, .NET, SQL Server and logs.
-const OUTPUT_MARKS: [&str; 7] = [" : ", "Exception:", "Exception ", ", Level ", "] ", "Error:", "ERROR"];
+const OUTPUT_MARKS: [&str; 6] = [" : ", "Exception:", "Exception ", ", Level ", "Error:", "ERROR"];
 /// People write "Unable to connect to the listener." too, so a text this short needs two phrases of messages.
 const MAX_WORDS_OF_TITLE: usize = 9;
 
 pub(super) fn is_message(text: &str) -> bool {
     let text = text.trim();
-    if OUTPUT_MARKS.iter().any(|mark| text.contains(*mark)) {
+    if OUTPUT_MARKS.iter().any(|mark| text.contains(*mark)) || has_tag(text) {
         return true;
     }
     let unquoted = Vec::from_iter(text.split(' ').filter(|word| !word.starts_with('\''))).join(" ");
@@ -18,6 +18,13 @@ pub(super) fn is_message(text: &str) -> bool {
         && count_phrases(&unquoted, &VOCABULARY.personal_words) == 0;
     let needed = if lowercase_words(text).len() > MAX_WORDS_OF_TITLE { 1 } else { 2 };
     is_formal && (quotes_name(text) || count_phrases(text, &VOCABULARY.message_phrases) >= needed)
+}
+
+/// Logs put their sources in brackets. People do that with one name, as in "the log of [Orders] grows".
+fn has_tag(text: &str) -> bool {
+    const BEFORE_NAME: [&str; 6] = ["of [", "for [", "database [", "login [", "user [", "job ["];
+    let has_one_name = text.matches('[').count() == 1 && BEFORE_NAME.iter().any(|start| text.contains(start));
+    text.contains("] ") && (!has_one_name || text.ends_with('.'))
 }
 
 /// People quote states such as 'Resolving', which the vocabulary has.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::pattern::Pattern;
 use super::similarity::{Class, INDEX};
 use super::vocabulary::{UNKNOWN, VOCABULARY};
-use super::{Complaint, pasted};
+use super::{Complaint, owner, pasted};
 
 /// A longer text is a document, in which almost any pattern occurs.
 const MAX_DESCRIPTION_BYTES: usize = 4_000;
@@ -25,8 +25,11 @@ pub(crate) enum Recognition {
 }
 
 /// Returns `None` for a text on another subject, and for the message of a program.
-pub(crate) fn recognize(text: &str) -> Option<Recognition> {
-    Some(Description::read(text, None)?.decide(None))
+/// Beside the user's files, an unknown word is rather one of their names than another product.
+pub(crate) fn recognize(text: &str, has_files: bool) -> Option<Recognition> {
+    let mut description = Description::read(text, None)?;
+    description.may_be_foreign &= !has_files;
+    Some(description.decide(None))
 }
 
 /// A text about clusters.
@@ -34,6 +37,7 @@ pub(super) struct Description {
     pub(super) terms: Vec<&'static str>,
     word_count: usize,
     strange_words: usize,
+    may_be_foreign: bool,
     scores: BTreeMap<Class, f64>,
 }
 
@@ -52,6 +56,7 @@ impl Description {
             terms,
             word_count: VOCABULARY.split(text).len(),
             strange_words: count_strange_words(text, left_out),
+            may_be_foreign: owner::may_be_foreign(text, left_out),
             scores,
         };
         description.is_about_clusters().then_some(description)
@@ -100,7 +105,13 @@ impl Description {
         let is_ours = VOCABULARY.sure_subject.matches(&self.terms)
             || self.strange_words * MIN_WORDS_PER_STRANGE_WORD <= self.word_count
                 && self.scores[&Class::OtherSubject] < best.score;
-        if best.has_phrase && is_ours && !has_rival && is_complaint && (is_only_phrase || is_like_examples) {
+        if best.has_phrase
+            && is_ours
+            && !self.may_be_foreign
+            && !has_rival
+            && is_complaint
+            && (is_only_phrase || is_like_examples)
+        {
             return Recognition::Sure(best.complaint);
         }
         Recognition::Choice(ranked.iter().take(MAX_OFFERED).map(|one| one.complaint).collect())
@@ -120,6 +131,7 @@ fn count_strange_words(text: &str, left_out: Option<usize>) -> usize {
         .enumerate()
         .filter(|(at, word)| *at == 0 || !word.starts_with(char::is_uppercase));
     words
+        .filter(|(_, word)| !VOCABULARY.is_ordinary(word))
         .flat_map(|(_, word)| VOCABULARY.unlisted_stems(word))
         .filter(|stem| !INDEX.has_stem(stem, left_out))
         .count()

@@ -30,6 +30,10 @@ pub(super) struct Vocabulary {
     pub(super) own_subject: Vec<Pattern>,
     pub(super) sure_subject: Pattern,
     pub(super) other_subject: Vec<Pattern>,
+    pub(super) unmistakable: Vec<Pattern>,
+    pub(super) foreign_owner: Vec<Pattern>,
+    pub(super) shared_nouns: Pattern,
+    ordinary_words: String,
     pub(super) technical_terms: String,
     pub(super) everyday_terms: String,
     pub(super) no_complaint: Pattern,
@@ -78,6 +82,10 @@ impl Vocabulary {
 
     pub(super) fn has_term(&self, term: &str) -> bool {
         term == UNKNOWN || self.terms.contains_key(term)
+    }
+
+    pub(super) fn is_ordinary(&self, word: &str) -> bool {
+        self.ordinary_words.split_whitespace().any(|ordinary| ordinary.eq_ignore_ascii_case(word))
     }
 
     pub(super) fn has_word(&self, word: &str) -> bool {

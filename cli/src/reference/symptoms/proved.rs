@@ -22,7 +22,7 @@ pub(crate) static MISSING_SPN: Cause = Cause {
     applies: |call| call.is_remote(),
     only: "",
     text: "the directory shows that {key} lacks the SPN {spn}, so Kerberos cannot work",
-    check: (Place::Anywhere, "setspn -F -Q {spn}"),
+    check: (Place::Anywhere, "setspn -F -Q {spn-to-search}"),
     sign: "No such SPN found",
     proof: Derived(findings::missing_spn),
     cure: "register the SPN; `callboard hop` without --error gives the steps and their risks",

@@ -332,3 +332,9 @@ fn remedies_for_encryption(account: &str, mismatch: CipherMismatch) -> Vec<Candi
         candidate_remedy(FixApproach::AllowRc4, [set(EncTypes::AES_AND_RC4)]),
     ]
 }
+
+/// Returns the short host name that stands for a new DNS alias of the service of a call.
+#[doc(hidden)]
+pub fn proposed_alias(hop_index: usize) -> String {
+    format!("alias{}", hop_index + 1)
+}

@@ -233,7 +233,7 @@ impl FailingHop<'_> {
     /// PowerShell remoting (`chains:C-41`).
     fn propose_host_alias(self) -> CandidateRemedy {
         let to = self.target();
-        let host = full_name(&format!("alias{}", self.hop_index + 1), to.dns_name);
+        let host = full_name(&super::proposed_alias(self.hop_index), to.dns_name);
         let registered = self.register_target_spn(&format!("{}/{host}", to.service.service_class));
         candidate_remedy(
             FixApproach::DedicatedHostName,

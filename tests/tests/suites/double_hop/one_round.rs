@@ -5,7 +5,7 @@
 use callboard_sim::call_chain::{CallRoute, all_routes};
 use callboard_sim::delegation::policy::NtlmPolicy;
 use callboard_sim::model::service_type::AcceptedProtocols;
-use callboard_tests::chains::{edited, estate};
+use callboard_tests::chains::{chains, edited, estate};
 use callboard_tests::drawn;
 use callboard_tests::schemas::Schema;
 use serde_json::{Value, json};
@@ -162,4 +162,51 @@ fn a_named_instance_gets_no_spn_before_its_port_is_known() {
         chain["fixes"].as_array().unwrap().iter().all(|fix| !fix["steps"].to_string().contains(":ONE")),
         "{chain}"
     );
+}
+
+#[test]
+fn no_guessed_name_reaches_a_command() {
+    let sql = json!({ "kind": "sql-server", "account": r"CONTOSO\sql" });
+    for (chain, guess, variable) in [
+        (json!([{ "kind": "sql-server" }, sql]), "C1", "$account"),
+        (json!([{ "kind": "iis" }, sql]), "-Identity 'C1'", "$account"),
+        (json!([sql, { "kind": "sql-server" }]), "'C2", "$account"),
+        (json!([{ "kind": "report-server", "account": r"CONTOSO\web" }, sql]), "alias1", "$hostName"),
+    ] {
+        let result = chains(&estate(&json!({ "chain": chain }))).remove(0);
+        let scripts = Vec::from_iter(
+            result["fixes"].as_array().unwrap().iter().filter_map(|fix| fix["powershell"].as_str()),
+        );
+        assert!(scripts.iter().any(|script| script.contains(variable)), "{scripts:?}");
+        for script in scripts {
+            assert!(!script.contains(guess), "{script}");
+            assert_eq!(script.find(variable), script.find(&format!("{variable} = Read-Host")), "{script}");
+        }
+    }
+    assert!(!chains(&through("sql-server"))[0]["fixes"].to_string().contains("Read-Host"));
+}
+
+#[test]
+fn the_search_for_a_named_instance_covers_every_port() {
+    let mut file = through("sql-server");
+    file["service"][0]["instance"] = json!("ONE");
+    let search = "setspn -F -Q 'MSSQLSvc/C1.contoso.example:*'";
+    let before = after_answers(&file, "Cannot generate SSPI context", &[])["error"].to_string();
+    assert!(before.contains(search) && !before.contains("-Q 'MSSQLSvc/C1.contoso.example:ONE"), "{before}");
+    let output = format!("PS C:\\> {search}\nChecking forest DC=contoso,DC=example\nNo such SPN found.\n");
+    let after = after_answers(&file, "Cannot generate SSPI context", &[output])["error"].to_string();
+    assert!(!before.contains("missing-spn") && after.contains("missing-spn"), "{after}");
+}
+
+#[test]
+fn the_edits_of_a_fix_pass_the_checks_that_it_cures() {
+    let mut file = through("sql-server");
+    file["logon-check"] = json!([
+        { "kind": "clock", "computer": "OTHER", "passed": false },
+        { "kind": "login-mapping", "computer": "C1", "passed": false },
+        { "kind": "clock", "computer": "C2", "passed": false, "detail": "+900 s" },
+    ]);
+    let fixed = edited(&file, &chains(&file)[0]["fixes"][0]);
+    assert_eq!(chains(&fixed)[0]["verdict"], "as-user");
+    assert_eq!(fixed["logon-check"][0]["passed"], false);
 }

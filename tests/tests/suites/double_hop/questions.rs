@@ -52,12 +52,25 @@ fn empty_answers_skip_to_the_checks_and_each_step_fits_a_console() {
 }
 
 #[test]
-fn half_an_output_and_a_failed_check_prove_nothing() {
+fn half_an_output_is_refused() {
+    let half = "callboard-answer: directory\ndomain: contoso.example\nsearched: MSSQLSvc/C2\n";
+    assert_eq!(answer(&through("sql-server"), ANONYMOUS, &[half.to_owned()], "text").code, 2);
+}
+
+#[test]
+fn a_failed_query_of_the_directory_is_accepted_and_decides_nothing() {
+    let file = through("sql-server");
+    let before = after_answers(&file, ANONYMOUS, &[]);
     for text in [
-        "callboard-answer: directory\ndomain: contoso.example\nsearched: MSSQLSvc/C2\n",
         "PS C:\\> (Get-ADUser -Identity 'svc1' -Properties memberOf).'memberOf'\nGet-ADUser : Cannot find an object\n",
+        "PS C:\\> Get-ADUser svc1\nGet-ADUser : Unable to contact the server.\nAt line:1 char:1\n+ Get-ADUser svc1\n    + CategoryInfo          : ResourceUnavailable: (svc1:ADUser)\n",
+        "Get-ADComputer: The term 'Get-ADComputer' is not recognized as a name of a cmdlet\n",
+        "C:\\> setspn -L svc1\nCould not find account svc1\n",
+        "C:\\> setspn -F -Q MSSQLSvc/C2.contoso.example:1433\nLdap Error(0x51 -- Server Down): ldap_connect\nNo such SPN found.\n",
     ] {
-        assert_eq!(answer(&through("sql-server"), ANONYMOUS, &[text.to_owned()], "text").code, 2, "{text}");
+        let answers = [text.to_owned()];
+        assert_eq!(after_answers(&file, ANONYMOUS, &answers)["error"], before["error"], "{text}");
+        assert!(answer(&file, ANONYMOUS, &answers, "text").out.contains("proves nothing"), "{text}");
     }
 }
 

@@ -88,12 +88,12 @@ fn each_kind_of_delegation_ends_as_documented_across_each_kind_of_trust() {
 fn the_fix_across_domains_is_made_in_the_right_ones_and_removes_the_dead_entry() {
     let chain =
         chains(&chain_across(["contoso", "contoso", "west"], "west>contoso:forest", "list")).remove(0);
-    let commands: Vec<&str> = chain["fixes"][0]["powershell"].as_str().unwrap().lines().skip(1).collect();
+    let commands: Vec<&str> = chain["fixes"][0]["powershell"].as_str().unwrap().lines().skip(2).collect();
     assert_eq!(
         commands,
         [
             "Set-ADUser -Identity 'sql' -Server 'west.example' -PrincipalsAllowedToDelegateToAccount \
-             ($allowed + (Get-ADComputer -Identity 'C1' -Server 'contoso.example'))",
+             ($allowed + (Get-ADComputer -Identity $account -Server 'contoso.example'))",
             "Set-ADComputer -Identity 'C1' -Server 'contoso.example' \
              -Remove @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/C2.west.example:1433' }",
         ]

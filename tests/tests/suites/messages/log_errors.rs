@@ -92,3 +92,36 @@ fn a_routine_error_is_counted_and_comes_first_only_if_it_is_asked_about() {
         "{asked}"
     );
 }
+
+/// The translations are ours. Only their numbers, quotes and keywords are read.
+#[test]
+fn a_fault_in_another_language_is_found_and_may_have_ended() {
+    for (error, text, findings) in [
+        (
+            "Fehler: 5123, Schweregrad: 16, Status: 1.",
+            "Fehler 3 beim Erstellen der Datei 'F:\\Stock_2.ndf'.\nDie Datenverschiebung für die Datenbank 'Stock' wurde angehalten: \"system\" (Quell-ID 2; 'SUSPEND_FROM_REDO').",
+            ["Stock was suspended", "Stock_2.ndf", "HADR RESUME"],
+        ),
+        (
+            "Erreur : 9002, Gravité : 17, État : 2.",
+            "Le journal de la base de données « Stock » est plein en raison de « LOG_BACKUP ».",
+            ["Stock was full", "Back up the log", "not in English"],
+        ),
+    ] {
+        let lines = [error].into_iter().chain(text.lines());
+        let log = String::from_iter(lines.map(|line| format!("2026-03-10 14:02:10.12 spid41s     {line}\n")));
+        let answer = explain(&[], &format!("{OUT_OF_MEMORY}{log}"))["parts"].take();
+        assert_eq!(answer["word"], "MAY BE UNRESOLVED", "{answer}");
+        assert!(findings.iter().all(|finding| answer.to_string().contains(finding)), "{answer}");
+    }
+}
+
+#[test]
+fn a_resume_is_no_error_and_an_apostrophe_ends_no_name() {
+    let resume = "2026-03-10 15:00:00.00 spid55      AlwaysOn Availability Groups data movement for database 'O'Hara' has been resumed.\n";
+    let shown = explain(&[], &(SUSPENDED.replace("'Stock'", "'O'Neil'") + resume))["parts"].to_string();
+    assert!(
+        shown.contains("UNRESOLVED") && shown.contains("O'Neil") && !shown.contains("15:00:00"),
+        "{shown}"
+    );
+}

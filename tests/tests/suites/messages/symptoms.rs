@@ -225,3 +225,32 @@ fn a_double_hop_in_words_leads_to_hop() {
     let answer = explain(&["our intranet cannot pass credentials to the database"]);
     assert!(answer.contains("callboard new chain") && answer.contains("callboard hop"), "{answer}");
 }
+
+#[test]
+fn the_queue_of_a_replica_proves_nothing_for_one_of_several_databases() {
+    let name = "replica-server-name = \"DB2\"";
+    let one = SOUND.replace(name, &format!("{name}\nredo-time = '10m'"));
+    let two = one.replace("[\"Stock\"]", "[\"Stock\", \"Orders\"]");
+    assert_eq!(ask_with("the log of Stock keeps growing", &one)["parts"]["word"], "FOUND");
+    assert_eq!(ask_with("the log keeps growing", &two)["parts"]["word"], "FOUND");
+    let answer = explain_with("the log of Stock keeps growing", &two);
+    assert!(
+        answer.contains("NO CAUSE FOUND") && answer.contains("do not say for which database"),
+        "{answer}"
+    );
+}
+
+#[test]
+fn what_an_unknown_product_owns_is_never_sure() {
+    for text in [
+        "the Acme cluster is down",
+        "Acme backups are not taken",
+        "the firewall did not fail over to the standby",
+    ] {
+        assert!(ask(&[text])["symptom"].is_null(), "{text}");
+    }
+    for text in ["the production cluster is down", "the Acme SQL cluster is down"] {
+        assert_eq!(ask(&[text])["symptom"]["name"], "cluster-down", "{text}");
+    }
+    assert_eq!(ask_with("the Acme cluster is down", SOUND)["symptom"]["name"], "cluster-down");
+}

@@ -277,6 +277,8 @@ pub(super) enum Lookup {
     },
     /// An SPN whose holders are among the accounts of the same file.
     SearchedSpn(String),
+    /// The same for an SPN with any port. Holds the part before the colon.
+    SearchedPorts(String),
     NameSuffixes {
         trusted: String,
         trusting: String,

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use super::translated::{self, Beginning};
 use super::{LogPlace, Message};
 use crate::logs::file::LogFile;
 use crate::logs::read::{LogKind, RecordSource};
@@ -59,8 +60,18 @@ impl Sign {
         if !text.contains(words) {
             return None;
         }
-        Some(text.split_once(before)?.1.split_once(after)?.0).filter(|name| name.len() <= MAX_NAME_BYTES)
+        let rest = text.split_once(before)?.1;
+        let is_apostrophe = |at: usize| {
+            rest[at..].strip_prefix('\'').is_some_and(|next| next.starts_with(char::is_alphanumeric))
+        };
+        let (end, _) = rest.match_indices(after).find(|(at, _)| !is_apostrophe(*at))?;
+        Some(&rest[..end]).filter(|name| name.len() <= MAX_NAME_BYTES)
     }
+}
+
+pub(super) fn translated_beginning<'a>(message: &Message<'a>) -> Option<Beginning<'a>> {
+    let is_english = || BEGINNINGS.iter().any(|sign| sign.subject_in(&message.record.text).is_some());
+    translated::beginning(message).filter(|one| one.subject.len() <= MAX_NAME_BYTES && !is_english())
 }
 
 /// The last time that a fault befell one database or replica on one server.
@@ -77,6 +88,8 @@ pub struct LastingFault {
     pub last: LogPlace,
     /// `None` if it lasts to the end of the logs.
     pub end: Option<LogPlace>,
+    /// Whether it is not in English, so that its end may have been missed.
+    pub is_translated: bool,
 }
 
 /// What a fault is about. An export of events can have those of several computers.
@@ -115,10 +128,12 @@ impl FaultWatch {
             )
         };
         let read = |sign: &Sign| Some((sign.0, sign.subject_in(&record.text)?));
-        for (kind, subject) in ENDS.iter().filter_map(read) {
+        let by_number = translated::ends(message).filter(|(_, name)| name.len() <= MAX_NAME_BYTES);
+        for (kind, subject) in ENDS.iter().filter_map(read).chain(by_number) {
             keep_newest(&mut self.ends, (key(kind, subject), place), MAX_ENDS, |end| *end);
         }
-        if let Some((kind, subject)) = BEGINNINGS.iter().find_map(read) {
+        let translated = translated_beginning(message).map(|one| (one.kind, one.subject));
+        if let Some((kind, subject)) = BEGINNINGS.iter().find_map(read).or(translated) {
             let fault = LastingFault {
                 kind,
                 subject: subject.to_owned(),
@@ -127,6 +142,7 @@ impl FaultWatch {
                 reasons: self.errors_before(message),
                 last: place,
                 end: None,
+                is_translated: translated.is_some(),
             };
             keep_newest(&mut self.faults, (key(kind, subject), fault), MAX_FAULTS, |fault| fault.last);
         } else if message.number().is_some() || record.text.contains("perating system error") {

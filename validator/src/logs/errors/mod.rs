@@ -4,6 +4,7 @@
 
 mod lasting;
 mod tally;
+mod translated;
 
 pub use lasting::{LastingFault, LastingKind};
 pub use tally::{ErrorKind, LoggedError};
@@ -64,7 +65,11 @@ impl Message<'_> {
 
     fn text(&self) -> String {
         let heading = self.heading.into_iter().flat_map(|one| one.text.chars().chain(['\n']));
-        heading.chain(self.record.text.chars().take(MAX_TEXT_CHARS)).collect()
+        let text = heading.chain(self.record.text.chars().take(MAX_TEXT_CHARS)).collect();
+        match lasting::translated_beginning(self).and_then(|one| one.english) {
+            Some(english) => format!("{text}\n{english}"),
+            None => text,
+        }
     }
 }
 

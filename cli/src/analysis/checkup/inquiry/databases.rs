@@ -2,6 +2,7 @@
 
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::availability_group::Replica;
+use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::verdict::diagnosis::Defect;
 
 use super::names::all_databases;
@@ -19,16 +20,31 @@ impl Inquiry<'_> {
         !own.is_empty() && !own.iter().any(|name| named.contains(&name.to_lowercase()))
     }
 
-    /// Whether the estate leaves open which of several databases has a wait.
+    /// Whether the estate leaves open which of several databases has a wait or a queue.
     pub(super) fn may_be_about_other_database(&self, fact: &Fact<'_>) -> bool {
+        if let Some(id) = replica_with_queue(fact) {
+            let named = &self.question.databases;
+            let own = self.databases_on(id);
+            return !named.is_empty()
+                && (own.is_empty() || own.iter().any(|name| !named.contains(&name.to_lowercase())));
+        }
         let Fact::LogWait(id, _) = fact else { return false };
         let health = &self.estate.replicas[*id].health;
         let waits = health.log_reuse_waits.iter().filter(|wait| !wait.eq_ignore_ascii_case("LOG_BACKUP"));
         !self.question.databases.is_empty() && health.held_logs.len() > 1 && waits.count() > 1
     }
 
+    fn databases_on(&self, id: ReplicaId) -> Vec<&String> {
+        let resource = self.estate.replicas[id].availability_group;
+        let groups = self.estate.availability_groups.iter().filter(|group| group.resource == resource);
+        groups.flat_map(|group| group.databases.iter().flatten()).collect()
+    }
+
     /// Returns nothing for a fact that holds for all databases of its group.
     fn databases_of(&self, fact: &Fact<'_>, sign: Option<Sign>) -> Vec<&String> {
+        if let Some(id) = replica_with_queue(fact) {
+            return self.databases_on(id);
+        }
         let estate = self.estate;
         let among = |ids: &[CauseId]| {
             Vec::from_iter(
@@ -58,6 +74,16 @@ impl Inquiry<'_> {
             | Fact::Setup(_) => Vec::new(),
         }
     }
+}
+
+/// Queues and lag are read for a whole replica, although each database has its own.
+fn replica_with_queue(fact: &Fact<'_>) -> Option<ReplicaId> {
+    if let Fact::Problem(problem) = fact
+        && let Symptom::Defect(Defect::ReplicaBehind(id) | Defect::ReplicaFarBehind(id)) = problem.lead()
+    {
+        return Some(*id);
+    }
+    if let Fact::Redo(id) | Fact::SendQueue(id) = fact { Some(*id) } else { None }
 }
 
 /// One stopped database keeps its whole group from failing over, so the other signs hold for all.

@@ -27,6 +27,8 @@ pub(crate) enum Standing<'a> {
     Holds(Vec<Proof<'a>>),
     /// It is true, but the user has said so already.
     Restates(Vec<Proof<'a>>),
+    /// It holds for some database, which need not be the one that the user named.
+    OfSomeDatabase(Vec<Proof<'a>>),
     RuledOut,
     NotChecked,
     /// It concerns another kind of role, or something else than the user named.
@@ -112,10 +114,10 @@ impl<'a> Inquiry<'a> {
                 (true, true) => Standing::RuledOut,
                 (true, false) => Standing::NotApplicable,
             }
-        } else if cause.is_precondition
-            || proofs.iter().all(|proof| self.may_be_about_other_database(&proof.fact))
-        {
+        } else if cause.is_precondition {
             Standing::NotChecked
+        } else if proofs.iter().all(|proof| self.may_be_about_other_database(&proof.fact)) {
+            Standing::OfSomeDatabase(proofs)
         } else if self.question.states(cause) {
             Standing::Restates(proofs)
         } else {
@@ -154,7 +156,10 @@ impl<'a> Standing<'a> {
     pub(crate) fn proofs(&self) -> &[Proof<'a>] {
         match self {
             Standing::Holds(proofs) | Standing::Restates(proofs) => proofs,
-            Standing::RuledOut | Standing::NotChecked | Standing::NotApplicable => &[],
+            Standing::OfSomeDatabase(_)
+            | Standing::RuledOut
+            | Standing::NotChecked
+            | Standing::NotApplicable => &[],
         }
     }
 }

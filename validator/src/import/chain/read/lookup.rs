@@ -17,16 +17,39 @@ pub(super) fn is_command(line: &str) -> bool {
         .contains(&&*program)
 }
 
+/// Returns the program if a query of the directory has ended with an error. PowerShell names its cmdlet there.
+pub(super) fn failed_program(run: &Run<'_>) -> Option<String> {
+    const ERRORS: [&str; 5] = [
+        "ldap error",
+        "could not find account",
+        "finddomainforaccount",
+        "failed to bind",
+        "failed to complete",
+    ];
+    if is_command(run.command) {
+        return (run.result().is_none() || run.mentions(&ERRORS)).then(|| program_of(run.command));
+    }
+    let name = run.output.first()?.split_once(':')?.0;
+    is_command(name).then(|| program_of(name))
+}
+
 fn queried_spn(run: &Run<'_>) -> Option<String> {
     run.word_after("-Q").filter(|spn| !spn.contains('*')).map(str::to_owned)
 }
 
 /// Reads that `setspn -Q` has listed every holder. The accounts themselves are read like any others.
 pub(super) fn read_search(run: &Run<'_>) -> Option<Lookup> {
+    if let Some(start) = run.word_after("-Q").and_then(|spn| spn.strip_suffix(":*")) {
+        let is_complete = run.mentions(&["existing spn found", "no such spn found"]);
+        return is_complete.then(|| Lookup::SearchedPorts(start.to_owned()));
+    }
     queried_spn(run).filter(|_| run.mentions(&["existing spn found"])).map(Lookup::SearchedSpn)
 }
 
 pub(super) fn read_command(run: &Run<'_>) -> Option<Lookup> {
+    if failed_program(run).is_some() {
+        return None;
+    }
     if program_of(run.command) == "netdom" {
         return read_name_suffixes(run);
     }

@@ -12,7 +12,7 @@ use super::checks::record_if_notable;
 use super::domains::Domains;
 use super::editor::{DIRECTORY, Editor, Entry, Kind};
 use crate::document::keys::Key;
-use crate::import::chain::facts::{Account, Facts};
+use crate::import::chain::facts::{Account, Facts, Lookup};
 use crate::words::names::{folded, same_name};
 
 pub(super) const FLAGS: &str = "user-account-control";
@@ -212,6 +212,10 @@ fn write_spns_of_others(editor: &mut Editor<'_>, facts: &Facts) {
 /// Whether the file has every account with this SPN, in each forest that it knows.
 fn was_searched(facts: &Facts, spn: &str) -> bool {
     let Some(parts) = SpnParts::parse(spn) else { return false };
+    let has_any_port = |lookup: &Lookup| matches!((lookup, spn.rsplit_once(':')), (Lookup::SearchedPorts(searched), Some((own, _))) if same_name(searched, own));
+    if facts.lookups.iter().any(has_any_port) {
+        return true;
+    }
     let start = format!("{}/{}", parts.class, parts.short_host());
     let covers = |forest: &str| {
         let mut searches = facts.spn_searches.iter().filter(|search| same_name(&search.forest, forest));

@@ -50,6 +50,8 @@ pub(super) fn write_lookups(editor: &mut Editor<'_>, domains: &Domains, facts: &
                 }
             }
             Lookup::SearchedSpn(spn) => mark_as_searched(editor, spn),
+            // Only the chains say which SPNs it covers.
+            Lookup::SearchedPorts(_) => {}
         }
     }
     written

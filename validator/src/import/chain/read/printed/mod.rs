@@ -194,6 +194,11 @@ impl PrintedChecks {
             return true;
         }
         self.facts.measurements.extend(domain::missing_tgt(run).map(|one| one.at(Caller, run.computer)));
+        if let Some(program) = lookup::failed_program(run) {
+            self.failures.push(format!("the output of `{program}` proves nothing: it is an error. Check the name, and that this computer can query the directory"));
+            // Accounts may be listed beside the error.
+            return false;
+        }
         self.facts.lookups.extend(lookup::read_search(run));
         let Some(found) = lookup::read_command(run) else { return false };
         self.facts.lookups.push(found);
