@@ -60,6 +60,8 @@ pub struct Fault {
     pub weight: Weight,
     /// A [pattern](has_words) for the advice on it.
     pub fix: String,
+    /// A pattern for the step of a recovery, if an outage calls for less than the fix.
+    pub in_outage: Option<String>,
     /// The number of objects that each need that fix, if they are several.
     pub objects: Option<usize>,
     /// A further patch with a second fault of the kind. By default it is the same on N3.

@@ -67,7 +67,8 @@ fn check_advice(files: &Change, input: &str, fault: &Fault) -> Vec<String> {
         let is_once = clauses.len() == advice.len() && advice.len() <= fault.objects.unwrap_or(1);
         let must_advise =
             !call.starts_with("what-if") || labelled(&answer, &["Cause"]).any(|line| fault.is_named_in(line));
-        let is_step = labelled(&answer, &["Recover", "Or"]).any(|line| has_words(line, &fault.fix));
+        let step = fault.in_outage.as_ref().unwrap_or(&fault.fix);
+        let is_step = labelled(&answer, &["Recover", "Or"]).any(|line| has_words(line, step));
         if !is_once || must_advise && advice.is_empty() && !is_step {
             wrong.push(format!("{call}\n{answer}"));
         }
@@ -147,7 +148,7 @@ fn slow_the_commands_of_a_recovery_bring_the_role_back() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_commands_of_each_recovery_bring_the_role_back() {
-    assert_recoveries(&Fault::of(&Layout::COLLECTABLE), 12);
+    assert_recoveries(&Fault::of(&[Layout::COLLECTABLE, Layout::THREE_NODES].concat()), 20);
 }
 
 /// A row of `fixtures/decisions.toml`.
