@@ -23,6 +23,7 @@ pub(crate) enum KeyStep {
     /// Something must be fixed before a node can take over.
     Fix,
     ForcedQuorum(NodeId),
+    /// It can lose data.
     ForcedFailover(NodeId),
     /// No recovery works without the lost part.
     BringBack,
@@ -40,9 +41,7 @@ impl KeyStep {
 
     fn of_way(way: &Way) -> KeyStep {
         let of_action = |action: &Action| match *action {
-            Action::Failover { to: Some(node), allow_data_loss: true, .. }
-                if way.loses_data || !way.path.forces_quorum() =>
-            {
+            Action::Failover { to: Some(node), allow_data_loss: true, .. } if way.loses_data => {
                 KeyStep::ForcedFailover(node)
             }
             Action::Failover { to: Some(node), .. } | Action::Move { to: Some(node), .. } => {

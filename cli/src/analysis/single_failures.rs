@@ -236,7 +236,13 @@ impl Risks<'_> {
         let has_groups = self.sweep.vocabulary.estate.resources.iter().any(|one| one.is_availability_group());
         let is_open = self.is_uncertain || has_groups && recovery == RecoveryMode::Unknown;
         let least = if is_open { DataLoss::Unknown } else { DataLoss::None };
-        let loss = worst.map_or(least, |one| one.data_loss.max(least));
+        let mut loss = worst.map_or(least, |one| one.data_loss.max(least));
+        // The sweep may have ended before it came to this fault.
+        if matches!(recovery, RecoveryMode::Manual(KeyStep::ForcedFailover(_)))
+            && !matches!(loss, DataLoss::Possible { .. })
+        {
+            loss = DataLoss::Possible { estimate: None };
+        }
         let databases =
             own.iter().flat_map(|one| lost(one).iter().map(|name| (one.availability_group, name)));
         match BTreeSet::from_iter(databases).len() {

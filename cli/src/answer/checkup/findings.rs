@@ -1,10 +1,11 @@
 //! Gives a finding the fix of the problem that it shows. A rule sees one fact, and not why the cluster has it.
 
 use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
 
 use super::statements::side_effects;
 use super::{describe_problem, describe_problems};
-use crate::analysis::checkup::{Checkup, Fix, Problem, Symptom};
+use crate::analysis::checkup::{Checkup, Fix, Problem, Symptom, WrongSetting};
 use crate::answer::Statement;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
 use crate::json::parts::{CommandV1, LabelV1};
@@ -21,8 +22,27 @@ impl ExaminedFile {
         let mut causes = Vec::new();
         for problem in checkup.problems.iter().filter(|one| knows_more_than_rule(one)) {
             let words = describe_problem(&checkup.exam, problem);
-            causes
-                .extend(problem.own_findings(&checkup.exam).map(|finding| (finding.clone(), words.clone())));
+            let may_be_meant = problem.symptoms.iter().any(|one| {
+                matches!(
+                    one,
+                    Symptom::Setting(
+                        WrongSetting::ManualFailover(_)
+                            | WrongSetting::Asynchronous(_)
+                            | WrongSetting::NotPossibleOwner(..)
+                    )
+                )
+            });
+            for finding in problem.own_findings(&checkup.exam) {
+                let mut words = words.clone();
+                if let Some(last) = words
+                    .fix
+                    .last_mut()
+                    .filter(|_| may_be_meant && finding.implies(Implication::NoFailoverTarget))
+                {
+                    *last += &format!(" (or acknowledge {}, if this is intended)", finding.code);
+                }
+                causes.push((finding.clone(), words));
+            }
         }
         let examined = ExaminedFile { problems: describe_problems(checkup), causes };
         for finding in findings {

@@ -21,6 +21,15 @@ pub fn worst_data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataL
         let loss = losses.entry(failover.availability_group).or_insert(failover.data_loss);
         *loss = failover.data_loss.max(*loss);
     }
+    // No failover waits for a clustered instance that starts only once quorum is forced.
+    for view in AvailabilityGroupView::all(estate, &run.last) {
+        if !run.last.serving(estate, view.group.resource)
+            && !has_complete_survivor(view)
+            && view.group.replicas.iter().any(|one| has_node_left(view, *one))
+        {
+            losses.entry(view.group.resource).or_insert(DataLoss::Possible { estimate: None });
+        }
+    }
     let is_open = |view: &AvailabilityGroupView<'_>| {
         let group = view.group.resource;
         losses.get(&group).is_some_and(|loss| *loss != DataLoss::None)
@@ -42,8 +51,11 @@ pub fn worst_data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataL
 
 /// Returns whether a replica with all the data has a node left. Without one, no recovery needs to be simulated.
 fn has_complete_survivor(view: AvailabilityGroupView<'_>) -> bool {
-    let complete = view.group.replicas.iter().copied().filter(|one| view.has_all_commits(*one));
-    complete.flat_map(|one| nodes_with_data(view, one).iter()).any(|node| {
+    view.group.replicas.iter().any(|one| view.has_all_commits(*one) && has_node_left(view, *one))
+}
+
+fn has_node_left(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> bool {
+    nodes_with_data(view, replica).iter().any(|node| {
         view.world.nodes[node].machine == Machine::On
             && view.world.links.reaches_outside(&view.estate.cluster, node)
     })

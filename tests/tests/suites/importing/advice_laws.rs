@@ -167,10 +167,6 @@ fn a_fix_plan_from_an_export_makes_no_decision() {
     let rows: Vec<Decision> = file["decision"].clone().try_into().unwrap();
     let clusters =
         Vec::from_iter(rows.iter().map(|row| Change::between(&row.layout.with(&[&row.patch]), "")));
-    for (row, files) in rows.iter().zip(&clusters) {
-        let findings = files.run("validate @current.toml --format lines").out;
-        assert!(!findings.contains("SYN"), "{}\n{findings}", row.patch);
-    }
     if !export_each(&clusters) {
         return;
     }

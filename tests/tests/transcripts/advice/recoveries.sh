@@ -149,16 +149,15 @@ to_do what-if shipped:k2 ad-loss then restart SQLV1
 two_sites
 sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
 to_do what-if sites.toml restart AG1
-#> Fix      grant NT AUTHORITY\SYSTEM its permissions on replica A2 of AG1:
-#>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#> Fix      grant NT AUTHORITY\SYSTEM its permissions on A2
 #>          together with the other fixes, AG1 is back within about 30 s of a failure (simulated)
 #> Recover  follow these steps; AG1 is then online with no data loss (simulated):
 #>          1 grant NT AUTHORITY\SYSTEM its permissions on A2; run on A2:
-#>              GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#>              GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.
 #>          2 fail over AG1 to A2; run on A2:
 #>              ALTER AVAILABILITY GROUP [AG1] FAILOVER
-#> Fix      grant NT AUTHORITY\SYSTEM its permissions on replica DR1 of AG1:
-#>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#> Fix      grant NT AUTHORITY\SYSTEM its permissions on DR1:
+#>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.
 #>          together with the other fixes, DR1 can then run AG1 (simulated)
 
 ## A repair takes only what its fault takes

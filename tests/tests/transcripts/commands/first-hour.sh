@@ -112,7 +112,7 @@ callboard report shipped:contoso -v | sed '/^in whole/q' | grep -o 'other compon
 callboard example replica-pair -o e.toml > log
 sed -i '/^replica-server-name = "N2"/a granted-to-system = ["CONNECT SQL"]' e.toml
 callboard what-if e.toml failover Sales | grep GRANT
-#>            GRANT ALTER ANY AVAILABILITY GROUP, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#>            GRANT ALTER ANY AVAILABILITY GROUP, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.
 
 ## A stopped endpoint is one problem, with one command
 callboard example replica-pair -o e.toml > log

@@ -32,13 +32,14 @@ callboard what-if imported/estate.toml lose N1 | labelled Verdict Data Outage Ca
 callboard report imported/estate.toml -o report.html | labelled Verdict Caution Unknown Note Table
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
 #> Unknown      whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing
-#> FAILURE                                                          RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> subnet "192.0.2.0/24" or subnet "198.51.100.0/24" is lost        manual     until you act     none
-#> N1 or N4 is lost                                                 automatic  about 40 s        none
-#> N2, N3 or the witness is lost                                    automatic  none              none
-#> network "192.0.2.0/24" fails or network "198.51.100.0/24" fails  manual     until you act     none
-#> the resource DLL of "File Share Witness" hangs                   unknown    unknown           unknown
-#> one of 10 other components fails                                 automatic  up to about 80 s  none
+#> FAILURE                                                          RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
+#> subnet "198.51.100.0/24" is lost                                 manual: bring it back  until you act     none
+#> subnet "192.0.2.0/24" is lost                                    forced failover to N3  until you act     none
+#> N1 or N4 is lost                                                 automatic              about 40 s        none
+#> N2, N3 or the witness is lost                                    automatic              none              none
+#> network "192.0.2.0/24" fails or network "198.51.100.0/24" fails  manual                 until you act     none
+#> the resource DLL of "File Share Witness" hangs                   unknown                unknown           unknown
+#> one of 10 other components fails                                 automatic              up to about 80 s  none
 
 ## Each form in which the results are saved gives the same estate
 take tests/tests/replicas/all-results.txt
@@ -135,7 +136,7 @@ second 's/CONNECTED 0 1/CONNECTED NULL 0/'
 #> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
 callboard validate imported/estate.toml | without_next | grep -A 1 CLU040
 #> Warning  CLU040 imported/estate.toml:159: replica `N2` of `Sales EU` has not joined the database `Old bills`
-#> Fix      seed or restore each database there, and join it to the group
+#> Fix      seed or restore "Old bills" on N2, and join the AG there
 second 's/CONNECTED 0 1/CONNECTED 1 1/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`

@@ -150,7 +150,6 @@ create_script > create.sql && first && check
 # Whichever is the primary, one automatic replica has no partner.
 create_script | sed '/N2/ s/AUTOMATIC/MANUAL/' > create.sql && first > /dev/null && check
 #> Warning  CLU042 imported/estate.toml:39: `Sales` cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC
-#> Fix      in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042
 
 ## A script whose lines end in CR alone is read like any other
 { printf '%s\n' '-- By the wizard' ':Connect N2'; create_script; } > plain.sql && callboard import plain.sql -o plain > /dev/null

@@ -310,7 +310,7 @@ END
 sed "s/owner-node = 'N1'/owner-node = 'N3'/" now.toml > new.toml
 callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   Step 2 takes G to N3, but the role has no IP address in the subnet of N3. To fix it, give the role an address there, or remove N3 from the possible owners.
+#>   Step 2 takes G to N3, but the role has no IP address in the subnet of N3. To fix it, give "G" an address in the subnet of N3, or remove N3 from the possible owners.
 #>   The desired estate has the role G on N3, where Name cannot be online. Look at `owner-node`, possible owners, networks and services.
 #>   The plan leaves Name offline, which the desired estate does not ask for.
 #> [exit 1]

@@ -19,13 +19,13 @@ diagnose
 #> Problem      the whole cluster can stop if site A fails
 #> Cause        too few votes are left for quorum, and there is no witness
 #> Fix          decide whether the other site must take over automatically; if so, give both sites the same number of votes, with a witness in a third site; if not, acknowledge CLU007 (not simulated)
-#> FAILURE                            RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> site A is lost                     manual     until you act     none
-#> N1 is lost                         automatic  about 30 s        none
-#> N3, N2 or site B is lost           automatic  none              none
-#> network "Cluster Network 1" fails  manual     until you act     none
-#> disk Disk is lost                  manual     until you act     since last backup
-#> one of 4 other components fails    automatic  up to about 75 s  none
+#> FAILURE                            RECOVERY             DOWNTIME (RTO)    DATA LOSS (RPO)
+#> site A is lost                     forced quorum on N2  until you act     none
+#> N1 is lost                         automatic            about 30 s        none
+#> N3, N2 or site B is lost           automatic            none              none
+#> network "Cluster Network 1" fails  manual               until you act     none
+#> disk Disk is lost                  manual               until you act     since last backup
+#> one of 4 other components fails    automatic            up to about 75 s  none
 
 ## A replica that gets no data comes first, with its lag
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
@@ -70,17 +70,18 @@ diagnose
 #> Fix          find out why N2 is down, and start it (not simulated)
 #> Problem      Files stays offline if N1 fails
 #> Cause        the possible owners of IP are limited to N1
-#> Fix          add N2 as a possible owner of IP
+#> Fix          add N2 as a possible owner of IP:
+#>                Get-ClusterResource -Name 'IP' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
 #>              with this fix, Files is back within about 40 s of a failure, once nothing else is broken (simulated)
 #> Risk         until what is broken now is repaired, the loss of N1 or the witness needs manual recovery
 #> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
-#> FAILURE                                                       RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                                    manual     until you act     possible
-#> the witness is lost                                           manual     until you act     none
-#> network "Cluster Network 1" fails or the network of N1 fails  manual     until you act     none
-#> disk Disk is lost                                             manual     until you act     since last backup
-#> the SQL Server of AG crashes                                  manual     until you act     none
-#> one of 3 other components fails                               automatic  up to about 30 s  none
+#> FAILURE                                                       RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                                    manual: bring it back  until you act     possible
+#> the witness is lost                                           forced quorum on N1    until you act     none
+#> network "Cluster Network 1" fails or the network of N1 fails  manual                 until you act     none
+#> disk Disk is lost                                             manual                 until you act     since last backup
+#> the SQL Server of AG crashes                                  manual                 until you act     none
+#> one of 3 other components fails                               automatic              up to about 30 s  none
 
 ## A failed witness is broken now
 pair 's/"Cloud Witness"/&, state = "Failed"/'
@@ -93,12 +94,12 @@ diagnose | labelled Verdict Problem Risk
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/'
 diagnose
 #> NOTHING TO FIX  "e" survives the loss of N2 or the witness; review 1 warning
-#> FAILURE                                                       RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                                    manual     until you act     none
-#> N2 or the witness is lost                                     automatic  none              none
-#> network "Cluster Network 1" fails or the network of N1 fails  manual     until you act     none
-#> disk Disk is lost                                             manual     until you act     since last backup
-#> one of 5 other components fails                               automatic  up to about 75 s  none
+#> FAILURE                                                       RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                                    manual: bring it back  until you act     none
+#> N2 or the witness is lost                                     automatic              none              none
+#> network "Cluster Network 1" fails or the network of N1 fails  manual                 until you act     none
+#> disk Disk is lost                                             manual                 until you act     since last backup
+#> one of 5 other components fails                               automatic              up to about 75 s  none
 
 ## A role for one node does not hide that the cluster needs a witness
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
@@ -115,16 +116,17 @@ echo 'acknowledge = [{ rule = "CLU042", reason = "the DBA decides" }]' >> e.toml
 diagnose
 #> Problem      Sales stays offline if N1 fails
 #> Cause        replica N2 is set to manual failover
-#> Fix          set replica N2 of Sales to automatic failover
+#> Fix          set replica N2 of Sales to automatic failover:
+#>                ALTER AVAILABILITY GROUP [AG] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 #>              with this fix, Sales is back within about 30 s of a failure (simulated)
 #> NOTHING TO FIX  "e" survives the loss of N2 or the witness
-#> FAILURE                                                       RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                                    manual     until you act     none
-#> N2 or the witness is lost                                     automatic  none              none
-#> network "Cluster Network 1" fails or the network of N1 fails  manual     until you act     none
-#> disk Disk is lost                                             manual     until you act     since last backup
-#> the SQL Server of AG crashes                                  manual     until you act     none
-#> one of 4 other components fails                               automatic  up to about 35 s  none
+#> FAILURE                                                       RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                                    manual failover to N2  until you act     none
+#> N2 or the witness is lost                                     automatic              none              none
+#> network "Cluster Network 1" fails or the network of N1 fails  manual                 until you act     none
+#> disk Disk is lost                                             manual                 until you act     since last backup
+#> the SQL Server of AG crashes                                  manual                 until you act     none
+#> one of 4 other components fails                               automatic              up to about 35 s  none
 
 ## Synchronous commit to another site is a decision, and is not planned
 pair 's/{ name = "N2" }/{ name = "N2", subnet = "far" }/' '/server-name = "N2"/s/"SYNC.*"/"ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL"/'
@@ -165,7 +167,8 @@ callboard plan e.toml --change fix | labelled Verdict Caution Unknown
 pair 's/"IP Address"/&, possible-owners = ["N1"]/'
 echo 'promise = [{ group = "Files", is = "Online", after = "any-one-loss" }]' >> e.toml
 callboard sweep e.toml | labelled Fix 'To do' Next
-#> Fix      add N2 as a possible owner of IP
+#> Fix      add N2 as a possible owner of IP:
+#>            Get-ClusterResource -Name 'IP' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
 #>          with this fix, Files is back within about 40 s of a failure (simulated)
 #> To do    start with the first missed objective:
 #>            callboard what-if e.toml node-power-off N1

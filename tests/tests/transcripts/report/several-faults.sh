@@ -5,7 +5,8 @@ callboard report both.toml | labelled Problem Cause Fix
 callboard diff both.toml second-node.toml | labelled Verdict Caution
 #> Problem  Ledger stays offline if SQL1 fails
 #> Cause    the possible owners of "Data Disk" are limited to SQL1
-#> Fix      add SQL2 as a possible owner of "Data Disk"
+#> Fix      add SQL2 as a possible owner of "Data Disk":
+#>            Get-ClusterResource -Name 'Data Disk' | Set-ClusterOwnerNode -Owners 'SQL1', 'SQL2'
 #>          together with the other fixes, Ledger is back within about 60 s of a failure (simulated)
 #>          side effect: the storage must be attached to SQL2
 #> Problem  "SQL Server" would not start: the tempdb folder "T:\TempDB" is missing on SQL2 (CLU064)
@@ -20,12 +21,12 @@ sed -i 's/^name = "N2"/&\nsubnet = "198.51.100.0\/24"/; $a granted-to-system = [
 callboard report replica-pair.toml | labelled Problem Cause Fix
 #> Problem      Sales stays offline if N1 fails
 #> Cause        NT AUTHORITY\SYSTEM lacks permissions on N2
-#> Fix          grant NT AUTHORITY\SYSTEM its permissions on replica N2 of Sales:
-#>                GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#> Fix          grant NT AUTHORITY\SYSTEM its permissions on N2:
+#>                GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.
 #>              this removes the cause, but a failover also needs the other problems fixed (simulated)
 #> Problem      N2 cannot take over Sales, even by a forced failover
 #> Cause        its listener has no address in the subnet of N2
-#> Fix          add a listener IP address in the subnet of N2 (not simulated)
+#> Fix          give the listener an address in the subnet of N2 (not simulated)
 
 ## A login that the primary lacks is broken now, is new after a failover, and has a plan
 take scenarios/estates/replica-pair.toml
@@ -78,7 +79,7 @@ printf "missing-databases = ['Stock']\nsuspended-databases = ['Orders']\nsuspend
 callboard report replica-pair.toml | labelled Problem Cause Fix Risk
 #> Problem      broken now: replica N2 of Sales has not joined Stock
 #>              data movement is suspended (SUSPEND_FROM_USER) for Orders
-#> Fix          seed or restore Stock on N2, and join the AG there; then ask why somebody suspended it, then run ALTER DATABASE with SET HADR RESUME on N2 (not simulated)
+#> Fix          seed or restore Stock on N2, and join the AG there; then resume data movement of Orders on N2 (not simulated)
 #> Risk         until what is broken now is repaired, the loss of N1 needs manual recovery
 #>              replication or CDC waits for replica N2 of Sales, and reads no changes of Stock until it synchronizes
 
@@ -99,7 +100,8 @@ sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Man
 callboard report k2.toml | labelled Problem Cause Fix
 #> Problem  SQLG stays offline if N1 fails
 #> Cause    the possible owners of SSIS are limited to N1
-#> Fix      add N2 as a possible owner of SSIS
+#> Fix      add N2 as a possible owner of SSIS:
+#>            Get-ClusterResource -Name 'SSIS' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
 #>          this removes the cause, but a failover also needs the other problems fixed (simulated)
 #> Problem  client C1 loses access to packages if N1 fails
 #> Cause    while N2 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
@@ -115,7 +117,8 @@ callboard report clustered-replica.toml | labelled Problem Cause Fix
 callboard what-if clustered-replica.toml lose N1 | labelled Cause
 #> Problem      Instance stays offline if N1 fails, and with it Sales
 #> Cause        the possible owners of Data are limited to N1
-#> Fix          add N2 as a possible owner of Data
+#> Fix          add N2 as a possible owner of Data:
+#>                Get-ClusterResource -Name 'Data' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
 #>              with this fix, Instance is back within about 50 s of a failure (simulated)
 #>              side effect: the storage must be attached to N2
 #> Cause    the possible owners of Data are limited to N1

@@ -45,7 +45,8 @@ callboard run s.toml | head -1; callboard run s.toml --estate moved.toml | label
 #>          role Sales stays offline until you act
 #> Note     it passes with Sales on N1, as when it was written; this is the run with today's owner nodes
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario tests/a.toml | labelled Fix Next > advice; cat advice
-#> Fix      set replica SQL2 of Sales to automatic failover
+#> Fix      set replica SQL2 of Sales to automatic failover:
+#>            ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'SQL2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on SQL1.
 #>          with this fix, Sales is back within about 35 s of a failure (simulated)
 #> Next     plan the fix:
 #>            callboard plan shipped:tutorial/before.json --change fix

@@ -79,7 +79,7 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml
 #> Warning  CLU048 estate.toml:17: service `MSSQLSERVER` on `N2` has the startup type Manual, so replica `N2` stays down after a restart
-#> Fix      set its startup type to Automatic: the cluster does not start a stand-alone instance
+#> Fix      set the startup type of the service MSSQLSERVER on N2 to Automatic:
 key_events estate.toml reboot N2
 #> 0 s you restart N2
 #> 61.9 s N2 is back in the cluster, without its replica
