@@ -20,13 +20,20 @@ jobs:
   publish:
     needs: build
     runs-on: ubuntu-latest
-    permissions: { contents: write, pages: write, id-token: write }
-    environment: github-pages
+    permissions: { contents: write }
     steps:
       - uses: actions/download-artifact@v4
         with: { name: release, path: release }
       - run: gh release create "$GITHUB_REF_NAME" release/* --repo "$GITHUB_REPOSITORY" --generate-notes
         env: { GH_TOKEN: "${{ github.token }}" }
+  pages:
+    needs: publish
+    runs-on: ubuntu-latest
+    permissions: { pages: write, id-token: write }
+    environment: github-pages
+    steps:
+      - uses: actions/download-artifact@v4
+        with: { name: release, path: release }
       - run: mkdir site && cp release/callboard.html site/index.html
       - uses: actions/upload-pages-artifact@v3
         with: { path: site }

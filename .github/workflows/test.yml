@@ -26,11 +26,15 @@ jobs:
         shell: powershell
         run: .\.ci\parse-scripts.ps1 -Program .\target\debug\callboard.exe
       - name: Run the collectors in Windows PowerShell 5.1
+        if: ${{ !cancelled() }}
         shell: powershell
         run: .\.ci\run-collectors.ps1 -Program .\target\debug\callboard.exe
-      - run: cargo test --locked --workspace
+      - run: cargo test --locked --workspace --no-fail-fast
+        if: ${{ !cancelled() }}
   cluster:
     runs-on: windows-2022
+    # The clustering feature may ask for a restart, which a hosted runner cannot make.
+    continue-on-error: true
     defaults:
       run:
         shell: powershell

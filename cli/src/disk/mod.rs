@@ -129,8 +129,9 @@ fn is_windows_device(name: &str) -> bool {
 fn describe_io_error(name: &Path, error: &std::io::Error) -> String {
     match error.kind() {
         std::io::ErrorKind::NotFound => "there is no such file".to_owned(),
+        // Windows refuses to open a folder as a file with "access denied", although it can be listed.
+        _ if name.read_dir().is_ok() => "it is a folder".to_owned(),
         std::io::ErrorKind::PermissionDenied => "permission denied".to_owned(),
-        _ if name.is_dir() => "it is a folder".to_owned(),
         _ => error.to_string(),
     }
 }

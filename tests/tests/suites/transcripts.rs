@@ -3,7 +3,6 @@
 //! A line `## SENTENCE` begins a case and says what it shows. `TRANSCRIPTS=WORD` runs the files whose path has that word.
 //! Without it and the feature `thorough`, a share of the files runs.
 
-#![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::path::Path;
@@ -81,6 +80,7 @@ fn differences(path: &Path) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "the transcripts need sh and the GNU tools")]
 fn commands_print_what_their_transcripts_say() {
     let word = std::env::var("TRANSCRIPTS").unwrap_or_default();
     let mut files = files_below(&workspace().join("tests/tests/transcripts"), &["sh"]);
@@ -114,6 +114,7 @@ fn commands_print_what_their_transcripts_say() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "the transcripts need sh and the GNU tools")]
 fn output_is_written_below_its_command_and_never_lost() {
     let case = [
         "echo a; echo\n",

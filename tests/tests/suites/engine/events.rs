@@ -68,11 +68,9 @@ fn a_locked_resource_shows_it_and_so_does_its_group() {
     let move_it = line("0s", "move", "target = \"G\"");
     let run = played("m3w", &format!("{rest}{move_it}"));
     assert_eq!(logged(&run, &[1071]), [(1071, 1)]);
-    let scenario = format!("title = \"locked\"\nestate = \"{}\"\n{rest}", "scenarios/estates/m3w.toml");
+    let scenario = format!("title = \"locked\"\nestate = \"shipped:m3w\"\n{rest}");
     let file = std::env::temp_dir().join(format!("callboard-events-{}.toml", std::process::id()));
-    let estate = callboard_tests::workspace().join("scenarios/estates/m3w.toml");
-    let text = scenario.replace("scenarios/estates/m3w.toml", estate.to_str().unwrap());
-    std::fs::write(&file, text).unwrap();
+    std::fs::write(&file, scenario).unwrap();
     let said = callboard_tests::callboard(&["run", "--format", "json", file.to_str().unwrap()]);
     std::fs::remove_file(&file).unwrap();
     let json: serde_json::Value = serde_json::from_str(&said.out).unwrap();
