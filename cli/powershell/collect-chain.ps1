@@ -24,6 +24,7 @@ WHAT IT WRITES
 HOW TO CHECK IT
   The file is text, one object on each line. It has names of accounts and groups: read it before you pass it on.
   In the script, New-Item writes the file. Every other command only reads, and each LDAP request is a search.
+RELEASE           callboard #RELEASE#
 
 .PARAMETER Server
 A domain controller of the domain below. Default: Windows chooses one.

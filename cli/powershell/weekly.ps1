@@ -19,9 +19,13 @@ PERMISSIONS       It logs on to each instance as the account that runs it, and o
                   Required: a login with VIEW SERVER STATE and VIEW ANY DEFINITION.
                   Optional: SELECT on sysjobs, sysjobsteps and backupset in msdb, VIEW ANY DATABASE, access to the
                   groups' databases, and ALTER ANY LINKED SERVER. A run names what is missing, with the statements.
+WHAT IT COPIES    Availability groups, databases, server settings, logins and their SIDs, server roles, permissions,
+                  database users, names of jobs, linked servers, the identities of credentials, and the logins and hosts
+                  that are connected. The results are confidential. It does not ask for an encrypted connection.
 WHAT IT WRITES    Beside itself: DATE.html, DATE.json, the folder DATE with the results, replicas.csv and history.txt.
                   If those belong to another list of servers, a run with -Server writes to checks\SERVER instead.
 EXIT CODE         0: nothing new.  1: a new problem, or an instance that was not read.  2: no report.
+RELEASE           callboard #RELEASE#
 #>
 param(
     # In place of the servers in servers.txt.

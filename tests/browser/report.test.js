@@ -18,7 +18,7 @@ const focused = (page) => page.evaluate(() => document.activeElement.textContent
 
 test("a replay opens by mouse and by keyboard, and moves the role", () =>
   open("report.html", async (page) => {
-    const row = page.locator(".part a", { hasText: /^SQL1$/ });
+    const row = page.locator(".part a", { hasText: /^SQL1$/ }).first();
     await row.click();
     await page.locator(".panel .primary").click();
     await page.locator(".panel input").press("Home");
@@ -34,11 +34,11 @@ test("a replay opens by mouse and by keyboard, and moves the role", () =>
     assert.deepEqual([await page.locator(".panel").count(), await focused(page)], [0, "SQL1"]);
     await page.keyboard.press("Tab");
     await page.keyboard.press("Space");
-    assert.match(await page.locator(".panel .headline").textContent(), /SQL2 loses power/);
+    assert.match(await page.locator(".panel .headline").textContent(), /Head office.* loses power/);
     await page.keyboard.press("Enter");
     assert.equal(await page.locator(".panel").count(), 0);
 
-    await page.locator(".limits li", { hasText: "Head office" }).locator("a").first().click();
+    await page.locator(".part", { hasText: "Head office" }).locator("a").first().click();
     await page.locator(".panel .events li").last().click();
     assert.match(await page.locator(".panel .explanation").textContent(), /the whole cluster stops/);
     assert.equal(await placeOf(page, "Orders"), "offline on SQL2");
@@ -59,7 +59,7 @@ test("without script every replay is on the page", () =>
   open(
     "report.html",
     async (page) => {
-      await page.locator(".part a", { hasText: /^SQL1$/ }).click();
+      await page.locator(".part a", { hasText: /^SQL1$/ }).first().click();
       assert.match(await page.locator(".replay:target .events").innerText(), /20\.6 s\s+SQL2 takes over role "Finance"/);
     },
     { javaScriptEnabled: false },

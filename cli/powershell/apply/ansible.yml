@@ -6,6 +6,12 @@
 #       - ansible.builtin.import_tasks: ansible.yml
 #
 # The script reaches the other nodes only after a logon with a password: use --ask-become-pass, or set ansible_become_password.
+#
+# Variables:
+#   callboard_run_sql: true   also runs the T-SQL (-RunSql). Without it, the task fails and lists the statements for you.
+#   callboard_done: true      confirms the manual step that the last run asked for (-Done). Set it for one run only.
+#   callboard_undo: true      rolls back (-Undo).
+#   callboard_folder          keeps the script, its progress file and its log. Default: %LOCALAPPDATA%\callboard on the node.
 - name: Apply the rehearsed change (--check previews it)
   run_once: true
   become: true
@@ -13,10 +19,18 @@
   become_user: "{{ ansible_user }}" # unless the inventory sets ansible_become_user
   ansible.windows.win_powershell:
     depth: 5
-    parameters: { Content: "{{ lookup('file', 'apply.ps1', rstrip=false) | b64encode }}" }
+    parameters:
+      Content: "{{ lookup('file', 'apply.ps1', rstrip=false) | b64encode }}"
+      Folder: "{{ callboard_folder | default('') }}"
+      RunSql: "{{ callboard_run_sql | default(false) | bool }}"
+      Done: "{{ callboard_done | default(false) | bool }}"
+      Undo: "{{ callboard_undo | default(false) | bool }}"
     script: |
-      [CmdletBinding(SupportsShouldProcess)] param([string]$Content)
-      $file = Join-Path $Ansible.Tmpdir 'apply.ps1'; [IO.File]::WriteAllBytes($file, [Convert]::FromBase64String($Content))
-      $Ansible.Result = $r = & $file -Json -WhatIf:$WhatIfPreference | ConvertFrom-Json
+      [CmdletBinding(SupportsShouldProcess)] param([string]$Content, [string]$Folder, [string]$RunSql, [string]$Done, [string]$Undo)
+      if (-not $Folder) { $Folder = Join-Path $env:LOCALAPPDATA 'callboard' }
+      $file = Join-Path ([IO.Directory]::CreateDirectory($Folder).FullName) 'apply.ps1'
+      [IO.File]::WriteAllBytes($file, [Convert]::FromBase64String($Content))
+      $switches = @{ RunSql = $RunSql -eq 'True'; Done = $Done -eq 'True'; Undo = $Undo -eq 'True' }
+      $Ansible.Result = $r = & $file -Json -WhatIf:$WhatIfPreference @switches | ConvertFrom-Json
       $Ansible.Changed = $r.changed; $Ansible.Failed = $r.exit -ne 0
       $Ansible.Diff = @{ before = @{ settings = @($r.steps.before) }; after = @{ settings = @($r.steps.after) } }

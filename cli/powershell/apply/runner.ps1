@@ -24,7 +24,7 @@ function Text([string]$Escaped) {
 }
 
 #==============================================================================
-# THE PLAN. No later part of this file depends on it, though unused ones are left out.
+# THE PLAN. Everything specific to this change is in this section.
 # Each change has a command that reads the setting, one that makes the change (Do),
 # and one that rolls it back (Undo). Work and UndoWork are T-SQL, or manual tasks.
 # Without From, the step has just made the object. Without To, the step removes it.
@@ -32,10 +32,11 @@ function Text([string]$Escaped) {
 # Requires must be true right before a step, and Results after it.
 #==============================================================================
 #PLAN#
+# END OF THE PLAN
 
 #OPTIONAL#
 #==============================================================================
-# THE RUNNER (version 6). It knows nothing of any plan. Start with Invoke-Plan.
+# THE RUNNER. It knows nothing of any plan. Start with Invoke-Plan.
 # It reads a setting, changes it, and reads it again. Each time it starts, it asks
 # the cluster how far the plan has got. So after a kill, even within a step, the same
 # command continues with the first change that is not made.
@@ -48,6 +49,7 @@ $Preview = $WhatIfPreference; $WhatIfPreference = $false
 $Confirmation = $ConfirmPreference; $ConfirmPreference = 'None'
 $File = ".\$($MyInvocation.MyCommand.Name)"
 $Folder = $PSScriptRoot
+$Switches = $PSBoundParameters.Keys | ForEach-Object { "-${_}:$($PSBoundParameters[$_] -join ',')" -replace ':True$' }
 $Changes = @($Steps | ForEach-Object { $_.Changes })
 
 # A run changes only this, $Result, and the readings and marks of the changes.
@@ -81,6 +83,7 @@ foreach ($s in $Steps) {
 # ---- The run -----------------------------------------------------------------
 
 function Invoke-Plan {
+    Write-Log "Started: $File $Switches (callboard $($Plan.Release), plan $($Plan.Id))"
     if ($Plan.Refusal) { throw $Plan.Refusal }
     Assert-Place
     $settings = @((New-SettingTable $Changes).Values)
@@ -89,13 +92,14 @@ function Invoke-Plan {
     if ($Plan.IsFix) { Skip-Repaired $settings; $settings = @((New-SettingTable $Changes).Values) }
     $made = $Run.Position = $Result.changes_made = Find-Position $settings
     if ($Plan.IsDrTest) { Register-Test $made }
-    $Run.IsWithin = Test-Partly $Changes[$made]
+    $Run.IsWithin = $Plan.HasWork -and (Test-Partly $Changes[$made])
     $Run.Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
     $Run.Current = $Steps[[Math]::Min($Run.Standing, $Steps.Count - 1)]
     if ($Undo) { Assert-Rollback $made }
     if ($Plan.Targets) { Assert-Course $made }
     if (-not $Undo) { Assert-Ready $settings $made }
     Say $Plan.Title
+    if ($Preview -and -not $Undo) { foreach ($line in $Plan.Summary) { Say $line } }
     $checked = if ($Plan.Cluster) { 'as the plan expects it' } else { 'and its objects match the plan, which names no cluster' }
     Say "Checked: this is the cluster $((Get-Cluster).Name), $checked. $made of $($Changes.Count) changes are made."
 
@@ -128,7 +132,7 @@ function Assert-Ready($Settings, [int]$Made) {
     if ($Plan.HasWork) { Assert-Signoff $Made; Assert-Confirmed $Changes $Made }
     $needs = @($Plan.Needs | Where-Object { -not $_.OnlyAtStart -or ($isStart -and -not $Run.IsWithin) })
     if ($Made -lt $Changes.Count) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' 'start' -IsStart }
-    if ($Made -gt 0) { Resume-Change $Changes[$Made - 1] }
+    if ($Made -gt 0 -and $Changes[$Made - 1].Resumable) { Resume-Change $Changes[$Made - 1] }
     # The last run may have been killed between the last change of a step and the check of its results.
     $last = $Steps | Where-Object { $_.Changes[-1].Number -eq $Made }
     if (-not $last -or $Run.IsWithin) { return }
@@ -156,7 +160,7 @@ function Invoke-Step($s, $Due) {
     if ($Undo -and $s.NoWayBack) { Stop-Run 1 "This step cannot be rolled back: $($s.NoWayBack)." }
     if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
     # A step that has begun no longer meets its conditions. A preview makes none of the changes that later ones rely on.
-    $isBegun = ($s.Changes | Where-Object { -not $_.IsRepaired -and $Due -notcontains $_ }) -or (Test-Doubtful $Due[0])
+    $isBegun = ($s.Changes | Where-Object { -not $_.IsRepaired -and $Due -notcontains $_ }) -or ($Plan.HasWork -and (Test-Doubtful $Due[0]))
     $isCurrent = -not ($Preview -and $Result.changed)
     if ($Plan.Targets -and $isCurrent) { Assert-Placement $s }
     if (-not $isBegun -and $isCurrent) {
@@ -169,8 +173,8 @@ function Invoke-Step($s, $Due) {
     $isTimed = $s.IsMove -and -not $Undo -and -not $Preview
     if ($isTimed) { Start-Timer $s }
     foreach ($change in $Due) {
-        if ($Undo) { $way = @{ Command = $change.Undo; Work = $change.UndoWork; From = $change.To; To = $change.From } }
-        else { $way = @{ Command = $change.Do; Work = $change.Work; From = $change.From; To = $change.To } }
+        if ($Undo) { $way = @{ Command = $change.Undo; Work = $change.UndoWork; From = $change.To; To = $change.From; Shows = $change.UndoShows } }
+        else { $way = @{ Command = $change.Do; Work = $change.Work; From = $change.From; To = $change.To; Shows = $change.Shows } }
         # A change with neither goes away together with the object that it belongs to.
         if ($way.Command -or $way.Work) { Invoke-Change $change $way $report }
         if (-not $Preview) { $Run.Position = $change.Number - [int][bool]$Undo; $Run.IsWithin = $false }
@@ -186,16 +190,19 @@ function Invoke-Step($s, $Due) {
 }
 
 function Invoke-Change($Change, $Way, $Report) {
-    $text = Format-Plain $(if ($Way.From) { "$($Change.What): $($Way.From) -> $($Way.To)" } else { "$($Change.What): $($Way.To)" })
-    $how = if ($Way.Command) { $Way.Command } else { $Way.Work.Task }
+    $text = Format-Plain $(if ($Way.Shows) { $Way.Shows } elseif ($Way.From) { "$($Change.What): $($Way.From) -> $($Way.To)" } else { "$($Change.What): $($Way.To)" })
+    $how = Format-Command $Change $Way.Command $Way.Work
     if ($Preview) {
         Say "  What if: $text"
         Say "          $how"
+        $back = if ($Run.Current.NoWayBack) { 'none' } else { Format-Command $Change $Change.Undo $Change.UndoWork }
+        if ($back -and -not $Undo) { Say "          Rollback: $back" }
     }
     elseif (-not (Confirm-Change $text $how 'Make this change?')) { throw "You answered No to this change: $text" }
     else {
         if ($Plan.IsFix -and -not $Undo) { Register-Own $Change }
         if ($Way.Work) { Invoke-Work $Change $Way } else { Set-Setting $Change $Way }
+        Write-Log "Done: $text"
     }
     $Result.changed = $true         # with -WhatIf: would change
     $Report.before += "$($Change.What): $($Way.From)"
@@ -213,14 +220,6 @@ function Confirm-Change([string]$What, [string]$How, [string]$Question) {
     $PSCmdlet.ShouldProcess($What, "$What`n$How", $Question)
 }
 
-function Resume-Change($Change) {
-    # A run can be killed between the commands of one change. If it is Resumable, its Do skips what is done.
-    if ($Preview -or -not $Change.Resumable) { return }
-    $s = $Steps | Where-Object { $_.Changes[-1].Number -ge $Change.Number } | Select-Object -First 1
-    if (-not (Compare-Fact $s.Results) -or -not (Confirm-Change $Change.What $Change.Do 'Finish this change?')) { return }
-    if (& $Change.Do) { $Run.Began = $true; $Run.Current = $s; $Run.Sent += $s; $Result.changed = $true }
-}
-
 function Set-Setting($Change, $Way) {
     $now = Read-Setting $Change
     if (Test-Same $now $Way.To) { return }
@@ -229,13 +228,16 @@ function Set-Setting($Change, $Way) {
     }
     $sent = $Run.Sent
     Register-Command
+    Say "          $(Format-Command $Change $Way.Command)"
     $answer = 'The command reported no error.'
     try { & $Way.Command | Out-Null }
     catch {
-        if ($Result.exit -eq 3010) { $Run.Sent = $sent; $Run.IsWithin = $false }      # It only asked for a manual step.
+        # With this code, it only asked for a manual step.
+        if ($Result.exit -eq 3010) { $Run.Sent = $sent; $Run.IsWithin = $false; $Result.restart_required = [bool]$Change.Restarts }
         if ($Result.exit) { throw }
         $answer = "The command reported: $($_.Exception.Message)"
     }
+    if (-not $Change.IsSecret) { Write-Log $answer }
     # The cluster decides whether it worked: an answer can get lost after the change was made.
     $now = Read-Setting $Change
     if (-not (Test-Same $now $Way.To)) { throw "$($Change.What) should be $($Way.To), but it is $now. $answer" }
@@ -300,7 +302,7 @@ function Find-Position($Settings) {
         Stop-Run 3 'The cluster does not match any stage of this plan.'
     }
     if ($Plan.IsDrTest) { $fitting = @(Select-TestPoint $fitting) }
-    $best = @(Select-Position $Changes $fitting)
+    $best = @(if ($Plan.HasWork) { Select-Position $Changes $fitting } else { $fitting })
     $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql })
     if ($best.Count -gt 1 -and $unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
     if ($Plan.IsFix) { $best = @(Select-PastRepair $best) }
@@ -372,14 +374,6 @@ function Stop-Run([int]$Exit, [string]$Why) {
     throw $Why
 }
 
-function Request-Person([string]$Task) {
-    # For what this script cannot do, such as restarting the node that it runs on.
-    if ($Run.Current.Signoff -and -not $Undo) { $Task += Request-Signoff }
-    $Result.restart_required = $true
-    $Result.steps[$Run.Current.Id - 1].outcome = 'waiting'
-    Stop-Run 3010 $Task
-}
-
 function Test-OldFault($Difference) {
     # True if the expected value is a fault that the cluster had when it was planned. Nobody should put that back.
     $first = @($Changes) + @($Changes.Effects) | Where-Object { $_.What -ceq $Difference.setting } | Select-Object -First 1
@@ -421,13 +415,7 @@ function Get-Placement {
             ForEach-Object { "Roles:            $($_.Name): $($_.Group.Name -join ', ')" }
     }
     catch { 'Roles:            the cluster does not answer.' }
-    foreach ($mode in $Changes.Effects | Where-Object { $_.What -cmatch '^\w+_MODE of ' -and $_.From -and $_.Setting.Course[0] -eq $_ }) {
-        $now = try { & $mode.Read } catch { $null }
-        $made = $mode.Setting.Course | Where-Object { $_.Number -le $Run.Position } | Select-Object -Last 1
-        $verb = 'is'
-        if (-not $now) { $verb, $now = 'should be', $made.To }
-        if ($now -and -not (Test-Same $now $mode.From)) { "Changed:          $($mode.What) $verb $now, and was $($mode.From)." }
-    }
+    if ($Plan.HasWork) { Get-ChangedMode }
 }
 
 function Get-Summary {
@@ -456,7 +444,10 @@ function Write-End([string[]]$Lines) {
     if ($Plan.HasWork) { $Lines += @(Get-SqlNote) }
     if ($Plan.Override) { $Lines += "The plan was blocked, and that was overridden: $($Plan.Override)" }
     Say ''
-    foreach ($line in $Lines) { Say $line }
+    # A reason can quote the value of a setting, so a plan with a secret logs only the first line.
+    Say $Lines[0]
+    $Lines | Select-Object -Skip 1 | ForEach-Object { Say $_ -NoLog:($Changes.IsSecret -contains $true) }
+    Write-Log "Ended with exit code $($Result.exit)."
     $Result.message = $Lines -join "`n"
 }
 
@@ -473,20 +464,31 @@ function Get-Standing {
     if ($last) { "$text Expected after step $($last.Id): $($last.Now) Get-ClusterResource shows the real state." } else { $text }
 }
 
-# ---- Names -------------------------------------------------------------------
-
-function Select-Planned([string[]]$Planned, [string[]]$Spellings) {
-    # Windows has several spellings for some values. A reader answers with the plan's, or else with the first.
-    foreach ($spelling in $Spellings) { if ($Planned | Where-Object { Test-Same $_ $spelling }) { return $spelling } }
-    $Spellings | Select-Object -First 1
-}
+# ---- The console and the log -------------------------------------------------
 
 function Format-Plain([string]$Line) {
     # A name may hold characters that command the console. They are shown as "?".
     ($Line -replace '[\r\n\t]+', ' ') -replace '[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|#(?=#\w*\[)|(?<=^\s*):(?=:)', '?'
 }
 
-function Say([string]$Line) { if (-not $Json) { Write-Host (Format-Plain $Line) } }
+function Format-Command($Change, $Command, $Work) {
+    if ($Change.IsSecret) { return 'The command is not shown, because it may hold a password.' }
+    if (-not $Command) { return $Work.Task }
+    "$Command".Trim() -replace '(?s)^(Set-TextFile .*? -Lines ).*', '$1(see the plan)' -replace '^Request-\w+ -Task', 'By hand:'
+}
+
+function Say([string]$Line, [switch]$NoLog) {
+    if (-not $Json) { Write-Host (Format-Plain $Line) }
+    if ($Line -and -not $NoLog) { Write-Log $Line.Trim() }
+}
+
+function Write-Log([string]$Line) {
+    try {
+        $entry = "$(Get-Date -Format o)  $([Environment]::UserDomainName)\$([Environment]::UserName)  $env:COMPUTERNAME  $(Format-Plain $Line)"
+        Add-Content -LiteralPath (Join-Path $Folder "apply-$($Plan.Id.Substring(0, 12)).log") -Value $entry -Encoding UTF8 -Confirm:$false
+    }
+    catch { $Run.Notes += 'The log beside this script could not be written.' }
+}
 
 #SETTINGS#
 try { Invoke-Plan }

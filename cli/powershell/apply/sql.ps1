@@ -150,6 +150,7 @@ function Invoke-Statement($Change, $Way, $Action) {
     for ($waited = 0; ; $waited += Wait-Moment $waited "$($Action.Server) is not ready") {
         $failure = $null
         try { Invoke-Sql $Action.Server $statement -IsStatement } catch { $failure = Get-SqlError $_.Exception }
+        Write-Log "SQL Server answered: $(if ($failure) { $failure.Text } else { 'no error' })"
         if ($failure.Number -notin $passingErrors -or $waited -ge 120) { break }
     }
     if ($failure) {

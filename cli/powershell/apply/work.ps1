@@ -18,6 +18,7 @@ function Get-Age([string]$Stamp) {
 function Request-Confirmation([string]$Id, [string]$Task) {
     # Returns only if the last run has asked this very question, and -Done answers it.
     if ($Done -and $Progress.Asked -eq $Id) {
+        Write-Log "Confirmed with -Done: $Id"
         $Progress.Asked = $null; $Run.Details = @(); $Result.statements = @()
         return
     }
@@ -89,6 +90,17 @@ function Add-Unverified($Changes) {
     if ($unread) { $Result.unverified += "step $(Get-StepList $unread)" }
 }
 
+function Get-ChangedMode {
+    # For the last message of a run that has stopped.
+    foreach ($mode in $Changes.Effects | Where-Object { $_.What -cmatch '^\w+_MODE of ' -and $_.From -and $_.Setting.Course[0] -eq $_ }) {
+        $now = try { & $mode.Read } catch { $null }
+        $made = $mode.Setting.Course | Where-Object { $_.Number -le $Run.Position } | Select-Object -Last 1
+        $verb = 'is'
+        if (-not $now) { $verb, $now = 'should be', $made.To }
+        if ($now -and -not (Test-Same $now $mode.From)) { "Changed:          $($mode.What) $verb $now, and was $($mode.From)." }
+    }
+}
+
 function Add-Copy {
     # For the last message of a rollback: the logins, jobs and other objects that you have copied.
     foreach ($s in $Steps) {
@@ -120,6 +132,7 @@ function Invoke-Work($Change, $Way) {
     Save-Mark
     if ($Way.Command -and $open) {
         Register-Command
+        Say "          $(Format-Command $Change $Way.Command)"
         & $Way.Command | Out-Null
         if ((Test-Effect $Change $all[-1]) -eq $false) { throw "The command reported no error, but $($all[-1].What) is not $($all[-1].Is)." }
         $open = @()

@@ -97,9 +97,9 @@ pub(crate) fn list<'a, T>(
         let is_own = |fault: &Action| is_same_loss((estate, fault), (&exam.estate, &loss.fault));
         let own = components.iter().filter(|part| faults_of(part).any(is_own));
         let passes = |case: &&Case<'_, T>| worst_damage_and_outage(&case.damage).0 == Some(Harm::Outage);
-        let passing = own.flat_map(|part| &part.cases).filter(passes).map(downtime_of);
-        let downtime =
-            passing.chain(loss.outages.iter().filter_map(|hit| hit.downtime())).max().unwrap_or_default();
+        let passing = own.flat_map(|part| &part.cases).filter(passes).map(|case| downtime_of(estate, case));
+        let noticed = loss.outages.iter().filter(|hit| !exam.estate.groups[hit.role].is_available_storage);
+        let downtime = passing.chain(noticed.filter_map(|hit| hit.downtime())).max().unwrap_or_default();
         let mut recovery = recovery_of_loss(loss);
         if let RecoveryMode::Manual(step) = &mut recovery
             && let Some(fault) = sweep.vocabulary.script.iter().find(|one| is_own(&one.action))
@@ -114,7 +114,7 @@ pub(crate) fn list<'a, T>(
     }
     for part in components {
         let harm = worst_damage_and_outage(&part.damage).0;
-        let downtime = part.cases.iter().map(downtime_of).max().unwrap_or_default();
+        let downtime = part.cases.iter().map(|case| downtime_of(estate, case)).max().unwrap_or_default();
         let worst = part.cases[0].fault;
         // A server has its row already, unless it has a fault that ends worse than its loss.
         let is_covered = is_power_loss(worst)
@@ -145,8 +145,9 @@ pub(crate) fn list<'a, T>(
 }
 
 /// Returns the longest time until a role can be used again.
-fn downtime_of<T>(case: &Case<'_, T>) -> Millis {
-    case.damage.iter().map(|(role, hit)| hit.longest_outage + redo_of(case, *role)).max().unwrap_or_default()
+fn downtime_of<T>(estate: &Estate, case: &Case<'_, T>) -> Millis {
+    let noticed = case.damage.iter().filter(|(role, _)| !estate.groups[**role].is_available_storage);
+    noticed.map(|(role, hit)| hit.longest_outage + redo_of(case, *role)).max().unwrap_or_default()
 }
 
 /// Returns the redo after the failover of a role. A sweep ends an outage when the role is Online, so only the
@@ -161,12 +162,12 @@ fn is_data_disk(estate: &Estate, fault: &Action) -> bool {
     estate.resources[target].is_disk() && is_needed_by_clients(estate, target)
 }
 
-fn faults_of<'a, T>(part: &'a Component<'a, T>) -> impl Iterator<Item = &'a Action> {
+pub(crate) fn faults_of<'a, T>(part: &'a Component<'a, T>) -> impl Iterator<Item = &'a Action> {
     part.cases.iter().map(|case| case.fault).chain(part.interrupting_faults.iter().map(|(fault, _)| *fault))
 }
 
 /// Compares by name, because two models of an estate can number their objects differently.
-fn is_same_loss((this, one): (&Estate, &Action), (that, other): (&Estate, &Action)) -> bool {
+pub(crate) fn is_same_loss((this, one): (&Estate, &Action), (that, other): (&Estate, &Action)) -> bool {
     match (one, other) {
         (Action::NodePowerOff(a), Action::NodePowerOff(b)) => {
             this.cluster.nodes[*a].name == that.cluster.nodes[*b].name

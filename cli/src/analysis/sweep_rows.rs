@@ -132,6 +132,12 @@ fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultTableRow<'_>> {
     for point in
         sweep.found.weak_points.iter().filter(|point| impact::is_needed_by_clients(estate, point.resource))
     {
+        // Nobody notices that a spare disk moves or restarts.
+        if estate.groups[estate.resources[point.resource].group].is_available_storage
+            && point.outage.is_some()
+        {
+            continue;
+        }
         let only = Some(point.resource).filter(|one| shares_role_with_database(estate, *one));
         let is_helper = estate.is_helper(point.resource);
         for (harm, longest) in fault_effects_with_durations(point) {

@@ -5,6 +5,8 @@ use super::{Answer, Headline, Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1, PartsV1, StepV1, ToneV1};
 use crate::json::plan::PlanV1;
 use crate::plan::export_age::{ExportAge, Reading};
+use crate::plan::script::RELEASE;
+use crate::plan::script::verify::Mismatch;
 use crate::text::count_with_noun;
 use crate::text::phrases::display_host;
 use crate::text::phrases::{quote_argument, to_sentence};
@@ -65,7 +67,14 @@ impl ApplyAnswer {
             return ApplyAnswer::new(Applied::ScriptWritten, clause)
                 .with([Statement::verbatim(LabelV1::Caution, notice), collect]);
         }
-        let gate = format!("gate {} --approved HASH --current EXPORT", quote_argument(file));
+        let gate = format!(
+            "gate {} --approved HASH --current EXPORT --script {}",
+            quote_argument(file),
+            quote_argument(script)
+        );
+        let page =
+            Statement::new(LabelV1::Note, "the page for the change board has the SHA-256 of this script")
+                .with_commands([CommandV1::callboard(format!("report {}", quote_argument(file)))]);
         let steps = [
             StepV1::new(
                 "write the collector, and copy it to a node with apply.ps1",
@@ -84,7 +93,7 @@ impl ApplyAnswer {
         let next =
             Statement::next(Priority::Proceed, "right before the change, test the cluster as it is then")
                 .with_steps(steps);
-        ApplyAnswer::new(Applied::ScriptWritten, clause).with([next])
+        ApplyAnswer::new(Applied::ScriptWritten, clause).with([page, next])
     }
 
     pub(crate) fn with(mut self, statements: impl IntoIterator<Item = Statement>) -> ApplyAnswer {
@@ -136,6 +145,33 @@ impl ApplyAnswer {
         "The plan was simulated again; your cluster was not touched.".clone_into(&mut answer.basis);
         answer.finish().parts
     }
+}
+
+/// Says why the file `script` cannot pass for the script of the plan in `file`, and how to get that.
+pub(crate) fn describe_script_mismatch(mismatch: &Mismatch, script: &str, file: &str) -> String {
+    let fault = match mismatch {
+        Mismatch::OtherPlan => "belongs to another plan".to_owned(),
+        Mismatch::OtherRelease(Some(other)) => {
+            format!("is from callboard {other}, so {RELEASE} cannot verify it")
+        }
+        Mismatch::OtherRelease(None) => "states no release of callboard, so it cannot be verified".to_owned(),
+        Mismatch::Reencoded => {
+            "was saved with other line endings or another encoding, so its SHA-256 differs".to_owned()
+        }
+        Mismatch::Edited { line } => {
+            format!("was edited: it differs from the plan's script from line {line} on")
+        }
+    };
+    // `apply` replaces only the script of another release.
+    let (first, folder) = match mismatch {
+        Mismatch::OtherRelease(_) => ("", script.rsplit_once('/').map(|(folder, _)| folder)),
+        Mismatch::OtherPlan => ("", Some("NEW-FOLDER")),
+        Mismatch::Reencoded | Mismatch::Edited { .. } => {
+            ("remove it, and ", script.rsplit_once('/').map(|(folder, _)| folder))
+        }
+    };
+    let folder = folder.or(file.contains('/').then_some("."));
+    format!("the script {script} {fault}; {first}write it again with `{}`", script_command(file, folder).text)
 }
 
 /// Says how old an export is beside the one that the plan was made from.

@@ -2,10 +2,12 @@
 
 mod faults;
 
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_validator::words::names::same_name;
 
 use self::faults::FaultClauses;
+use super::phrases::actions::describe_action;
 use super::phrases::data_loss;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
 use super::simulation::uncertainty;
@@ -13,7 +15,7 @@ use super::{Answer, Headline, Statement, broken_chains};
 use crate::analysis::checkup::causes::Weight;
 use crate::analysis::difference::causes::CauseChanges;
 use crate::analysis::difference::comparison::UnmatchedItemKind;
-use crate::analysis::difference::estates::NO_FAULT;
+use crate::analysis::difference::estates::{NO_FAULT, all_faults};
 use crate::analysis::difference::knowledge::ReplicaFact;
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
 use crate::analysis::difference::verdict::DiffVerdict;
@@ -59,7 +61,7 @@ pub(crate) fn diff_answer(
         add_missing_facts(&mut answer, diff, summary, causes);
     }
     add_limits(&mut answer, diff, summary);
-    add_tables(&mut answer, &summary.rows, groups);
+    add_tables(&mut answer, &summary.rows, groups, causes.map(|causes| causes.after.observation.estate()));
     if let Some(causes) = causes {
         add_notes(&mut answer, diff, summary, causes);
     }
@@ -354,9 +356,15 @@ fn describe_setting_of(object: &str, setting: &SettingDifferenceV1, max_chars: u
 }
 
 /// The table that is shown has one row for the groups that fare alike. That in JSON has one for each.
-fn add_tables(answer: &mut Answer, changes: &[ChangeRow], groups: &Groups) {
+fn add_tables(answer: &mut Answer, changes: &[ChangeRow], groups: &Groups, estate: Option<&Estate>) {
     const HEADINGS: [&str; 5] = ["", "WHAT", "BEFORE", "AFTER", "WHEN"];
-    let rows = Vec::from_iter(changes.iter().map(change_table_row));
+    let faults = estate.filter(|_| !changes.is_empty()).map(all_faults).unwrap_or_default();
+    let in_words = |row: &ChangeRow| {
+        let fault = estate.zip(faults.get(&row.most_significant_case).and_then(Option::as_ref));
+        let words = fault.map(|(estate, fault)| describe_action(estate, fault));
+        change_table_row(row, words.as_ref().unwrap_or(&row.most_significant_case))
+    };
+    let rows = Vec::from_iter(changes.iter().map(in_words));
     let keys = changes
         .iter()
         .zip(&rows)
@@ -372,10 +380,11 @@ fn add_tables(answer: &mut Answer, changes: &[ChangeRow], groups: &Groups) {
         row
     });
     answer.tables = Some(vec![TableV1::of(&HEADINGS, shown.collect(), MAX_TABLE_ROWS)]);
-    answer.table = TableV1::of(&HEADINGS, rows, MAX_TABLE_ROWS);
+    let in_json = changes.iter().map(|row| change_table_row(row, &row.most_significant_case));
+    answer.table = TableV1::of(&HEADINGS, in_json.collect(), MAX_TABLE_ROWS);
 }
 
-fn change_table_row(row: &ChangeRow) -> Vec<String> {
+fn change_table_row(row: &ChangeRow, case: &str) -> Vec<String> {
     let direction = match row.direction() {
         ChangeDirection::Worse => "worse",
         ChangeDirection::Better => "better",
@@ -395,8 +404,7 @@ fn change_table_row(row: &ChangeRow) -> Vec<String> {
     } else {
         a
     };
-    let case =
-        if row.most_significant_case == NO_FAULT { "normal operation" } else { &row.most_significant_case };
+    let case = if case == NO_FAULT { "normal operation" } else { case };
     let more = if row.case_count > 1 {
         format!(", and {}", count_with_noun(row.case_count - 1, "other case"))
     } else {

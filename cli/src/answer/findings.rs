@@ -187,8 +187,10 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
         && headline.tone == ToneV1::Bad
         && count(Severity::Error) == 0
     {
-        let found = join_list(["no errors".to_owned()].into_iter().chain(found.map(counted)), "and");
-        return headline.saying(format!("{}; {found} in {files}", checkup::describe_status(problems)));
+        let count: usize = problems.counts().iter().sum();
+        let first = problems.shown().into_iter().flatten().next().filter(|_| count == 1);
+        let which = first.map(|only| format!(": {}", only.summary)).unwrap_or_default();
+        return headline.saying(format!("{} in {files}{which}", count_with_noun(count, "problem")));
     }
     let (tone, word) = match found.next_if(|worst| *worst > Severity::Info) {
         Some(Severity::Error) => (ToneV1::Bad, counted(Severity::Error)),

@@ -89,9 +89,10 @@ fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entr
             .unwrap_or_else(|| collect_log(Origin::of(&format!("{} {query}", best.id)))),
     );
     if found.advice_applies(best) {
-        let has_commands =
-            found.explanations()[0].destructive.is_some_and(|advice| !advice.command.is_empty());
-        if has_commands || !best.powershell.is_empty() {
+        let destructive = found.explanations()[0].destructive.map(|advice| advice.command);
+        // The commands have every name in single quotes.
+        let has_name = |line: &str| [" '", "('", "='"].iter().any(|start| line.contains(start));
+        if best.powershell.iter().copied().chain(destructive).any(has_name) {
             answer.add(Statement::new(
                 LabelV1::Note,
                 "replace the example names in the commands with your own, in single quotes",

@@ -33,4 +33,4 @@ pub(crate) mod sample;
 pub(crate) mod sweep;
 pub(crate) mod what_if;
 
-pub(crate) use model::{Answer, Halves, Headline, Priority, Statement, Subject, Unknown, Weight};
+pub(crate) use model::{Answer, Halves, Headline, Priority, Statement, Subject, Unknown, Weight, unquote};

@@ -88,7 +88,9 @@ pub(crate) fn what_if_answer(
     validation::add_new_findings(&mut answer, new_findings);
     answer.state(LabelV1::Note, script.iter().find_map(|step| delayed_setting_note(estate, &step.action)));
     if let Some(checkup) = checkup {
-        let harms = RunHarms::new(estate, assessment, &outcome.run.last);
+        let targets = Vec::from_iter(script.iter().map(|step| step.action.target().0));
+        let harms =
+            RunHarms::new(estate, assessment, &outcome.run.last).acting_on(estate, &targets, &affected_roles);
         checkup::add_to_run(&mut answer, path, checkup, &harms);
     } else {
         // The error that explains the harm of this run outweighs the others.

@@ -18,5 +18,7 @@ pub(super) fn render() -> String {
         let rest = EXPORT_SCRIPT_TEXT.lines().skip_while(|line| !line.starts_with(first));
         lines.extend(rest.take_while(|line| *line != last).chain([last]));
     }
-    TEMPLATE.replace("#SHARED#", &lines.join("\n").replace("collect.ps1", "weekly.ps1"))
+    TEMPLATE
+        .replace("#RELEASE#", env!("CARGO_PKG_VERSION"))
+        .replace("#SHARED#", &lines.join("\n").replace("collect.ps1", "weekly.ps1"))
 }

@@ -21,6 +21,7 @@ pub(crate) struct ApplyResultV1 {
     pub(crate) message: String,
     /// Whether the script changed the cluster; in a preview, whether it would.
     pub(crate) changed: bool,
+    /// Whether the script waits for you to install or remove an update, and to restart the node that `message` names.
     restart_required: bool,
     /// The reason given with `--override` for running the plan despite the harmful effects that its
     /// simulation found.

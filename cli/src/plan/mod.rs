@@ -1,8 +1,8 @@
 //! Change plans: from two estates to rehearsed steps, a script and a check list.
 //!
 //! `planner` finds and rehearses the steps. `commands` has the PowerShell for each change, and `document`
-//! combines both into `plan/1`. `script` and `checklist` are rendered from `plan/1` alone. `stored` reads it
-//! back from a file, and `harms` says why an old one is refused.
+//! combines both into `plan/1`. `summary` chooses what people are told of it, for `script`, `checklist` and the page.
+//! `stored` reads it back from a file, and `harms` says why an old one is refused.
 
 pub(crate) mod catching_up;
 pub(crate) mod checklist;
@@ -15,5 +15,6 @@ pub(crate) mod planner;
 pub(crate) mod script;
 pub(crate) mod stops;
 pub(crate) mod stored;
+pub(crate) mod summary;
 
 pub(crate) use self::commands::fixes::{fix_call, only_command};

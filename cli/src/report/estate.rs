@@ -21,6 +21,7 @@ use super::drawing::ClusterDrawingV1;
 use super::findings::FindingGroupsV1;
 use super::first_action::MostUrgentActionV1;
 use super::fleet::row::Row;
+use super::recoveries::RecoveriesV1;
 use super::recovery_table;
 use super::roles::{self, RoleSummaryV1};
 use super::source::SourceV1;
@@ -88,6 +89,8 @@ pub(crate) struct EstateReportV1 {
     promises: Vec<PromiseResultV1>,
     findings: FindingGroupsV1,
     failures: FailureTableV1,
+    #[schemars(default)]
+    recoveries: RecoveriesV1,
     connections: ConnectionsV1,
     basis: ReportLimitsV1,
 }
@@ -129,6 +132,7 @@ impl EstateReportV1 {
         let data = DataLossRiskV1::from_sweep(swept, is_uncertain, &mut answer);
         let failures = single_failures::list(&checkup.exam, swept, &parts, data.is_uncertain, recoveries);
         answer.table = recovery_table::draw(&checkup.exam, estate, &failures);
+        let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table);
         let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
         EstateReportV1 {
             row: Row::of_cluster(estate, &checkup, &diagnosis.problems, &top),
@@ -164,6 +168,7 @@ impl EstateReportV1 {
                 .collect(),
             promises: PromiseResultV1::from_sweep(swept, result),
             findings,
+            recoveries,
             failures: FailureTableV1::from_components(swept, parts, is_uncertain),
             connections: ConnectionsV1::from_estate(&swept.path, estate),
             basis: ReportLimitsV1::new(swept, result, report),

@@ -15,7 +15,7 @@ use serde_json::Value as Json;
 
 use crate::json::parts::LabelV1;
 use crate::library::with_listed_names;
-use crate::text::phrases::{display_duration, join_list, rough_duration};
+use crate::text::phrases::{display_duration, join_list};
 use crate::text::{count_with_noun, printable_lines};
 
 /// The tag in `base.html` by which callboard recognizes its own pages.
@@ -95,10 +95,6 @@ fn template_environment() -> Environment<'static> {
     environment.set_undefined_behavior(UndefinedBehavior::Chainable);
     environment
         .add_filter("duration", |ms: Option<u64>| ms.map(Millis).map(display_duration).unwrap_or_default());
-    environment.add_filter("outage", |ms: Option<u64>, is_assumed: Option<bool>| {
-        let describe = if is_assumed == Some(true) { rough_duration } else { display_duration };
-        ms.map(Millis).map(describe).unwrap_or_default()
-    });
     environment
         .add_filter("plural", |count: Option<usize>, noun: &str| count_with_noun(count.unwrap_or(0), noun));
     environment.add_filter("listed", |items: Option<Vec<String>>, glue: &str| {
@@ -160,7 +156,7 @@ mod tests {
     fn a_field_that_is_left_out_is_empty() {
         let template = "{% for one in answer.list %}x{% endfor %}{{ answer.text }}{{ answer.object.field }}\
             {{ answer.list[1:]|length }}, {{ answer.list|map(attribute='kind')|list|listed('and') }}\
-            {{ answer.ms|duration }}{{ answer.ms|outage(answer.flag) }}{{ answer.count|plural('role') }}";
+            {{ answer.ms|duration }}{{ answer.count|plural('role') }}";
         let data = serde_json::json!({ "answer": {} });
         let page = PageTemplate { template, styles: &[], scripts: &[] }.render(&data);
         assert_eq!(page, "0, 0 roles\n");

@@ -24,6 +24,7 @@ pub(crate) mod lab;
 mod lanes;
 mod paths;
 pub(crate) mod plan;
+mod recoveries;
 mod recovery_table;
 mod replay;
 mod roles;

@@ -1,6 +1,6 @@
 //! The report of a change plan, for the board that approves the change.
 
-use callboard_validator::change::{Key, LiveCluster, Setting, Value, describe_icacls_rights};
+use callboard_validator::change::{Key, LiveCluster};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -15,13 +15,12 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::availability::DataLossV1;
 use crate::json::parts::BlockV1;
 use crate::json::plan::{
-    PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
+    PlanV1, PlanWarningV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
 };
-use crate::plan::document::folds::ShownStep;
 use crate::plan::planner::Plan;
-use crate::plan::planner::step::SettingChange;
+use crate::plan::script::script_checksum;
+use crate::plan::summary::{Action, ChangeSummary, StepSummary, changed_values};
 use crate::text::line::{GROUP, Line};
-use crate::text::phrases::to_sentence;
 
 /// The report of a change plan whose steps have been simulated.
 #[derive(Serialize, JsonSchema)]
@@ -36,6 +35,15 @@ pub(crate) struct PlanReportV1 {
     answer: AnswerV1,
     /// The hash by which the plan is approved; null if the plan is blocked or changes nothing.
     hash: Option<String>,
+    /// The SHA-256 of the unsigned `apply.ps1` that this version writes; null if `hash` is.
+    #[schemars(default)]
+    script_sha256: Option<String>,
+    /// What the change is for, as sentences.
+    #[schemars(default)]
+    purpose: Vec<String>,
+    /// The rights that the script needs, as sentences.
+    #[schemars(default)]
+    rights: Vec<String>,
     /// The reasons why the safety checks block the plan; empty if they do not.
     closed_because: Vec<String>,
     /// The mistakes that a plan of `--change fix` cures, each as a sentence.
@@ -117,14 +125,12 @@ struct PlanStepV1 {
     /// Whether nothing can be taken back once the step is made.
     #[schemars(default)]
     point_of_no_return: bool,
-}
-
-/// The change of one setting. Values that may hold a password are left out.
-#[derive(Serialize, JsonSchema)]
-struct SettingChangeV1 {
-    what: String,
-    from: Option<String>,
-    to: Option<String>,
+    /// In `shown_steps`: each change with its values and its command.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    actions: Vec<Action>,
+    /// The same for the rollback.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    rollback_actions: Vec<Action>,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -161,6 +167,8 @@ impl PlanReportV1 {
     ) -> PlanReportV1 {
         let [before, after] = estates;
         let is_open = document.gate.open;
+        let has_script = is_open && !document.steps.is_empty();
+        let summary = ChangeSummary::of(document);
         let older_errors =
             document.older_errors.iter().map(|error| format!("Existing error {}", error.to_line()));
         let answer =
@@ -180,29 +188,26 @@ impl PlanReportV1 {
             source: SourceV1::of(plan.initial_cluster.estate()),
             data_loss: document.groups.fold(answer.data_loss.iter().map(describe_data_loss)),
             answer,
-            shown_steps: document
-                .shown_steps()
-                .into_iter()
-                .map(|step| PlanStepV1::shown(step, plan))
-                .collect(),
-            hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
+            shown_steps: summary.steps.into_iter().map(PlanStepV1::shown).collect(),
+            hash: has_script.then(|| document.hash.clone()),
+            script_sha256: has_script.then(|| script_checksum(document)),
+            purpose: summary.purpose.to_vec(),
+            rights: summary.rights,
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
-            cures: describe_cures(document),
-            outage: document.interruption_lines(),
+            cures: if plan.is_fix { summary.purpose.to_vec() } else { Vec::new() },
+            outage: summary.downtime,
             harms: warnings(document, |one| one.weight == WarningWeight::Harm).collect(),
-            time: to_sentence(&document.describe_total_time()),
+            time: summary.duration,
             protection: document.groups.fold(answer::plan::protection::protection_lines(plan)),
             risks: describe_risks(document),
             warnings: warnings(document, |one| one.lasts && one.weight != WarningWeight::Harm)
                 .chain(older_errors)
                 .collect(),
             scenarios: document.scenario_lines(),
-            way_back: document.way_back_lines(),
+            way_back: summary.rollback,
             preparations: document.preparations.clone(),
-            not_included: document.not_included.clone(),
-            steps: (document.steps.iter().zip(&plan.steps))
-                .map(|(step, simulated)| PlanStepV1::new(step, &simulated.step.changes))
-                .collect(),
+            not_included: summary.follow_ups,
+            steps: document.steps.iter().map(PlanStepV1::new).collect(),
             before: ClusterStateV1::new(&plan.initial_cluster, before),
             after: ClusterStateV1::new(&plan.final_cluster, after),
         }
@@ -230,18 +235,6 @@ fn describe_data_loss(failover: &DataLossV1) -> Line {
     Line::sentence(&failover.role, format!("The failover of {GROUP} to {} {effect}.", failover.to))
 }
 
-fn describe_cures(document: &PlanV1) -> Vec<String> {
-    let cured = document.origin.problems.iter().flat_map(|problems| problems.planned());
-    cured
-        .map(|mistake| {
-            format!(
-                "It fixes {}.",
-                mistake.solved_part().unwrap_or_else(|| format!("a problem: {}", mistake.text))
-            )
-        })
-        .collect()
-}
-
 fn describe_risks(document: &PlanV1) -> Vec<String> {
     let accepted = document
         .safety_override_notice()
@@ -262,40 +255,8 @@ fn describe_risks(document: &PlanV1) -> Vec<String> {
     risks
 }
 
-impl SettingChangeV1 {
-    /// Returns the rows for a change in a reader's words. Work that is only done or not done has none.
-    fn rows(change: &PlanChangeV1, simulated: &SettingChange) -> Vec<SettingChangeV1> {
-        let present = |value: &String| (*value != Value::None.to_string()).then(|| value.clone());
-        let in_sql = change.sql_values();
-        if !in_sql.is_empty() || change.to == Some(Value::DONE.to_string()) {
-            let row = |[what, from, to]: [&String; 3]| SettingChangeV1 {
-                what: what.clone(),
-                from: present(from),
-                to: present(to),
-            };
-            return in_sql.into_iter().map(row).collect();
-        }
-        let word = |value: &Option<String>, content: &str| {
-            let value = present(value.as_ref()?)?;
-            Some(match simulated.setting {
-                _ if change.sensitive => "not shown".to_owned(),
-                Setting::File(..) => content.to_owned(),
-                Setting::Rights { .. } => describe_icacls_rights(&value),
-                _ => value,
-            })
-        };
-        let (from, to) = (word(&change.from, "the old content"), word(&change.to, "the new content"));
-        // SQL Server's own name for a resource is only a stage on the way.
-        let is_passing =
-            matches!(simulated.setting, Setting::ObjectName { .. }) && (from.is_none() || to.is_none());
-        Vec::from_iter((!is_passing).then(|| SettingChangeV1 { what: change.what.clone(), from, to }))
-    }
-}
-
 impl PlanStepV1 {
-    fn shown(shown: ShownStep<'_>, plan: &Plan) -> PlanStepV1 {
-        let single =
-            |step: &SimulatedPlanStepV1| PlanStepV1::new(step, &plan.steps[step.id - 1].step.changes);
+    fn shown(StepSummary { shown, actions, rollback, rollback_actions }: StepSummary<'_>) -> PlanStepV1 {
         let mut step = PlanStepV1 {
             number: shown.number(),
             title: shown.title().to_owned(),
@@ -305,29 +266,20 @@ impl PlanStepV1 {
             waits_after: shown
                 .sentences(|step| step.results.iter().filter_map(|one| one.lines.ask.clone()).collect()),
             failures: shown.failures(),
-            ..single(shown.first())
+            changes: changed_values(shown),
+            undo: rollback,
+            actions,
+            rollback_actions,
+            ..PlanStepV1::new(shown.first())
         };
         if shown.series().is_some() {
             step.interruption = step.interruption.map(|_| shown.interruption());
             step.statements = shown.blocks(false);
-            let labelled = |step: &SimulatedPlanStepV1| {
-                Some((step.changes[0].label.clone(), single(step).changes.pop()?))
-            };
-            let (labels, rows): (Vec<_>, Vec<_>) = shown.steps.iter().filter_map(labelled).unzip();
-            let names = shown.groups().fold_with_positions(&labels);
-            step.changes = names
-                .into_iter()
-                .map(|(at, what)| SettingChangeV1 {
-                    what,
-                    from: rows[at].from.clone(),
-                    to: rows[at].to.clone(),
-                })
-                .collect();
         }
         step
     }
 
-    fn new(step: &SimulatedPlanStepV1, simulated: &[SettingChange]) -> PlanStepV1 {
+    fn new(step: &SimulatedPlanStepV1) -> PlanStepV1 {
         PlanStepV1 {
             id: step.id,
             number: step.id.to_string(),
@@ -342,13 +294,8 @@ impl PlanStepV1 {
             no_way_back: step.no_way_back.clone(),
             failures: step.failures.clone(),
             checks: step.checks.clone(),
-            changes: step
-                .changes
-                .iter()
-                .zip(simulated)
-                .flat_map(|(change, simulated)| SettingChangeV1::rows(change, simulated))
-                .collect(),
-            commands: (step.changes.iter().filter(|change| !change.sensitive))
+            changes: step.changes.iter().flat_map(|change| change.values.clone()).collect(),
+            commands: (step.changes.iter().filter(|change| !change.is_secret()))
                 .filter_map(|change| change.by_hand.as_ref()?.command.clone())
                 .collect(),
             statements: step
@@ -358,6 +305,8 @@ impl PlanStepV1 {
                 .flat_map(|one| one.statements.clone())
                 .collect(),
             point_of_no_return: step.point_of_no_return,
+            actions: Vec::new(),
+            rollback_actions: Vec::new(),
         }
     }
 }

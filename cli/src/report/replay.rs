@@ -245,6 +245,7 @@ impl WhatIfSimulation<'_> {
         }
         events.sort_by_key(|(at, _)| *at);
         events.dedup();
+        timeline::add_lasting_outages(&mut events, estate, &self.assessment.effects, roles);
         events
     }
 }

@@ -1,4 +1,4 @@
-//! The report's table of failures: one row for each component, and one cell for each role that its failure
+//! The failures in `report/1`: one row for each component, and one cell for each role that its failure
 //! interrupts.
 
 use std::cmp::Reverse;
@@ -71,7 +71,7 @@ struct FailureRowV1 {
     fault_count: usize,
     #[serde(with = "SurvivesV1")]
     survives: Survives,
-    /// Whether the page shows the row only on request, because other rows matter more.
+    /// Whether other rows matter more.
     is_minor: bool,
     /// The worst effect on each role that is interrupted, the worst first.
     cells: Vec<FailureCellV1>,

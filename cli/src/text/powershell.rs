@@ -44,6 +44,11 @@ pub(crate) fn escape_comment(text: &str) -> String {
     escape_to_ascii(text, "<>#")
 }
 
+/// Like [`escape_comment`], but keeps arrows and XML legible. A block comment cannot end without `#`.
+pub(crate) fn escape_block_comment(text: &str) -> String {
+    escape_to_ascii(text, "#")
+}
+
 /// The modules that a server lacks by default, each with how the nouns of its cmdlets begin.
 const OPTIONAL_MODULES: [(&str, &str); 2] = [("ActiveDirectory", "AD"), ("DnsServer", "DnsServer")];
 

@@ -176,7 +176,7 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
             }
             let there = &survey.nodes[on].name.value;
             let message = format!(
-                "`ServerName` `{}` points to `{there}`, which has no stand-alone instance `{service}`",
+                "SSIS cannot reach msdb: in its configuration file, `ServerName` `{}` points to `{there}`, which has no stand-alone instance `{service}`",
                 name.value
             );
             findings

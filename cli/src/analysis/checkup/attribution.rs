@@ -74,6 +74,8 @@ pub(crate) struct RunHarms {
     keys: Vec<HarmKey>,
     /// The roles that are harmed, or whose recovery needs another replica.
     roles: BTreeSet<String>,
+    /// The roles that the run acts on or interrupts; `None` if it concerns the whole cluster.
+    scope: Option<BTreeSet<String>>,
 }
 
 impl RunHarms {
@@ -85,7 +87,7 @@ impl RunHarms {
         if let Some(worse) = chance.and_then(|chance| chance.harmful_outcome_effects.as_ref()) {
             outcomes.push(worse);
         }
-        let mut harms = RunHarms { keys: Vec::new(), roles: BTreeSet::new() };
+        let mut harms = RunHarms { keys: Vec::new(), roles: BTreeSet::new(), scope: None };
         for effects in outcomes {
             let objects = effects.harmed_objects(estate);
             let stops = objects.contains(&HarmedObject::Cluster);
@@ -110,6 +112,27 @@ impl RunHarms {
             harms.keys.extend(names.of_run(effects));
         }
         harms
+    }
+
+    /// Narrows a run to the roles that it acts on or interrupts, if all of its `targets` are roles.
+    pub(crate) fn acting_on(
+        self,
+        estate: &Estate,
+        targets: &[Object],
+        interrupted: &BTreeSet<GroupId>,
+    ) -> RunHarms {
+        let names = Names(estate);
+        let asked = targets.iter().map(|one| if let Object::Group(role) = one { Some(role) } else { None });
+        let scope: Option<BTreeSet<String>> =
+            asked.chain(interrupted.iter().map(Some)).map(|role| Some(names.role(*role?))).collect();
+        RunHarms { scope: scope.filter(|_| !targets.is_empty()), ..self }
+    }
+
+    /// Returns true if the run does no harm, and the problem shows only in roles that the run leaves alone.
+    pub(crate) fn is_beside(&self, estate: &Estate, problem: &Problem) -> bool {
+        let Some(scope) = self.scope.as_ref().filter(|_| self.keys.is_empty()) else { return false };
+        let mut roles = problem.symptoms.iter().map(|one| one.role(estate).map(|role| &estate.groups[role]));
+        roles.all(|role| role.is_some_and(|role| !role.core && !scope.contains(&role.name)))
     }
 
     /// `estate` is the model of the checkup that found the problem.

@@ -75,7 +75,7 @@ pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooMa
     if faults.len() > MAX_FAULTS + 1 { Err(TooManyFaults(faults.len() - 1)) } else { Ok(faults) }
 }
 
-fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
+pub(crate) fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
     let faults = vocabulary::permanent_faults(estate, &FaultClass::ALL_WITH_SITES);
     let faults = faults.into_iter().map(|fault| (written::describe_fault(estate, &fault), Some(fault)));
     [(NO_FAULT.to_owned(), None)].into_iter().chain(faults).collect()

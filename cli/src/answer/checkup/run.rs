@@ -20,6 +20,9 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
     let mut unrelated = 0;
     let warning = |lead: &str, text: &str| Statement::new(LabelV1::Warning, format!("{lead}{text}"));
     let mut is_fix_next = false;
+    // A problem of another role can stand for its repetition in the role that was asked about.
+    let is_beside = |problem: &Problem| harms.is_beside(&checkup.exam.estate, problem);
+    let may_omit = checkup.problems.iter().filter(|one| one.is_repetition).all(is_beside);
     for problem in &checkup.problems {
         match harms.involvement(&checkup.exam.estate, problem) {
             Involvement::Complication | Involvement::AlreadyBroken | Involvement::Unrelated
@@ -31,6 +34,7 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
                 causes.push(problem);
             }
             Involvement::Complication => complications.push(problem),
+            Involvement::AlreadyBroken if may_omit && is_beside(problem) => unrelated += 1,
             Involvement::AlreadyBroken => broken.push(problem),
             Involvement::ReportedByRun => {}
             Involvement::Unrelated => unrelated += 1,

@@ -137,7 +137,8 @@ impl Fleet<'_> {
         if !remaining.is_empty() {
             clause += &format!("; {}", join_list(remaining, "and"));
         }
-        headline.saying(clause)
+        let since = self.earlier.map(|earlier| format!("since {}: ", earlier.file)).unwrap_or_default();
+        headline.saying(since + &clause)
     }
 
     fn add_witnesses(&self, answer: &mut Answer) {

@@ -114,7 +114,8 @@ impl LogAnalysisV1 {
 
 impl IncidentV1 {
     pub(super) fn title_and_time(&self) -> String {
-        match self.position().date_and_time().as_str() {
+        let outage = self.outage.as_ref().filter(|outage| outage.text.is_some());
+        match outage.map_or(self.position(), |outage| &outage.first_sign).date_and_time().as_str() {
             "" => self.title.clone(),
             time => format!("{} at {time}", self.title),
         }

@@ -46,8 +46,9 @@ pub(super) fn add_tables(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
         awaited.extend(before.into_iter().chain(after));
     }
     answer.table = TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], in_json, MAX_LISTED_STEPS);
-    answer.tables =
-        Some(vec![TableV1::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS)]);
+    let shown = TableV1::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS);
+    // Nobody may run the steps of a blocked plan, so they are left to `-v`.
+    answer.tables = Some(Vec::from_iter(document.gate.open.then_some(shown)));
 }
 
 /// Returns the instance on which a step resumes the databases of a group, and interrupts nothing.

@@ -91,7 +91,8 @@ impl AssessedRun<'_> {
     pub(super) fn add_outages(&self, answer: &mut Answer) {
         let beside_lasting = impact::downtime_beside_lasting_outages(self.estate(), self.run);
         let hits = self.effects().interrupted_roles.iter().chain(&beside_lasting);
-        let recovered: Vec<&RoleImpact> = hits.filter(|hit| hit.offline.is_some()).collect();
+        let recovered: Vec<&RoleImpact> =
+            hits.filter(|hit| hit.offline.is_some() && !self.is_move_of_spare_disks(hit)).collect();
         let Some(longest) = recovered.iter().max_by_key(|hit| hit.downtime()) else { return };
         let clause = if let [only] = recovered[..] {
             let is = if only.is_whole || only.resources.len() == 1 { "is" } else { "are" };
@@ -120,13 +121,20 @@ impl AssessedRun<'_> {
             .add(Statement::new(LabelV1::Outage, clause + &self.describe_spared_roles()).with_details(exact));
     }
 
+    /// Nobody uses the disks in Available Storage, so nobody notices that they move.
+    fn is_move_of_spare_disks(&self, hit: &RoleImpact) -> bool {
+        self.estate().groups[hit.role].is_available_storage
+            && !self.effects().new_owners(self.initial_state, hit.role).is_empty()
+    }
+
     /// Returns the words about the roles that are never interrupted, to end a clause with.
     fn describe_spared_roles(&self) -> String {
         let estate = self.estate();
         let hit: BTreeSet<_> = self.effects().interrupted_roles.iter().map(|hit| hit.role).collect();
         let runs =
             |role: &_| impact::services(estate, *role).iter().any(|one| self.run.last.serving(estate, *one));
-        let spared: Vec<_> = estate.groups.ids().filter(|role| !hit.contains(role)).filter(runs).collect();
+        let used = estate.groups.ids().filter(|role| !estate.groups[*role].is_available_storage);
+        let spared: Vec<_> = used.filter(|role| !hit.contains(role)).filter(runs).collect();
         match spared[..] {
             [] => String::new(),
             [only] => format!("; {} stays online", format_role(estate, only)),

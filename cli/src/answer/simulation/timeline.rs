@@ -8,11 +8,12 @@ use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::record::{Record, RecordKind};
-use callboard_sim::verdict::Absence;
+use callboard_sim::verdict::{Absence, OfflineCause, RunEffects};
 use callboard_sim::world::{NodeState, ResourceState};
 
 use super::{AssessedRun, events};
 use crate::answer::phrases::actions::describe_action;
+use crate::answer::phrases::failure_causes::describe_offline_cause;
 use crate::answer::phrases::wording::{format_node, format_resource, format_role};
 use crate::text::phrases::display_duration;
 
@@ -28,7 +29,30 @@ pub(super) fn timeline_rows(assessed: &AssessedRun<'_>, roles: &[RoleImpact]) ->
         actions.chain(events).chain(returns(assessed, roles, &absences)).collect();
     moments.sort_by_key(|(at, _)| *at);
     moments.dedup_by(|later, earlier| later.1 == earlier.1);
+    add_lasting_outages(&mut moments, estate, assessed.effects(), roles);
     moments.into_iter().map(|(at, text)| vec![display_duration(Millis(at.0)), text]).collect()
+}
+
+/// Ends a sorted timeline with those of `roles` that stay offline, so that their last move does not read as a recovery.
+pub(crate) fn add_lasting_outages(
+    moments: &mut Vec<(SimTime, String)>,
+    estate: &Estate,
+    effects: &RunEffects,
+    roles: &[RoleImpact],
+) {
+    let Some(&(end, _)) = moments.last() else { return };
+    for lost in
+        effects.roles_left_offline.iter().filter(|lost| lost.recovers_at.is_none() && lost.impact.is_whole)
+    {
+        let role = lost.impact.role;
+        if let Some(cause) = &lost.cause
+            && !matches!(cause, OfflineCause::OutOfReach(_))
+            && roles.iter().any(|hit| hit.role == role)
+        {
+            let why = describe_offline_cause(estate, role, cause);
+            moments.push((end, format!("role {} stays offline: {why}", format_role(estate, role))));
+        }
+    }
 }
 
 /// Returns the words that keep a row from promising more than the sentences do.

@@ -18,6 +18,7 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::apply::ApplyResultV1;
 use crate::json::parts::LabelV1;
+use crate::json::plan::{PlanChangeV1, SimulatedPlanStepV1};
 use crate::json::write_json;
 use crate::render;
 use crate::render::layout::LayoutWriter;
@@ -120,7 +121,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                     applied.outcome.replace("not-reached", "preview"),
                     printable(&step.title)
                 ));
-                lines.extend(applied.after.iter().map(|change| format!("  {}", printable(change))));
+                lines.extend(applied.after.iter().map(|after| {
+                    format!("  {}", printable(&describe_applied(step, after, args.switches.undo)))
+                }));
             }
             writeln!(io.out, "{}", printable_lines(&lines.join("\n")))?;
         }
@@ -132,6 +135,15 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         3010 => Exit::YourTurn,
         _ => Exit::Failed,
     })
+}
+
+/// Words an entry of the script's result as the summary of the change does.
+fn describe_applied(step: &SimulatedPlanStepV1, after: &str, is_undo: bool) -> String {
+    let is_meant = |change: &&PlanChangeV1| {
+        let value = if is_undo { &change.from } else { &change.to };
+        value.as_ref().is_some_and(|value| after == format!("{}: {value}", change.what))
+    };
+    step.changes.iter().find(is_meant).map_or_else(|| after.to_owned(), |change| change.describe(is_undo))
 }
 
 /// Rehearses the plan, or writes its script.

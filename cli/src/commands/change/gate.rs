@@ -2,16 +2,22 @@
 
 use std::path::PathBuf;
 
+use super::script_folder::CHANGE_SCRIPT_FILE;
 use super::stored::{LoadedPlan, Progress};
-use crate::answer::apply::{Applied, ApplyAnswer};
+use crate::answer::Statement;
+use crate::answer::apply::{Applied, ApplyAnswer, describe_script_mismatch};
 use crate::answer::progress::describe_position;
+use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::render;
+use crate::json::parts::LabelV1;
+use crate::plan::script::{render_script, verify};
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
-use crate::text::{printable, printable_lines};
+use crate::text::phrases::to_sentence;
+use crate::text::{printable, printable_lines, sha256};
+use crate::{inputs, render};
 
 /// Tell a pipeline whether an approved plan may run
 ///
@@ -30,6 +36,35 @@ pub(crate) struct Args {
     /// A fresh export of the cluster, taken before, during or after the change
     #[arg(long, value_name = "EXPORT")]
     current: PathBuf,
+    /// Refuse unless this is the plan's apply.ps1, unedited. It may be signed
+    #[arg(long, value_name = "FILE")]
+    script: Option<PathBuf>,
+}
+
+/// Checks the script of `--script`, or else the one beside the plan. Returns a remark, or the reason to refuse.
+fn check_script(args: &Args, stored: &LoadedPlan, io: &Io<'_>) -> Result<Option<Statement>, String> {
+    let is_required = args.script.is_some();
+    let beside = args.plan.with_file_name(CHANGE_SCRIPT_FILE);
+    if !is_required && !beside.is_file() {
+        return Ok(None);
+    }
+    let name = portable_file_name(args.script.as_ref().unwrap_or(&beside));
+    let script = render_script(&stored.regenerated_json);
+    let checked = inputs::read_file_bytes(&name, io).map_err(|error| error.to_string()).and_then(|file| {
+        verify::compare(&file, &script)
+            .map_err(|why| describe_script_mismatch(&why, &name, &stored.file_name))
+    });
+    match checked {
+        Ok(()) => Ok(is_required.then(|| {
+            let checksum = sha256(script.as_bytes());
+            Statement::new(
+                LabelV1::Note,
+                format!("the script {name} matches the plan; unsigned, its SHA-256 is {checksum}"),
+            )
+        })),
+        Err(why) if is_required => Err(to_sentence(&why)),
+        Err(why) => Ok(Some(Statement::new(LabelV1::Warning, why))),
+    }
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
@@ -41,12 +76,13 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             .map_err(|refusal| refusal.to_json(&stored.regenerated_json).message),
         false => Err("The approved hash does not match this plan. Have the plan reviewed.".to_owned()),
     };
-    match verdict {
-        Ok(Progress { done, unseen, remarks }) => {
+    match verdict.and_then(|progress| Ok((progress, check_script(args, &stored, io)?))) {
+        Ok((Progress { done, unseen, remarks }, script_remark)) => {
             let has_steps_left = done < stored.regenerated_json.steps.len();
             let applied = if has_steps_left { Applied::Allowed } else { Applied::Completed };
             let answer =
                 ApplyAnswer::new(applied, describe_position(&stored.regenerated_json, done, &unseen))
+                    .with(script_remark)
                     .with(remarks)
                     .with(stored.describe_new_risks());
             let parts = answer.to_parts(&stored.regenerated_json);

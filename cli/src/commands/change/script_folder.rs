@@ -12,6 +12,7 @@ use crate::io::Io;
 use crate::json::parts::LabelV1;
 use crate::json::plan::PlanV1;
 use crate::plan::checklist::render_checklist;
+use crate::plan::script::verify::{self, Mismatch};
 use crate::plan::script::{self, render_ansible_task, render_script};
 
 pub(super) const CHANGE_SCRIPT_FILE: &str = "apply.ps1";
@@ -27,8 +28,8 @@ pub(super) fn write_script(
     let plan = &stored.regenerated_json;
     let script = render_script(plan);
     let old_script = read(&inputs::confined_output_path(folder, CHANGE_SCRIPT_FILE, io)?);
-    let has_other_runner =
-        runner_heading(&old_script).is_some_and(|old| Some(old) != runner_heading(&script));
+    let is_of_other_release = script::plan_hash_in(&old_script).is_some()
+        && matches!(verify::compare(old_script.as_bytes(), &script), Err(Mismatch::OtherRelease(_)));
     let files = [
         (CHANGE_SCRIPT_FILE, script),
         ("checklist.md", render_checklist(plan)),
@@ -36,19 +37,20 @@ pub(super) fn write_script(
     ];
     let names = files.each_ref().map(|(name, _)| *name);
     let mut kept = Vec::from_iter(archive_finished_test(plan_file, plan, folder, &names, io)?);
-    if stored.is_from_other_version() || has_other_runner {
+    if stored.is_from_other_version() || is_of_other_release {
+        // Every upgrade leaves copies, so the script of another release may find the first name taken.
+        let is_free = |suffix: &String| {
+            names.iter().all(|name| folder.join(format!("{name}.{suffix}")).symlink_metadata().is_err())
+        };
+        let mut suffixes = ["old".to_owned()].into_iter().chain((2..).map(|number| format!("{number}.old")));
+        let suffix = suffixes.find(|one| !is_of_other_release || is_free(one)).unwrap_or_default();
         for (name, text) in &files {
-            kept.extend(back_up_outdated_file(folder, name, text, &plan.hash, io)?);
+            kept.extend(back_up_outdated_file(folder, name, &suffix, text, &plan.hash, io)?);
         }
     }
     let files = files.map(|(name, text)| (name.to_owned(), text.into_bytes()));
     write_files_to_folder(folder, files.into(), check_existing_file_matches, io)?;
     Ok(kept)
-}
-
-/// Returns the line that states the version of the runner.
-fn runner_heading(script: &str) -> Option<&str> {
-    script.lines().find(|line| line.starts_with("# THE RUNNER"))
 }
 
 /// Returns another folder for the script of a plan, if this one has the script of another plan.
@@ -110,18 +112,19 @@ fn archive_finished_test(
     Ok(Some(Statement::new(LabelV1::Note, note)))
 }
 
-/// Renames a script or checklist that another callboard version wrote for the same plan to `NAME.old`, and
+/// Renames a script or checklist that another callboard version wrote for the same plan to `NAME.SUFFIX`, and
 /// returns a note about it. The user may have signed the script or ticked the list's boxes.
 fn back_up_outdated_file(
     folder: &Path,
     name: &str,
+    suffix: &str,
     new: &str,
     hash: &str,
     io: &mut Io<'_>,
 ) -> Result<Option<Statement>, Error> {
     let (path, copy) = (
         inputs::confined_output_path(folder, name, io)?,
-        inputs::confined_output_path(folder, &format!("{name}.old"), io)?,
+        inputs::confined_output_path(folder, &format!("{name}.{suffix}"), io)?,
     );
     let old = write::read_file_to_replace(&path, false).ok().flatten().unwrap_or_default();
     let is_outdated = String::from_utf8_lossy(&old).contains(hash)
@@ -133,7 +136,7 @@ fn back_up_outdated_file(
         .map_err(|why| Error::Unwritable { name: portable_file_name(&copy), why: why.to_string() })?;
     Ok(Some(Statement::new(
         LabelV1::Note,
-        format!("the {name} of the earlier version is kept as {name}.old"),
+        format!("the {name} of the earlier version is kept as {name}.{suffix}"),
     )))
 }
 
@@ -141,12 +144,8 @@ fn back_up_outdated_file(
 /// The file is never replaced, because the script of another plan is needed to undo that plan.
 fn check_existing_file_matches(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let old = String::from_utf8_lossy(old).replace("\n- [x] ", "\n- [ ] ").replace("\n- [X] ", "\n- [ ] ");
-    match old.strip_prefix(&*String::from_utf8_lossy(new)) {
-        Some(signature)
-            if signature.split(['\r', '\n']).all(|line| line.is_empty() || line.starts_with('#')) =>
-        {
-            Ok(false)
-        }
-        _ => Err("it belongs to another plan, or was edited: choose another folder with -o"),
+    match verify::compare(old.as_bytes(), &String::from_utf8_lossy(new)) {
+        Ok(()) => Ok(false),
+        Err(_) => Err("it belongs to another plan, or was edited: choose another folder with -o"),
     }
 }

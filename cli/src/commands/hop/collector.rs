@@ -65,8 +65,9 @@ pub(super) fn print_script(
         )
     }));
     chain.push(")".to_owned());
+    let script = SCRIPT.replace("#RELEASE#", env!("CARGO_PKG_VERSION"));
     // Notepad of Windows Server 2016 needs these line ends.
-    for line in SCRIPT.replacen(PLACEHOLDER, &chain.join("\n"), 1).lines() {
+    for line in script.replacen(PLACEHOLDER, &chain.join("\n"), 1).lines() {
         write!(io.out, "{line}\r\n")?;
     }
     Ok(Exit::Ok)

@@ -21,7 +21,8 @@ pub(crate) use self::safeguards::{
 pub(crate) use self::scenario::{Baseline, EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
 pub(crate) use self::step::{
-    DocumentationLinkV1, Leeway, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,
+    DocumentationLinkV1, Leeway, ManualInstructionsV1, PlanChangeV1, SettingChangeV1, SideEffectV1,
+    SimulatedPlanStepV1,
 };
 
 /// A change plan whose steps have been simulated.
@@ -76,6 +77,12 @@ pub(crate) struct PlanV1 {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) scenarios: Vec<PlanScenarioV1>,
     pub(crate) origin: PlanInputsV1,
+    /// What the change is for, as sentences.
+    #[serde(skip)]
+    pub(crate) purpose: Vec<String>,
+    /// The day of the oldest reading in the current estate.
+    #[serde(skip)]
+    pub(crate) read_on: Option<String>,
     /// Whether it restarts SSIS outside the cluster, which `interruptions` does not cover.
     #[serde(skip)]
     pub(crate) restarts_ssis: bool,
@@ -200,6 +207,9 @@ pub(crate) struct PlanInterruptionV1 {
     /// Whether that work is an update or an upgrade.
     #[serde(skip)]
     pub(crate) waits_for_updates: bool,
+    /// Whether databases must recover before clients can use it again.
+    #[serde(skip)]
+    pub(crate) has_databases: bool,
     /// The separate outages, between which the resource or service is online.
     #[schemars(default)]
     pub(crate) outages: Vec<PlanOutageV1>,

@@ -93,6 +93,9 @@ pub(crate) struct PlanChangeV1 {
     /// Its name where the changes of many groups are shown as one.
     #[serde(skip)]
     pub(crate) label: Line,
+    /// The change in a reader's words. Work that is only done or not done has no values.
+    #[serde(skip)]
+    pub(crate) values: Vec<SettingChangeV1>,
     /// The setting's old value. If the step has just created the object, this is missing, and so is the
     /// `undo` command.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -122,6 +125,14 @@ pub(crate) struct PlanChangeV1 {
     pub(crate) removal: Option<String>,
     pub(crate) by_hand: Option<ManualInstructionsV1>,
     pub(crate) undo_by_hand: Option<ManualInstructionsV1>,
+}
+
+/// The change of one setting. Values that may hold a password are left out.
+#[derive(Clone, Serialize, JsonSchema)]
+pub(crate) struct SettingChangeV1 {
+    pub(crate) what: String,
+    pub(crate) from: Option<String>,
+    pub(crate) to: Option<String>,
 }
 
 /// A setting that changes as a side effect of changing another one.
@@ -163,6 +174,14 @@ impl SimulatedPlanStepV1 {
         self.who == "person"
     }
 
+    /// Returns true if `-RunSql` does all that the step otherwise leaves to a person.
+    pub(crate) fn is_sql(&self) -> bool {
+        let mut tasks =
+            self.changes.iter().filter(|one| one.by_hand.as_ref().is_some_and(|way| way.task.is_some()));
+        self.is_manual()
+            && tasks.all(|one| !one.sql.is_empty() && one.sql.iter().all(|one| one.statement.is_some()))
+    }
+
     /// Says how the step is run and, unless any node will do, on which servers.
     pub(crate) fn describe_execution(&self) -> String {
         let mut servers: Vec<&str> = Vec::new();
@@ -171,7 +190,13 @@ impl SimulatedPlanStepV1 {
                 servers.push(&action.server);
             }
         }
-        let how = if self.is_manual() { "manual" } else { "script" };
+        let how = if self.is_sql() {
+            "T-SQL"
+        } else if self.is_manual() {
+            "manual"
+        } else {
+            "script"
+        };
         match self.run_on.split_once(':') {
             _ if !servers.is_empty() => format!("{how} on {}", servers.join(", ")),
             Some(("node", node)) => format!("{how} on {node}"),

@@ -1,47 +1,21 @@
 //! Generates `checklist.md`: the steps of a plan for people, each with its menu path and its command.
 
 mod safeguards;
+mod steps;
 
 use std::collections::BTreeSet;
 
-use super::document::folds::ShownStep;
-use crate::json::plan::{
-    ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, ScriptConditionV1, SqlActionV1, SqlFactV1,
-};
+use super::script::{RELEASE, script_checksum};
+use super::summary::ChangeSummary;
+use crate::json::plan::{PlanV1, PlanWarningV1, ScriptConditionV1};
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
-use crate::text::line::Line;
-use crate::text::phrases::{sort_naturally, to_sentence};
+use crate::text::phrases::sort_naturally;
 use crate::text::printable;
 use crate::text::tsql::health_query_of_all_groups;
 
-/// The instructions of Microsoft's SSIS procedure, by step number. They are for Cluster Administrator, the
-/// predecessor of Failover Cluster Manager.
-const MICROSOFT_SSIS_STEPS: [(&str, &str); 6] = [
-    (
-        "B1",
-        "in **Cluster Administrator**, **Groups**, the role, then **File**, **New**, **Resource**. In \
-         **New Resource** type the name, choose Generic Service as **Service Type**, leave **Group** as it \
-         is, **Next**. Choose the **Possible Owners**. In **Dependencies** pick from **Available \
-         resources**, **Add**. In **Generic Service Parameters** type the name of the service.",
-    ),
-    ("B9", "**Registry Replication**, **Add**, type the key as **Registry Key**, **OK**, **Finish**."),
-    ("C1", "copy MsDtsSrvr.ini.xml to the shared disk, and set its ServerName and StorePath."),
-    ("C2", "create the package folder on the shared disk, and grant List Folders and Write."),
-    ("C5", "set the registry value to the full path of the shared file."),
-    ("D1", "right-click the resource, **Bring Online**."),
-];
-
-/// The parts of that procedure that the script leaves to a person.
-const MANUAL_SSIS_STEPS: [&str; 3] = [
-    "Copy the packages from the old package folder of each node to the one on the shared disk. Packages in msdb \
-     stay where they are.",
-    "On every node, grant DCOM permissions to the users who are not local administrators: in dcomcnfg, open \
-     Component Services, Computers, My Computer, DCOM Config, Microsoft SQL Server Integration Services, \
-     Properties, Security, and allow launch, activation and access. Add them to the local group Distributed COM \
-     Users, and restart SSIS.",
-    "Connect with Management Studio from a workstation, and open the stored packages. Repeat this after the \
-     first failover.",
-];
+const DCOM_INSTRUCTIONS: &str = "To set DCOM permissions, open Component Services, Computers, My Computer, DCOM Config, \
+    Microsoft SQL Server Integration Services, Properties, Security, and allow launch, activation and access. Add \
+    the users to the local group Distributed COM Users, and restart SSIS.";
 
 /// Escapes Markdown, so that no viewer renders the text as a link, a tag or emphasis.
 fn escape_markdown(text: &str) -> String {
@@ -90,21 +64,26 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
         section("Scenarios", bullet_list("", plan.scenario_lines()));
         return blocks.join("\n\n") + "\n";
     }
-    section("Outage", bullet_list("", plan.interruption_lines()));
-    section("Time", bullet_list("", vec![to_sentence(&plan.describe_total_time())]));
+    let summary = ChangeSummary::of(plan);
+    let duration = format!("Duration: {}", summary.duration);
+    let facts = bullet_list("", [summary.purpose, &summary.downtime[..], &[duration]].concat());
+    section("The change", format!("{}\n\n{facts}", steps::table(&summary)));
     section("Risks", bullet_list("", risk_lines(plan)));
     section("Scenarios", bullet_list("", plan.scenario_lines()));
-    let way_back = plan
-        .way_back_lines()
-        .into_iter()
+    let way_back = summary
+        .rollback
+        .iter()
+        .cloned()
         .chain(safeguards::rollback_lines(plan))
         .chain(["The commands are at the end of this checklist.".to_owned()]);
     section("Rollback", bullet_list("", way_back.collect()));
     section(
         "Approval",
         format!(
-            "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. {}",
+            "{cluster}Hash to approve: `{}`\n\nSHA-256 of the unsigned `apply.ps1` of callboard {RELEASE}: `{}`\n\n\
+             That script runs the steps below. {}",
             plan.hash,
+            script_checksum(plan),
             describe_manual_steps(plan)
         ),
     );
@@ -130,7 +109,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
                 .iter()
                 .cloned()
                 .chain(gate_lines(plan))
-                .chain([place])
+                .chain([place, format!("You have these rights. {}", summary.rights.join(" "))])
                 .chain(fact_lines(plan, &plan.needs, " is"))
                 .chain(safeguards::way_home_lines(plan))
                 .collect(),
@@ -139,27 +118,12 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     section("Not checked before a move", bullet_list("", plan.blind_spot_lines()));
     section(safeguards::SHARED_SECTION, bullet_list("", safeguards::shared_lines(plan)));
     section("Replica health", health_queries(plan).join("\n\n"));
-    let steps = plan.shown_steps();
-    section(
-        "Steps",
-        steps.iter().copied().flat_map(|step| step_section(plan, step)).collect::<Vec<_>>().join("\n\n"),
-    );
-    if plan.sets_up_ssis {
-        section("Finish SSIS by hand", bullet_list("[ ] ", MANUAL_SSIS_STEPS.map(str::to_owned).into()));
-    }
+    section("Steps", steps::forward(plan, &summary));
     section("Verification", bullet_list("[ ] ", fact_lines(plan, &plan.proofs, ":")));
     section("Test record", test_record(plan));
-    section("Not included", bullet_list("[ ] ", plan.not_included.clone()));
-    section(
-        "Rollback steps",
-        steps
-            .into_iter()
-            .rev()
-            .filter(|step| !step.first().is_on_way_back)
-            .flat_map(|step| undo_section(plan, step))
-            .collect::<Vec<_>>()
-            .join("\n\n"),
-    );
+    let dcom = if plan.sets_up_ssis { format!("\n\n{DCOM_INSTRUCTIONS}") } else { String::new() };
+    section("Not included", bullet_list("[ ] ", summary.follow_ups.clone()) + &dcom);
+    section("Rollback steps", steps::backward(plan, &summary));
     blocks.join("\n\n") + "\n"
 }
 
@@ -179,7 +143,7 @@ fn gate_lines(plan: &PlanV1) -> [String; 2] {
         r"Right before the change, make a fresh export on a node: .\collect.ps1 -All. The command callboard import --collector -o collect.ps1 writes that script.".to_owned(),
         format!(
             "Start apply.ps1 or the first step only if this says GO, with the names of your plan file and of that \
-             export: callboard gate plan.json --approved {} --current EXPORT",
+             export: callboard gate plan.json --approved {} --current EXPORT --script apply.ps1",
             plan.hash
         ),
     ]
@@ -276,132 +240,9 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
         lines.push("The rehearsal raised no warnings.".to_owned());
     }
     lines.extend(plan.unsimulated_steps_sentence());
-    lines.push("Each step below says what happens if its command or its node fails.".to_owned());
     lines
-}
-
-fn condition_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<Line> {
-    let line = |fact: &ScriptConditionV1| match &fact.lines.ask {
-        Some(instruction) => instruction.between(label, ""),
-        None => fact.lines.what.between(label, &format!(": {}", fact.is)),
-    };
-    facts.iter().map(line).collect()
-}
-
-fn step_section(plan: &PlanV1, shown: ShownStep<'_>) -> Vec<String> {
-    let step = shown.last();
-    let to_line = |change: &PlanChangeV1| {
-        if shown.series().is_some() { change.to_line_of_series() } else { change.to_line().into() }
-    };
-    let changes = shown
-        .sentences(|step| step.changes.iter().filter(|change| change.to.is_some()).map(to_line).collect());
-    let mut blocks = vec![
-        format!("### {}. {}", shown.number(), escape_markdown(shown.title())),
-        bullet_list(
-            "[ ] ",
-            [
-                shown.sentences(|step| condition_lines("Check first. ", &step.requires)),
-                shown.sentences(|step| safeguards::check_lines(plan, &step.safeguards.forward, false)),
-                changes,
-                shown.sentences(|step| condition_lines("Check afterwards. ", &step.results)),
-            ]
-            .concat(),
-        ),
-    ];
-    let on_the_page = MICROSOFT_SSIS_STEPS.iter().filter(|(number, _)| step.documented.contains(number));
-    blocks.extend(
-        on_the_page.map(|(_, words)| format!("Microsoft's page ({}): {words}", step.documented.join(", "))),
-    );
-    blocks.extend(instructions(shown, false));
-    let links: Vec<String> =
-        step.sources.iter().map(|page| format!("[{}]({})", page.title, page.url)).collect();
-    blocks.extend((!links.is_empty()).then(|| format!("Microsoft's procedure: {}.", links.join(", "))));
-    let notes = [format!("Afterwards: {}", step.now), format!("Usual cause of a failure: {}", step.risk)];
-    blocks.push(bullet_list(
-        "",
-        notes
-            .into_iter()
-            .chain(shown.failures())
-            .chain(step.no_way_back.iter().map(|why| format!("There is no rollback: {why}.")))
-            .collect(),
-    ));
-    blocks
-}
-
-fn undo_section(plan: &PlanV1, shown: ShownStep<'_>) -> Vec<String> {
-    let step = shown.first();
-    let noun = if shown.fold.is_some() { "steps" } else { "step" };
-    let undo = if shown.fold.is_some() { shown.undo_summary() } else { &step.undo };
-    let mut blocks = vec![format!("### Roll back {noun} {}: {}", shown.number(), escape_markdown(undo))];
-    let mut checks = shown.sentences(|step| condition_lines("Check first. ", &step.undo_requires));
-    checks.extend(shown.sentences(|step| safeguards::check_lines(plan, &step.safeguards.undo, true)));
-    blocks.extend((!checks.is_empty()).then(|| bullet_list("[ ] ", checks)));
-    if step.no_way_back.is_none() {
-        blocks.extend(instructions(shown, true));
-    }
-    blocks
-}
-
-fn instructions(shown: ShownStep<'_>, is_undo: bool) -> Vec<String> {
-    let changes = shown.first().changes.iter();
-    if shown.series().is_none() {
-        return if is_undo {
-            manual_instructions(
-                changes.rev().filter_map(|one| Some((one.undo_by_hand.as_ref()?, &one.undo_sql[..]))),
-            )
-        } else {
-            manual_instructions(changes.filter_map(|one| Some((one.by_hand.as_ref()?, &one.sql[..]))))
-        };
-    }
-    let mut paragraphs = shown.sentences(|step| {
-        let by_hand =
-            step.changes.iter().flat_map(|one| if is_undo { &one.undo_by_hand } else { &one.by_hand });
-        by_hand.filter_map(|one| one.notes.clone()).map(Line::from).collect()
-    });
-    paragraphs.push(
-        "A block checks each group first, and stops at the first error. apply.ps1 can continue from there."
-            .to_owned(),
-    );
-    let mut paragraphs = Vec::from_iter(paragraphs.iter().map(|text| escape_markdown(text.trim())));
-    for block in shown.blocks(is_undo) {
-        paragraphs.push(format!("On {}, in master:", escape_markdown(&block.server)));
-        paragraphs.extend(block.statement.as_deref().map(sql_block));
-    }
-    paragraphs
 }
 
 fn sql_block(statement: &str) -> String {
     format!("```sql\n{statement};\n```")
-}
-
-/// Returns the paragraphs for the changes of a step, each given with its work in SQL Server.
-fn manual_instructions<'a>(
-    changes: impl Iterator<Item = (&'a ManualInstructionsV1, &'a [SqlActionV1])>,
-) -> Vec<String> {
-    let (mut paragraphs, mut commands) = (Vec::new(), Vec::new());
-    for (by_hand, actions) in changes {
-        // The task has the statements in a sentence, from which they could not be pasted.
-        let task = if by_hand.statements.is_empty() { &by_hand.task } else { &by_hand.notes };
-        let prose = task.iter().chain(&by_hand.menu).filter(|text| !text.trim().is_empty());
-        paragraphs.extend(prose.map(|text| escape_markdown(text.trim())));
-        paragraphs.dedup();
-        for on_server in by_hand.statements.chunk_by(SqlActionV1::is_run_with) {
-            if let Some(fact) = &on_server[0].awaits {
-                let wait = format!("Wait until this query on {} returns {}:", on_server[0].server, fact.is);
-                paragraphs.extend([escape_markdown(&wait), sql_block(&fact.query)]);
-            }
-            paragraphs.push(format!("On {}, in master:", escape_markdown(&on_server[0].server)));
-            paragraphs.extend(on_server.iter().flat_map(|one| &one.statement).map(|one| sql_block(one)));
-        }
-        for fact in actions.iter().filter(|one| one.statement.is_some()).flat_map(|one| &one.effect) {
-            let result = if fact.is == SqlFactV1::NONE { "no row" } else { &fact.is };
-            let server = fact.servers.first().map_or("the primary", String::as_str);
-            paragraphs
-                .push(escape_markdown(&format!("It is done when this query on {server} returns {result}:")));
-            paragraphs.push(sql_block(&fact.query));
-        }
-        commands.extend(by_hand.command.as_deref());
-    }
-    paragraphs.extend((!commands.is_empty()).then(|| format!("```powershell\n{}\n```", commands.join("\n"))));
-    paragraphs
 }

@@ -54,6 +54,10 @@ impl PowerShellCall {
         self.command == "Read-Confirmation"
     }
 
+    pub(in crate::plan) fn reads_update(&self) -> bool {
+        matches!(&*self.command, "Read-Update" | "Read-Restart")
+    }
+
     pub(in crate::plan) fn reads_owner_node(&self) -> bool {
         self.command == "Read-Owner"
     }

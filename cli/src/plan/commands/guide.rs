@@ -77,6 +77,9 @@ impl Subject<'_> {
                 Guide::new(whole, "the node fails validation, or one was evicted less than a minute ago.")
                     .with_menu(in_manager("Nodes, Add Node"))
             }
+            Setting::Node(_) if *self.to != Value::PAUSED => {
+                Guide::new(whole, "the node or its Cluster service does not answer.").with_menu(self.menu(self.node_action()))
+            }
             Setting::Node(_) => Guide::new(whole, "a role has no other node that may own it.")
                 .with_menu(self.menu(self.node_action())),
             Setting::Role(_) | Setting::Resource(_) if *self.to == Value::None => {

@@ -162,7 +162,8 @@ impl<'a> ShownStep<'a> {
             return self.first().describe_execution();
         }
         let servers: BTreeSet<&str> = self.steps.iter().map(|step| &*step.changes[0].sql[0].server).collect();
-        format!("manual on {}", Vec::from_iter(servers).join(", "))
+        let how = if self.first().is_sql() { "T-SQL" } else { "manual" };
+        format!("{how} on {}", Vec::from_iter(servers).join(", "))
     }
 
     pub(crate) fn interruption(self) -> String {

@@ -7,6 +7,7 @@ mod groups;
 mod objectives;
 mod origin;
 mod procedure;
+mod purpose;
 mod reasons;
 mod recheck;
 mod releases;
@@ -20,11 +21,13 @@ mod ssis;
 mod steps;
 mod summary;
 mod takeover;
+mod values;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::is_needed_by_clients;
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 use callboard_validator::words::resource_types::ResourceType;
@@ -32,6 +35,7 @@ use callboard_validator::words::resource_types::ResourceType;
 pub(crate) use self::objectives::{Objectives, Wording};
 pub(crate) use self::recheck::RecheckTexts;
 use super::commands;
+use super::export_age::readings;
 use crate::json::plan::SsisChangeV1;
 use crate::json::plan::{
     ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanV1,
@@ -44,7 +48,7 @@ use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
 use crate::text::like_groups::Groups;
 use crate::text::line::{GROUP, Line, STEPS, Steps};
-use crate::text::phrases::{display_duration, join_list, sort_naturally, to_sentence};
+use crate::text::phrases::{join_list, rough_duration, sort_naturally, to_sentence};
 
 fn seconds_rounded_up(time: Millis) -> u64 {
     time.0.div_ceil(1000)
@@ -76,7 +80,7 @@ impl PlanV1 {
             version: env!("CARGO_PKG_VERSION"),
             hash: String::new(),
             answer_hash: String::new(),
-            title: ssis.map_or_else(|| plan_title(plan), SsisChangeV1::title),
+            title: ssis.map_or_else(|| plan_title(plan, &origin), SsisChangeV1::title),
             lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
             engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
             gate: reasons::safety_gate_to_json(gate, origin.overridden.clone(), &objectives, wording),
@@ -110,6 +114,9 @@ impl PlanV1 {
             needs: facts::preconditions(plan, &origin),
             sql,
             targets,
+            purpose: purpose::describe(plan, &origin),
+            read_on: (readings(plan.initial_cluster.estate()).map(|one| one.time).min())
+                .map(|time| time.strftime("%Y-%m-%d").to_string()),
             restarts_ssis: procedure::restarts_unclustered_ssis(plan),
             sets_up_ssis: procedure::sets_up_ssis(plan),
             folds: folds::find(plan, &steps),
@@ -171,14 +178,16 @@ impl PlanSafetyGateV1 {
 
 impl PlanInterruptionV1 {
     fn to_line(&self) -> Line {
-        let duration = self.describe_duration(display_duration);
+        let duration = self.describe_duration(rough_duration);
+        let is_timed = !self.for_good && !self.waits_for_person;
+        let recovery = if self.has_databases && is_timed { ", plus database recovery" } else { "" };
         let each = self.outages.iter().map(|one| match one.open_ended {
             true => format!("{STEPS} (no fixed time)"),
-            false => format!("{STEPS} ({})", display_duration(Millis::seconds(one.seconds))),
+            false => format!("{STEPS} ({})", rough_duration(Millis::seconds(one.seconds))),
         });
         let template = match self.outages.len() {
-            1 => format!("{STEPS}: {GROUP} is {duration}."),
-            _ => format!("{GROUP} is {duration}: in {}.", join_in_order(&Vec::from_iter(each))),
+            1 => format!("{STEPS}: {GROUP} is {duration}{recovery}."),
+            _ => format!("{GROUP} is {duration}{recovery}: in {}.", join_in_order(&Vec::from_iter(each))),
         };
         Line::sentence(&self.of, template)
             .with_steps(self.outages.iter().map(|one| Steps::range(one.from_step, one.to_step)))
@@ -235,9 +244,12 @@ fn join_in_order(items: &[String]) -> String {
     }
 }
 
-fn plan_title(plan: &Plan) -> String {
+fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     match &plan.kind {
-        PlanKind::Patch => return "Rolling patch, one node at a time".to_owned(),
+        PlanKind::Patch => {
+            let update = origin.update.as_ref().map(|update| format!(" with {update}")).unwrap_or_default();
+            return format!("Rolling patch{update}, one node at a time");
+        }
         PlanKind::DrTest(test) => return dr_test::title(plan, test),
         PlanKind::Change => {}
     }
@@ -309,7 +321,7 @@ fn count_changes(plan: &Plan) -> String {
 
 fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<PlanInterruptionV1> {
     let mut by_name: BTreeMap<&String, Vec<&WorkloadOutage>> = BTreeMap::new();
-    for outage in &plan.outages {
+    for outage in plan.noticed_outages() {
         by_name.entry(&outage.name).or_default().push(outage);
     }
     // An outage within one short manual step, such as a failover, does not depend on how long the person takes.
@@ -322,10 +334,16 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
         matches!(step.last_change().setting, Setting::Update(_) | Setting::Release(_))
             || !step.database_upgrades().is_empty()
     };
+    let has_databases = |name: &str| {
+        let start = &plan.initial_cluster;
+        let kind = start.resource(name).map(|id| &start.estate().resources[id].kind);
+        matches!(kind, Ok(ResourceKind::SqlServer { .. } | ResourceKind::AvailabilityGroup))
+    };
     let mut all: Vec<PlanInterruptionV1> = by_name
         .into_iter()
         .map(|(name, outages)| PlanInterruptionV1 {
             of: name.clone(),
+            has_databases: has_databases(name),
             seconds: seconds_rounded_up(Millis(outages.iter().map(|outage| outage.total_time().0).sum())),
             from_step: outages[0].first_step(),
             to_step: outages[outages.len() - 1].last_step(),

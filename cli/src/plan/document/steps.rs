@@ -8,7 +8,7 @@ use callboard_validator::finding::Severity;
 
 use super::folds::name_setting;
 use super::rollback::{self, Rollback};
-use super::{Objectives, facts, join_with_and, procedure, reasons, seconds_rounded_up, sources};
+use super::{Objectives, facts, join_with_and, procedure, reasons, seconds_rounded_up, sources, values};
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
     StepSafeguards,
@@ -20,40 +20,7 @@ use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::failures::{FailureResult, Recovery};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange, owning_object, time_between};
 use crate::plan::planner::{Plan, SimulatedStep};
-use crate::text::line::Line;
 use crate::text::phrases::{display_duration, singular_or_plural};
-
-impl PlanChangeV1 {
-    /// Returns the settings of SQL Server that the change alters, each with its old and its new value.
-    pub(crate) fn sql_values(&self) -> Vec<[&String; 3]> {
-        let old = || self.undo_sql.iter().flat_map(|one| &one.effect);
-        let new = self.sql.iter().flat_map(|one| &one.effect);
-        new.filter_map(|new| Some([&new.what, &old().find(|old| old.what == new.what)?.is, &new.is]))
-            .collect()
-    }
-
-    /// Like [`Self::to_line`], for the one value that a step of a series changes.
-    pub(crate) fn to_line_of_series(&self) -> Line {
-        let in_sql = self.sql_values().first().map(|[_, from, to]| (*from, *to));
-        match in_sql.or(self.from.as_ref().zip(self.to.as_ref())) {
-            Some((from, to)) => self.label.between("", &format!(": {from} -> {to}")),
-            None => self.to_line().into(),
-        }
-    }
-
-    pub(crate) fn to_line(&self) -> String {
-        let in_sql = self.sql_values().into_iter().map(|[what, from, to]| format!("{what}: {from} -> {to}"));
-        let in_sql = Vec::from_iter(in_sql).join("; ");
-        match (&self.from, &self.to) {
-            _ if !in_sql.is_empty() => in_sql,
-            _ if self.sensitive => format!("{}: not shown", self.what),
-            (Some(_), Some(to)) if *to == Value::DONE.to_string() => format!("{}: {to}", self.what),
-            (Some(from), Some(to)) => format!("{}: {from} -> {to}", self.what),
-            (Some(from), None) => format!("{}: {from}, which the rollback restores", self.what),
-            (None, to) => format!("{}: {}", self.what, to.as_deref().unwrap_or_default()),
-        }
-    }
-}
 
 pub(super) fn steps_to_json(
     plan: &Plan,
@@ -92,7 +59,7 @@ fn step_to_json(
     let main =
         step.changes.iter().rfind(|change| change.lifecycle == Lifecycle::Kept).unwrap_or(step.last_change());
     let step_outages =
-        || plan.outages.iter().filter_map(|outage| Some((outage, *outage.time_per_step.get(&id)?)));
+        || plan.noticed_outages().filter_map(|outage| Some((outage, *outage.time_per_step.get(&id)?)));
     let interrupted: BTreeMap<String, Millis> =
         step_outages().map(|(outage, time)| (outage.name.clone(), time)).collect();
     // No outage is timed for a service outside the cluster, but its clients lose their connection.
@@ -119,12 +86,22 @@ fn step_to_json(
             true => format!("{} (no fixed time)", join_with_and(interrupted.keys())),
             false => describe_outages(interrupted),
         };
+    // Unless the step itself stops the cluster's own name, that name only moves.
+    let noticed = |times: &BTreeMap<String, Millis>| {
+        let mut times = times.clone();
+        times.retain(|name, _| !plan.workloads.is_cluster_name(name) || interrupted.contains_key(name));
+        times
+    };
     let undone = failures
         .undo_outage_times
         .iter()
         .filter(|_| no_way_back.is_none() && !plan.is_on_way_back(id))
-        .map(|interrupted| if interrupted.is_empty() { nothing.to_owned() } else { describe(interrupted) })
-        .map(|what| format!("The rollback works, and interrupts {what}."));
+        .map(noticed)
+        .map(|interrupted| if interrupted.is_empty() { nothing.to_owned() } else { describe(&interrupted) })
+        .map(|what| format!("Rollback simulated: it interrupts {what}."));
+    let results =
+        failures.results.iter().map(|one| describe_failure(one, &noticed(&one.outage_times), nothing));
+    let results = Vec::from_iter(results.chain(undone));
     let facts = |all: &[StepCondition]| {
         Vec::from_iter(all.iter().map(|one| facts::condition_to_json(one, plan, origin)))
     };
@@ -133,11 +110,14 @@ fn step_to_json(
     } else if plan.is_on_way_back(id) {
         ("finish the plan".to_owned(), false)
     } else {
-        (undo_summary(main, step, plan), needs_person(|change| &change.undo))
+        (undo_summary(main, step, plan, origin), needs_person(|change| &change.undo))
     };
     SimulatedPlanStepV1 {
         id,
-        title: step.title.clone(),
+        title: match (&main.setting, &origin.update) {
+            (Setting::Update(node), Some(update)) => format!("Install {update} on {node} and restart"),
+            _ => step.title.clone(),
+        },
         phase: None,
         documented: Vec::new(),
         who: if needs_person(|change| &change.make) { "person" } else { "script" },
@@ -164,7 +144,7 @@ fn step_to_json(
         .risk,
         checks: describe_problems_after_step(checks, objectives),
         failures: match step.is_simulated {
-            true => failures.results.iter().map(|one| describe_failure(one, nothing)).chain(undone).collect(),
+            true => results,
             false => vec!["The step, its failures and its rollback are not simulated.".to_owned()],
         },
         no_way_back,
@@ -268,10 +248,10 @@ fn describe_outages(interrupted: &BTreeMap<String, Millis>) -> String {
 }
 
 /// `nothing` is the subject for a failure that interrupts no role.
-fn describe_failure(failure: &FailureResult, nothing: &str) -> String {
+fn describe_failure(failure: &FailureResult, outages: &BTreeMap<String, Millis>, nothing: &str) -> String {
     let mut results = Vec::new();
-    if !failure.outage_times.is_empty() {
-        results.push(format!("it interrupts {}", describe_outages(&failure.outage_times)));
+    if !outages.is_empty() {
+        results.push(format!("it interrupts {}", describe_outages(outages)));
     }
     if !failure.offline_regardless.is_empty() {
         results.push(format!(
@@ -300,9 +280,10 @@ fn describe_failure(failure: &FailureResult, nothing: &str) -> String {
     )
 }
 
-fn undo_summary(main: &SettingChange, step: &PlanStep, plan: &Plan) -> String {
-    match main.setting {
-        Setting::Property(..) if step.changes.len() > 1 => "the old values".to_owned(),
+fn undo_summary(main: &SettingChange, step: &PlanStep, plan: &Plan, origin: &PlanInputsV1) -> String {
+    match (&main.setting, &origin.update) {
+        (Setting::Property(..), _) if step.changes.len() > 1 => "the old values".to_owned(),
+        (Setting::Update(_), Some(update)) => format!("uninstall {update}"),
         _ => Rollback::of(main, plan).summary,
     }
 }
@@ -356,8 +337,9 @@ fn change_to_json(
         (change.lifecycle != Lifecycle::Created && *from != Value::Unknown && !changes_nothing)
             .then(|| commands(undo_transition))
             .unzip();
-    PlanChangeV1 {
+    let json = PlanChangeV1 {
         what: setting.to_string(),
+        values: Vec::new(),
         label: name_setting(setting),
         from: (change.lifecycle != Lifecycle::Created).then(|| from.to_string()),
         to: (change.lifecycle != Lifecycle::Removed).then(|| to.to_string()),
@@ -381,5 +363,6 @@ fn change_to_json(
         undo,
         by_hand,
         undo_by_hand,
-    }
+    };
+    PlanChangeV1 { values: values::describe(&json, setting), ..json }
 }

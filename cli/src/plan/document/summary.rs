@@ -26,6 +26,12 @@ impl PlanV1 {
 
     /// Says how long the plan takes, as a clause. Updates, copies and a person's work are named, not guessed.
     pub(crate) fn describe_total_time(&self) -> String {
+        let updates = self.steps.iter().flat_map(|step| &step.changes).filter(|one| one.read.reads_update());
+        if let count @ 1.. = updates.count() {
+            let work = singular_or_plural(count, "installation and restart", "installations and restarts");
+            let replicas = if self.sql.is_some() { ", plus resynchronization" } else { "" };
+            return format!("{count} {work}{replicas}; how long that takes is not estimated");
+        }
         let is_timed = |step: &SimulatedPlanStepV1| step.simulated && !step.open_ended;
         let seconds: u64 = self.steps.iter().filter(|step| is_timed(step)).map(|step| step.seconds).sum();
         let untimed = self.steps_where(|step| !is_timed(step) || step.is_manual());
@@ -36,6 +42,9 @@ impl PlanV1 {
                 format!("not estimated; it depends on your work in {steps}")
             }
             Some(_) if !self.folds.is_empty() => format!("{time}, not counting manual work and waits"),
+            Some(steps) if !self.steps.iter().all(is_timed) => {
+                format!("it depends on the work and waits in {steps}; the rest takes {time}")
+            }
             Some(steps) => format!("{time}, not counting manual work and waits in {steps}"),
         }
     }

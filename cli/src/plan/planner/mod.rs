@@ -121,6 +121,11 @@ impl Plan {
         matches!(self.kind, PlanKind::Change)
     }
 
+    /// Returns the outages without those of the cluster's own name while it only moves to another node.
+    pub(crate) fn noticed_outages(&self) -> impl Iterator<Item = &WorkloadOutage> {
+        self.outages.iter().filter(|outage| !outage.is_move_of_cluster_name)
+    }
+
     /// Returns true if `what-if` says no to one of the plan's moves.
     pub(crate) fn has_harmful_move(&self) -> bool {
         self.assessed_moves.iter().any(|one| one.assessment.verdict == Verdict::No)

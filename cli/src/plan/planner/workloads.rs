@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use callboard_sim::live::Workload;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
+use callboard_validator::words::resource_types::ResourceType;
 
 use super::services::resources_of_service;
 use super::step::{PlanStep, time_between};
@@ -26,6 +27,8 @@ pub(crate) struct WorkloadIndex {
     /// SQL Server Agents and network names, which are reported only if no main service (such as SQL Server
     /// itself) of their role is interrupted.
     agents_and_network_names: BTreeSet<String>,
+    /// The network names in the core role, which only administrators use.
+    cluster_names: BTreeSet<String>,
 }
 
 /// A continuous period of a plan in which one workload (a resource or service that clients use) is offline.
@@ -35,6 +38,8 @@ pub(crate) struct WorkloadOutage {
     pub(crate) time_per_step: BTreeMap<usize, Millis>,
     /// Whether the resource or service is still offline at the end of the plan.
     pub(crate) is_permanent: bool,
+    /// Whether it is the cluster's own name, which the same step brings online on another node.
+    pub(crate) is_move_of_cluster_name: bool,
 }
 
 impl WorkloadOutage {
@@ -64,6 +69,11 @@ impl WorkloadIndex {
         for workload in &online {
             let (Workload::Resource(name) | Workload::SupportingResource(name)) = workload else { continue };
             let role = start.description().role_of(name);
+            if start.role(role).is_ok_and(|id| start.estate().groups[id].core)
+                && start.description().type_of(name) == ResourceType::NetworkName.name()
+            {
+                workloads.cluster_names.insert(name.clone());
+            }
             if role != AVAILABLE_STORAGE {
                 workloads.add_resource(name, name);
                 workloads.role_by_name.insert(name.clone(), role.to_owned());
@@ -96,6 +106,10 @@ impl WorkloadIndex {
         }
         workloads.initially_online = start.simulation().availability().online().cloned().collect();
         workloads
+    }
+
+    pub(crate) fn is_cluster_name(&self, name: &str) -> bool {
+        self.cluster_names.contains(name)
     }
 
     fn add_resource(&mut self, resource: &str, name: &str) {
@@ -177,7 +191,12 @@ impl WorkloadIndex {
             for (name, time) in self.all_outage_times(step.cluster_before(), step.cluster_after()) {
                 let at = *ongoing.entry(name.clone()).or_insert(all.len());
                 if at == all.len() {
-                    all.push(WorkloadOutage { name, time_per_step: BTreeMap::new(), is_permanent: false });
+                    all.push(WorkloadOutage {
+                        name,
+                        time_per_step: BTreeMap::new(),
+                        is_permanent: false,
+                        is_move_of_cluster_name: false,
+                    });
                 }
                 all[at].time_per_step.insert(number, time);
             }
@@ -195,6 +214,12 @@ impl WorkloadIndex {
             ongoing.retain(|name, _| offline.contains(name));
         }
         ongoing.values().for_each(|at| all[*at].is_permanent = true);
+        for outage in all.iter_mut().filter(|one| self.is_cluster_name(&one.name) && !one.is_permanent) {
+            let role = &self.role_by_name[&outage.name];
+            let step = &steps[outage.first_step() - 1];
+            outage.is_move_of_cluster_name = outage.time_per_step.len() == 1
+                && step.cluster_before().owner(role) != step.cluster_after().owner(role);
+        }
 
         // An auxiliary outage is no news while a main service of its role is offline, unless only it lasts.
         let main = all.iter().filter(|one| !self.agents_and_network_names.contains(&one.name));

@@ -1,16 +1,25 @@
 //! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
+mod header;
 mod safeguards;
+pub(crate) mod verify;
 
 use std::collections::BTreeSet;
 
+use self::header::Detail;
 use super::commands::SET_SHARE_WITNESS_COMMAND;
 use super::commands::sql::read_call;
+use super::summary::ChangeSummary;
 use crate::json::plan::{
     Leeway, ManualInstructionsV1, PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1,
     SimulatedPlanStepV1, SqlActionV1, SqlFactV1,
 };
 use crate::text::powershell::{escape_comment, string_literal_for_script};
+use crate::text::sha256;
+
+pub(crate) const RELEASE: &str = env!("CARGO_PKG_VERSION");
+/// The number of characters that Configuration Manager no longer accepts in a script.
+const SIZE_LIMIT: usize = 50_000;
 
 const RUNNER: &str = include_str!("../../../powershell/apply/runner.ps1");
 const POSITION_FUNCTIONS: &str = include_str!("../../../powershell/apply/position.ps1");
@@ -18,13 +27,17 @@ const SETTING_FUNCTIONS: &str = include_str!("../../../powershell/apply/settings
 // Configuration Manager limits the size of a script, so it has the following only if its plan needs them.
 const PROGRESS_FUNCTIONS: &str = include_str!("../../../powershell/apply/progress.ps1");
 /// The functions for work that no cmdlet does or shows.
-const WORK_FUNCTIONS: [&str; 2] =
-    [include_str!("../../../powershell/apply/work.ps1"), include_str!("../../../powershell/apply/sql.ps1")];
+const WORK_FUNCTIONS: [&str; 3] = [
+    include_str!("../../../powershell/apply/work-position.ps1"),
+    include_str!("../../../powershell/apply/work.ps1"),
+    include_str!("../../../powershell/apply/sql.ps1"),
+];
+const RESUME_FUNCTIONS: &str = include_str!("../../../powershell/apply/resume.ps1");
 const FIX_FUNCTIONS: &str = include_str!("../../../powershell/apply/repairs.ps1");
 const SAFEGUARD_FUNCTIONS: &str = include_str!("../../../powershell/apply/safeguards.ps1");
 const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.ps1");
 /// Groups of functions that the runner does not call. Each may call those that follow it.
-const OPTIONAL_FUNCTIONS: [&str; 20] = [
+const OPTIONAL_FUNCTIONS: &[&str] = &[
     include_str!("../../../powershell/apply/replica-faults.ps1"),
     include_str!("../../../powershell/apply/instance-faults.ps1"),
     include_str!("../../../powershell/apply/service-faults.ps1"),
@@ -45,12 +58,32 @@ const OPTIONAL_FUNCTIONS: [&str; 20] = [
     include_str!("../../../powershell/apply/service-list.ps1"),
     include_str!("../../../powershell/apply/pending-restart.ps1"),
     include_str!("../../../powershell/apply/nodes.ps1"),
+    include_str!("../../../powershell/apply/properties.ps1"),
+    include_str!("../../../powershell/apply/spellings.ps1"),
+    include_str!("../../../powershell/apply/person.ps1"),
 ];
 const ANSIBLE_TASK: &str = include_str!("../../../powershell/apply/ansible.yml");
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
-    let mut lines = script_help_header(plan);
-    let data = plan_to_powershell(plan).join("\n");
+    let summary = ChangeSummary::of(plan);
+    let full = render_with(plan, &summary, Detail::Commands);
+    // The header repeats the plan, which must not be the reason why a script is too long.
+    if (SIZE_LIMIT..2 * SIZE_LIMIT).contains(&full.len()) {
+        let mut shorter =
+            [Detail::Values, Detail::Titles].into_iter().map(|one| render_with(plan, &summary, one));
+        return shorter.find(|script| script.len() < SIZE_LIMIT).unwrap_or(full);
+    }
+    full
+}
+
+/// Returns the SHA-256 of the unsigned script.
+pub(crate) fn script_checksum(plan: &PlanV1) -> String {
+    sha256(render_script(plan).as_bytes())
+}
+
+fn render_with(plan: &PlanV1, summary: &ChangeSummary<'_>, detail: Detail) -> String {
+    let mut lines = vec![header::render(plan, summary, detail), "\n#Requires -Version 4.0".to_owned()];
+    let data = plan_to_powershell(plan, summary).join("\n");
     for line in RUNNER.lines() {
         match line {
             "#PLAN#" => lines.push(data.clone()),
@@ -69,6 +102,10 @@ pub(crate) fn plan_hash_in(script: &str) -> Option<&str> {
     script.lines().find_map(|line| line.strip_prefix("    Id        = '")?.strip_suffix('\''))
 }
 
+fn release_in(script: &str) -> Option<&str> {
+    script.lines().find_map(|line| line.strip_prefix("    Release   = '")?.strip_suffix('\''))
+}
+
 /// Returns the name of the file in which the script of a plan keeps its confirmations.
 pub(crate) fn progress_file_name(hash: &str) -> String {
     format!("progress-{hash:.12}.txt")
@@ -82,14 +119,17 @@ pub(crate) fn test_end_in(progress: &str) -> Option<&str> {
 /// Returns the parts of the script that a plan needs beside the runner. `data` is that plan in PowerShell.
 fn optional_parts(plan: &PlanV1, data: &str) -> Vec<&'static str> {
     let is_fix = plan.origin.problems.is_some();
-    let mut parts = Vec::from_iter((has_work(plan) || is_fix).then_some(PROGRESS_FUNCTIONS));
+    let mut parts = Vec::from_iter(has_progress_file(plan).then_some(PROGRESS_FUNCTIONS));
     if has_work(plan) {
         parts.extend(WORK_FUNCTIONS);
     }
     parts.extend(plan.origin.dr_test.is_some().then_some(DR_TEST_FUNCTIONS));
+    parts.extend(
+        plan.steps.iter().flat_map(|step| &step.changes).any(is_resumable).then_some(RESUME_FUNCTIONS),
+    );
     parts.extend(is_fix.then_some(FIX_FUNCTIONS));
     parts.extend((!plan.targets.is_empty()).then_some(SAFEGUARD_FUNCTIONS));
-    for part in OPTIONAL_FUNCTIONS {
+    for &part in OPTIONAL_FUNCTIONS {
         if is_called(part, data) || parts.iter().any(|caller| is_called(part, caller)) {
             parts.push(part);
         }
@@ -102,6 +142,14 @@ fn is_called(part: &str, code: &str) -> bool {
     let definitions =
         part.lines().filter_map(|line| line.strip_prefix("function ").or(line.strip_prefix("filter ")));
     definitions.filter_map(|line| line.split(['(', ' ']).next()).any(|name| code.contains(name))
+}
+
+fn has_progress_file(plan: &PlanV1) -> bool {
+    has_work(plan) || plan.origin.problems.is_some()
+}
+
+fn is_resumable(change: &PlanChangeV1) -> bool {
+    change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND)
 }
 
 fn has_work(plan: &PlanV1) -> bool {
@@ -127,88 +175,7 @@ pub(crate) fn render_ansible_task(plan: &PlanV1) -> String {
     comments.map(|line| format!("# {}\n", escape_comment(&line))).chain([ANSIBLE_TASK.to_owned()]).collect()
 }
 
-fn script_help_header(plan: &PlanV1) -> Vec<String> {
-    let mut lines = vec![
-        "<#".to_owned(),
-        ".SYNOPSIS".to_owned(),
-        escape_comment(&plan.title),
-        String::new(),
-        ".DESCRIPTION".to_owned(),
-    ];
-    let mut section = |heading: &str, texts: Vec<String>| {
-        if !texts.is_empty() {
-            lines.push(heading.to_owned());
-        }
-        lines.extend(texts.iter().map(|text| format!("  {}", escape_comment(text))));
-    };
-    section("PLACEHOLDER NAMES", Vec::from_iter(plan.origin.placeholder_notice()));
-    section(
-        "OVERRIDE",
-        plan.safety_override_notice().into_iter().chain(plan.gate.objections.iter().cloned()).collect(),
-    );
-    section("WHAT CHANGES", plan.steps.iter().map(|step| format!("{}. {}", step.id, step.title)).collect());
-    section("WHAT IS INTERRUPTED", plan.interruption_lines());
-    section(
-        "HOW TO RUN IT",
-        [
-            "On a node of the cluster, in Windows PowerShell, as administrator:",
-            r"  .\apply.ps1 -WhatIf    shows every change and makes none. Start with this.",
-            r"  .\apply.ps1            makes all changes. -Step: one step. -Confirm: asks each time.",
-            if plan.steps.iter().any(|step| step.no_way_back.is_some()) {
-                r"  .\apply.ps1 -Undo      rolls back the last steps, until it reaches one that has no rollback."
-            } else if plan.origin.makes_repairs {
-                r"  .\apply.ps1 -Undo      rolls back what this script did or asked for, by its progress-*.txt."
-            } else {
-                r"  .\apply.ps1 -Undo      rolls everything back, unless that would harm a role where it runs now."
-            },
-            r"  .\apply.ps1 -Done      confirms a manual step or check that the script has asked for. Confirmations are",
-            "                         kept in progress-*.txt, beside this file.",
-            r"If Windows blocks this file because it was downloaded: Unblock-File .\apply.ps1",
-            "If a step fails, the script stops and lists what it has changed. Run it again to continue.",
-        ]
-        .map(str::to_owned)
-        .into(),
-    );
-    section(
-        "DR TEST",
-        (plan.origin.dr_test.iter())
-            .flat_map(|_| {
-                [
-                    "Keep progress-*.txt: it records whether the test is before or after the application check, or has finished.",
-                    "After that check, -Undo runs the remaining steps, because they restore the original state.",
-                    "A finished test does not run again unless you give -TestRun with the number that the script prints.",
-                ]
-            })
-            .map(str::to_owned)
-            .collect(),
-    );
-    section(
-        "SQL SERVER",
-        plan.sql.iter().flat_map(|sql| [
-            "The script reads SQL Server as the account that runs it. Where it cannot connect, it asks you.",
-            if sql.is_unapproved {
-                "The T-SQL statements are manual steps. For -RunSql, make a new plan."
-            } else {
-                "The T-SQL statements are manual steps. With -RunSql the script runs them."
-            },
-        ]).map(str::to_owned).collect(),
-    );
-    section(
-        "NO ROLLBACK",
-        plan.steps
-            .iter()
-            .filter_map(|step| Some(format!("Step {}: {}.", step.id, step.no_way_back.as_ref()?)))
-            .collect(),
-    );
-    section("NOT RESTORED BY -Undo", plan.steps.iter().flat_map(|step| step.not_restored.clone()).collect());
-    section("BEFORE YOU START", plan.preparations.clone());
-    section("NOT INCLUDED", plan.not_included.clone());
-    section("WARNINGS", plan.groups.fold(plan.warnings.iter().map(|warning| warning.to_line())));
-    lines.extend(["#>", "", "#Requires -Version 4.0"].map(str::to_owned));
-    lines
-}
-
-fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
+fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String> {
     let mut lines = vec!["$Plan = @{".to_owned()];
     let texts = [
         ("Id", &plan.hash),
@@ -223,6 +190,11 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
             .chain(plan.origin.placeholder_notice().iter().map(|notice| ("Refusal", notice)))
             .map(|(key, text)| format!("    {key:9} = {}", string_literal_for_script(text))),
     );
+    lines.push(format!("    Release   = '{RELEASE}'"));
+    lines.push(format!(
+        "    Summary   = {}",
+        list_literal(&[summary.purpose, &summary.downtime[..]].concat())
+    ));
     lines.push(format!("    NotOn     = {}", list_literal(&plan.not_on)));
     lines.extend(has_work(plan).then(|| "    HasWork   = $true".to_owned()));
     let is_dr_test = plan.origin.dr_test.is_some();
@@ -371,10 +343,11 @@ fn change_to_powershell(change: &PlanChangeV1, prints_undo: bool) -> String {
         },
     ];
     lines.extend(ways.iter().flat_map(|way| way.entries(change.read.is_confirmation())));
-    if change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND) {
+    lines.extend(display_entries(change));
+    if is_resumable(change) {
         lines.push("Resumable = $true".to_owned());
     }
-    let by_hand = change.undo_by_hand.as_ref().filter(|_| prints_undo && !change.sensitive);
+    let by_hand = change.undo_by_hand.as_ref().filter(|_| prints_undo && !change.is_secret());
     let command = by_hand.and_then(|one| one.command.as_ref());
     let commands = text_entries([("UndoByHand", command), ("Removal", change.removal.as_ref())]);
     lines.extend((!commands.is_empty()).then_some(commands));
@@ -389,6 +362,23 @@ fn change_to_powershell(change: &PlanChangeV1, prints_undo: bool) -> String {
     lines.extend(is_work(change).then(|| "IsWork = $true".to_owned()));
     lines.extend(table_list("Effects", effect_entries(change).into_iter()));
     format!("            @{{  {}\n            }}", lines.join("\n                "))
+}
+
+/// Renders what the console, the log and the result say of a change, unless its raw values say the same.
+fn display_entries(change: &PlanChangeV1) -> Vec<String> {
+    let mut entries = Vec::new();
+    for (key, is_undo, from, to) in
+        [("Shows", false, &change.from, &change.to), ("UndoShows", true, &change.to, &change.from)]
+    {
+        let raw = Vec::from_iter(from.iter().chain(to).map(String::as_str)).join(" -> ");
+        let shown = change.describe(is_undo);
+        if to.is_some() && shown != format!("{}: {raw}", change.what) {
+            entries.push(text_entries([(key, Some(&shown))]));
+        }
+    }
+    entries.extend(change.is_secret().then(|| "IsSecret = $true".to_owned()));
+    entries.extend(change.read.reads_update().then(|| "Restarts = $true".to_owned()));
+    entries
 }
 
 /// A change, or its undo.

@@ -51,9 +51,9 @@ class Panel {
     const closeButton = createButton("Close", () => close(true), { class: "close" });
     const buttons = create("div", { class: "choices" }, ...(choices.length > 1 ? choices : []), closeButton);
     const content = create("div", { class: "panel" }, buttons, replay);
-    this.element = create("tr", {}, create("td", { colspan: String(row.cells.length) }, content));
+    const columns = [...row.cells].reduce((sum, cell) => sum + cell.colSpan, 0);
+    this.element = create("tr", {}, create("td", { colspan: String(columns) }, content));
     (row.nextElementSibling?.matches(".advice") ? row.nextElementSibling : row).after(this.element);
-    row.closest("details")?.setAttribute("open", "");
 
     this.link = link;
     this.link.ariaExpanded = "true";
@@ -115,7 +115,7 @@ for (const link of all(document, "[data-replays]")) {
   };
   link.role = "button";
   link.ariaExpanded = "false";
-  link.closest("tr")?.addEventListener("click", (event) => {
+  link.addEventListener("click", (event) => {
     event.preventDefault();
     toggle();
   });

@@ -149,7 +149,7 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
     holds(
         &change,
         r#". $env:TESTS/trips.ps1; Open-Trip blocks.state
-        $blocks = [regex]::Matches((Get-Content -Raw checklist.md), '(?s)On (N\d), in master:\n\n```sql\n(.*?)```')
+        $blocks = [regex]::Matches((Get-Content -Raw checklist.md), '(?s)On (N\d), in master:\n```sql\n(.*?)```')
         function Invoke-Block($At, $On = $blocks[$At].Groups[1].Value) { Invoke-Sqlcmd -ServerInstance $On -Query $blocks[$At].Groups[2].Value; Start-Sleep 600 }
         function Get-Owner { (Get-ClusterGroup G*).OwnerNode.Name | Select-Object -Unique }
         Assert-Refused { Invoke-Block 0 N2 } 'Nothing was changed'

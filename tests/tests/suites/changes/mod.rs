@@ -6,6 +6,7 @@ mod faulty_groups;
 mod fix;
 mod fix_laws;
 mod gate;
+mod hand_over;
 mod key_laws;
 mod many_groups;
 mod moved_roles_laws;

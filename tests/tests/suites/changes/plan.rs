@@ -53,7 +53,10 @@ fn everyday_changes_are_ready_and_have_a_way_back() {
 
 #[test]
 fn the_check_list_of_the_documented_procedure() {
-    assert_golden("checklist", &clustering_ssis().handed_over("").read("checklist.md"));
+    let checklist = clustering_ssis().handed_over("").read("checklist.md");
+    // The checksum changes with every line of the runner.
+    let checksum = checklist.lines().find(|line| line.starts_with("SHA-256")).unwrap();
+    assert_golden("checklist", &checklist.replace(checksum, "SHA-256"));
 }
 
 #[test]

@@ -340,7 +340,9 @@ fn the_page_of_a_patch_plan_serves_a_change_board() {
     assert_eq!(Vec::from_iter(irreversible.map(|step| &step["title"].as_str().unwrap()[..6])), ["Update"; 3]);
     assert_eq!(page["cluster"], "Two data centers");
     assert!(items(&page["warnings"]).all(|one| one.to_string().contains("was not checked")), "{page}");
-    assert!(page["time"].as_str().unwrap().contains("not counting manual work and waits in steps"));
+    assert!(
+        page["time"].as_str().unwrap().starts_with("3 installations and restarts, plus resynchronization")
+    );
     assert!(page["protection"].to_string().contains("N3 can take over, but may lack the latest data"));
     assert!(page["risks"].to_string().contains("has no automatic failover"));
     assert!(!change.run("report @plan.json -o -").out.contains("<details>"), "closed risks are not printed");

@@ -157,9 +157,10 @@ fn seed_029_034_035_the_plan_is_stopped_in_the_wrong_role_or_without_bringing_ss
 }
 
 #[test]
-fn seed_048_050_053_073_086_the_plan_has_the_words_of_the_page_and_todays_commands() {
+fn seed_048_050_053_073_086_the_manual_has_the_words_of_the_page_and_the_plan_todays_commands() {
     let list = clustering_ssis().run("plan @current.toml @desired.toml --format checklist").out;
-    let bold: Vec<&str> = list.split("**").skip(1).step_by(2).collect();
+    let manual = callboard_tests::fresh::read("docs/reference/ssis.md");
+    let bold: Vec<&str> = manual.split("**").skip(1).step_by(2).collect();
     let words = "Cluster Administrator, Groups, File, New, Resource, New Resource, Service Type, Group, Next, Possible Owners, Dependencies, Available resources, Add, \
     Generic Service Parameters, Registry Replication, Registry Key, OK, Finish, Bring Online";
     assert_eq!(words.split(", ").find(|word| !bold.contains(word)), None);

@@ -167,7 +167,9 @@ impl Subject {
         let statements = items(&self.report["verdict"]);
         assert!(machines().all(|row| statements.iter().any(|one| one["survives"] == row["survives"])));
         let diagnosis = &self.report["diagnosis"];
-        assert!(["headline", "survival"].iter().all(|key| first_screen.contains(string(&diagnosis[key]))));
+        assert!(
+            ["word", "clause"].iter().all(|key| first_screen.contains(string(&self.report["parts"][key])))
+        );
         if diagnosis["status"] == "nothing-to-fix" && machines().any(|row| row["survives"] != "yes") {
             assert!(!items(&diagnosis["limits"]).is_empty(), "{diagnosis}");
         }
@@ -208,45 +210,25 @@ impl Subject {
         }
     }
 
+    /// The page has the table that `report` prints, and no other downtime. Each replay opens from it.
     fn assert_page_shows_rows(&self) {
-        let mut rows: Vec<&Value> = self.rows().iter().collect();
-        rows.sort_by_key(|row| row["is_minor"] == true);
-        let shown: Vec<&str> = self
-            .page
-            .split("<tr class=\"part\">")
-            .skip(1)
-            .map(|rest| rest.split("</tr>").next().unwrap())
-            .collect();
-        assert_eq!(shown.len(), rows.len());
-        for (row, html) in rows.into_iter().zip(shown) {
-            for cell in items(&row["cells"]) {
-                let shown = text(between(
-                    between(html, &format!("data-column=\"{}\"", string(&cell["role"])), "</td>"),
-                    "<b>",
-                    "</b>",
-                ));
-                let is_right = match cell["offline_ms"].as_u64() {
-                    None => ["stays offline", "no answer"].contains(&shown.trim_end_matches('?')),
-                    Some(ms) if self.report["failures"]["times_are_assumed"] == true => {
-                        let figures = shown
-                            .strip_prefix("about ")
-                            .unwrap()
-                            .split(' ')
-                            .filter_map(|word| word.parse().ok());
-                        let figures: Vec<u64> = figures.collect();
-                        let seconds = if shown.contains("min") {
-                            figures[0] * 60 + figures.get(1).unwrap_or(&0)
-                        } else {
-                            figures[0]
-                        };
-                        shown.contains('h') || (ms..ms + 30_000).contains(&(seconds * 1000))
-                    }
-                    Some(..120_000) => shown.trim_end_matches('?') == seconds(&cell["offline_ms"]),
-                    Some(ms) => shown.starts_with(&format!("{} min", (ms + 500) / 60_000)),
-                };
-                let is_uncertain = row["survives"] == "unknown";
-                assert!(is_right && shown.ends_with('?') == is_uncertain, "{shown}: {cell}");
-            }
+        let printed =
+            items(&self.report["parts"]["blocks"]).iter().flat_map(|block| items(&block["table"]["rows"]));
+        let shown = Vec::from_iter(self.page.split("<tr class=\"part\">").skip(1));
+        assert_eq!(
+            (shown.len(), self.page.matches(">Downtime (RTO)<").count()),
+            (printed.clone().count(), 1)
+        );
+        for (row, html) in printed.zip(shown) {
+            let cells = Vec::from_iter(items(row).iter().map(string));
+            let words = text(html.split("</tr>").next().unwrap());
+            assert!(words.starts_with(cells[0]) && words.contains(&cells[1..].join(" ")), "{words}: {row}");
+        }
+        let table = between(&self.page, "class=\"lined failures\"", "</table>");
+        for number in
+            self.rows().iter().flat_map(|row| items(&row["cases"])).filter_map(|one| one["number"].as_u64())
+        {
+            assert!(table.contains(&format!("e1-r{number} ")), "replay {number}");
         }
     }
 }

@@ -11,6 +11,10 @@ fn first_screen(page: &str) -> String {
     text(between(page, "<main>", "<figure"))
 }
 
+fn failure_table(page: &str) -> String {
+    text(between(page, "class=\"lined failures\"", "</table>"))
+}
+
 #[test]
 fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
     let page = page(&[CONTOSO]);
@@ -20,13 +24,19 @@ fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
         "Fix",
         "Next",
         "callboard plan scenarios/estates/contoso.toml --change fix",
-        "It survives the loss of SQL2, SQL3, the witness or site \"Branch\".",
-        "If site \"Head office\" is lost: All 3 roles stay offline until you act. Replay",
-        "Would we lose data? Yes, after some failures",
+        "can lose about 4 s of data",
     ] {
         assert!(first_screen(&page).contains(expected), "{expected}\n{}", first_screen(&page));
     }
-    let limits = between(&page, "class=\"limits\"", "<figure");
+    let table = failure_table(&page);
+    for row in [
+        "SQL1 is lost affects Finance Online, but not working until you act none",
+        "forced failover to SQL3 until you act about 4 s",
+        "SQL3, the witness or site Branch is lost automatic none none",
+    ] {
+        assert!(table.contains(row), "{row}\n{table}");
+    }
+    let limits = between(&page, "class=\"lined failures\"", "</table>");
     assert!(limits.contains(
         ">ALTER AVAILABILITY GROUP [Orders availability group] FORCE_FAILOVER_ALLOW_DATA_LOSS</pre>"
     ));
@@ -40,7 +50,7 @@ fn the_correction_in_the_example_makes_it_survive_any_server() {
     let shown = first_screen(&page_on(corrected, &[CONTOSO]));
     assert!(
         shown.contains("NOTHING TO FIX")
-            && shown.contains("It survives the loss of any one server")
+            && shown.contains("survives the loss of any one server")
             && !shown.contains("wrong"),
         "{shown}"
     );
@@ -50,15 +60,13 @@ fn the_correction_in_the_example_makes_it_survive_any_server() {
 fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
     let page = page(&PARTIAL_EXPORT);
     let shown = first_screen(&page);
-    assert!(
-        shown.contains("No problem found, but some facts are missing")
-            && shown.contains("Would we lose data? Unknown"),
-        "{shown}"
-    );
+    assert!(shown.contains("UNKNOWN") && shown.contains("but some facts are missing"), "{shown}");
     // The votes were not read, so the loss of no server is known to be survived.
-    let servers = text(between(&page, ">A server<", "</tbody>"));
+    let servers = text(between(&page, "<tr class=\"part\">", "</tr>"));
     assert!(
-        !shown.contains("Yes") && servers.contains("unknown") && !servers.contains("not affected"),
+        !shown.contains("Yes")
+            && servers.contains("any one server")
+            && servers.contains("unknown unknown unknown"),
         "{servers}"
     );
 }
@@ -69,8 +77,8 @@ fn a_role_that_is_offline_today_goes_before_the_verdict() {
         edited_example(&[("type = \"File Server\"", "type = \"File Server\"\nstate = \"Offline\"")]);
     let shown = first_screen(&page_on(stopped, &[CONTOSO]));
     assert!(
-        shown.contains("Broken now \"Documents file server\" of role \"Documents\" is offline.")
-            && shown.find("Broken now") < shown.find("Configuration problems"),
+        shown.contains("Problem broken now: \"Documents file server\" of role Documents is offline")
+            && shown.find("broken now") < shown.find("wrong configuration"),
         "{shown}"
     );
 }
@@ -88,11 +96,8 @@ fn uniform_estate(nodes: usize, roles: usize) -> Overlay {
 
 #[test]
 fn interchangeable_roles_are_all_named() {
-    let shown = first_screen(&page_on(uniform_estate(3, 4), &["e.toml"]));
-    assert!(
-        shown.contains("If one of 4 disks fails: \"R0\", \"R1\", \"R2\" or \"R3\" stays offline"),
-        "{shown}"
-    );
+    let shown = failure_table(&page_on(uniform_estate(3, 4), &["e.toml"]));
+    assert!(shown.contains("one of 4 disks fails affects R0, R1, R2 and R3 manual"), "{shown}");
 }
 
 #[test]
@@ -100,9 +105,9 @@ fn a_large_estate_gets_a_bounded_page_that_says_what_it_leaves_out() {
     let page = page_on(uniform_estate(5, 70), &["e.toml"]);
     let shown = text(between(&page, "<main>", "</main>"));
     for expected in [
-        "Left out: 30 more roles.",
+        "one of 70 disks fails",
         "and 8 more",
-        "Left out for lack of room:",
+        "Not every failure has a replay",
         "Not drawn: 6 more interrupted roles.",
     ] {
         assert!(shown.contains(expected), "{expected}");
@@ -143,7 +148,7 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     let shown = text(between(&page(&[&path]), "<main>", "</main>"));
     let parts = [
         "What changes",
-        "Downtime Steps 7 to 10: SSIS is offline for 13 s.",
+        "Downtime Steps 7 to 10: SSIS is offline for about 15 s.",
         "Risks during the change",
         "Rollback",
         string(&stored["hash"]),
@@ -183,7 +188,7 @@ fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_rep
         ["READY", "Purpose It fixes a problem", "What changes", "Add-ClusterCheckpoint", "1 problem to fix"];
     let positions = parts.map(|part| shown.find(part).unwrap_or_else(|| panic!("{part}\n{shown}")));
     assert!(positions.is_sorted(), "{shown}");
-    let after = between(&page, "<h3>After</h3>", "<table");
+    let after = between(&page, "<h3>After</h3>", "</section>");
     assert!(after.contains("Nothing to fix") && !after.contains("mark no"), "{}", text(after));
 }
 

@@ -81,7 +81,7 @@ callboard apply plan.json --backend script --undo
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 callboard apply plan.json --backend script > /dev/null
 printf '\r\n# SIG # Begin signature block\r\n# SIG # End signature block\r\n' >> apply.ps1
-sed -i 's/^- \[ \] Node/- [x] Node/' checklist.md
+sed -i 's/^- \[ \] Before/- [x] Before/' checklist.md
 callboard apply plan.json --backend script
 tail -n 1 apply.ps1 | tr -d '\r'
 grep -m 1 -F '[x]' checklist.md

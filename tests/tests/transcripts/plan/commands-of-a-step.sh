@@ -15,7 +15,7 @@ grep -E '^ +(Do|Undo) += \{ Find-Node' apply.ps1 | tr -d '\r'
 #>                 Undo = { Find-Node -Name 'N3' | Resume-ClusterNode -Failback 'NoFailback' }
 #>                 Do   = { Find-Node -Name 'N4' | Stop-ClusterNode }
 #>                 Undo = { Find-Node -Name 'N4' | Start-ClusterNode }
-grep -e '^Failover' -e '^Get-' checklist.md
+grep -o -e 'Failover Cluster.*\.' -e '^Get-.*' checklist.md
 #> Failover Cluster Manager: Nodes, N3, Pause, Drain Roles.
 #> Get-ClusterNode -Name 'N3' | Suspend-ClusterNode -Drain -Wait
 #> Failover Cluster Manager: Nodes, N4, More Actions, Start or Stop Cluster Service.

@@ -60,7 +60,7 @@ without_group < now.toml > gone.toml
 callboard plan now.toml gone.toml -o plan.json | labelled Verdict
 #> READY  1 step, with an outage, no full rollback
 callboard apply plan.json --backend script > /dev/null
-sed -n '/^### Roll back/,$p' checklist.md | grep -E '^(On |DROP|CREATE|ALTER)'
+sed -n '/^### Roll back/,$p' checklist.md | grep -oE 'On [^ ]*, in master:$|^(DROP|CREATE|ALTER).*'
 #> On N2, in master:
 #> DROP DATABASE IF EXISTS [Sales_master];
 #> DROP DATABASE IF EXISTS [Sales_msdb];
