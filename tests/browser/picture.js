@@ -15,7 +15,7 @@ execFileSync(program, [...before, "report", "shipped:contoso", "--output", repor
 
 const browser = await launch();
 await withPage(browser, report, { colorScheme: "light" }, async (page) => {
-  const height = await page.locator(".failures").evaluate((table) => table.getBoundingClientRect().bottom + 20);
+  const height = await page.locator(".takeover").evaluate((table) => table.getBoundingClientRect().bottom + 20);
   const clip = { x: 32, y: 0, width: 1216, height };
   await page.screenshot({ path: join(repository, "docs/report.png"), fullPage: true, clip });
 });

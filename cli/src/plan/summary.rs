@@ -58,12 +58,19 @@ pub(crate) struct Action {
 impl<'a> ChangeSummary<'a> {
     pub(crate) fn of(plan: &'a PlanV1) -> ChangeSummary<'a> {
         let mut follow_ups = plan.not_included.clone();
+        let mut downtime = plan.interruption_lines();
+        if plan.sets_up_ssis {
+            downtime.push(
+                "The failover test afterwards is no step of the plan, and interrupts the whole role."
+                    .to_owned(),
+            );
+        }
         if plan.sets_up_ssis && plan.origin.ssis.is_none() {
             follow_ups.extend(SSIS_FOLLOW_UPS.map(str::to_owned));
         }
         ChangeSummary {
             purpose: &plan.purpose,
-            downtime: plan.interruption_lines(),
+            downtime,
             duration: to_sentence(&plan.describe_total_time()),
             rollback: plan.way_back_lines(),
             rights: describe_rights(plan),
@@ -151,9 +158,11 @@ impl Action {
         let by_hand = by_hand.as_ref()?;
         // The task has the statements in a sentence, from which they could not be pasted.
         let task = if by_hand.statements.is_empty() { &by_hand.task } else { &by_hand.notes };
+        // The task of a change that was not simulated quotes its values.
+        let task = task.as_deref().filter(|_| !change.is_secret() || by_hand.command.is_none());
         Some(Action {
             values: Vec::from_iter((!change.values.is_empty()).then(|| change.describe(is_undo))),
-            task: task.as_deref().map(str::trim).filter(|task| !task.is_empty()).map(str::to_owned),
+            task: task.map(str::trim).filter(|task| !task.is_empty()).map(str::to_owned),
             command: by_hand.command.clone().filter(|_| !change.is_secret()),
             secret_command: by_hand.command.clone().filter(|_| change.is_secret()),
             statements: by_hand.statements.clone(),

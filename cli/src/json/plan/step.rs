@@ -46,6 +46,9 @@ pub(crate) struct SimulatedPlanStepV1 {
     /// The same, without who does it.
     #[serde(skip)]
     pub(crate) undo_summary: String,
+    /// Whether the simulated rollback takes anything offline.
+    #[serde(skip)]
+    pub(crate) undo_interrupts: bool,
     /// The reason why the step cannot be undone, if it cannot.
     pub(crate) no_way_back: Option<String>,
     /// What the step removes and its undo does not bring back, because the estate does not have it.

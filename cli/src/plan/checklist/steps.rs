@@ -24,13 +24,13 @@ pub(super) fn forward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
     let usual = usual_outcomes(&summary.steps);
     let introduction = Vec::from_iter(usual.iter().map(|(text, exceptions)| {
         let but =
-            if exceptions.is_empty() { String::new() } else { format!(" but {}", exceptions.join(", ")) };
-        format!("- Every step{but}. {}", escape_markdown(text))
+            if exceptions.is_empty() { String::new() } else { format!(" except {}", exceptions.join(", ")) };
+        format!("- {} (Every step{but}.)", escape_markdown(text))
     }));
     let mut blocks = Vec::from_iter((!usual.is_empty()).then(|| introduction.join("\n")));
     let mut linked = BTreeSet::new();
     for StepSummary { shown, actions, .. } in &summary.steps {
-        let mut lines = vec![format!("### {}. {}\n", shown.number(), escape_markdown(shown.title()))];
+        let mut lines = vec![format!("### {}. {}", shown.number(), escape_markdown(shown.title()))];
         let no_way_back = shown.last().no_way_back.iter();
         lines.extend(no_way_back.map(|why| format!("- **There is no rollback:** {}.", escape_markdown(why))));
         lines.extend(boxes(shown.sentences(|step| conditions("Before: ", &step.requires))));
@@ -54,13 +54,13 @@ pub(super) fn backward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
     let section = |StepSummary { shown, rollback, rollback_actions, .. }: &StepSummary<'_>| {
         let noun = if shown.fold.is_some() { "steps" } else { "step" };
         let mut lines =
-            vec![format!("### Roll back {noun} {}: {}\n", shown.number(), escape_markdown(rollback))];
+            vec![format!("### Roll back {noun} {}: {}", shown.number(), escape_markdown(rollback))];
         lines.extend(boxes(shown.sentences(|step| conditions("Before: ", &step.undo_requires))));
         lines.extend(boxes(
             shown.sentences(|step| safeguards::check_lines(plan, &step.safeguards.undo, true)),
         ));
         lines.extend(rollback_actions.iter().flat_map(instructions));
-        lines.join("\n").trim_end().to_owned()
+        lines.join("\n")
     };
     let steps = summary.steps.iter().rev().filter(|step| !step.shown.first().is_on_way_back);
     Vec::from_iter(steps.map(section)).join("\n\n")

@@ -92,6 +92,7 @@ fn step_to_json(
         times.retain(|name, _| !plan.workloads.is_cluster_name(name) || interrupted.contains_key(name));
         times
     };
+    let undo_interrupts = failures.undo_outage_times.as_ref().is_ok_and(|times| !noticed(times).is_empty());
     let undone = failures
         .undo_outage_times
         .iter()
@@ -134,6 +135,7 @@ fn step_to_json(
         interrupts: interrupted.into_keys().chain(stopped_ssis).collect(),
         undo: format!("{undo_summary}{}", if is_undo_manual { ", by hand" } else { "" }),
         undo_summary,
+        undo_interrupts,
         now: describe_state_after_step(id, plan),
         risk: Guide::of_change(&to_setting_transition(
             step.changes

@@ -38,6 +38,9 @@ impl PlanV1 {
         let time = format!("about {}", display_duration(Millis::seconds(seconds)));
         match untimed {
             None => time,
+            Some(_) if self.steps.iter().all(|step| is_timed(step) && step.is_sql()) => {
+                format!("{time} with -RunSql, plus any wait for a replica")
+            }
             Some(steps) if self.steps.iter().all(|step| !is_timed(step) || step.is_manual()) => {
                 format!("not estimated; it depends on your work in {steps}")
             }
@@ -120,6 +123,10 @@ impl PlanV1 {
         lines.extend(
             self.steps_where(|step| asks(step, false))
                 .map(|steps| format!("The rollback of {steps} is manual.")),
+        );
+        lines.extend(
+            self.steps_where(|step| is_undone(step) && step.undo_interrupts)
+                .map(|steps| format!("The rollback of {steps} causes downtime of its own.")),
         );
         let stays_done = self.steps_where(|step| {
             step.stays_done && step.no_way_back.is_none() && self.is_before_point_of_no_return(step)

@@ -47,7 +47,7 @@ impl Header {
         header.prose("WHY", summary.purpose);
         header.prose("DOWNTIME", &summary.downtime);
         // A single step shows its own rollback, and takes as long as its command.
-        let is_simple = matches!(&plan.steps[..], [only] if only.not_restored.is_empty() && !only.open_ended);
+        let is_simple = matches!(&plan.steps[..], [only] if only.not_restored.is_empty() && !only.open_ended && !only.undo_interrupts);
         if !is_simple {
             header.prose("DURATION", [&summary.duration]);
             header.prose("ROLLBACK", &summary.rollback);
@@ -64,7 +64,7 @@ impl Header {
         }
         header.prose("AFTER", &summary.follow_ups);
         header.verbatim("RUN", describe_switches(plan));
-        header.prose("NEEDS", [summary.rights.join(" ")]);
+        header.prose("NEEDS", &summary.rights);
         header.prose("WRITES", [describe_files(plan)]);
         let source =
             plan.read_on.as_ref().map(|day| format!(", from the export of {day}")).unwrap_or_default();
@@ -179,9 +179,17 @@ fn describe_switches(plan: &PlanV1) -> Vec<String> {
     let place = r"On a node, in Windows PowerShell. If Windows blocks this file: Unblock-File .\apply.ps1";
     let mut lines = vec![place.to_owned()];
     lines.extend(uses.iter().map(|(switches, effect)| format!(r".\apply.ps1{switches:width$}   {effect}")));
+    lines.push(
+        "The script checks the cluster before and after each step, and stops if it is not as planned."
+            .to_owned(),
+    );
+    if plan.sql.as_ref().is_some_and(|sql| !sql.groups.is_empty()) {
+        lines.push("It waits for the replicas to catch up, each time for at most -WaitMinutes.".to_owned());
+    }
     if plan.steps.len() > 1 {
         lines.push(
-            "-Step runs one step. If a step fails, the script stops; the same command continues.".to_owned(),
+            "-Step runs one step. After a stop, or a restart of this node, the same command continues."
+                .to_owned(),
         );
     }
     lines
