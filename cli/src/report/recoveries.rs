@@ -91,10 +91,7 @@ fn state_after(recovery: RecoveryMode) -> &'static str {
         RecoveryMode::Automatic => "online",
         RecoveryMode::Unknown => "unknown",
         RecoveryMode::NotWorking => "wrong",
-        RecoveryMode::AtRetry
-        | RecoveryMode::ManualByChance
-        | RecoveryMode::Manual
-        | RecoveryMode::ForcedFailover(_) => "offline",
+        RecoveryMode::AtRetry | RecoveryMode::ManualByChance | RecoveryMode::Manual(_) => "offline",
     }
 }
 

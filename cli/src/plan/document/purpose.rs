@@ -8,7 +8,9 @@ use crate::plan::planner::{Plan, PlanKind};
 
 pub(super) fn describe(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
     if let Some(problems) = &origin.problems {
-        let solved = problems.planned().map(|one| one.solved_part().unwrap_or_else(|| format!("a problem: {}", one.text)));
+        let solved = problems
+            .planned()
+            .map(|one| one.solved_part().unwrap_or_else(|| format!("a problem: {}", one.text)));
         return solved.map(|what| format!("It fixes {what}.")).collect();
     }
     let sentence = match plan.kind {
