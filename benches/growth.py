@@ -47,6 +47,32 @@ class ClusterWithoutLogins(fleet.Cluster):
         return [row for row in super().objects(server) if server == self.primary or row[3] not in self.lost]
 
 
+class ClusterWithDatabases(fleet.Cluster):
+    """1,000 databases on three replicas, with or without the rows about files, volumes and rates."""
+
+    def __init__(self, groups: int, has_space: bool) -> None:
+        super().__init__(number=1, week=1, seed=9, groups=groups, replicas=3)
+        self.has_space = has_space
+        for group in self.groups:
+            group.databases[:] = [f"{group.name}Data{number}" for number in range(1000 // groups)]
+
+    def result(self, server: str) -> list[fleet.Table]:
+        tables = super().result(server)
+        if not self.has_space:
+            return tables
+        space: list[fleet.Row] = [["HAS_VOLUME", f"{n}:", "4000000:900000:", f"{d}:\\"] for n, d in enumerate("DL")]
+        rates: list[fleet.Row] = []
+        for n, name in enumerate((name for group in self.groups for name in group.databases), 1000):
+            space.append(["HAS_FILE", f"1:0:{n * 256}:-1:8192:0:", "0:", name])
+            space.append(["HAS_FILE", f"2:1:{n * 128}:268435456:8192:0:", "1:", name])
+            space.append(["HAS_LOG_USE", f"{n * 100}:", f"{n << 21}:10080:", name])
+            if server == self.primary:
+                rates.append(["HAS_LOG_RATE", "168:168:", f"{n << 22}:{n << 17}:", name])
+        parts = [space + self.was_read("space"), rates + self.was_read("log-rate")]
+        tables[-2:-2] = [fleet.Table(tables[-1].columns, [[server, *row] for row in rows]) for rows in parts]
+        return tables
+
+
 @dataclass(frozen=True)
 class Bench:
     program: Path
@@ -104,6 +130,14 @@ class Bench:
         fleet.write([ClusterWithoutLogins(count)], self.folder / f"logins{count}", "flat")
         return Call(f"plan logins{count} --change fix", f"READY  {count} steps")
 
+    def space(self, groups: int) -> None:
+        calls = []
+        for has_space, expected in [(True, "stop after about"), (False, "free space was not checked")]:
+            name = f"space{groups}{has_space}"
+            fleet.write([ClusterWithDatabases(groups, has_space)], self.folder / name, "folders")
+            calls.append(Call(f"report {name}", expected))
+        self.compare(f"sizes / none, {groups} x {1000 // groups}", calls[0], calls[1], 1.2)
+
     def patch(self) -> None:
         problem = self.program.parent / "examples" / "problem"
         if not shutil.which("crm_simulate") or not problem.exists():
@@ -119,7 +153,7 @@ class Bench:
 
 
 def main() -> None:
-    works = ["folders", "merged", "groups", "faults", "logins", "patch", "earlier"]
+    works = ["folders", "merged", "groups", "faults", "logins", "space", "patch", "earlier"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--program", type=Path, help="a callboard that is built already")
     parser.add_argument("--earlier", type=Path, help="an earlier release of callboard, to compare a report with")
@@ -146,6 +180,9 @@ def main() -> None:
                     bench.compare("30 clusters / earlier release", call, earlier, 0.5)
             elif work == "logins":
                 bench.compare("500 logins / 50", bench.logins(500), bench.logins(50), 15)
+            elif work == "space":
+                bench.space(1)
+                bench.space(10)
             elif work == "patch":
                 bench.patch()
             else:

@@ -22,6 +22,7 @@ PERMISSIONS       It logs on to each instance as the account that runs it, and o
 WHAT IT COPIES    Availability groups, databases, server settings, logins and their SIDs, server roles, permissions,
                   database users, names of jobs, linked servers, the identities of credentials, and the logins and hosts
                   that are connected. The results are confidential. It does not ask for an encrypted connection.
+                  It also copies the sizes of files and log backups, log counters, and volumes with their free space.
 WHAT IT WRITES    Beside itself: DATE.html, DATE.json, the folder DATE with the results, replicas.csv and history.txt.
                   If those belong to another list of servers, a run with -Server writes to checks\SERVER instead.
 EXIT CODE         0: nothing new.  1: a new problem, or an instance that was not read.  2: no report.
@@ -213,7 +214,8 @@ function Add-Coverage($Visit) {
         if ($Visit.Others -notcontains $Visit.Session.instance) { $Visit.Names += @(Get-Column $tables server_name) }
     }
 
-    # Error 1222 is a lock timeout.
+    # Error 1222 is a lock timeout. No verdict needs the free space or the rate of log.
+    $unread = @($unread | Where-Object { $_.fact_name -notmatch '^(space|log-rate):' })
     $failed = $unread | Where-Object { $_.fact_name -match '^(replica|cluster|member|node):' -or $_.fact_state -like '1222:*' } | Select-Object -First 1
     if ($failed) { $Visit.Gap = "The query failed there. $($failed.fact_name -replace '^.*?: ')" }
     elseif ($replicas) { $Visit.Gap = $Visit.Interruption }

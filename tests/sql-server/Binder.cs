@@ -34,11 +34,27 @@ public class CatalogBinder : MetadataProviderBase
         database.Schemas.Add(schema);
         foreach (var view in catalog.Keys.Cast<string>().Where(view => view.StartsWith($"{name}.")))
         {
-            var table = MetadataFactory.Tabular.CreateTable(schema, view.Substring(name.Length + 1));
-            foreach (var column in (IEnumerable)catalog[view])
-                table.Columns.Add(MetadataFactory.Column.CreateSimpleColumn(table, $"{column}", MetadataFactory.DataType.UnknownScalar, true));
-            schema.Tables.Add(table);
+            // The name of a function is followed by its parameters.
+            var words = view.Substring(name.Length + 1).Split("(, )".ToCharArray(), System.StringSplitOptions.RemoveEmptyEntries);
+            if (words.Length == 1)
+            {
+                var table = MetadataFactory.Tabular.CreateTable(schema, words[0]);
+                AddColumns(table, catalog[view]);
+                schema.Tables.Add(table);
+                continue;
+            }
+            var function = MetadataFactory.UserDefinedFunction.CreateTableValuedFunction(schema, words[0]);
+            foreach (var parameter in words.Skip(1))
+                function.Parameters.Add(MetadataFactory.Parameter.CreateScalarParameter(parameter, MetadataFactory.DataType.UnknownScalar));
+            AddColumns(function, catalog[view]);
+            schema.TableValuedFunctions.Add(function);
         }
+    }
+
+    private void AddColumns(IMutableTabular table, object columns)
+    {
+        foreach (var column in (IEnumerable)columns)
+            table.Columns.Add(MetadataFactory.Column.CreateSimpleColumn(table, $"{column}", MetadataFactory.DataType.UnknownScalar, true));
     }
 
     /// Returns the errors of a batch. The catalog has no procedures.

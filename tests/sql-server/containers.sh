@@ -60,10 +60,24 @@ sql n1 "ALTER DATABASE Orders SET RECOVERY FULL; BACKUP DATABASE Orders TO DISK 
 sql n1 "ALTER AVAILABILITY GROUP Sales ADD DATABASE Orders"
 retry sql n2 "IF NOT EXISTS (SELECT 1 FROM sys.dm_hadr_database_replica_states WHERE synchronization_state = 2) THROW 50000, 'seeding', 1"
 
+# About 40 MB of log, so that the counter and the backup have something to show.
+sql n1 "SELECT TOP 5000 CONVERT(char(8000), 'x') AS filler INTO Orders.dbo.Filler FROM sys.all_columns a, sys.all_columns b"
+sql n1 "BACKUP LOG Orders TO DISK = '/tmp/orders.trn' WITH COMPRESSION"
+
+# check LOGIN OPTIONS [SUBFOLDER]
 check() {
     pwsh -NoProfile -Command "\$password = ConvertTo-SecureString \$env:SQL_PASSWORD -AsPlainText -Force
-        ./check.ps1 -Instance '127.0.0.1,14331', '127.0.0.1,14332' -Program '$program' -Folder '$folder/$1' -Credential ([pscredential]::new('$1', \$password)) $2
+        ./check.ps1 -Instance '127.0.0.1,14331', '127.0.0.1,14332' -Program '$program' -Folder '$folder/${3:-$1}' -Credential ([pscredential]::new('$1', \$password)) $2
         exit \$LASTEXITCODE"
 }
 check sa ''
-check reader '-AllowNotRead job, log-backup, linked-server'
+check reader '-AllowNotRead job, log-backup, log-rate, linked-server'
+
+# Without a cluster, these steps are the planned failover.
+sql n1 "ALTER AVAILABILITY GROUP Sales OFFLINE"
+sql n2 "ALTER AVAILABILITY GROUP Sales FORCE_FAILOVER_ALLOW_DATA_LOSS"
+retry sql n1 "ALTER AVAILABILITY GROUP Sales SET (ROLE = SECONDARY)"
+retry sql n1 "ALTER DATABASE Orders SET HADR RESUME"
+retry sql n2 "SELECT COUNT(*) FROM Orders.dbo.Filler"
+check sa '' failed-over
+pwsh -NoProfile -File space.ps1 -Folder "$folder" | tee "$folder/space.txt"

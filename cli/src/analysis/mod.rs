@@ -7,6 +7,7 @@ pub mod counter_example;
 pub mod difference;
 pub(crate) mod fault_recoveries;
 pub(crate) mod findings;
+pub(crate) mod headroom;
 pub mod lessons;
 pub(crate) mod log_errors;
 pub mod outcome;

@@ -12,6 +12,8 @@ use crate::reference::complaints::{Collection, Complaint};
 use crate::saved_answer::NOTHING_READ;
 use crate::text::phrases::quote_argument;
 
+const GROWING_LOG: &str = "log-grows";
+
 pub(crate) fn describe(complaint: &'static Complaint, facts: Option<&Facts<'_>>) -> (AnswerV1, InquiryV1) {
     let (answer, causes) = match facts {
         Some(facts) => judged_causes(complaint, facts),
@@ -28,6 +30,9 @@ pub(crate) fn describe(complaint: &'static Complaint, facts: Option<&Facts<'_>>)
 pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_>>) -> Answer {
     let mut answer = Answer::default();
     if let Some(facts) = facts {
+        if complaint.name == GROWING_LOG {
+            facts.add_headroom(&mut answer);
+        }
         let judged = complaint.causes().map(|cause| (cause, facts.inquiry.judge(cause)));
         let proven = Vec::from_iter(judged.filter(|(_, standing)| standing.holds()));
         if !proven.is_empty() {
@@ -130,6 +135,9 @@ fn judged_causes(complaint: &Complaint, facts: &Facts<'_>) -> (Answer, Vec<Judge
         } else {
             Statement::next(Priority::Fetch, "collect the facts again while it happens")
         });
+    }
+    if complaint.name == GROWING_LOG {
+        facts.add_headroom(&mut answer);
     }
     let causes = facts.add_causes(&mut answer, &judged);
     (answer, causes)

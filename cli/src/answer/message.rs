@@ -24,6 +24,8 @@ const MAX_OTHER_MATCHES: usize = 8;
 const MAX_TOPIC_ROWS: usize = 15;
 const MAX_TOPIC_CHARS: usize = 60;
 const MAX_LOGON_CAUSES: usize = 4;
+/// The beginning of the ids of the messages about a full log.
+const FULL_LOG: &str = "SQL error 9002";
 
 /// Answers a query. `lesson` is the name of the lesson about it, if there is one.
 pub(crate) fn describe(
@@ -65,6 +67,9 @@ fn apply_facts(
         answer.table = table;
     } else {
         answer.state(LabelV1::Note, [format!("{} shows no cause of this message", facts.path)]);
+    }
+    if best.id.starts_with(FULL_LOG) {
+        facts.add_headroom(answer);
     }
     facts.add_causes(answer, &judged)
 }

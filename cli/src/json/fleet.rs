@@ -44,6 +44,10 @@ pub(crate) struct ClusterRowV1 {
     pub(crate) warnings: usize,
     /// Whether logins, jobs or other server objects were not compared on all replicas.
     pub(crate) lacks_comparison: bool,
+    /// The shortest estimated time until writes stop while a replica gets no data; absent if that was not checked.
+    /// It is not compared.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) log_full: Option<LogFullV1>,
     /// The lines of its own report, with the fixes.
     #[serde(skip_deserializing)]
     pub(crate) lines: Vec<LineV1>,
@@ -135,6 +139,25 @@ pub(crate) struct ClusterReadingV1 {
     /// The UTC time of a result or an export.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) read_at: Option<String>,
+}
+
+/// An estimate of how long a primary can keep its log for a replica.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct LogFullV1 {
+    /// The time at the average rate; null if no rate is known.
+    pub(crate) minutes: Option<u64>,
+    /// The time at the rate of the busiest hour; null if that is not known.
+    pub(crate) minutes_at_peak: Option<u64>,
+    /// Whether some log or replica was not measured, so that the true time may be shorter.
+    pub(crate) is_upper_bound: bool,
+    /// The least that any one log can still take, in MB.
+    pub(crate) room_mb: u64,
+    /// The instance that is the primary then.
+    pub(crate) server: String,
+    /// The volume or the database whose limit is reached first.
+    pub(crate) limit: String,
+    /// The result in a few words, which may change.
+    pub(crate) text: String,
 }
 
 /// The file share witness of a cluster.

@@ -31,6 +31,7 @@ use super::table::FailureTableV1;
 use super::takeover::{self, TakeoverRowV1};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::fault_recoveries::FaultRecoveries;
+use crate::analysis::headroom::Outlook;
 use crate::analysis::single_failures;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::unknown;
@@ -123,6 +124,8 @@ impl EstateReportV1 {
         let heading =
             crate::library::listed_name(&swept.path).map_or_else(|| quoted_name(&name), str::to_owned);
         let mut answer = diagnosis.to_answer(&heading, &swept.path, &checkup);
+        let outlook = Outlook::of(estate, &world);
+        answer::phrases::headroom::add_to_report(&mut answer, estate, &outlook);
         unknown::list_missing_facts(
             &mut answer,
             &checkup.exam.estate,
@@ -135,7 +138,7 @@ impl EstateReportV1 {
         let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table);
         let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
         EstateReportV1 {
-            row: Row::of_cluster(estate, &checkup, &diagnosis.problems, &top),
+            row: Row::of_cluster(estate, &checkup, &diagnosis.problems, &top).with_headroom(&outlook),
             parts: top,
             name,
             path: swept.path.clone(),

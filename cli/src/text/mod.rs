@@ -2,6 +2,7 @@
 
 mod fingerprint;
 pub(crate) mod fixes;
+pub(crate) mod headroom;
 pub(crate) mod like_groups;
 pub(crate) mod line;
 pub(crate) mod phrases;

@@ -7,6 +7,8 @@ mod coordinators;
 #[doc(hidden)]
 pub mod fix;
 #[doc(hidden)]
+pub mod headroom;
+#[doc(hidden)]
 mod objection;
 mod overload;
 mod packages;

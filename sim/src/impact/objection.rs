@@ -418,6 +418,15 @@ pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
         LongTransaction => {
             row(Meaning { diff: Irrelevant, ..passing }, Replica(Transactions), ItemOfResource)
         }
+        // Free space and rates differ in every export. After a failure, the answer gives the time itself.
+        LogRoomShort => row(
+            Meaning { diff: Irrelevant, failure: Irrelevant, ..warning },
+            Replica(ReplicaCheck::Space),
+            ItemOnNode,
+        ),
+        VolumeSmaller => {
+            row(Meaning { diff: Irrelevant, ..warning }, Replica(ReplicaCheck::Space), ItemOnNode)
+        }
         RestartPending => row(passing, Services, Server),
         EndpointStopped | EndpointCertificateExpired => row(failure, Replica(Endpoint), Server),
         EndpointCertificateExpiring => row(warning, Replica(Endpoint), Server),

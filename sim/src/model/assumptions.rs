@@ -173,6 +173,8 @@ assumption_table! {
         "how far a replica may be behind before `report` counts that as broken";
     TolerableRedo "tolerable-redo" (Millis::seconds(300)), "ag:AG-135",
         "how long the redo of a synchronous replica may take before `report` counts that as broken";
+    TolerableAbsence "tolerable-absence" (Millis::hours(4)), "ag:AG-132",
+        "how long the logs must have room while a replica is down; less is a warning";
 }
 
 impl Assumption {

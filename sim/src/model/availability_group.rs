@@ -51,6 +51,9 @@ pub struct AvailabilityGroup {
     /// Its links to other clusters, by the name of the other side.
     #[doc(hidden)]
     pub links: Vec<super::distributed::Link>,
+    /// The sizes and rates of the logs of its databases.
+    #[doc(hidden)]
+    pub logs: Arc<super::space::GroupLogs>,
 }
 
 impl AvailabilityGroup {

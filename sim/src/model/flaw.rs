@@ -235,6 +235,12 @@ flaws! { |subject, node|
     ListenerWithoutSpn "listener-without-spn" ClientsConnect Warning "ag:AG-80", "its listener has no SPN",
         "the listener {subject} has no SPN although its instances have one, so clients fall back to NTLM",
         "register an MSSQLSvc SPN with the full name and port of {subject} on the service account, with setspn -S";
+    LogRoomShort "log-room-short" StaysProtected Warning "ag:AG-132", "the log has little room",
+        "with {node} as the primary, {subject} soon runs out of log space while another replica is down",
+        "give {subject} more log space on {node}; `callboard validate` names the limit";
+    VolumeSmaller "volume-smaller" StaysProtected Warning "ag:AG-01", "a volume has much less free space",
+        "the volume {subject} has much less free space on {node} than the primary has for the same files",
+        "add space to {subject} on {node}";
 }
 
 impl FlawKind {

@@ -39,6 +39,8 @@ pub mod scenario;
 pub mod server_object;
 pub mod service;
 pub mod service_type;
+#[doc(hidden)]
+pub mod space;
 pub mod ssis;
 #[doc(hidden)]
 pub mod stall;

@@ -12,6 +12,7 @@ pub enum ReplicaCheck {
     Connect,
     DatabaseStates,
     Transactions,
+    Space,
 }
 
 impl ReplicaCheck {
@@ -24,6 +25,7 @@ impl ReplicaCheck {
         ("connect", Self::Connect),
         ("health", Self::DatabaseStates),
         ("transaction", Self::Transactions),
+        ("space", Self::Space),
     ];
 
     pub fn name(self) -> &'static str {
@@ -39,7 +41,13 @@ impl ReplicaCheck {
             Self::Connect => "CONNECT permissions",
             Self::DatabaseStates => "database states",
             Self::Transactions => "open transactions",
+            Self::Space => "free space",
         }
+    }
+
+    /// Returns whether it serves only an estimate, so that no verdict or comparison waits for it.
+    pub fn is_optional(self) -> bool {
+        self == Self::Space
     }
 }
 
@@ -106,6 +114,7 @@ pub struct ReplicaHealth {
     pub log_reuse_waits: Vec<String>,
     /// The databases that have those waits, other than the one for a log backup; empty if that is not known.
     pub held_logs: Vec<String>,
+    pub disk_space: Vec<super::space::DiskSpace>,
 }
 
 impl Replica {

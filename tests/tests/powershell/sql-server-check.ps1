@@ -18,7 +18,7 @@ Assert-Same ($names | Where-Object { -not $queries.Contains($_) }) ''
 Assert-Same ($queries.Contains("N'Orders AG'"), $queries.Contains("N'Sales'")) 'True False'
 
 Assert-Check 1 '(?s)PASS  N1.*FAIL  N2: .*NOT_READ for the part job' 'N2=no-msdb'
-Assert-Check 0 'PASS  N2' 'N2=no-msdb' @{ AllowNotRead = 'job', 'log-backup' }
+Assert-Check 0 'PASS  N2' 'N2=no-msdb' @{ AllowNotRead = 'job', 'log-backup', 'log-rate' }
 Assert-Check 1 '(?s)FAIL  N1: error 18456.*PASS  N2' 'N1=no-login'
 Set-Content own.ps1 "throw 'It is only parsed.'; Read-Sql N1 'SELECT no_such_column FROM sys.databases'"
 Assert-Check 1 'FAIL  N1: error 207.*no_such_column' '' @{ Script = 'own.ps1' }

@@ -8,5 +8,7 @@ pub mod lesson;
 pub mod recorded;
 pub mod replica;
 pub mod scenario;
+#[doc(hidden)]
+pub mod space;
 pub(crate) mod spelling;
 pub mod values;

@@ -107,7 +107,7 @@ pub struct ReplicaDocument {
     /// The server collation. `import` states it only where the replicas differ. Default: the same on all.
     pub collation: Field<String>,
     /// The facts that were read on this instance, so that the lack of a fault is a measurement: any of
-    /// "setting", "redo", "permission", "endpoint", "connect", "health" and "transaction". Default: none.
+    /// "setting", "redo", "permission", "endpoint", "connect", "health", "transaction" and "space". Default: none.
     pub checked: Vec<Located<String>>,
     /// Whether the login of SYSTEM is "missing" or "disabled". It explains an empty `granted-to-system`, which
     /// is then the default. Default: neither.
@@ -146,6 +146,8 @@ pub struct ReplicaDocument {
     pub endpoint_certificate: Field<String>,
     /// The replicas whose service accounts lack CONNECT on the endpoint of this one. Default: none.
     pub lacks_connect: Vec<Located<String>>,
+    /// The volumes with the files of the group. Default: not read.
+    pub disk_space: Vec<Located<super::space::DiskSpaceDocument>>,
 }
 
 impl ReplicaDocument {

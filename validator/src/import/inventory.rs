@@ -24,6 +24,8 @@ pub(super) enum FactValue {
     Flag(bool),
     /// A routing list, in which the replicas of one item share the load.
     Routes(Vec<Vec<String>>),
+    /// A list of inline tables, each as TOML.
+    Tables(Vec<String>),
 }
 
 impl FactValue {
@@ -61,6 +63,7 @@ impl fmt::Display for FactValue {
             }
             FactValue::LeftOut => f.write_str("not set"),
             FactValue::Flag(flag) => write!(f, "{flag}"),
+            FactValue::Tables(tables) => write!(f, "[{}]", tables.join(", ")),
             FactValue::Routes(list) => {
                 let item = |balanced: &Vec<String>| match &balanced[..] {
                     [only] => to_toml_string(only),

@@ -8,6 +8,7 @@ mod archive;
 mod chain;
 mod clusters;
 mod collector_parts;
+mod collector_text;
 mod databases;
 mod estate;
 mod failovers;
@@ -82,7 +83,7 @@ use inventory::{Fact, FactValue, Inventory, InventoryObject};
 use record::{ObjectKind, ParsedExport};
 
 /// The text of `collect.ps1`, the PowerShell script that exports the settings of a cluster.
-pub const EXPORT_SCRIPT_TEXT: &str = include_str!("collect.ps1");
+pub const EXPORT_SCRIPT_TEXT: &str = collector_text::TEXT;
 
 /// The name in [`Imported::formats`] of a file of `collect.ps1 -All`.
 pub const COLLECTED_ALL_FORMAT: &str = "collect.ps1 -All";

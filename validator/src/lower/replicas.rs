@@ -143,6 +143,7 @@ impl Lowering<'_, '_> {
             initial_possible_owners: None,
             replicated_databases: names(&document.replicated_databases),
             links: self.lower_links(index),
+            logs: survey.flaws().space.logs.get(&index).cloned().unwrap_or_default(),
         }
     }
 
@@ -259,6 +260,7 @@ impl Lowering<'_, '_> {
             send_queue: document.send_queue.value().copied(),
             log_reuse_waits: names(&document.log_reuse_waits),
             held_logs: names(&document.held_logs),
+            disk_space: crate::survey::space::disks_of(document),
         }
     }
 }

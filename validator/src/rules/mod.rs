@@ -53,6 +53,7 @@ mod later_release;
 mod lease_outlasts_heartbeats;
 mod local_account;
 mod log_not_backed_up;
+mod log_room_short;
 mod long_computer_name;
 mod long_transaction;
 mod misleading_expectation;
@@ -134,6 +135,7 @@ mod unreadable_configuration;
 mod unreadable_file;
 mod use_network_name_without_name;
 mod version_skew;
+mod volume_smaller;
 mod wording;
 mod wrong_resource_type;
 mod wrong_value;
@@ -264,6 +266,8 @@ pub static RULES: &[&Rule] = &[
     &endpoint_certificate_expiring::RULE,
     &database_suspect::RULE,
     &long_transaction::RULE,
+    &log_room_short::RULE,
+    &volume_smaller::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,

@@ -31,6 +31,7 @@ pub mod server_names;
 pub(crate) mod server_objects;
 pub mod services;
 mod sites;
+pub(crate) mod space;
 pub(crate) mod sql_hosts;
 pub mod ssis;
 pub mod stores;

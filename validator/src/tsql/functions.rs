@@ -36,11 +36,12 @@ pub(super) enum Function {
     Substring,
     Position,
     Replace,
+    Reverse,
     DateDiff,
     DateAdd,
 }
 
-const FUNCTIONS: [(&str, Function, RangeInclusive<usize>); 16] = [
+const FUNCTIONS: [(&str, Function, RangeInclusive<usize>); 17] = [
     ("COALESCE", Function::Coalesce, 2..=254),
     ("ISNULL", Function::Coalesce, 2..=2),
     ("NULLIF", Function::NullIf, 2..=2),
@@ -55,6 +56,7 @@ const FUNCTIONS: [(&str, Function, RangeInclusive<usize>); 16] = [
     ("SUBSTRING", Function::Substring, 3..=3),
     ("CHARINDEX", Function::Position, 2..=2),
     ("REPLACE", Function::Replace, 3..=3),
+    ("REVERSE", Function::Reverse, 1..=1),
     ("DATEDIFF", Function::DateDiff, 3..=3),
     ("DATEADD", Function::DateAdd, 3..=3),
 ];
@@ -141,6 +143,7 @@ impl Function {
         let part = |skipped: usize, count: usize| text.chars().skip(skipped).take(count).collect::<String>();
         Ok(match self {
             Function::Upper => text.to_uppercase().into(),
+            Function::Reverse => text.chars().rev().collect::<String>().into(),
             Function::Lower => text.to_lowercase().into(),
             Function::TrimStart => text.trim_start_matches(' ').into(),
             Function::TrimEnd => text.trim_end_matches(' ').into(),

@@ -58,12 +58,10 @@ fn known_facts(replica: &Replica) -> BTreeSet<ReplicaFact> {
 /// Returns the facts of a replica that its twin in the other estate lacks.
 fn lost_facts(replica: &Replica, twin: &Replica, evidence: &Evidence) -> BTreeSet<ReplicaFact> {
     let mut lost = &known_facts(replica) - &known_facts(twin);
-    let unchecked = replica
-        .health
-        .checked
-        .iter()
-        .copied()
-        .filter(|check| !evidence.has_checked_instance(&twin.server_name, *check));
+    let unchecked =
+        replica.health.checked.iter().copied().filter(|check| {
+            !check.is_optional() && !evidence.has_checked_instance(&twin.server_name, *check)
+        });
     lost.extend(unchecked.map(ReplicaFact::Check));
     if replica.estimated_data_loss.is_some_and(|lag| lag.0 > 0) && !twin.has_measured_lag() {
         lost.insert(ReplicaFact::Lag);

@@ -10,6 +10,7 @@ use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
 use crate::analysis::checkup::{Exam, Problem, Remedy};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::model::Subject;
+use crate::answer::phrases::headroom;
 use crate::answer::phrases::links;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::format_node;
@@ -102,6 +103,11 @@ impl Facts<'_> {
         answer.add_first(MAX_LISTED, state_once(groups));
         self.add_closing(answer, &Vec::from_iter(judged.iter().flat_map(|(_, standing)| standing.proofs())));
         all
+    }
+
+    /// Adds the time until a log is full, for a question about a growing or full log.
+    pub(crate) fn add_headroom(&self, answer: &mut Answer) {
+        headroom::add_to_inquiry(answer, &self.inquiry.checkup.exam.estate, &self.inquiry.roles());
     }
 
     /// Nothing is read inside a contained group, and the usual advice does not work there.

@@ -5,6 +5,7 @@ pub(crate) mod data_loss;
 pub(crate) mod existing_problems;
 pub(crate) mod failure_causes;
 mod fixes;
+pub(crate) mod headroom;
 pub(crate) mod known_message;
 pub(crate) mod links;
 pub(crate) mod origin;

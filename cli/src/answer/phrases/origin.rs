@@ -50,7 +50,10 @@ pub(crate) fn describe_unchecked(estate: &Estate) -> Option<String> {
     let mut checks = BTreeSet::new();
     let mut servers = BTreeSet::new();
     for replica in estate.replicas.iter() {
-        for (_, check) in ReplicaCheck::NAMED.iter().filter(|(_, check)| replica.is_unchecked(*check)) {
+        for (_, check) in ReplicaCheck::NAMED
+            .iter()
+            .filter(|(_, check)| !check.is_optional() && replica.is_unchecked(*check))
+        {
             checks.insert(*check);
             servers.insert(display_host(&replica.server_name));
         }

@@ -77,6 +77,7 @@ pub(crate) fn plan_answer(
         .assumed
         .extend(super::phrases::packages::describe_assumed_workstation(plan.final_cluster.estate()));
     add_warnings(&mut answer, plan, document);
+    add_held_log(&mut answer, plan);
     add_problems(&mut answer, plan, document, remaining);
     add_rollback(&mut answer, document);
     if document.gate.open {
@@ -203,6 +204,22 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
         LabelV1::Note,
         missing.map(|steps| format!("a failure right after {steps} would miss a recovery objective")),
     );
+}
+
+fn add_held_log(answer: &mut Answer, plan: &Plan) {
+    use super::phrases::headroom;
+    let Some(one) = &plan.safety_gate.held_log else { return };
+    match headroom::state(
+        LabelV1::Note,
+        &format!("{} in step {}", headroom::while_absent(&one.held), one.step),
+        &one.held,
+    ) {
+        Some(estimate) => {
+            answer.add(estimate);
+            headroom::add_unread(answer, plan.initial_cluster.estate());
+        }
+        None => answer.add(headroom::state_unmeasured()),
+    }
 }
 
 fn state_warning(warning: &PlanWarningV1, text: String) -> Statement {

@@ -4,6 +4,7 @@ mod cloud;
 mod effects;
 mod events;
 pub(crate) mod harms;
+mod held_logs;
 mod membership;
 mod notes;
 mod run_verdict;
@@ -88,7 +89,9 @@ impl AssessedRun<'_> {
         answer.state(LabelV1::Effect, self.address_change());
         let failovers = self.ways_out.relevant_failovers(estate, effects);
         notes::add_failover_side_effects(&mut answer, estate, effects, &failovers);
-        side_effects::add_side_effects(&mut answer, estate, effects);
+        let held_logs = self.held_logs();
+        side_effects::add_side_effects(&mut answer, estate, effects, &held_logs);
+        self.add_headroom(&mut answer, &held_logs);
         takeover::add_objections(&mut answer, estate, effects);
         answer
             .add_all(takeover::unchecked_starts(estate, |role| effects.new_owners(self.initial_state, role)));

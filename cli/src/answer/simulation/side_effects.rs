@@ -1,5 +1,6 @@
 //! What a run costs availability groups besides their outages: what stays behind, readers, backups, the log.
 
+use callboard_sim::impact::headroom::HeldLog;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::impact::shared_objects::other_users;
 use callboard_sim::impact::{Gap, GroupSideEffect, SideEffect};
@@ -7,12 +8,14 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::availability::LostDatabases;
 
+use crate::answer::phrases::headroom;
 use crate::answer::phrases::recovery::fixes::advise_unfit_partner;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::wording::quoted_group_name;
 use crate::answer::{Answer, Halves, Priority, Statement, Subject};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
+use crate::text::headroom::NOT_CHECKED;
 use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 use crate::text::side_effects::{
     Cure, describe, describe_copy_side_effect, describe_effect_and_gaps, unused_differences,
@@ -62,7 +65,7 @@ fn describe_lost_databases(estate: &Estate, lost: &LostDatabases) -> String {
 }
 
 /// Adds the side effects that change no verdict, and the advice on all.
-pub(crate) fn add_side_effects(answer: &mut Answer, estate: &Estate, effects: &RunEffects) {
+pub(crate) fn add_side_effects(answer: &mut Answer, estate: &Estate, effects: &RunEffects, held: &[HeldLog]) {
     let availability = &effects.availability_group_effects;
     for lost in &availability.lost_databases {
         advise_on_lost_databases(answer, estate, lost);
@@ -72,10 +75,15 @@ pub(crate) fn add_side_effects(answer: &mut Answer, estate: &Estate, effects: &R
         SideEffect::Redo(time) => {
             effects.objections.iter().any(|met| met.objection == Objection::LongRedo(time))
         }
-        SideEffect::LogHeld(_) => availability
-            .suspended_replicas
-            .iter()
-            .any(|other| other.availability_group == one.availability_group),
+        SideEffect::LogHeld(_) => {
+            availability
+                .suspended_replicas
+                .iter()
+                .any(|other| other.availability_group == one.availability_group)
+                || held
+                    .iter()
+                    .any(|log| log.headroom.is_some() && log.groups.contains(&one.availability_group))
+        }
         _ => false,
     };
     let lasting = availability.side_effects.iter().filter(|one| !is_said_elsewhere(one));
@@ -99,6 +107,9 @@ fn to_statement(estate: &Estate, effect: &SideEffect, clause: String) -> Stateme
         | SideEffect::BackupsEnd { .. }
         | SideEffect::ReplicationWaits { .. }
         | SideEffect::BackupsSkipped => Statement::new(LabelV1::Effect, clause),
+        SideEffect::LogHeld(_) if estate.replicas.iter().any(|one| headroom::is_unread(estate, one)) => {
+            Statement::new(LabelV1::Note, format!("{clause}; {NOT_CHECKED}"))
+        }
         SideEffect::NoListener(_)
         | SideEffect::ReadersOnPrimary
         | SideEffect::ReadersLoseReplica(_)

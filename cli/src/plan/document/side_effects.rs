@@ -1,12 +1,18 @@
 //! Words what the steps of a plan cost an availability group besides its outages.
 
-use callboard_sim::impact::SideEffect;
+use std::collections::BTreeSet;
 
+use callboard_sim::impact::SideEffect;
+use callboard_sim::model::flaw::FlawKind;
+
+use super::join_with_and;
 use super::reasons::safety_problem_at_step;
 use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::planner::gate::held_logs::ShortLog;
 use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
+use crate::text::headroom;
 use crate::text::line::{GROUP, Line, STEPS, Steps};
-use crate::text::phrases::to_sentence;
+use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural, to_sentence};
 use crate::text::side_effects::{self, Cure};
 
 pub(super) fn weight(one: &StepSideEffect) -> WarningWeight {
@@ -54,4 +60,20 @@ pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
         gaps: lacking,
         ..safety_problem_at_step(*step, side_effects::keyword(effect), &[group], line)
     }
+}
+
+pub(super) fn describe_short_log(
+    ShortLog { steps, primaries, headroom, .. }: &ShortLog,
+) -> SafetyCheckProblemV1 {
+    let steps = BTreeSet::from_iter(steps.iter().copied());
+    let text = format!(
+        "While a replica gets no data in {} {}, {}. That is {}. First {}.",
+        singular_or_plural(steps.len(), "step", "steps"),
+        join_with_and(&steps),
+        headroom::describe(headroom, &join_list(primaries.iter().map(|name| display_host(name)), "or")),
+        headroom::describe_basis(headroom),
+        headroom.limit().describe_fix(quoted_name)
+    );
+    let first = steps.first().copied().unwrap_or_default();
+    safety_problem_at_step(first, FlawKind::LogRoomShort.info().keyword, &Vec::from_iter(primaries), text)
 }

@@ -71,6 +71,7 @@ impl Row {
             witness: None,
             warnings: 0,
             lacks_comparison: false,
+            log_full: None,
             lines: Vec::new(),
         };
         Row {

@@ -117,7 +117,7 @@ impl Viewer<'_> {
     }
 
     /// Returns the name under which its replicas list this instance.
-    fn server_name(self) -> String {
+    pub(super) fn server_name(self) -> String {
         self.locals().next().map_or(&*self.instance.name, |local| local.server()).to_owned()
     }
 

@@ -64,6 +64,7 @@ fn describe(estate: &Estate, world: &World, role: GroupId) -> Option<impl Partia
             ..estate.replicas[*id].clone()
         };
         replica.missing_databases.iter_mut().chain(&mut replica.suspended_databases).for_each(String::clear);
+        replica.health.disk_space.clear();
         (replica, *world.replica(*id), *id == state.primary)
     }));
     let settings = AvailabilityGroup {
@@ -74,6 +75,7 @@ fn describe(estate: &Estate, world: &World, role: GroupId) -> Option<impl Partia
         server_objects: Default::default(),
         direct_clients: Default::default(),
         links: Vec::new(),
+        logs: Default::default(),
         ..group.clone()
     };
     let state = AvailabilityGroupWorld { primary: Id::from_index(0), ..state };

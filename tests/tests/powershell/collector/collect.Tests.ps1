@@ -1,7 +1,8 @@
 # Tests of the collector on a made-up cluster. The test `the_collector_only_reads_and_reports_what_it_cannot` runs them.
+# COLLECTOR is the path of the script that `callboard import --collector` prints.
 
 BeforeDiscovery {
-    $tree = [System.Management.Automation.Language.Parser]::ParseFile("$PSScriptRoot/../../../../validator/src/import/collect.ps1", [ref]$null, [ref]$null)
+    $tree = [System.Management.Automation.Language.Parser]::ParseFile($env:COLLECTOR, [ref]$null, [ref]$null)
     $blocks = $tree.FindAll({ $args[0] -is [System.Management.Automation.Language.CommandAst] -and $args[0].GetCommandName() -eq 'Read-Part' }, $true) |
         Where-Object { $_.CommandElements[1].Value -notin 'not_read', 'other_nodes', 'sql_server', 'sql_folders', 'sql_installations' } | ForEach-Object { @{ part = $_.CommandElements[1].Value; from = $_.Extent.StartOffset; to = $_.Extent.EndOffset } }
     $forbidden = 'Remove-Item x', 'Get-ClusterLog', '(Get-ClusterResource x).RestartAction = 1', '$x.Count++', '$x.Delete()', '[IO.File]::Delete("x")', '[wmi]"x"', '"x" > file', '"x" 2>> file',
@@ -12,7 +13,7 @@ BeforeDiscovery {
 }
 
 BeforeAll {
-    $Script = "$PSScriptRoot/../../../../validator/src/import/collect.ps1"
+    $Script = $env:COLLECTOR
     $Source = Get-Content $Script -Raw
     $Schema = Get-Content "$PSScriptRoot/collected.schema.json" -Raw
     . "$PSScriptRoot/readonly.ps1"

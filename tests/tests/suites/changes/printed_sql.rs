@@ -233,6 +233,10 @@ fn slow_the_binder_of_microsoft_knows_every_column_of_the_query() {
         "transaction_begin_time",
         "authentication_type",
         "redo_rate",
+        "is_percent_growth",
+        "volume_mount_point",
+        "cntr_value",
+        "backup_size",
     ];
     for column in columns {
         let is_inner = |text: &&String| text.contains(column) && !text.contains("sp_executesql");

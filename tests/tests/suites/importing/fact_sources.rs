@@ -25,7 +25,7 @@ fn source_of(rule: &Rule) -> Option<Source> {
     let (family, number) = rule.code.split_at(rule.code.len() - 3);
     Some(match (family, number.parse::<u32>().unwrap()) {
         ("SYN" | "EXP", _) => return None,
-        ("CLU", 7 | 9 | 28 | 39..=43 | 45 | 49 | 58..=63 | 69..=71 | 76..=80) => Source::Query,
+        ("CLU", 7 | 9 | 28 | 39..=43 | 45 | 49 | 58..=63 | 69..=71 | 76..=80 | 86 | 87) => Source::Query,
         ("CLU", 8 | 11 | 29 | 46 | 47) | ("SSIS", 3 | 14 | 19 | 20 | 24 | 25 | 30 | 31) | ("DEL", 1..=3) => {
             Source::Typed
         }

@@ -407,7 +407,11 @@ fn the_collector_only_reads_and_reports_what_it_cannot() {
     let Some(mut shell) = powershell::or_skip("collect.Tests.ps1") else { return };
     let script = "$run = Invoke-Pester $env:SUITE -PassThru; exit [int]($run.Result -ne 'Passed' -or $run.PassedCount -lt 50)";
     let suite = powershell::file("collector/collect.Tests.ps1");
-    let output = shell.args(["-Command", script]).env("SUITE", suite).output().unwrap();
+    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let collector = scratch.path().join("collect.ps1");
+    fs::write(&collector, callboard_validator::import::EXPORT_SCRIPT_TEXT).unwrap();
+    let output =
+        shell.args(["-Command", script]).env("SUITE", suite).env("COLLECTOR", collector).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
 

@@ -10,6 +10,7 @@ mod fact_laws;
 mod fact_sources;
 mod first_run;
 mod gap_laws;
+mod headroom;
 mod import;
 mod import_laws;
 mod import_replicas;

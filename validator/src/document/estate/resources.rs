@@ -241,6 +241,9 @@ pub struct ResourceDocument {
     pub unhealthy_links: Vec<Located<String>>,
     /// SQL Server Availability Group: the other sides whose state is unknown. Default: none.
     pub unread_links: Vec<Located<String>>,
+    /// The log files of an availability group, from which the time until a log is full is estimated. Default: not
+    /// read.
+    pub log_file: Vec<Located<crate::document::space::LogFileDocument>>,
     /// The files and folders that the collector looked for on a disk. Those that are not listed do not exist, and all
     /// other paths are unknown. `import` writes it, and `diff` ignores it. Default: not stated.
     pub looked_for: Field<Vec<Located<String>>>,

@@ -65,7 +65,7 @@ impl Key {
     /// Returns whether the value can differ between two imports of a cluster that has not changed.
     #[doc(hidden)]
     pub fn is_volatile(self) -> bool {
-        self.row().table == TableKind::ImportWarning
+        matches!(self.row().table, TableKind::ImportWarning | TableKind::LogFile | TableKind::DiskSpace)
             || matches!(
                 self,
                 Key::ReadAt
@@ -82,6 +82,8 @@ impl Key {
                     | Key::SendQueue
                     | Key::LogReuseWaits
                     | Key::HeldLogs
+                    | Key::LogFiles
+                    | Key::DiskSpace
                     | Key::LongTransactions
                     | Key::OtherDatabases
                     | Key::ConnectError

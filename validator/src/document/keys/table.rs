@@ -577,6 +577,8 @@ keys! {
     @ DirectClient ["direct-client"],
     @ ImportWarning ["import-warning"],
     @ LogonCheck ["logon-check"],
+    @ LogFile ["log-file"],
+    @ DiskSpace ["disk-space"],
 
     + Node: ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
     + Node: NodeWindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_from_export(L::Nodes)
@@ -712,4 +714,21 @@ keys! {
     + ImportWarning: WarningObject "object" => changed_with_table(Text(M::HostEndpoint)),
     + ImportWarning: WarningGroup "availability-group" => changed_with_table(Text(M::Resource)),
     + Replica: HeldLogs "held-logs" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Resource: LogFiles "log-file" => set_by_cluster(Table(T::LogFile)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + LogFile: LogDatabase "database-name" => changed_with_table(Text(M::OtherObjectName)),
+    + LogFile: LogSizeMb "size-mb" => changed_with_table(Number(0, u32::MAX)),
+    + LogFile: LogMaxSizeMb "max-size-mb" => changed_with_table(Number(0, u32::MAX)),
+    + LogFile: LogGrowthMb "growth-mb" => changed_with_table(Number(0, u32::MAX)),
+    + LogFile: LogFileSet "file-set" => changed_with_table(Number(0, u32::MAX)).default_to_number(1),
+    + LogFile: LogUsedMb "used-mb" => changed_with_table(Number(0, u32::MAX)),
+    + LogFile: LogMbPerDay "mb-per-day" => changed_with_table(Number(0, u32::MAX)),
+    + LogFile: LogPeakMbPerHour "peak-mb-per-hour" => changed_with_table(Number(0, u32::MAX)),
+    + LogFile: RateFromCounter "rate-from-counter" => changed_with_table(Flag).default_to_number(0),
+    + LogFile: RateIncomplete "rate-incomplete" => changed_with_table(Flag).default_to_number(0),
+    + Replica: DiskSpace "disk-space" => set_by_cluster(Table(T::DiskSpace)).read_from_export(L::Replicas),
+    + DiskSpace: DiskMountPoint "volume-mount-point" => changed_with_table(Text(M::Volume)),
+    + DiskSpace: TotalMb "total-mb" => changed_with_table(Number(0, u32::MAX)),
+    + DiskSpace: FreeMb "free-mb" => changed_with_table(Number(0, u32::MAX)),
+    + DiskSpace: DiskFileSet "file-set" => changed_with_table(Number(0, u32::MAX)).default_to_number(1),
 }

@@ -87,14 +87,7 @@ impl EstateSection {
             .keys
             .iter()
             .filter(|(key, fact)| !is_omitted(key, &fact.value))
-            .map(|(key, Fact { value, at })| {
-                let source = if matches!(value, FactValue::Times(..)) {
-                    format!(" # measured: {}", at.replace(char::is_control, " "))
-                } else {
-                    String::new()
-                };
-                (key.as_str(), format!("{key} = {value}{source}"))
-            })
+            .flat_map(|(key, fact)| to_lines(key, fact).into_iter().map(|line| (key.as_str(), line)))
             .collect();
         lines.sort_by_key(|(key, _)| {
             KEYS_WRITTEN_FIRST.iter().position(|first| first == key).unwrap_or(KEYS_WRITTEN_FIRST.len())
@@ -109,5 +102,18 @@ impl EstateSection {
             lines.splice(..0, [("", String::new()), ("", self.header.to_owned())]);
         }
         lines
+    }
+}
+
+fn to_lines(key: &str, Fact { value, at }: &Fact) -> Vec<String> {
+    match value {
+        FactValue::Times(..) => {
+            vec![format!("{key} = {value} # measured: {}", at.replace(char::is_control, " "))]
+        }
+        FactValue::Tables(tables) => {
+            let items = tables.iter().map(|table| format!("  {table},"));
+            [format!("{key} = [")].into_iter().chain(items).chain(["]".to_owned()]).collect()
+        }
+        _ => vec![format!("{key} = {value}")],
     }
 }

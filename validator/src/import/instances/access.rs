@@ -49,7 +49,8 @@ impl Right {
         if row.subject != Subject::NotRead {
             return None;
         }
-        let part = Part::named(&row.name)?;
+        // Other parts need the same rights as the optional ones.
+        let part = Part::named(&row.name).filter(|part| !part.is_optional())?;
         match Failure::of(row) {
             Some(failure) if !failure.is_about_rights() => None,
             Some(failure) if failure.is_about_server_state() => Some(Right::ViewServerState),

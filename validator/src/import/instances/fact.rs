@@ -83,6 +83,14 @@ pub(in crate::import) enum Subject {
     Transaction,
     /// Its synchronization health; the id of a distributed group; the side that receives.
     LinkHealth,
+    /// `ID:TYPE:SIZE:MAX_SIZE:GROWTH:IS_PERCENT:`, in pages; `FOLDER:`, a number; the database.
+    File,
+    /// `FOLDER:`; `TOTAL:FREE:`, in MB; the mount point.
+    Volume,
+    /// `USED:`, in KB; `BYTES:MINUTES:` since the instance started; the database.
+    LogUse,
+    /// `HOURS:HOURS_WITH_BACKUP:`; `BYTES:BYTES_OF_BUSIEST_HOUR:`; the database.
+    LogRate,
 }
 
 const KEYWORDS: &[(&str, Subject)] = &[
@@ -121,6 +129,10 @@ const KEYWORDS: &[(&str, Subject)] = &[
     ("HAS_CONNECT_ERROR", Subject::ConnectError),
     ("HAS_LINK_HEALTH", Subject::LinkHealth),
     ("HAS_TRANSACTION", Subject::Transaction),
+    ("HAS_FILE", Subject::File),
+    ("HAS_VOLUME", Subject::Volume),
+    ("HAS_LOG_USE", Subject::LogUse),
+    ("HAS_LOG_RATE", Subject::LogRate),
     ("WAS_READ", Subject::WasRead),
     ("NOT_READ", Subject::NotRead),
 ];
@@ -128,6 +140,11 @@ const KEYWORDS: &[(&str, Subject)] = &[
 impl Subject {
     pub(in crate::import) fn named(keyword: &str) -> Option<Subject> {
         KEYWORDS.iter().find(|(known, _)| *known == keyword).map(|(_, subject)| *subject)
+    }
+
+    /// Returns whether its cells are lists of numbers, which show by themselves whether they are whole.
+    pub(super) fn has_number_lists(self) -> bool {
+        matches!(self, Subject::File | Subject::Volume | Subject::LogUse | Subject::LogRate)
     }
 
     /// Returns the part that has such rows; `None` for a row that ends a part.
@@ -159,6 +176,8 @@ impl Subject {
             | Subject::LinkHealth
             | Subject::ConnectError => Part::Health,
             Subject::Transaction => Part::Transactions,
+            Subject::File | Subject::Volume | Subject::LogUse => Part::Space,
+            Subject::LogRate => Part::LogRates,
             Subject::WasRead | Subject::NotRead => return None,
         })
     }

@@ -56,6 +56,7 @@ struct Affected<'a> {
 
 impl<'a> Affected<'a> {
     fn find(instance: &'a Instance, has_defect: impl Fn(&Listing) -> bool) -> Option<Affected<'a>> {
+        let has_defect = |listing: &Listing| !listing.part.is_optional() && has_defect(listing);
         let first = instance.all_listings().find(|listing| has_defect(listing))?;
         let parts = PARTS.iter().filter(|info| instance.listings(info.part).iter().any(&has_defect));
         Some(Affected { first, parts: parts.collect() })
@@ -102,7 +103,7 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
             let Some(failure) = unexpected_failure(listing) else { continue };
             let text = format!("the {} of `{}` were not read: {failure}", info.plural, listing.server);
             // The estate shows this gap by itself, unless an older result fills it.
-            if instance.complete(info.part).is_none() {
+            if info.part.is_optional() || instance.complete(info.part).is_none() {
                 notes.harmless_gaps.insert(text.clone());
             }
             notes.push_finding(&listing.place(), text);

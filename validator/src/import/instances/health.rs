@@ -20,7 +20,8 @@ const EXPIRY_NOTICE: i64 = 30 * 24 * 60;
 /// The age from which a transaction is long, in minutes (assumed).
 const LONG_TRANSACTION: i64 = 10;
 
-pub(super) fn add(group: &Group<'_>, inventory: &mut Inventory, notes: &mut Notes) {
+/// `with_space` names the replicas whose free space was read in full.
+pub(super) fn add(group: &Group<'_>, with_space: &[&String], inventory: &mut Inventory, notes: &mut Notes) {
     let databases = group.databases.iter().map(|name| folded(name)).collect();
     for replica in &group.replicas {
         let listing = replica.instance.and_then(|one| one.all_listings().next());
@@ -32,6 +33,7 @@ pub(super) fn add(group: &Group<'_>, inventory: &mut Inventory, notes: &mut Note
             writer.add_system_access(notes);
             writer.add_endpoint();
             writer.add_databases();
+            writer.checked.extend(with_space.contains(&&replica.name).then_some(ReplicaCheck::Space));
             writer.add_checked();
         }
     }

@@ -22,6 +22,7 @@ mod permissions;
 mod roster;
 mod settings;
 mod side;
+mod space;
 mod stored;
 mod truncation;
 mod visit;
@@ -154,6 +155,7 @@ pub(super) fn add_instances(
         objects.into_iter().map(|one| Group::new(one, inventory, &instances, &ages)).collect();
     let strangers = gaps::report(&instances, &groups, notes);
     let evidence: Vec<_> = groups.iter().map(evidence::Evidence::of).collect();
+    let readings = space::read(&instances, &ages);
     for (group, own) in groups.iter().zip(&evidence).filter(|(group, _)| group.instances().next().is_some()) {
         for kind in group.kinds() {
             compare::Comparison { group, kind, evidence: own, all_evidence: &evidence }.add(inventory, notes);
@@ -162,7 +164,8 @@ pub(super) fn add_instances(
         needs::add_database_settings(group, inventory);
         needs::add_backup_jobs(group, inventory);
         needs::add_collations(group, inventory);
-        health::add(group, inventory, notes);
+        let with_space = space::add(group, &readings, inventory);
+        health::add(group, &with_space, inventory, notes);
         settings::add_redo_times(group, inventory);
         settings::add_direct_clients(group, inventory);
         settings::add_readers(group, inventory);

@@ -30,6 +30,8 @@ pub(super) enum Part {
     Endpoint,
     Health,
     Transactions,
+    Space,
+    LogRates,
 }
 
 pub(super) struct PartInfo {
@@ -55,6 +57,8 @@ pub(super) const PARTS: &[PartInfo] = &[
     PartInfo { part: Part::Endpoint, keyword: "endpoint", plural: "endpoints", right: Right::ViewAnyDefinition },
     PartInfo { part: Part::Health, keyword: "health", plural: "database states", right: Right::ViewAnyDefinition },
     PartInfo { part: Part::Transactions, keyword: "transaction", plural: "open transactions", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::Space, keyword: "space", plural: "file sizes and volumes", right: Right::ViewAnyDefinition },
+    PartInfo { part: Part::LogRates, keyword: "log-rate", plural: "sizes of log backups", right: Right::ReadBackups },
     PartInfo { part: Part::Users, keyword: "user", plural: "database users", right: Right::OpenDatabases },
     PartInfo { part: Part::Sessions, keyword: "session", plural: "sessions", right: Right::ViewServerState },
 ];
@@ -66,6 +70,11 @@ impl Part {
     pub(super) const LOGINS: Part = Part::Objects(ServerObjectKind::Login);
     pub(super) const JOBS: Part = Part::Objects(ServerObjectKind::Job);
     pub(super) const DATABASES: Part = Part::Objects(ServerObjectKind::Database);
+
+    /// Returns whether it serves only an estimate, so that a gap in it changes no verdict and no exit code.
+    pub(super) fn is_optional(self) -> bool {
+        matches!(self, Part::Space | Part::LogRates)
+    }
 
     /// Reads the name in the row that ends a part. The text of an error can follow it.
     pub(super) fn named(cell: &str) -> Option<Part> {

@@ -31,6 +31,7 @@ fn width(cell: &str) -> usize {
 
 impl<'a> Cells<'a> {
     pub(super) fn new(rows: impl Iterator<Item = &'a InstanceFact>) -> Cells<'a> {
+        let rows = rows.filter(|row| !row.subject.has_number_lists());
         Cells(rows.flat_map(|row| [row.name.as_str(), row.detail.as_str()]).collect())
     }
 
@@ -42,8 +43,9 @@ impl<'a> Cells<'a> {
 
     /// Returns the width at which all columns of a result end, if one of its widest cells shows that they do.
     fn column_limit(&self, rows: &[InstanceFact]) -> Option<usize> {
-        let queried =
-            rows.iter().filter(|row| !matches!(row.subject, Subject::Listed(_) | Subject::Lacks(_)));
+        let queried = rows.iter().filter(|row| {
+            !matches!(row.subject, Subject::Listed(_) | Subject::Lacks(_)) && !row.subject.has_number_lists()
+        });
         let cells = queried.flat_map(|row| [&row.state, &row.detail, &row.name]);
         let widest = cells.clone().map(|cell| width(cell)).max()?;
         let is_truncated = |cell: &String| {

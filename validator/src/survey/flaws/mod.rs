@@ -5,6 +5,7 @@ mod health;
 mod instances;
 mod network;
 mod replicas;
+mod space;
 
 use std::collections::BTreeSet;
 
@@ -35,6 +36,7 @@ pub(crate) struct FlawFacts {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Flaws {
     pub(crate) found: Vec<FlawFacts>,
+    pub(crate) space: space::SpaceFacts,
     pub(crate) checked_starts: Vec<Placement>,
     pub(crate) checked_data: Vec<Placement>,
     pub(crate) checked_builds: Vec<Placement>,
@@ -78,6 +80,7 @@ impl Survey {
                     _ => {}
                 }
             }
+            search.check_space();
             Flaws { clustered_engines: self.find_clustered_engines(), ..search.flaws }
         })
     }

@@ -1,7 +1,7 @@
 //! The clauses of `SELECT`.
 
 use super::{Parsed, Parser};
-use crate::tsql::query::{Expr, Output, Query, Rows, Select, SortKey, Source};
+use crate::tsql::query::{Expr, Operator, Output, Query, Rows, Select, SortKey, Source};
 use crate::tsql::tokens::{Kind, Token};
 
 /// The most tables in one `FROM`, and the most columns in one list.
@@ -130,11 +130,32 @@ impl Parser<'_> {
                 sources.push(Source { on: Some(self.condition()?), is_left_join, ..source });
             } else if self.eat(",") || self.eat("CROSS JOIN") {
                 sources.push(self.source()?);
+            } else if self.eat("CROSS APPLY SYS . DM_OS_VOLUME_STATS") {
+                sources.push(self.volume_stats()?);
             } else {
                 return Ok(sources);
             }
         }
         Err(self.unsupported(&format!("more than {MAX_SOURCES} tables in a query")))
+    }
+
+    /// The function returns its two arguments as columns, so a call is a join with its results for all files.
+    fn volume_stats(&mut self) -> Parsed<Source> {
+        let arguments = self.in_parentheses(|parser| {
+            let database = parser.value()?;
+            parser.expect(",")?;
+            Ok([("database_id", database), ("file_id", parser.value()?)])
+        })?;
+        let has_alias = self.eat("AS") || self.sees_identifier();
+        let alias = if has_alias { self.identifier()? } else { "dm_os_volume_stats".to_owned() };
+        let conditions = arguments.map(|(name, value)| {
+            Expr::Apply(
+                Operator::EQUAL,
+                vec![Expr::Column { table: alias.clone(), name: name.to_owned() }, value],
+            )
+        });
+        let on = Some(Expr::Apply(Operator::And, conditions.into()));
+        Ok(Source { rows: Rows::View("sys.dm_os_volume_stats()".to_owned()), alias, on, is_left_join: false })
     }
 
     fn source(&mut self) -> Parsed<Source> {

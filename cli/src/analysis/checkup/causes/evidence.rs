@@ -135,7 +135,10 @@ impl Evidence {
     fn reads_as_much_as(&self, other: &Evidence) -> bool {
         let warnings = self.import_warnings.as_ref().zip(other.import_warnings.as_ref());
         // These two come and go with the state of a replica or a takeover, whatever was read.
-        let mut unread = self.unread.iter().filter(|one| !matches!(one.check, Check::Lag | Check::Cell(_)));
+        let unread = self.unread.iter().filter(|one| !matches!(one.check, Check::Lag | Check::Cell(_)));
+        let mut unread = unread.filter(
+            |one| !matches!(one.check, Check::Flaw(FlawCheck::Replica(check)) if check.is_optional()),
+        );
         warnings.is_some_and(|(own, others)| own.is_subset(others)) && unread.all(|one| !other.has_made(one))
     }
 

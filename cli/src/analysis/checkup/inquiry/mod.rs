@@ -125,6 +125,11 @@ impl<'a> Inquiry<'a> {
         }
     }
 
+    /// Returns the roles that the question can be about.
+    pub(crate) fn roles(&self) -> Vec<GroupId> {
+        self.question.roles_of(None)
+    }
+
     /// Whether the files have a role of the kind that the question is about.
     pub(crate) fn has_subject(&self) -> bool {
         !self.question.roles_of(None).is_empty()

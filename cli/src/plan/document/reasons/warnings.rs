@@ -35,6 +35,7 @@ pub(super) fn lasts(warning: &PlanWarning) -> bool {
         | OneAddressInDns(_)
         | PendingFailback(_) => true,
         PossiblyRenamedDisk { .. }
+        | ShortLog(_)
         | CommitsWait { .. }
         | FailoverDetour { .. }
         | NoCheckpointCmdlets(_)
@@ -60,6 +61,7 @@ pub(super) fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | AddressUnreachable { .. }
         | CoordinatorLost(_)
         | Unready(_)
+        | ShortLog(_)
         | CommitsWait { .. }
         | FailoverDetour { .. }
         | PossiblyRenamedDisk { .. }
@@ -146,6 +148,7 @@ fn describe_dns_wait(wait: DnsWait) -> String {
 pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> SafetyCheckProblemV1 {
     match caution {
         PlanWarning::Unready(target) => crate::plan::document::takeover::describe_target(target),
+        PlanWarning::ShortLog(one) => crate::plan::document::side_effects::describe_short_log(one),
         PlanWarning::SideEffect(one) => crate::plan::document::side_effects::describe(one),
         PlanWarning::Group { group, warning } => {
             let (kind, _, template) = groups::describe_warning(GROUP, warning);

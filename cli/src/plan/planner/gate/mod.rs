@@ -5,6 +5,7 @@ mod cloud;
 mod core_resources;
 mod dr_test;
 mod harms;
+pub(crate) mod held_logs;
 mod moves;
 mod names;
 mod ports;
@@ -45,6 +46,8 @@ pub(crate) struct SafetyGate {
     pub(crate) hard_blockers: Vec<HardPlanBlocker>,
     pub(crate) overridable_blockers: Vec<OverridableBlocker>,
     pub(crate) warnings: Vec<PlanWarning>,
+    /// The most urgent log that a step holds, unless a warning has it.
+    pub(crate) held_log: Option<held_logs::StepHeldLog>,
     pub(crate) uncertainties: Vec<PlanUncertainty>,
     pub(crate) deciding_facts: BTreeSet<DecidingFact>,
     /// The validation findings that the plan introduces, but that do not block it.
@@ -114,6 +117,7 @@ impl SafetyGate {
         gate.add_move_warnings(&rehearsal.moves);
         gate.check_replicas(differences, steps, order.blocked.is_none().then_some(end));
         gate.check_side_effects(&rehearsal.side_effects);
+        gate.check_held_logs(steps, &rehearsal.side_effects);
         gate.check_replaced_objects(steps);
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);

@@ -7,6 +7,7 @@ use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::LostCoordinator;
 use callboard_sim::impact::readiness::MetObjection;
+use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_sim::verdict::{HarmKind, RunEffects};
@@ -301,19 +302,28 @@ pub(crate) enum PlanWarning {
     },
     /// A role moves again in its next failback window.
     PendingFailback(String),
+    ShortLog(Box<super::held_logs::ShortLog>),
     Unready(Box<UnreadyTarget>),
 }
 
 impl PlanWarning {
+    pub(super) fn flaw(&self) -> Option<&Flaw> {
+        if let PlanWarning::Unready(target) = self { target.met.objection.flaw() } else { None }
+    }
+
     /// Returns whether the warning makes the verdict conditional. Readers, backups and the like do not.
     pub(crate) fn is_condition(&self) -> bool {
-        !matches!(
-            self,
-            PlanWarning::SideEffect(_)
-                | PlanWarning::OneAddressInDns(_)
-                | PlanWarning::SeveralAddressesInDns(_)
-                | PlanWarning::Group { warning: GroupWarning::BasicBackupPriority(_), .. }
-        )
+        let is_about_space =
+            |flaw: &Flaw| matches!(flaw.kind, FlawKind::LogRoomShort | FlawKind::VolumeSmaller);
+        !self.flaw().is_some_and(is_about_space)
+            && !matches!(
+                self,
+                PlanWarning::SideEffect(_)
+                    | PlanWarning::ShortLog(_)
+                    | PlanWarning::OneAddressInDns(_)
+                    | PlanWarning::SeveralAddressesInDns(_)
+                    | PlanWarning::Group { warning: GroupWarning::BasicBackupPriority(_), .. }
+            )
     }
 }
 

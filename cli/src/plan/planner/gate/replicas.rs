@@ -76,7 +76,7 @@ impl SafetyGate {
                 (SideEffect::NotWorking(_), _) => {
                     self.overridable_blockers.push(OverridableBlocker::NotWorking(one.clone()));
                 }
-                // A suspended or older replica has a warning of its own.
+                // `check_held_logs` takes all groups of an instance together.
                 (SideEffect::LogHeld(_), _) => {}
                 (effect, Some(_)) if !effect.matters_briefly() => {}
                 _ => self.warnings.push(PlanWarning::SideEffect(one.clone())),

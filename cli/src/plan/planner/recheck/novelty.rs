@@ -104,6 +104,7 @@ fn of_warning(warning: &mut PlanWarning) -> Novelty<'_> {
         | CoordinatorLost(_)
         | SsisdbInAvailabilityGroup(_)
         | PendingFailback(_) => Novelty::News(Vec::new()),
+        ShortLog(log) => Novelty::News(log.steps.iter_mut().collect()),
         PossiblyRenamedDisk { .. }
         | Release(_)
         | Group { .. }
@@ -197,9 +198,11 @@ fn has_much_more_redo(approved: &UnreadyTarget, today: &UnreadyTarget) -> bool {
 }
 
 fn covers_warning(approved: &PlanWarning, today: &PlanWarning) -> bool {
-    use PlanWarning::{ReducedRedundancy, SideEffect};
+    use PlanWarning::{ReducedRedundancy, ShortLog, SideEffect};
     match (approved, today) {
         (SideEffect(old), SideEffect(new)) => same_name(&old.group, &new.group) && old.effect == new.effect,
+        // The time differs in every export.
+        (ShortLog(old), ShortLog(new)) => new.subjects.is_subset(&old.subjects),
         // The nodes and roles at risk vary with the placement of the day.
         (
             ReducedRedundancy { step: old, can_lose_data: could_lose, .. },

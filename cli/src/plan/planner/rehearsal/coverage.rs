@@ -80,6 +80,8 @@ impl Coverage {
             | OtherCollation
             | NoBackupJob
             | NoLogBackup
+            | LogRoomShort
+            | VolumeSmaller
             | OlderBuild
             | NewerBuild
             | EndpointCertificateExpiring => Coverage::Unreadable(Unreadable::NeedsWholeExport),

@@ -19,6 +19,7 @@ mod groups;
 mod needs;
 pub(super) mod objects;
 mod server;
+mod space;
 
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::LiveCluster;
@@ -98,7 +99,10 @@ const VIEWS: &[(&str, View, SqlVersion)] = {
         ("dm_clr_appdomains", needs::app_domains, Sql2005),
         ("configurations", needs::configurations, Sql2005),
         ("dm_server_registry", needs::startup_parameters, Sql2012),
-        ("master_files", needs::files, Sql2005),
+        ("master_files", space::files, Sql2005),
+        ("dm_os_volume_stats()", space::volumes, Sql2012),
+        ("dm_os_performance_counters", space::counters, Sql2005),
+        ("dm_os_sys_info", space::start_time, Sql2012),
     ]
 };
 

@@ -96,8 +96,8 @@ pub(super) fn startup_parameters(viewer: Viewer<'_>) -> Table {
     table!(has_flag.then_some("-T1448"), |parameter| { value_name: "SQLArg3", value_data: parameter })
 }
 
-/// Returns a file in each folder that the estate states: of master, of tempdb, and of the first user database.
-pub(super) fn files(viewer: Viewer<'_>) -> Table {
+/// Returns each folder that the estate states, with the id of a database: of master, of tempdb, and of the first user database.
+pub(super) fn folders(viewer: Viewer<'_>) -> Vec<(i64, String)> {
     let instance = viewer.instance.instance_name().unwrap_or(DEFAULT_INSTANCE);
     let installation = viewer.instance.node(viewer.cluster).map(|node| Installation {
         cluster: viewer.cluster,
@@ -107,10 +107,7 @@ pub(super) fn files(viewer: Viewer<'_>) -> Table {
     let databases = installation.into_iter().flat_map(|it| {
         [(1_i64, it.folders(Key::SystemFolders)), (2, it.tempdb_folders()), (5, it.folders(Key::DataFolders))]
     });
-    let files =
-        databases.flat_map(|(number, folders)| folders.into_iter().map(move |folder| (number, folder)));
-    table!(files, |(number, folder)| {
-        database_id: number,
-        physical_name: format!(r"{}\file{number}.mdf", folder.trim_end_matches('\\')),
-    })
+    databases
+        .flat_map(|(number, folders)| folders.into_iter().map(move |folder| (number, folder.to_owned())))
+        .collect()
 }

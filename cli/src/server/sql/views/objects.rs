@@ -224,27 +224,45 @@ pub(super) fn job_steps(viewer: Viewer<'_>) -> Table {
 }
 
 /// Unless its backups are stated, each replica has a backup job that honors the preference.
+fn backed_up<'a>(local: Member<'a>, viewer: Viewer<'a>) -> Vec<&'a str> {
+    match &local.view.estate.replicas[local.id].log_backups {
+        Some(stated) => stated.iter().map(String::as_str).collect(),
+        None if local.is_preferred_for_backups(viewer) => local.databases(),
+        // Only `log-backups` says that backups are missing. A job need not honor the preference.
+        None if local.is_primary()
+            && local.view.group.replicas.iter().all(|id| {
+                local.view.estate.replicas[*id].log_backups.is_none()
+                    && !Member { id: *id, ..local }.is_preferred_for_backups(viewer)
+            }) =>
+        {
+            local.databases()
+        }
+        None => Vec::new(),
+    }
+}
+
+/// The first replica that takes backups has the history behind the stated rates. No other backup has a size.
 pub(super) fn backups(viewer: Viewer<'_>) -> Table {
-    let databases =
-        viewer.locals().flat_map(|local| match &local.view.estate.replicas[local.id].log_backups {
-            Some(stated) => stated.iter().map(String::as_str).collect(),
-            None if local.is_preferred_for_backups(viewer) => local.databases(),
-            // Only `log-backups` says that backups are missing. A job need not honor the preference.
-            None if local.is_primary()
-                && local.view.group.replicas.iter().all(|id| {
-                    local.view.estate.replicas[*id].log_backups.is_none()
-                        && !Member { id: *id, ..local }.is_preferred_for_backups(viewer)
-                }) =>
-            {
-                local.databases()
+    let mut rows = Vec::new();
+    for local in viewer.locals() {
+        let mut earlier = local.view.group.replicas.iter().take_while(|id| **id != local.id);
+        let is_first = earlier.all(|id| backed_up(Member { id: *id, ..local }, viewer).is_empty());
+        for database in backed_up(local, viewer) {
+            match super::space::backup_history(local, database).filter(|_| is_first) {
+                Some(history) => {
+                    rows.extend(history.into_iter().map(|(hours, size)| (database, hours, Some(size))))
+                }
+                None => rows.push((database, 0, None)),
             }
-            None => Vec::new(),
-        });
-    table!(databases, |database| {
+        }
+    }
+    table!(rows, |(database, hours, size)| {
         database_name: database,
+        server_name: viewer.server_name(),
         r#type: "L",
         is_copy_only: false,
-        backup_finish_date: Value::Time(viewer.now() - LAST_BACKUP_AGE_MS),
+        backup_finish_date: Value::Time(viewer.now() - LAST_BACKUP_AGE_MS - hours * 3_600_000),
+        backup_size: size,
     })
 }
 

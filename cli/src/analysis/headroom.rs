@@ -1,0 +1,47 @@
+//! How long the logs of a cluster last: as it is, and after the loss of each replica.
+
+use callboard_sim::impact::headroom::HeldLog;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::world::World;
+
+/// Both lists have the most urgent first.
+pub(crate) struct Outlook {
+    pub(crate) now: Vec<HeldLog>,
+    pub(crate) after_loss: Vec<HeldLog>,
+}
+
+impl Outlook {
+    pub(crate) fn of(estate: &Estate, world: &World) -> Outlook {
+        let mut hosts = Vec::new();
+        for nodes in estate.replicas.ids().map(|id| estate.replica_nodes(id)) {
+            if !hosts.contains(&nodes) {
+                hosts.push(nodes);
+            }
+        }
+        let now = HeldLog::now(estate, world);
+        let mut after_loss = after_each_loss(estate, world, hosts);
+        after_loss.retain(|one| !now.contains(one));
+        Outlook { now, after_loss }
+    }
+
+    pub(crate) fn most_urgent(&self) -> Option<&HeldLog> {
+        self.now.iter().chain(&self.after_loss).min_by_key(|one| one.urgency())
+    }
+}
+
+/// Lists the logs that are held if these sets of nodes are lost one at a time, the most urgent first.
+pub(crate) fn after_each_loss(
+    estate: &Estate,
+    world: &World,
+    losses: impl IntoIterator<Item = NodeSet>,
+) -> Vec<HeldLog> {
+    let mut all =
+        Vec::from_iter(losses.into_iter().flat_map(|lost| HeldLog::after_loss(estate, world, lost)));
+    all.sort_by_key(HeldLog::urgency);
+    all
+}
+
+pub(crate) fn has_log_sizes(estate: &Estate) -> bool {
+    estate.availability_groups.iter().any(|group| !group.logs.read.is_empty())
+}

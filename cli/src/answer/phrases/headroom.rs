@@ -1,0 +1,128 @@
+//! Statements on how long a replica may stay down before a log is full.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::headroom::{Headroom, HeldLog};
+use callboard_sim::model::availability_group::Replica;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::replica_health::ReplicaCheck;
+use callboard_sim::model::scenario::Scenario;
+use callboard_sim::world::World;
+
+use super::wording::quoted_group_name;
+use crate::analysis::headroom::{Outlook, has_log_sizes};
+use crate::answer::{Answer, Statement};
+use crate::json::parts::LabelV1;
+use crate::text::headroom::{NOT_CHECKED, describe, describe_basis, name_absent};
+use crate::text::phrases::{display_host, join_list, name_few, quoted_name, singular_or_plural};
+use crate::text::printable;
+
+const MAX_LISTED: usize = 2;
+const ANY_PRIMARY: &str = "the primary";
+
+/// `when` begins the clause. Returns `None` if the free space is not known.
+pub(crate) fn state(label: LabelV1, when: &str, held: &HeldLog) -> Option<Statement> {
+    let headroom = held.headroom.as_ref()?;
+    let clause = format!("{when}, {}", describe(headroom, &display_host(&held.primary)));
+    Some(Statement::new(label, clause).with_remarks([describe_basis(headroom)]))
+}
+
+pub(crate) fn state_unmeasured() -> Statement {
+    Statement::new(LabelV1::Note, format!("the primary's log grows while a replica is down; {NOT_CHECKED}"))
+}
+
+pub(crate) fn while_absent(held: &HeldLog) -> String {
+    match held.absent.len() {
+        0 => "if no log is truncated".to_owned(),
+        count => format!("while {} {} no data", name_absent(held), singular_or_plural(count, "gets", "get")),
+    }
+}
+
+/// Returns whether an answer should say that the free space of a replica is not known. A typed estate without any
+/// sizes does not ask for it.
+pub(crate) fn is_unread(estate: &Estate, replica: &Replica) -> bool {
+    replica.is_unchecked(ReplicaCheck::Space)
+        || replica.health.checked.is_empty() && replica.health.disk_space.is_empty() && has_log_sizes(estate)
+}
+
+/// Names the replicas with gaps in their figures, where there are figures at all.
+pub(crate) fn add_unread(answer: &mut Answer, estate: &Estate) {
+    let unread = estate.replicas.iter().filter(|one| is_unread(estate, one));
+    let servers = BTreeSet::from_iter(unread.map(|one| display_host(&one.server_name)));
+    if !servers.is_empty() {
+        answer.state(
+            LabelV1::NotChecked,
+            [format!("some log sizes, rates or free space on {}", join_list(servers, "and"))],
+        );
+    }
+}
+
+/// These logs were growing already when they were measured.
+fn add_growing(answer: &mut Answer, estate: &Estate, all: &[HeldLog]) {
+    let statements = all.iter().filter_map(|held| {
+        let own = estate.replicas.iter().find(|one| one.server_name == held.primary);
+        let time = printable(own.and_then(|one| one.read_at.as_deref()).unwrap_or("the time of the export"));
+        Some(vec![
+            state(LabelV1::Risk, &while_absent(held), held)?.with_remarks([format!("counted from {time}")]),
+        ])
+    });
+    answer.add_first(MAX_LISTED, statements.collect());
+}
+
+pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outlook) {
+    let Some(first) = outlook.most_urgent() else { return };
+    if first.headroom.is_none() {
+        return answer.add(state_unmeasured());
+    }
+    add_growing(answer, estate, &outlook.now);
+    let known = outlook.after_loss.iter().filter_map(|held| {
+        let headroom = held.headroom.as_ref()?;
+        Some((held, headroom, [describe(headroom, ANY_PRIMARY), describe_basis(headroom)]))
+    });
+    let known = Vec::from_iter(known);
+    let mut bases = BTreeSet::new();
+    let notes = known.chunk_by(|one, other| one.2 == other.2).map(|alike| {
+        let (first, headroom, [_, basis]) = &alike[0];
+        let absent = join_list(BTreeSet::from_iter(alike.iter().map(|(held, ..)| name_absent(held))), "or");
+        let is_one = alike.iter().all(|(held, ..)| held.primary == first.primary);
+        let server = if is_one { display_host(&first.primary) } else { ANY_PRIMARY.to_owned() };
+        let clause = format!("without {absent}, {}", describe(headroom, &server));
+        vec![Statement::new(LabelV1::Note, clause).with_remarks(bases.insert(basis).then(|| basis.clone()))]
+    });
+    answer.add_first(MAX_LISTED, notes.collect());
+    add_unread(answer, estate);
+}
+
+/// Adds the logs that are held at the end of a run.
+pub(crate) fn add_to_run(answer: &mut Answer, estate: &Estate, all: &[HeldLog]) {
+    let Some(first @ HeldLog { headroom: Some(headroom), .. }) = all.first() else { return };
+    let risks = all.iter().map(|held| Vec::from_iter(state(LabelV1::Risk, &while_absent(held), held)));
+    answer.add_first(MAX_LISTED, risks.collect());
+    add_unread(answer, estate);
+    if headroom.time().is_none_or(|time| time <= Headroom::HORIZON) {
+        let absent = name_absent(first);
+        answer.add(Statement::to_do(format!(
+            "before the log is full, bring {absent} back, {}, or remove {absent} from {}",
+            headroom.limit().describe_fix(quoted_name),
+            name_few(first.groups.iter().map(|group| quoted_group_name(estate, *group)).collect(), "and")
+        )));
+    }
+}
+
+/// Adds the time that is left to somebody who asks about a growing log in one of `roles`.
+pub(crate) fn add_to_inquiry(answer: &mut Answer, estate: &Estate, roles: &[GroupId]) {
+    if !has_log_sizes(estate) {
+        return;
+    }
+    let world = World::new(&Scenario::without_script(estate.clone()));
+    let is_meant =
+        |held: &HeldLog| held.groups.iter().any(|group| roles.contains(&estate.resources[*group].group));
+    let mut all = HeldLog::now(estate, &world);
+    if !all.iter().any(is_meant) {
+        all = HeldLog::of_all(estate, &world);
+    }
+    all.retain(is_meant);
+    add_growing(answer, estate, &all);
+    add_unread(answer, estate);
+}

@@ -1,0 +1,32 @@
+//! The time until a log is full, at the end of a run or while it restarts a node.
+
+use callboard_sim::impact::headroom::HeldLog;
+use callboard_sim::model::ids::NodeSet;
+
+use super::AssessedRun;
+use crate::analysis::headroom::{after_each_loss, has_log_sizes};
+use crate::answer::Answer;
+use crate::answer::phrases::headroom;
+use crate::json::parts::LabelV1;
+use crate::text::headroom::name_absent;
+
+impl AssessedRun<'_> {
+    pub(super) fn held_logs(&self) -> Vec<HeldLog> {
+        if has_log_sizes(self.estate()) { HeldLog::now(self.estate(), &self.run.last) } else { Vec::new() }
+    }
+
+    pub(super) fn add_headroom(&self, answer: &mut Answer, at_end: &[HeldLog]) {
+        if !has_log_sizes(self.estate()) {
+            return;
+        }
+        headroom::add_to_run(answer, self.estate(), at_end);
+        let estate = self.scenario.estate_version(self.initial_state.estate);
+        let restarted = self.restarted_nodes().into_iter().map(NodeSet::of);
+        if let Some(first) = after_each_loss(estate, self.initial_state, restarted).first()
+            && at_end.iter().all(|held| first.urgency() < held.urgency())
+        {
+            answer.add_all(headroom::state(LabelV1::Note, &format!("without {}", name_absent(first)), first));
+            headroom::add_unread(answer, estate);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! Words the time until a log is full, for answers and plans alike.
+
+use callboard_sim::impact::headroom::{Headroom, HeldLog, describe_size};
+
+use super::phrases::{display_host, join_list, name_few, quoted_name, singular_or_plural};
+
+pub(crate) const NOT_CHECKED: &str = "free space was not checked";
+
+pub(crate) fn name_absent(held: &HeldLog) -> String {
+    join_list(held.absent.iter().map(|name| display_host(name)), "and")
+}
+
+/// Says when writes stop and why, or else how much room there is. `server` is the primary, ready for display.
+pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
+    let limit = headroom.limit().describe(quoted_name);
+    let Some(time) = headroom.time() else {
+        return format!("{server} has room for {} more of log, until {limit}", describe_size(headroom.room));
+    };
+    let peak = headroom.describe_peak().map(|peak| format!(" ({peak} at the peak rate)")).unwrap_or_default();
+    format!("writes on {server} stop after {}{peak}, when {limit}", headroom.describe_time(time))
+}
+
+/// Says what the figure rests on, and what it leaves out.
+pub(crate) fn describe_basis(headroom: &Headroom) -> String {
+    let basis = match headroom.time() {
+        Some(_) => format!("an estimate from {}, if nothing else grows", headroom.describe_basis()),
+        None => "the time was not checked: an estimate needs a day of log backups or of uptime".to_owned(),
+    };
+    if headroom.left_out.is_empty() {
+        return basis;
+    }
+    let names = name_few(headroom.left_out.iter().map(|name| quoted_name(name)).collect(), "and");
+    format!("{basis}; {names} {} not checked", singular_or_plural(headroom.left_out.len(), "was", "were"))
+}
