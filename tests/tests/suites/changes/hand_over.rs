@@ -168,6 +168,8 @@ const DISCLOSED: &[(&str, &str)] = &[
     ("databases with their settings", "sys.databases sys.database_recovery_status"),
     ("backup times", "dbo.backupset"),
     ("open transactions", "sys.dm_tran_"),
+    ("log counters", "sys.dm_os_performance_counters sys.dm_os_sys_info"),
+    ("volumes with their free space", "sys.dm_os_volume_stats"),
     ("CLR and master keys", "sys.dm_clr_appdomains sys.master_key_passwords"),
     ("logins and their SIDs", "sys.server_principals"),
     ("members of server roles", "sys.server_role_members"),
