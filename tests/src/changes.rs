@@ -31,7 +31,7 @@ pub fn erp(patches: &[&str]) -> Change {
     let mut estate: Table = read("estate.toml").parse().expect("an estate is TOML");
     patches.iter().for_each(|patch| lay_over(&mut estate, patch.parse().expect("a patch is TOML")));
     let change = Change::between(&estate.to_string(), "");
-    for name in ["local.reg", "local.ini.xml"] {
+    for name in ["local.reg", "local.ini.xml", "two-folders.ini.xml"] {
         change.write(name, &read(name));
     }
     change

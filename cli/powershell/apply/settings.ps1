@@ -4,7 +4,7 @@
 
 filter Select-Name([string]$Name) { if ([string]::Equals($_.Name, $Name, 'OrdinalIgnoreCase')) { $_ } }
 
-function Find-Resource([string]$Name) { Get-ClusterResource | Select-Name $Name }
+function Find-Resource([string]$Name) { @(Get-ClusterResource; Get-ClusterSharedVolume) | Select-Name $Name }
 
 function Find-Node([string]$Name) { Get-ClusterNode | Select-Name $Name }
 

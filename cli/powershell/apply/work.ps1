@@ -86,7 +86,7 @@ function Assert-Confirmed($Changes, [int]$Made) {
 
 function Add-Unverified($Changes) {
     # For the last message: what rests on your word.
-    $unread = @($Changes | Where-Object { $_.IsWork -and -not (Test-Readable $_) -and ($Run.Standing -eq 0 -or $_.Mark -eq 'done') -and (Test-Needed $_.Work) })
+    $unread = @($Changes | Where-Object { $_.IsWork -and -not ($_.Do -and $_.Work.IfAny) -and -not (Test-Readable $_) -and ($Run.Standing -eq 0 -or $_.Mark -eq 'done') -and (Test-Needed $_.Work) })
     if ($unread) { $Result.unverified += "step $(Get-StepList $unread)" }
 }
 
@@ -151,7 +151,8 @@ function Invoke-Work($Change, $Way) {
     }
     $isShown = if ($Change.Read) { Test-Shown $Change $Way } else { [bool]$all }
     if ($Change.Read -and $all) { $remark += " If that takes you more than $ConfirmationMinutes min, first run this script again, so that it repeats its checks." }
-    if (-not (Test-Needed $Way.Work)) { Say '          Skipped: there are no packages to copy.' }
+    if ($Way.Command -and -not $all) { Register-Command; & $Way.Command | Out-Null }
+    elseif (-not (Test-Needed $Way.Work)) { Say '          Skipped: there are no packages to copy.' }
     elseif ($open -or -not $isShown) { Request-Work $Change $Way.Work $open $remark }
     $Change.Mark = if (-not $Undo) { 'done' }
     Save-Mark

@@ -1,9 +1,10 @@
 //! Finds what has become of SSIS in a run: where it runs, what it has loaded, and who reaches its packages.
 
-use callboard_sim::clients::{RequestVerdict, evaluate_client_request, ssis_service_on_node};
+use callboard_sim::clients::{RequestVerdict, ssis_service_on_node};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{ClientId, NodeId};
 use callboard_sim::model::verb::{Request, RequestAction, StoreName};
+use callboard_sim::second_hop::follow::decide_request;
 use callboard_sim::ssis::{EffectiveConfig, effective_config, running_service_and_config};
 use callboard_sim::world::{LoadedSsisConfig, World};
 
@@ -63,7 +64,7 @@ fn package_requests(estate: &Estate, before: &World, after: &World) -> Vec<Packa
         for store in [StoreName::Msdb, StoreName::FileSystem] {
             let request = Request { store, action: RequestAction::List, package: None };
             let [earlier, later] =
-                [before, after].map(|world| evaluate_client_request(estate, world, client, request));
+                [before, after].map(|world| decide_request(estate, world, client, request).answer);
             // The default folder has the same path on each node, but other packages.
             let is_other_store = later.verdict == RequestVerdict::Allowed
                 && earlier.verdict == RequestVerdict::Allowed

@@ -22,6 +22,14 @@ pub(crate) fn simulate(estate: &Estate, mode: KdcMode, selection: &Selection) ->
     table_in_states(estate, mode, selection, &state_of)
 }
 
+/// Returns the verdicts of `hop` for each client and store, with the roles where they are.
+pub(crate) fn verdicts_today(estate: &Estate) -> Vec<RequestVerdict> {
+    match simulate(estate, KdcMode::Windows, &Selection { as_stated: true, ..Selection::default() }) {
+        Some(rows) => rows.iter().map(|row| row.followed.answer.verdict).collect(),
+        None => vec![RequestVerdict::Unknown],
+    }
+}
+
 /// Moves the roles as `what-if` does, because the order in which resources start decides what clustered SSIS loads.
 /// After a crash a disk comes online later, so that state counts if it is worse. Returns `None` if the order cannot
 /// matter, or a role does not arrive.
@@ -70,6 +78,7 @@ pub(crate) fn concerns_everybody(estate: &Estate, row: &Row) -> bool {
         RequestVerdict::Allowed
         | RequestVerdict::DeniedDoubleHop
         | RequestVerdict::DeniedDcom
+        | RequestVerdict::DeniedLogon
         | RequestVerdict::DeniedPermission
         | RequestVerdict::MissingPackage => false,
     }

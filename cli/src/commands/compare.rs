@@ -101,15 +101,12 @@ fn measure_layouts(
     let unnamed = Request { name: None, address: None, ..request };
     let set_up = |layout, request| ssis::set_up(&cluster, layout, request).map_err(explain_obstacle);
     let (same, own) = (set_up(Layout::SameRole, unnamed)?, set_up(Layout::OwnRole, request)?);
-    answer::compare::own_cluster::add_choices(remarks, &path, &cluster, request, [&same, &own]);
+    let outside = set_up(Layout::NotClustered, unnamed)?;
+    answer::compare::own_cluster::add_choices(remarks, &path, &cluster, request, [&same, &own, &outside]);
     let column = |setup: ssis::Setup| {
         measure(path.clone(), LiveCluster::new(setup.desired, ClusterDescription::default())?.estate())
     };
-    Ok(ValuePerEstateV1 {
-        same: column(same)?,
-        different: column(own)?,
-        standalone: Some(column(set_up(Layout::NotClustered, unnamed)?)?),
-    })
+    Ok(ValuePerEstateV1 { same: column(same)?, different: column(own)?, standalone: Some(column(outside)?) })
 }
 
 fn measure(path: String, estate: &Estate) -> Result<Column, Error> {

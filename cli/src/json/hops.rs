@@ -90,6 +90,9 @@ pub struct PackageStoreRequestV1 {
     /// The typed form of `verdict`.
     #[serde(skip)]
     pub outcome: RequestVerdict,
+    #[serde(skip)]
+    #[doc(hidden)]
+    pub caveat: Option<callboard_sim::clients::Caveat>,
     /// The reason for the verdict, in words.
     pub detail: &'static str,
     /// The ids of the rules that determined the verdict.
@@ -263,6 +266,7 @@ fn request_to_json(estate: &Estate, row: &Row) -> PackageStoreRequestV1 {
         steps: request_protocol_exchanges(estate, row),
         verdict: answer.verdict.name(),
         outcome: answer.verdict,
+        caveat: answer.caveat,
         detail: answer.detail,
         rules: answer.rules.to_vec(),
         vendor: (is_double_hop || is_denied).then_some(NOT_SUPPORTED),

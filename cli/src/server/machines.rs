@@ -22,7 +22,7 @@ use serde_json::{Value as Json, json};
 use super::installations::{Installation, find_table};
 use super::language::{WindowsLanguage, service_start_name};
 use super::requests::CmdletRequest;
-use super::{instances, ssis};
+use super::{data_files, instances, ssis};
 
 pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let (estate, world, described) = (cluster.estate(), cluster.simulation().world(), cluster.description());
@@ -33,11 +33,17 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
             world.resources[*one].state == ResourceState::Online && !world.resources[*one].broken
         })
     };
-    let disks = running().map(|one| &estate.resources[one]).filter(|one| one.is_disk());
-    let contents = disks
-        .map(|disk| Volume::Disk(disk.name.clone()))
-        .chain([Volume::Local(name.clone())])
-        .flat_map(|volume| described.file_and_folder_settings(&volume));
+    let shared = estate.resources.pairs().filter(|(disk, one)| {
+        one.is_disk()
+            && world.owner_of(estate, *disk) != id
+            && world.serving(estate, *disk)
+            && described.is_shared_volume(&one.name)
+    });
+    let disks = running()
+        .map(|one| &estate.resources[one])
+        .filter(|one| one.is_disk())
+        .chain(shared.map(|(_, one)| one));
+    let volumes = disks.map(|disk| Volume::Disk(disk.name.clone())).chain([Volume::Local(name.clone())]);
     let installations = Installation::all(cluster, id);
     let has_tempdb = |letter: char| {
         installations
@@ -66,8 +72,8 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     }
     of_instances.extend(ssis::dcom_entries(cluster, id));
     let keys = registry.into_iter().flat_map(|all| all.keys()).map(|key| json!(key));
-    let contents = contents
-        .flat_map(|setting| file_system_entries(cluster, &setting))
+    let contents = volumes
+        .flat_map(|volume| volume_entries(cluster, &volume))
         .chain(ssis::folders_of_setup(cluster, id));
     let is_restart_stated = extras.last_restart_time.is_none() && described.has_restart_pending(name);
     let mut machine = json!({
@@ -90,6 +96,27 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     machine
 }
 
+fn volume_entries(cluster: &LiveCluster, volume: &Volume) -> Vec<Json> {
+    let described = cluster.description();
+    let mut all = data_files::entries(cluster, volume);
+    for setting in described.file_and_folder_settings(volume) {
+        all.extend(file_system_entries(cluster, &setting));
+        if let Setting::File(_, path) = &setting {
+            for reader in described.file_readers(volume, path).unwrap_or_default() {
+                let account = WindowsLanguage::detect(cluster).localized_account(&reader);
+                all.push(json!({ "Path": path, "Account": account, "Rights": "R" }));
+            }
+        }
+    }
+    if let Volume::Disk(disk) = volume {
+        let roots = described.text_values(disk, Key::Volumes);
+        let folders =
+            roots.iter().map(|root| root.trim_end_matches('\\')).filter(|root| root.contains(":\\"));
+        all.extend(folders.map(|root| json!({ "Path": root })));
+    }
+    all
+}
+
 fn file_system_entries(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
     match (setting, cluster.read(setting)) {
         (Setting::File(_, path), Value::File(file)) if file.is_utf16 => {
@@ -103,13 +130,7 @@ fn file_system_entries(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {
                 "Rights": letters.to_string(),
             })]
         }
-        (Setting::Folder(volume, path), _) => cluster
-            .description()
-            .package_files(volume, path)
-            .iter()
-            .map(|package| json!({ "Path": format!("{path}\\{package}.dtsx"), "Text": "" }))
-            .chain([json!({ "Path": path })])
-            .collect(),
+        (Setting::Folder(_, path), _) => vec![json!({ "Path": path })],
         _ => Vec::new(),
     }
 }
@@ -230,7 +251,13 @@ pub(super) fn execute_machine_request(
         }
         "delete-value" => (Setting::RegistryValue { node, key, name }, Value::None),
         "create-folder" => (Setting::Folder(volume?, path), Value::PRESENT),
-        "delete-folder" => (Setting::Folder(volume?, path), Value::None),
+        "delete-folder" => {
+            let volume = volume?;
+            data_files::delete_below(cluster, &volume, &path)?;
+            (Setting::Folder(volume, path), Value::None)
+        }
+        "write-data" => return data_files::set(cluster, &volume?, path, Some(text)),
+        "delete-data" => return data_files::set(cluster, &volume?, path, None),
         "write-file" => (
             Setting::File(volume?, path),
             Value::File(TextFile { text, is_utf16: request.0["utf16"] == true }),

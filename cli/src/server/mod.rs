@@ -12,6 +12,7 @@
 //! The module caches every object, and `changed` has those that differ from the last response, so reading needs no
 //! request. A refusal has `error` instead of `result`. All decisions are made here.
 
+mod data_files;
 mod directory;
 mod installations;
 mod instances;

@@ -1,5 +1,5 @@
 //! Decides a client's request to the SSIS service from the server name, DCOM access, the package store and
-//! Microsoft's double-hop rule. `second_hop` simulates the Kerberos exchange separately.
+//! Microsoft's double-hop rule. `second_hop::follow::decide_request` adds the logon, and has the last word.
 
 use crate::decisions::served::{self, UnservedCause, UnservedStore};
 use crate::decisions::ssis;
@@ -9,7 +9,7 @@ use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
 use crate::model::service::ServiceKind;
 use crate::model::ssis::{FolderStore, SqlTarget, TopLevelFolder};
-use crate::model::storage::{StoreKind, Volume};
+use crate::model::storage::StoreKind;
 use crate::world::{Machine, ResourceState, RunningService, World};
 
 /// The outcome of a client's attempt to connect to the SSIS service.
@@ -46,6 +46,7 @@ pub enum RequestVerdict {
     WrongStore,
     MissingPackage,
     Unknown,
+    DeniedLogon,
 }
 
 impl RequestVerdict {
@@ -54,7 +55,7 @@ impl RequestVerdict {
         !matches!(self, RequestVerdict::Allowed | RequestVerdict::Unknown)
     }
 
-    /// Every result of a client's request except [`RequestVerdict::Unknown`].
+    /// The results that Microsoft's rules for SSIS give, without [`RequestVerdict::Unknown`].
     pub const ALL: [RequestVerdict; 7] = [
         RequestVerdict::Allowed,
         RequestVerdict::DeniedDoubleHop,
@@ -65,6 +66,12 @@ impl RequestVerdict {
         RequestVerdict::MissingPackage,
     ];
 
+    /// Iterates over the results that a scenario can expect.
+    #[doc(hidden)]
+    pub fn known() -> impl Iterator<Item = RequestVerdict> {
+        RequestVerdict::ALL.into_iter().chain([RequestVerdict::DeniedLogon])
+    }
+
     /// Returns the name of the request's result in output and in scenario expectations.
     pub fn name(self) -> &'static str {
         match self {
@@ -72,6 +79,7 @@ impl RequestVerdict {
             RequestVerdict::DeniedDoubleHop => "denied-double-hop",
             RequestVerdict::DeniedDcom => "denied-dcom",
             RequestVerdict::DeniedPermission => "denied-permission",
+            RequestVerdict::DeniedLogon => "denied-logon",
             RequestVerdict::Unavailable => "unavailable",
             RequestVerdict::WrongStore => "wrong-store",
             RequestVerdict::MissingPackage => "missing-package",
@@ -86,6 +94,7 @@ impl RequestVerdict {
             RequestVerdict::DeniedDoubleHop => "denied (double hop)",
             RequestVerdict::DeniedDcom => "denied (DCOM access)",
             RequestVerdict::DeniedPermission => "denied (folder permissions)",
+            RequestVerdict::DeniedLogon => "denied (logon)",
             RequestVerdict::Unavailable => "unavailable",
             RequestVerdict::WrongStore => "wrong package store",
             RequestVerdict::MissingPackage => "package not found",
@@ -125,6 +134,29 @@ pub struct Answer {
     /// The requested store, if the request fails because SSIS does not serve it to anybody.
     #[doc(hidden)]
     pub unserved: Option<UnservedStore>,
+    #[doc(hidden)]
+    pub caveat: Option<Caveat>,
+}
+
+/// Where practice may differ from Microsoft's double-hop rule, which gives the verdict (`ssis:S-21`).
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Caveat {
+    /// SSIS outside the cluster is reached on the node that runs the instance.
+    MayWorkOnActiveNode,
+    /// The user is on the SQL Server node, but the credentials still cross the network twice.
+    NeedsDelegation,
+}
+
+impl Caveat {
+    pub fn clause(self) -> &'static str {
+        match self {
+            Caveat::MayWorkOnActiveNode => {
+                "through the active node, SSIS and SQL Server are on one computer, so it may work in practice"
+            }
+            Caveat::NeedsDelegation => "Kerberos probably refuses it, although Microsoft's rule does not",
+        }
+    }
 }
 
 impl Answer {
@@ -135,7 +167,16 @@ impl Answer {
             (_, StoreName::Msdb) => &["ssis:S-15"],
             (_, StoreName::FileSystem) => &["ssis:S-16"],
         };
-        Answer { verdict, detail, rules, store: None, anonymous: false, unserved: Some(unserved), ..self }
+        Answer {
+            verdict,
+            detail,
+            rules,
+            store: None,
+            anonymous: false,
+            unserved: Some(unserved),
+            caveat: None,
+            ..self
+        }
     }
 
     pub(crate) fn for_unknown_configuration(self) -> Answer {
@@ -149,6 +190,7 @@ impl Answer {
         let verdict = match self.verdict {
             RequestVerdict::DeniedDoubleHop
             | RequestVerdict::DeniedDcom
+            | RequestVerdict::DeniedLogon
             | RequestVerdict::DeniedPermission => "denied",
             other => other.human_readable(),
         };
@@ -234,6 +276,7 @@ pub fn evaluate_request_to_store(
         rules: &["ssis:M-5"],
         saved: None,
         unserved: None,
+        caveat: None,
     };
     RequestEvaluation { estate, world, requested_store: requested, answer }.evaluate_request()
 }
@@ -350,9 +393,15 @@ impl RequestEvaluation<'_> {
         let is_separate_computer = client_node != Some(node) && client_node != Some(sql_node);
         if !same_server && is_separate_computer {
             self.answer.anonymous = true;
+            let detail = if running.by.is_none() && sql_node == node {
+                self.answer.caveat = Some(Caveat::MayWorkOnActiveNode);
+                "SSIS outside the cluster and a clustered instance count as separate servers (double hop)"
+            } else {
+                "SSIS cannot pass the user's credentials to SQL Server on another server (double hop)"
+            };
             return self.finish_with_verdict(
                 RequestVerdict::DeniedDoubleHop,
-                "SSIS cannot pass the user's credentials to SQL Server on another server (double hop)",
+                detail,
                 &["seed:039", "seed:040", "seed:041", "ssis:S-21"],
             );
         }
@@ -509,7 +558,9 @@ impl RequestEvaluation<'_> {
                 &["ssis:S-13", "ssis:S-16"],
             );
         }
-        if volume == Volume::Share && self.estate.clients[self.answer.client].node != Some(node) {
+        if self.estate.stores[store].is_on_file_server()
+            && self.estate.clients[self.answer.client].node != Some(node)
+        {
             self.answer.anonymous = true;
             return self.finish_with_verdict(
                 RequestVerdict::DeniedDoubleHop,

@@ -22,7 +22,7 @@ pub fn config_if_started_now(
     match named.and_then(|data| estate.configuration_paths[data].as_ref()) {
         Some(path) => {
             let file = path.on(node);
-            match read_config_file(estate, world, node, file) {
+            match read_config_file(estate, world, service, file) {
                 Ok(content) => (
                     LoadedSsisConfig { source: SsisConfigOrigin::Configured(file), content },
                     Reason::ReadAtStart,
@@ -31,7 +31,7 @@ pub fn config_if_started_now(
             }
         }
         None => match estate.default_files[service]
-            .map(|file| (file, read_config_file(estate, world, node, file)))
+            .map(|file| (file, read_config_file(estate, world, service, file)))
         {
             Some((file, Ok(content))) => (
                 LoadedSsisConfig { source: SsisConfigOrigin::DefaultFile(file), content },
@@ -53,12 +53,15 @@ fn built_in_config(event: u16, tried: Option<FileId>) -> LoadedSsisConfig {
 fn read_config_file(
     estate: &Estate,
     world: &World,
-    node: NodeId,
+    service: ServiceId,
     file: FileId,
 ) -> Result<ContentId, (u16, Reason)> {
-    let reachable = world.can_read_volume(estate, node, estate.files[file].volume);
+    let reachable = world.can_read_volume(estate, estate.services[service].node, estate.files[file].volume);
     match world.files[file].filter(|_| reachable) {
         None => Err((FILE_MISSING_EVENT, Reason::ConfigurationFileMissing)),
+        Some(_) if estate.files[file].closed_to.contains(&service) => {
+            Err((FILE_INVALID_EVENT, Reason::ConfigurationFileDenied))
+        }
         Some(content) => match estate.contents[content] {
             ServiceConfig::Valid(_) | ServiceConfig::Unknown => Ok(content),
             ServiceConfig::Invalid { .. } => Err((FILE_INVALID_EVENT, Reason::ConfigurationFileInvalid)),

@@ -93,7 +93,7 @@ pub const RULES: [DelegationRule; 56] = [
     new_delegation_rule("delegation:D-35", Documented, Holds, "the SPNs of a SQL Server failover cluster instance use its network name"),
     new_delegation_rule("delegation:D-36", Documented, Holds, "a network name with Kerberos has a computer object, and the owner node has its key"),
     new_delegation_rule("delegation:D-37", Documented, Holds, "LocalSystem and NETWORK SERVICE use the computer account of the current node"),
-    new_delegation_rule("delegation:D-38", Documented, Holds, "clients request the RPCSS/ or HOST/ SPN of the server name that the user typed"),
+    new_delegation_rule("delegation:D-38", Documented, Holds, "clients request the RPCSS/ or HOST/ SPN of the server name that the user typed, so the account of SSIS needs no SPN"),
     new_delegation_rule("delegation:D-40", Documented, Decides, "a client that gets no service ticket falls back to NTLM"),
     new_delegation_rule("delegation:D-41", Documented, Decides, "NTLM gives the service no credentials to pass on, so the next server sees ANONYMOUS LOGON"),
     new_delegation_rule("delegation:D-42", Inferred, Decides, "a service that does not impersonate the user connects with its own account"),

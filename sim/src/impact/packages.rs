@@ -1,10 +1,11 @@
 //! The SSIS packages that clients lose in a run.
 
-use crate::decisions::clients::{self, Answer, RequestVerdict};
+use crate::decisions::clients::{Answer, RequestVerdict};
 use crate::decisions::served::{ServedStores, Serving};
 use crate::model::estate::Estate;
 use crate::model::ids::{ClientId, NodeSet};
 use crate::model::verb::{Request, RequestAction, StoreName};
+use crate::second_hop::follow::decide_request;
 use crate::second_hop::target::StoreTarget;
 use crate::world::World;
 
@@ -66,12 +67,10 @@ fn new_refusals(before: State<'_>, after: State<'_>) -> Vec<Answer> {
     for (id, client) in before.0.clients.pairs().filter(|(_, client)| !client.is_assumed) {
         for store in [StoreName::Msdb, StoreName::FileSystem] {
             let request = Request { action: RequestAction::List, store, package: None };
-            if clients::evaluate_client_request(before.0, before.1, id, request).verdict
-                != RequestVerdict::Allowed
-            {
+            if decide_request(before.0, before.1, id, request).answer.verdict != RequestVerdict::Allowed {
                 continue;
             }
-            let answer = clients::evaluate_client_request(after.0, after.1, id, request);
+            let answer = decide_request(after.0, after.1, id, request).answer;
             let tries_elsewhere = client.has_assumed_server && answer.verdict == RequestVerdict::Unavailable;
             if answer.verdict.is_refusal() && !tries_elsewhere {
                 refusals.push(answer);

@@ -365,7 +365,7 @@ impl IdMapping {
             .find(|known| known.volume == volume && known.path.eq_ignore_ascii_case(&file.path))
             .unwrap_or_else(|| {
                 new.file_contents.push(None);
-                new.files.push(File { volume, path: file.path.clone() })
+                new.files.push(File { volume, path: file.path.clone(), closed_to: Vec::new() })
             })
     }
 

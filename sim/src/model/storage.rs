@@ -10,7 +10,7 @@ pub enum Volume {
     Local(NodeId),
     /// A clustered disk: reachable on the node where the resource is online (`wsfc:W-DISK-01`).
     Disk(ResourceId),
-    /// A network share outside the cluster.
+    /// A network share outside the cluster, or a Cluster Shared Volume. Every node reaches both.
     Share,
 }
 
@@ -21,6 +21,9 @@ pub struct File {
     pub volume: Volume,
     /// The path of the file, as first written in the input.
     pub path: String,
+    /// The SSIS services that may not read it.
+    #[doc(hidden)]
+    pub closed_to: Vec<ServiceId>,
 }
 
 /// The file or folder that a path refers to. A path on a clustered disk is the same one from every node; a
@@ -61,6 +64,13 @@ pub struct Store {
     /// Whether it is a folder of Setup into which the collector did not look.
     #[doc(hidden)]
     pub is_unread: bool,
+}
+
+impl Store {
+    /// Whether it is a folder on another computer. Each node opens a Cluster Shared Volume by a local path.
+    pub(crate) fn is_on_file_server(&self) -> bool {
+        matches!(&self.kind, StoreKind::Folder { volume: Volume::Share, path, .. } if path.trim_start().starts_with(['\\', '/']))
+    }
 }
 
 /// The kind and location of an SSIS package store.

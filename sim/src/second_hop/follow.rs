@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::domain;
 use super::names;
 use super::target::StoreTarget;
-use crate::decisions::clients::{self, Answer, ConnectOutcome, RequestVerdict};
+use crate::decisions::clients::{self, Answer, Caveat, ConnectOutcome, RequestVerdict};
 use crate::decisions::served::{ServedStores, Serving};
 use crate::delegation::hop::{Hop, MiddleService, SameMachine, TargetService};
 use crate::delegation::mode::KdcMode;
@@ -15,7 +15,7 @@ use crate::delegation::spn;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
-use crate::model::scenario::RequestAction;
+use crate::model::scenario::{Request, RequestAction};
 use crate::model::service::{NetworkIdentity, ServiceKind};
 use crate::model::ssis::SqlTarget;
 use crate::model::storage::StoreKind;
@@ -25,7 +25,7 @@ use crate::world::World;
 /// The result of a client's attempt to reach a package store through the SSIS service.
 #[derive(Debug, Clone)]
 pub struct StoreAccess {
-    /// The result of the request according to Microsoft's documentation of SSIS, without simulating Kerberos.
+    /// The result of the request. Microsoft's rule decides a second hop, and the simulation every other logon.
     pub answer: Answer,
     /// The simulated Kerberos and NTLM exchanges; `None` if the request failed before authentication.
     pub way: Option<CredentialPath>,
@@ -82,6 +82,32 @@ pub fn simulate_store_access(
         ConnectOutcome::DeniedDcom => credential_path_to(estate, world, mode, &answer, target),
         ConnectOutcome::Unavailable => None,
     };
+    judge_logon(answer, way)
+}
+
+/// Decides a client's request to the store that SSIS has configured.
+#[doc(hidden)]
+pub fn decide_request(estate: &Estate, world: &World, client: ClientId, request: Request) -> StoreAccess {
+    let answer = clients::evaluate_client_request(estate, world, client, request);
+    let way = credential_path(estate, world, KdcMode::Windows, &answer);
+    judge_logon(answer, way)
+}
+
+/// The one place that joins Microsoft's rules for SSIS with the simulated logon.
+fn judge_logon(mut answer: Answer, way: Option<CredentialPath>) -> StoreAccess {
+    if let Some(refused) = way.as_ref().filter(|way| !way.reaches_package_store()) {
+        answer.caveat = None;
+        match refused.kind {
+            _ if answer.verdict != RequestVerdict::Allowed => {}
+            CredentialPathKind::SecondHop => answer.caveat = Some(Caveat::NeedsDelegation),
+            CredentialPathKind::FromTheHost | CredentialPathKind::OneMachine => {
+                answer.verdict = RequestVerdict::DeniedLogon;
+                answer.detail = "Windows refuses the user's logon";
+                answer.rules = &[];
+                answer.saved = None;
+            }
+        }
+    }
     StoreAccess { answer, way }
 }
 
@@ -166,10 +192,15 @@ fn ssis_middle_service(
     let names: Vec<String> = network_name_accounts_on(estate, world, node).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
     let spn = spn::dcom_spn(typed);
-    let front = match estate.domain.trusts.identity_of(&estate.services[service].account) {
-        NetworkIdentity::Machine => MiddleService::on_node(&machine, &names, spn),
-        NetworkIdentity::Account(account) => MiddleService::new(account, spn),
-    };
+    let mut front = MiddleService::on_node(&machine, &names, spn);
+    // That ticket is for the computer's object resolver, so an account of the service needs no SPN (`delegation:D-38`).
+    if let NetworkIdentity::Account(account) =
+        estate.domain.trusts.identity_of(&estate.services[service].account)
+    {
+        front.keys.insert(0, account.clone());
+        front.acts_as.clone_from(&account);
+        front.account = account;
+    }
     // Clients and services announce resource-based delegation from 2012 on (`delegation:D-22`, `D-24`).
     let resource_based = estate.cluster.windows >= WindowsVersion::Ws2012;
     let in_domain = !NetworkIdentity::is_outside_domain(&estate.services[service].account);

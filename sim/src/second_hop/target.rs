@@ -80,10 +80,8 @@ impl StoreTarget {
         match estate.stores[store].kind {
             StoreKind::ClusteredMsdb(resource) => StoreTarget::Msdb(SqlTarget::Clustered { resource, store }),
             StoreKind::LocalMsdb(service) => StoreTarget::Msdb(SqlTarget::Local { service, store }),
-            StoreKind::Folder { volume: Volume::Share, .. } => StoreTarget::Share(store),
-            StoreKind::Folder { volume: Volume::Local(_) | Volume::Disk(_), .. } => {
-                StoreTarget::Folder(store)
-            }
+            StoreKind::Folder { .. } if estate.stores[store].is_on_file_server() => StoreTarget::Share(store),
+            StoreKind::Folder { .. } => StoreTarget::Folder(store),
         }
     }
 

@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use super::measured_run::MeasuredRun;
 use super::probe_clients::ProbeClients;
 use super::subject::MeasuredPair;
-use crate::decisions::clients::{self, Answer};
+use crate::decisions::clients::Answer;
 use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
+use crate::second_hop::follow::decide_request;
 use crate::world::Machine;
 
 /// The location of a client relative to SSIS and SQL Server.
@@ -71,7 +72,7 @@ pub fn measure_msdb_access(
                 (false, false) => ClientLocation::OtherNode,
             },
         };
-        let answer = clients::evaluate_client_request(estate, world, client, request);
+        let answer = decide_request(estate, world, client, request).answer;
         let same = (location, answer.connect.name(), answer.verdict.name(), answer.detail);
         let access = MsdbAccess { seat: location, clients: Vec::new(), answer };
         by_answer.entry(same).or_insert(access).clients.extend(clients_alike);

@@ -76,6 +76,10 @@ pub struct UnsimulatedState {
     /// stand-alone instance only while they are missing.
     #[doc(hidden)]
     pub tempdb_folders: Vec<[String; 2]>,
+    /// The packages and other data files that commands have written to a node or disk, by canonical path. Each has its
+    /// path as written and its bytes in Base64, or `None` after it was deleted.
+    #[doc(hidden)]
+    pub data_files: BTreeMap<String, Option<[String; 2]>>,
 }
 
 impl ClusterObject {

@@ -91,7 +91,7 @@ pub enum Setting {
     /// Whether a person has tested the applications during a DR test.
     #[doc(hidden)]
     ApplicationTest,
-    /// Whether a person has copied the SSIS packages to their new folder.
+    /// Whether the SSIS packages were copied to their new folder.
     #[doc(hidden)]
     PackagesCopied(Box<super::ssis::stores::StoreMove>),
     /// Whether a fix plan has made a repair.

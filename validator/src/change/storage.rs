@@ -12,6 +12,7 @@ use super::object::{
 use super::setting::{Setting, TextFile, Value, Volume};
 use crate::document::keys::Key;
 use crate::survey::paths::{self, canonical};
+use crate::survey::rights::Rights;
 use crate::words::accounts::same_account;
 use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, canonical_keyword};
 
@@ -34,6 +35,15 @@ pub fn describe_icacls_rights(letters: &str) -> String {
             .map_or(one.to_owned(), |(_, names)| names.join(", "))
     };
     letters.split(',').map(names).collect::<Vec<_>>().join(", ")
+}
+
+/// Converts the `icacls` notation of rights to their names in an estate file.
+pub(super) fn rights_of_letters(given: &str) -> Vec<&'static str> {
+    ICACLS_RIGHTS
+        .iter()
+        .filter(|(letters, _)| given.split(',').any(|part| part == *letters))
+        .flat_map(|(_, words)| words.iter().copied())
+        .collect()
 }
 
 /// Converts a list of rights to the shortest `icacls` notation, such as `RX,W`.
@@ -140,9 +150,43 @@ impl ClusterDescription {
     }
 
     pub(super) fn put_file(&mut self, volume: &Volume, path: &str, file: TextFile) {
-        let table = json_table([(Key::FilePath, json!(path)), (Key::FileFrom, self.store_file(file))]);
-        *find_or_insert_path(self.file_or_folder_entries_mut(volume, volume.estate_key_for_files()), path) =
-            table;
+        let content = self.store_file(file);
+        let table =
+            find_or_insert_path(self.file_or_folder_entries_mut(volume, volume.estate_key_for_files()), path);
+        table[Key::FilePath] = json!(path);
+        table[Key::FileFrom] = content;
+    }
+
+    /// Returns the only accounts that may read a configuration file; `None` if everybody may.
+    #[doc(hidden)]
+    pub fn file_readers(&self, volume: &Volume, path: &str) -> Option<Vec<String>> {
+        let files = self.file_or_folder_entries(volume, volume.estate_key_for_files());
+        let readers = &files.iter().find(|file| entry_has_path(file, path))?[Key::FileReaders];
+        (!readers.is_null()).then(|| list_as_strings(readers))
+    }
+
+    /// Replaces the rights of an account in a folder, and passes them on to its files.
+    pub(super) fn put_grant(&mut self, volume: &Volume, path: &str, account: &str, rights: &[&str]) {
+        let folder = find_or_insert_path(
+            self.file_or_folder_entries_mut(volume, volume.estate_key_for_folders()),
+            path,
+        );
+        let grants = list_items_mut(&mut folder[Key::Grants]);
+        grants.retain(|grant| !same_account(text_or_empty(&grant[Key::GrantTo]), account));
+        grants.extend(
+            (!rights.is_empty())
+                .then(|| json_table([(Key::GrantTo, json!(account)), (Key::Rights, json!(rights))])),
+        );
+        let inherits = |file: &Json| is_within_folder(file, path) && !file[Key::FileReaders].is_null();
+        if !self.file_or_folder_entries(volume, volume.estate_key_for_files()).iter().any(inherits) {
+            return;
+        }
+        let files = list_items_mut(self.file_or_folder_entries_mut(volume, volume.estate_key_for_files()));
+        for file in files.iter_mut().filter(|file| inherits(file)) {
+            let readers = list_items_mut(&mut file[Key::FileReaders]);
+            readers.retain(|reader| !same_account(text_or_empty(reader), account));
+            readers.extend(rights.iter().any(|right| Rights::of(right).read).then(|| json!(account)));
+        }
     }
 
     /// Whether the estate lists the files or folders of a node or disk.
@@ -200,6 +244,12 @@ impl ClusterDescription {
         !self.has_folder(volume, path) || !self.folder_table(volume, path)[Key::Grants].is_null()
     }
 
+    /// Whether a disk is a Cluster Shared Volume.
+    #[doc(hidden)]
+    pub fn is_shared_volume(&self, disk: &str) -> bool {
+        self.mount_points(disk).iter().any(|root| paths::is_in_cluster_storage(root))
+    }
+
     /// Returns the drive letters and mount points of a clustered disk.
     pub fn mount_points(&self, disk: &str) -> Vec<String> {
         self.text_values(disk, Key::Volumes).iter().map(|root| paths::normalize_volume_path(root)).collect()
@@ -229,7 +279,7 @@ impl LiveCluster {
         let volume =
             disk.map_or_else(|| Volume::Local(node.to_owned()), |(_, disk)| Volume::Disk(disk.clone()));
         match self.mounted_on(&volume)? {
-            owner if self.node(owner) == self.node(node) => Ok(volume),
+            owner if self.node(owner) == self.node(node) || paths::is_in_cluster_storage(&path) => Ok(volume),
             owner => Err(Refusal(format!("the disk {} is online on {owner}, not on {node}", volume.name()))),
         }
     }
@@ -282,24 +332,7 @@ impl LiveCluster {
         if !self.description.has_folder(volume, path) {
             return Err(Refusal(format!("there is no folder {path}")));
         }
-        let given = to.to_string();
-        let words: Vec<&str> = ICACLS_RIGHTS
-            .iter()
-            .filter(|(letters, _)| given.split(',').any(|part| part == *letters))
-            .flat_map(|(_, words)| words.iter().copied())
-            .collect();
-        self.edit_volume(volume, path, &|next| {
-            let grants = list_items_mut(
-                &mut find_or_insert_path(
-                    next.file_or_folder_entries_mut(volume, volume.estate_key_for_folders()),
-                    path,
-                )[Key::Grants],
-            );
-            grants.retain(|grant| !same_account(text_or_empty(&grant[Key::GrantTo]), account));
-            grants.extend(
-                (!words.is_empty())
-                    .then(|| json_table([(Key::GrantTo, json!(account)), (Key::Rights, json!(words))])),
-            );
-        })
+        let rights = rights_of_letters(&to.to_string());
+        self.edit_volume(volume, path, &|next| next.put_grant(volume, path, account, &rights))
     }
 }

@@ -309,7 +309,7 @@ pub struct ClientExpectDocument {
     /// several at the same time. If several match, the first counts.
     pub store: Field<String>,
     /// The expected answer: "allowed", "denied-double-hop", "denied-dcom", "denied-permission",
-    /// "unavailable", "wrong-store" or "missing-package".
+    /// "denied-logon", "unavailable", "wrong-store" or "missing-package".
     pub verdict: Field<String>,
     /// The expected result of connecting to the SSIS service: "ok", "denied-dcom" or "unavailable".
     pub connect: Field<String>,

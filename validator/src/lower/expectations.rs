@@ -385,11 +385,8 @@ impl ExpectationLowering<'_, '_> {
     }
 
     fn parse_request_verdict(&mut self, verdict: Located<&String>) -> Option<String> {
-        let known: Vec<&str> = RequestVerdict::ALL
-            .into_iter()
-            .chain([RequestVerdict::Unknown])
-            .map(RequestVerdict::name)
-            .collect();
+        let known: Vec<&str> =
+            RequestVerdict::known().chain([RequestVerdict::Unknown]).map(RequestVerdict::name).collect();
         self.parse_keyword(verdict, &known)
     }
 

@@ -13,6 +13,7 @@ use callboard_sim::model::storage::{File, FilePath, FolderPath, ResolvedPath, St
 use super::{Lowering, MAX_IDS_PER_KIND, indexes_in_id_order, push_within_id_limit};
 use crate::survey::files::{ConfigurationFile, FileLocation, FolderFacts};
 use crate::survey::paths::{PathKind, canonical, expand, is_same_setup_path};
+use crate::survey::rights::ReadAccess;
 use crate::survey::script::{Script, Step};
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::{RIGHTS, canonical_keyword};
@@ -44,7 +45,11 @@ impl InternedStorage {
             (&mut self.files, &mut self.file_contents, &mut self.exceeds_size_limit);
         *self.file_ids.entry((volume, canonical(path))).or_insert_with(|| {
             push_within_id_limit(contents, None, is_over_limit);
-            push_within_id_limit(files, File { volume, path: path.to_owned() }, is_over_limit)
+            push_within_id_limit(
+                files,
+                File { volume, path: path.to_owned(), closed_to: Vec::new() },
+                is_over_limit,
+            )
         })
     }
 
@@ -103,6 +108,11 @@ impl Lowering<'_, '_> {
     pub(super) fn intern_files(&mut self) {
         for file in &self.survey.files {
             let id = self.interned_storage.intern_file(self.lower_file_location(file.at), &file.path.value);
+            for (node, services) in self.ids.services.iter().enumerate().filter(|_| file.readers.is_some()) {
+                let denied = (0..services.len())
+                    .filter(|at| self.survey.read_access(file, node, *at) == ReadAccess::Denied);
+                self.interned_storage.files[id].closed_to.extend(denied.map(|at| services[at]));
+            }
             if let Some(content) = &file.content {
                 self.interned_storage.file_contents[id] =
                     Some(self.interned_storage.intern_file_content(content));
@@ -288,7 +298,8 @@ impl Lowering<'_, '_> {
                 let exists = self
                     .survey
                     .share_containing(path)
-                    .is_some_and(|share| share.folder.is_empty() && share.file.is_empty());
+                    .is_some_and(|share| share.folder.is_empty() && share.file.is_empty())
+                    || self.survey.was_looked_for(FileLocation::Share, path) == Some(false);
                 ResolvedPath::Shared(self.interned_storage.intern_folder(
                     Volume::Share,
                     path,

@@ -17,6 +17,7 @@ mod cluster_holds_unused_disks;
 mod cluster_service_not_automatic;
 mod clustered_service_starts_by_itself;
 mod clustered_ssis_service;
+mod configuration_file_denied;
 mod configuration_file_off_group_disk;
 mod configuration_key_not_replicated;
 mod configurations_differ;
@@ -183,6 +184,7 @@ pub static RULES: &[&Rule] = &[
     &deprecated_service::RULE,
     &service_starts_by_itself::RULE,
     &service_accounts_differ::RULE,
+    &configuration_file_denied::RULE,
     &double_hop::RULE,
     &another_second_hop::RULE,
     &client_on_server::RULE,

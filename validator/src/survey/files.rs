@@ -27,11 +27,13 @@ pub struct FileFacts {
     pub content: Option<ConfigurationFile>,
     /// The file's path, normalized for comparison.
     pub(crate) canonical_path: String,
+    /// The only accounts that may read it; `None` if everybody may.
+    pub(crate) readers: Option<Vec<String>>,
 }
 
 impl FileFacts {
     pub(crate) fn new(at: FileLocation, path: Located<String>, content: Option<ConfigurationFile>) -> Self {
-        FileFacts { at, canonical_path: canonical(&path.value), path, content }
+        FileFacts { at, canonical_path: canonical(&path.value), path, content, readers: None }
     }
 }
 

@@ -81,18 +81,29 @@ pub type Volumes = HashMap<String, usize>;
 /// the longest match wins.
 pub fn kind(path: &str, volumes: &Volumes) -> PathKind {
     let path = canonical(path);
-    let ends = path.rmatch_indices('\\').map(|(end, _)| end);
-    let disk = std::iter::once(path.len()).chain(ends).find_map(|end| volumes.get(&path[..end]));
-    match disk {
+    match disk_of(&path, volumes) {
         _ if path.is_empty() => PathKind::Empty,
         _ if path.starts_with(r"\\") => PathKind::Unc,
         _ if path == CLUSTER_STORAGE || path.starts_with(&format!(r"{CLUSTER_STORAGE}\")) => {
             PathKind::ClusterStorage
         }
-        Some(disk) => PathKind::Disk(*disk),
+        Some(disk) => PathKind::Disk(disk),
         None if has_drive(&path) && matches!(path.as_bytes().get(2), None | Some(b'\\')) => PathKind::Local,
         None => PathKind::Relative,
     }
+}
+
+/// Returns the clustered disk or Cluster Shared Volume whose mount point is the longest beginning of a path.
+pub(crate) fn disk_of(path: &str, volumes: &Volumes) -> Option<usize> {
+    let path = canonical(path);
+    let ends = path.rmatch_indices('\\').map(|(end, _)| end);
+    std::iter::once(path.len()).chain(ends).find_map(|end| volumes.get(&path[..end])).copied()
+}
+
+/// Whether a path is on a Cluster Shared Volume.
+#[doc(hidden)]
+pub fn is_in_cluster_storage(path: &str) -> bool {
+    kind(path, &Volumes::new()) == PathKind::ClusterStorage
 }
 
 /// Returns the server name of a UNC path, in lower case.

@@ -1,8 +1,9 @@
-//! Evaluates the permissions of an SSIS package folder.
+//! Evaluates the permissions of an SSIS package folder and of a configuration file.
 
 use super::files::FolderFacts;
-use crate::words::accounts;
+use crate::words::accounts::{self, ADMINISTRATORS, Account, built_in_sid, same_account};
 use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, canonical_keyword};
+use crate::words::names::same_name;
 
 /// The folder rights that matter for SSIS packages (`seed:085`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -67,5 +68,55 @@ impl FolderFacts {
     pub fn rights_of(&self, is_meant: impl Fn(&str) -> bool) -> Rights {
         let matching = self.grants.iter().flatten().filter(|(who, _)| is_meant(who));
         matching.flat_map(|(_, words)| words).fold(Rights::default(), |sum, word| sum.union(Rights::of(word)))
+    }
+}
+
+/// Whether a service may read a file that only some accounts may read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReadAccess {
+    Granted,
+    /// It depends on the members of a group, which no export shows.
+    OnlyThroughGroup,
+    Denied,
+}
+
+impl ReadAccess {
+    /// `account` is `None` if the estate does not state it.
+    pub(crate) fn of(readers: &[String], node: &str, service: &str, account: Option<&str>) -> ReadAccess {
+        // A service has its own SID under any account.
+        let own = format!(r"NT SERVICE\{service}");
+        let mut identities = vec![own.as_str(), r"NT SERVICE\ALL SERVICES", r"NT AUTHORITY\SERVICE"];
+        identities
+            .extend(account.filter(|account| same_account(account, "LocalSystem")).map(|_| ADMINISTRATORS));
+        let applies = |entry: &String| {
+            accounts::is_all_users(entry)
+                || identities.iter().any(|one| same_account(entry, one))
+                || account.is_some_and(|account| Rights::entry_applies_to(entry, account))
+        };
+        let is_built_in =
+            account.is_some_and(|account| same_account(account, &own) || built_in_sid(account).is_some());
+        let is_local_group = |entry: &String| same_name(Account::of(entry).domain, node);
+        if readers.iter().any(applies) {
+            ReadAccess::Granted
+        } else if is_built_in && !readers.iter().any(is_local_group) {
+            ReadAccess::Denied
+        } else {
+            ReadAccess::OnlyThroughGroup
+        }
+    }
+}
+
+impl super::Survey {
+    /// Decides for the service with this index on a node.
+    pub(crate) fn read_access(
+        &self,
+        file: &super::files::FileFacts,
+        node: usize,
+        service: usize,
+    ) -> ReadAccess {
+        let Some(readers) = &file.readers else { return ReadAccess::Granted };
+        let host = &self.nodes[node];
+        let account = self.document.node[node].value.service[service].value.account.text();
+        ReadAccess::of(readers, &host.name.value, &host.services[service].name.value, account)
     }
 }

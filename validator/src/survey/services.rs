@@ -3,7 +3,7 @@
 
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
-use super::files::ConfigurationFile;
+use super::files::{ConfigurationFile, FileFacts};
 use super::registry::RegistryValue;
 use super::{Survey, folded};
 use crate::artefact::service_configuration::FolderKind;
@@ -82,9 +82,13 @@ impl Survey {
     /// Returns the configuration file of a node's unclustered SSIS service: the one that the registry names,
     /// or else the default one. `None` if the estate does not include that file.
     pub fn stand_alone_configuration(&self, node: usize) -> Option<&ConfigurationFile> {
+        self.stand_alone_file(node)?.content.as_ref()
+    }
+
+    pub(crate) fn stand_alone_file(&self, node: usize) -> Option<&FileFacts> {
         let release = self.ssis_release_on(node)?;
         let entry = self.unclustered_ssis_path_value(node);
         let path = entry.map_or_else(|| release.default_configuration_file(), |value| value.data.clone());
-        self.file_at(&path, node)?.content.as_ref()
+        self.file_at(&path, node)
     }
 }

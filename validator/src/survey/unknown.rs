@@ -65,7 +65,9 @@ impl Survey {
         let stated = match at {
             FileLocation::Local(node) => &self.document.node[node].value.looked_for,
             FileLocation::Disk(disk) => &self.document.resource[disk].value.looked_for,
-            FileLocation::Share => return None,
+            FileLocation::Share => {
+                &self.document.resource[super::paths::disk_of(path, &self.volumes)?].value.looked_for
+            }
         };
         let paths = stated.value()?;
         let path = canonical(path);

@@ -144,12 +144,28 @@ pub(crate) fn acl_entry_names_account(entry: &str, account: &str) -> bool {
     same_name(entry.name, account.name) && entry.may_share_domain_with(account)
 }
 
+/// Whether every user and every service is a member of this group.
+pub(crate) fn is_all_users(group: &str) -> bool {
+    matches!(Account::of(group).built_in_name(), Some(EVERYONE | AUTHENTICATED_USERS | BUILTIN_USERS_GROUP))
+}
+
+/// Whether an access list entry is one of those that Windows adds for itself, and stands for no user.
+pub(crate) fn is_of_windows_itself(entry: &str) -> bool {
+    let Account { domain, name } = Account::of(entry);
+    // No domain has a space in its name, but the authority of application packages has, in every language.
+    let is_for_apps = entry.starts_with("S-1-15-")
+        || domain.contains(' ')
+            && !same_name(domain, "NT SERVICE")
+            && find_keyword(domain, &BUILT_IN_DOMAINS).is_none();
+    is_for_apps || ["TrustedInstaller", "CREATOR OWNER"].iter().any(|own| same_name(name, own))
+}
+
 /// Whether an access list entry names this account, or a group that it belongs to implicitly, such as
 /// `Everyone`.
 pub fn acl_entry_covers_account(entry: &str, account: &str) -> bool {
     let (group, member) = (Account::of(entry), Account::of(account));
     match group.built_in_name() {
-        Some(EVERYONE | AUTHENTICATED_USERS | BUILTIN_USERS_GROUP) => true,
+        _ if is_all_users(entry) => true,
         Some(name) => member.built_in_name() == Some(name),
         None if find_keyword(group.name, &DOMAIN_USERS_NAMES).is_some() => {
             let is_local = find_keyword(member.domain, &BUILT_IN_DOMAINS).is_some()

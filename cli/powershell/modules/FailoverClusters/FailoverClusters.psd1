@@ -20,7 +20,7 @@
         'Restart-Service', 'Set-Service', 'Start-Service', 'Stop-Service', 'Get-Partition', 'Set-Partition', 'Invoke-Sqlcmd'
     )
     FunctionsToExport = @(
-        'Get-Date', 'Get-Process', 'Get-WindowsFeature', 'Invoke-Command', 'Restart-Computer', 'Select-Xml', 'Start-Sleep', 'Stop-Computer',
+        'Get-Date', 'Get-FileHash', 'Get-Process', 'Get-WindowsFeature', 'Invoke-Command', 'Restart-Computer', 'Select-Xml', 'Start-Sleep', 'Stop-Computer',
         'Stop-Process', 'Test-Connection', 'icacls.exe', 'netsh.exe', 'setup.exe', 'whoami.exe', 'wusa.exe'
     )
     AliasesToExport   = '*'

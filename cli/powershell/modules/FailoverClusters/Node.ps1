@@ -147,6 +147,25 @@ function Select-Xml {
     else { Microsoft.PowerShell.Utility\Select-Xml @args }
 }
 
+function Get-FileHash {
+    # This cmdlet too opens its files with .NET.
+    [CmdletBinding()]
+    param(
+        [Parameter(Position = 0, ValueFromPipeline)] [string[]] $Path, [string[]] $LiteralPath,
+        [Parameter(Position = 1)] [string] $Algorithm = 'SHA256', [IO.Stream] $InputStream
+    )
+    process {
+        $files = @($Path; $LiteralPath) -match '^[C-Z]:[\\/]'
+        if (-not $files) { return Microsoft.PowerShell.Utility\Get-FileHash @PSBoundParameters }
+        foreach ($file in $LiteralPath ? $files : (Get-Item -Path $files).FullName) {
+            $bytes = [IO.MemoryStream]::new([Microsoft.FailoverClusters.PowerShell.DriveProvider]::BytesOf($file))
+            $hash = Microsoft.PowerShell.Utility\Get-FileHash -InputStream $bytes -Algorithm $Algorithm
+            $hash.Path = $file
+            $hash
+        }
+    }
+}
+
 function whoami.exe {
     if ($args -notcontains '/groups') { "$env:COMPUTERNAME\administrator" }
     elseif ($Session::Is('not-elevated')) { 'Mandatory Label\Medium Mandatory Level  Label  S-1-16-8192' }

@@ -84,6 +84,11 @@ public partial class ClusterGroup
     internal ClusterResource[] Members => Mirror.Resources.Where(resource => resource.Values.Text("OwnerGroup") == ObjectName).ToArray();
 }
 
+public partial class ClusterSharedVolume
+{
+    private ClusterSharedVolumeInfo[] Folders => [.. Values.Texts("Folders").Select(path => new ClusterSharedVolumeInfo { Values = { ["FriendlyVolumeName"] = path } })];
+}
+
 public partial class ClusterResource
 {
     internal string Type => Values.Text("ResourceType");

@@ -12,12 +12,12 @@ use callboard_validator::rule::Implication;
 
 use super::{Checkup, Problem, Remedy, Symptom};
 
-/// Returns the layout that SSIS has beside a clustered instance.
+/// Returns the layout that SSIS has, if it is clustered or runs beside a clustered instance.
 pub(crate) fn present_layout(estate: &Estate) -> Option<Layout> {
     let engines = estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. }));
     let roles = Vec::from_iter(engines.map(|engine| engine.group));
     Some(match estate.intended.as_slice() {
-        _ if roles.is_empty() => return None,
+        [] if roles.is_empty() => return None,
         [] => Layout::NotClustered,
         [ssis] if roles.contains(&estate.resources[ssis.resource].group) => Layout::SameRole,
         [_] => Layout::OwnRole,

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::clients::{self, RequestVerdict};
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{IdVec, NodeId, ResourceId};
@@ -15,6 +15,7 @@ use callboard_sim::model::scenario::{Action, Request, RequestAction, StoreName};
 use callboard_sim::model::states::ResourceState;
 use callboard_sim::model::time::Millis;
 use callboard_sim::run::Run;
+use callboard_sim::second_hop::follow::decide_request;
 use callboard_sim::ssis::{self, EffectiveConfig};
 use callboard_sim::verdict::availability::worst_data_loss;
 use callboard_sim::verdict::trial::{Budget, Coverage, Harm, Pace, Trial};
@@ -127,7 +128,7 @@ pub(super) fn end_of_run(estate: &Estate, run: &Run) -> IndexedEndState {
             let request = Request { action: RequestAction::List, store, package: None };
             end.client_verdicts.insert(
                 format!("{} to {name}", client.name),
-                clients::evaluate_client_request(estate, world, id, request).verdict,
+                decide_request(estate, world, id, request).answer.verdict,
             );
         }
     }

@@ -5,7 +5,7 @@ pub mod table;
 
 use std::collections::BTreeSet;
 
-use callboard_sim::clients::RequestVerdict;
+use callboard_sim::clients::{Caveat, RequestVerdict};
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::subject::Ssis;
@@ -21,6 +21,8 @@ use crate::text::phrases::{display_duration, join_list, quoted_name};
 const MAX_NOTES: usize = 1;
 /// The position of "SSIS is offline when it moves".
 const MOVE_ROW: usize = 4;
+/// The position of "Network traffic per package".
+const TRAFFIC_ROW: usize = 2;
 const DOES_NOT_MOVE: &str = "does not move";
 
 /// The labels for each row of the `compare` table: its heading, and a phrase that states the advantage of the
@@ -35,10 +37,14 @@ const COMPARISON_ROW_LABELS: [(&str, &str); 7] = [
     ("Cluster resources that SSIS needs", "fewer cluster resources can stop SSIS"),
 ];
 
+/// What follows from the cluster itself comes before times and amounts.
+const ROW_ORDER: [usize; 7] = [0, 6, 5, MOVE_ROW, 3, 1, TRAFFIC_ROW];
+
 /// The text of a table cell, and its score if it can be ranked. A lower score is better.
 type TableCellWithScore = (String, Option<u64>);
 
-/// Builds the answer. `problems` are those that the estates have even without a fault.
+/// Builds the answer. `problems` are those that the estates have even without a fault, and its table
+/// has the first rows.
 pub(crate) fn comparison_answer(
     columns: &ValuePerEstateV1<Column>,
     result: &ComparisonV1,
@@ -54,15 +60,31 @@ pub(crate) fn comparison_answer(
             *cell = (DOES_NOT_MOVE.to_owned(), None);
         }
     }
+    for (cell, (_, column)) in rows[TRAFFIC_ROW].iter_mut().zip(columns.named()) {
+        let has_local_transfer = column.measured.traffic[0].iter().any(|one| one.sql == Some(one.ssis));
+        if column.measured.moves.is_none() && has_local_transfer {
+            *cell = ("none on the active node".to_owned(), Some(0));
+        }
+    }
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
     rows.push(columns.named().map(|(_, column)| needed_resources_cell(&column.measured)).collect());
     let mut answer = problems;
     answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("each SSIS layout has its advantages"));
-    let line = |(cells, (heading, _)): (&Vec<TableCellWithScore>, (&str, _))| {
-        [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
+    let line = |at: usize| {
+        [COMPARISON_ROW_LABELS[at].0.to_owned()]
+            .into_iter()
+            .chain(rows[at].iter().map(|(text, _)| text.clone()))
+            .collect()
     };
-    answer.table = TableV1::of(&[""], rows.iter().zip(COMPARISON_ROW_LABELS).map(line).collect(), rows.len());
-    for (at, (_, estate)) in result.estates.named().enumerate() {
+    let mut order = ROW_ORDER;
+    order.sort_by_key(|at| {
+        result.rows.get(*at).is_some_and(|row| row.cells.named().any(|(_, cell)| is_only_assumed(cell)))
+    });
+    let mut lines = std::mem::take(&mut answer.table.rows);
+    lines.extend(order.map(line));
+    let count = lines.len();
+    answer.table = TableV1::of(&[""], lines, count);
+    for (at, ((_, estate), (_, column))) in result.estates.named().zip(columns.named()).enumerate() {
         let (heading, place) = match estate.placement {
             "same-group" => ("SAME ROLE", "in the SQL Server role"),
             "different-group" => ("OWN ROLE", "in its own role"),
@@ -73,7 +95,11 @@ pub(crate) fn comparison_answer(
             cells[at].1 == ranks().min() && ranks().min() != ranks().max()
         };
         let won = rows.iter().zip(COMPARISON_ROW_LABELS).filter(|(cells, _)| is_best(cells));
-        let strengths = join_list(won.map(|(_, (_, strength))| strength.to_owned()), "and");
+        let stays = column.measured.moves.is_none().then_some("SSIS needs no failover");
+        let strengths = join_list(
+            stays.into_iter().chain(won.map(|(_, (_, strength))| strength)).map(str::to_owned),
+            "and",
+        );
         let strengths = if strengths.is_empty() { "nothing in this table is better" } else { &strengths };
         let label =
             label_of(estate, result).map(|label| format!(" ({})", quoted_name(label))).unwrap_or_default();
@@ -87,6 +113,12 @@ pub(crate) fn comparison_answer(
         answer.add_all(result.notes.iter().map(|note| Statement::new(LabelV1::Note, note).weighing(weight)));
     } else {
         answer.state_first(MAX_NOTES, LabelV1::Note, result.notes.iter().cloned());
+    }
+    let mut accesses = columns.named().flat_map(|(_, column)| &column.measured.access[0]);
+    if accesses.any(|one| one.answer.caveat == Some(Caveat::MayWorkOnActiveNode)) {
+        let note =
+            "outside the cluster, the double hop is Microsoft's rule; msdb may work through the active node";
+        answer.add(Statement::new(LabelV1::Note, note).weighing(weight));
     }
     let choice = "pick what matters more to you; Microsoft recommends SSIS on each node, outside the cluster";
     answer.add(Statement::to_do(choice).weighing(weight));
@@ -140,12 +172,12 @@ fn table_cell_with_score(cell: &CellV1) -> TableCellWithScore {
             Some(*number),
         ),
     };
-    // An assumed figure is not ranked, because it says nothing about this cluster.
-    if cell.assumed && !["ms", "verdict"].contains(&cell.unit) {
-        (text + " (assumed)", None)
-    } else {
-        (text, rank)
-    }
+    if is_only_assumed(cell) { (text + " (assumed)", None) } else { (text, rank) }
+}
+
+/// Such a figure is not ranked, because it says nothing about this cluster.
+fn is_only_assumed(cell: &CellV1) -> bool {
+    cell.assumed && !["ms", "verdict"].contains(&cell.unit)
 }
 
 fn sql_outage_cell(measured: &TradeOffMeasurements) -> TableCellWithScore {

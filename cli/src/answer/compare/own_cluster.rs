@@ -1,4 +1,4 @@
-//! What `compare` adds for a single cluster: what it has assumed, and the command that plans a layout.
+//! What `compare` adds for a single cluster: the first rows, what it has assumed, and the command that plans a layout.
 
 use callboard_validator::change::LiveCluster;
 use callboard_validator::change::ssis::{PLACEHOLDER_NAME, Request, Setup};
@@ -12,7 +12,7 @@ pub(crate) fn add_choices(
     path: &str,
     cluster: &LiveCluster,
     request: Request<'_>,
-    [same, own]: [&Setup; 2],
+    setups @ [same, own, outside]: [&Setup; 3],
 ) {
     let estate = cluster.estate();
     let exists = |setup: &Setup| cluster.resource(&setup.disk.name).is_ok();
@@ -30,7 +30,25 @@ pub(crate) fn add_choices(
             .map(|node| node.name.clone())
             .filter(|node| cluster.service(node, version.service_name).is_err()),
     );
-    let mut assumed = Vec::from_iter(disk(same).map(|disk| format!("the packages go on {disk}")));
+    let row =
+        |heading: &str, cells: [&str; 3]| [heading].into_iter().chain(cells).map(str::to_owned).collect();
+    answer.table.rows = vec![
+        row(
+            "The packages go on",
+            setups.map(|one| if exists(one) { one.disk.root.as_str() } else { "a new disk" }),
+        ),
+        row(
+            "Users connect to",
+            setups.map(|one| if one.server == PLACEHOLDER_NAME { "a new name" } else { one.server.as_str() }),
+        ),
+    ];
+    // With only shared volumes, the other layouts cannot be planned yet.
+    let (next, layout, others) = if !exists(same) && exists(outside) {
+        (outside, "not-clustered", "plan this layout, which needs no new disk")
+    } else {
+        (same, "same-role", "plan this layout, or own-role or not-clustered")
+    };
+    let mut assumed = Vec::from_iter(disk(next).map(|disk| format!("the packages go on {disk}")));
     let mut of_own_role = Vec::from_iter(disk(own));
     of_own_role.extend((own.server == PLACEHOLDER_NAME).then(|| "a new name with an address".to_owned()));
     assumed.extend(
@@ -43,21 +61,21 @@ pub(crate) fn add_choices(
     answer.state(LabelV1::Assumed, (!assumed.is_empty()).then(|| assumed.join("; ")));
     answer.assumed.extend(assumed);
 
-    let mut words = vec!["plan", path, "--change", "ssis", "--ssis", "same-role"];
+    let mut words = vec!["plan", path, "--change", "ssis", "--ssis", layout];
     if request.sql_role.is_some() {
         words.extend(["--sql-role", &same.role]);
     }
     if request.version.is_some() || lacking.len() == estate.cluster.nodes.len() {
         words.extend(["--ssis-version", version.name]);
     }
-    if exists(same) {
+    if exists(next) {
         words.extend(
-            same.disk
+            next.disk
                 .root
                 .strip_suffix(':')
-                .map_or(["--ssis-disk", &same.disk.name], |drive| ["--ssis-drive", drive]),
+                .map_or(["--ssis-disk", &next.disk.name], |drive| ["--ssis-drive", drive]),
         );
     }
     let command = Vec::from_iter(words.into_iter().map(quote_argument)).join(" ");
-    answer.suggest(Priority::Fix, "plan this layout, or own-role or not-clustered", command);
+    answer.suggest(Priority::Fix, others, command);
 }

@@ -79,6 +79,7 @@ pub(crate) fn package_store_access_answer(
         let row = rows.iter().zip(&result.hops).find(|(_, hop)| std::ptr::eq(*hop, *first));
         if let Some((row, _)) = row {
             add_cause(&mut answer, path, estate, row);
+            answer.state(LabelV1::Note, row.followed.answer.caveat.map(|caveat| caveat.clause().to_owned()));
             super::store_path::add_path(&mut answer, estate, row, first);
         }
         add_fixes(&mut answer, first);
@@ -239,10 +240,9 @@ pub(crate) fn describe_lost_access(change: &str, before: &HopsV1, after: &HopsV1
     }
 }
 
-/// Returns true if a client can use a package store: Microsoft's documented rule allows it, and the last
-/// authentication step succeeds.
+/// Returns true if a request is allowed without a caveat.
 pub(crate) fn is_access_allowed(hop: &PackageStoreRequestV1) -> bool {
-    hop.outcome == RequestVerdict::Allowed && hop.steps.last().is_none_or(|step| step.allowed)
+    hop.outcome == RequestVerdict::Allowed && hop.caveat.is_none()
 }
 
 fn denial_reason(hop: &PackageStoreRequestV1) -> &str {

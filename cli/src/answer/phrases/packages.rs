@@ -55,7 +55,7 @@ pub(crate) fn describe_why_unserved(estate: &Estate, unserved: UnservedStore) ->
     }
 }
 
-/// Returns the word of `plan --ssis` for the layout that SSIS has. That plan takes a failover cluster instance.
+/// Returns the word of `plan --ssis` for the layout that SSIS has.
 pub(crate) fn ssis_layout(estate: &Estate) -> Option<&'static str> {
     Some(match present_layout(estate)? {
         Layout::SameRole => "same-role",

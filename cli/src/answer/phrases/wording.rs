@@ -71,6 +71,7 @@ pub(crate) fn describe_refusal(verdict: RequestVerdict) -> &'static str {
     match verdict {
         RequestVerdict::DeniedDoubleHop => "double hop",
         RequestVerdict::DeniedDcom => "no DCOM access",
+        RequestVerdict::DeniedLogon => "the logon is refused",
         RequestVerdict::DeniedPermission => "no rights on the folder",
         RequestVerdict::WrongStore => "SSIS uses another store",
         RequestVerdict::MissingPackage => "the package is not there",
@@ -81,7 +82,7 @@ pub(crate) fn describe_refusal(verdict: RequestVerdict) -> &'static str {
 
 /// Formats a client's verdict, as a stored result spells it, as "yes", "unknown", or "no" with the reason.
 pub(crate) fn format_access_verdict(verdict: &str) -> String {
-    match RequestVerdict::ALL.into_iter().find(|known| known.name() == verdict) {
+    match RequestVerdict::known().find(|known| known.name() == verdict) {
         Some(RequestVerdict::Allowed) => "yes".to_owned(),
         Some(refusal) => format!("no ({})", describe_refusal(refusal)),
         None if verdict == RequestVerdict::Unknown.name() => verdict.to_owned(),

@@ -90,9 +90,10 @@ pub(super) fn describe_lost_access(estate: &Estate, reply: &ClientAnswer) -> Str
 pub(super) fn describe_reply(estate: &Estate, reply: &ClientAnswer) -> String {
     let client = display_host(&estate.clients[reply.client].name);
     let request = actions::describe_request(estate, reply.request);
-    match reply.verdict {
+    let result = match reply.verdict {
         RequestVerdict::Allowed => format!("client {client} can {request}"),
         RequestVerdict::Unknown => format!("it is unknown whether client {client} can {request}"),
         refusal => format!("client {client} can't {request} ({})", wording::describe_refusal(refusal)),
-    }
+    };
+    result + &reply.caveat.map(|caveat| format!("; {}", caveat.clause())).unwrap_or_default()
 }

@@ -353,6 +353,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         return Ok(None);
     }
     let is_patch = args.change == Some(PredefinedChange::Patch);
+    let copies_packages = desired.as_ref().is_some_and(ClusterDescription::has_ssis);
     Ok(Some(PlanInputsV1 {
         current: EmbeddedEstateV1::from_cluster_description(
             &current.without_unneeded_secrets(desired.as_ref().unwrap_or(&current)),
@@ -370,6 +371,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         orders_groups_by_work: GroupOrder::for_new_plan(&current) == GroupOrder::ByWork,
         has_defaults_of_2022: args.desired.is_some(),
         keeps_unread: args.desired.is_some(),
+        copies_packages,
         makes_repairs: false,
         ssis: None,
         scenarios: Vec::new(),
@@ -434,6 +436,7 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
             overridden: args.overridden.clone(),
             has_defaults_of_2022: file.origin.desired.is_some(),
             keeps_unread: file.origin.desired.is_some(),
+            copies_packages: file.origin.desires_ssis(),
             ..file.origin
         }),
         Err(error) if inputs::has_extension(&portable_file_name(&args.current), &["json"]) => Err(error),

@@ -13,7 +13,7 @@ type NamedArgument = (Cow<'static, str>, PowerShellArgument);
 type ArgumentsByName = BTreeMap<String, PowerShellArgument>;
 
 /// A call of a cmdlet, or of a function of the change script.
-#[derive(Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Call")]
 pub(crate) struct PowerShellCall {
     /// The name of the cmdlet or function.
@@ -27,7 +27,7 @@ pub(crate) struct PowerShellCall {
 }
 
 /// The value of a parameter in a PowerShell call.
-#[derive(Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(untagged)]
 #[schemars(rename = "Argument")]
 pub(crate) enum PowerShellArgument {

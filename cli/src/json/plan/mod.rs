@@ -360,6 +360,10 @@ pub(crate) struct PlanInputsV1 {
     /// without it keep their steps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) makes_repairs: bool,
+    /// Whether the script copies the SSIS packages itself, and sets a new address of SSIS before its network. Plans that
+    /// were approved without it keep their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) copies_packages: bool,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ssis: Option<SsisChangeV1>,

@@ -3,6 +3,7 @@
 use callboard_validator::change::{
     Key, Kind, LiveCluster, Property, RegistryData, Setting, Value, Witness, parent_of,
 };
+use callboard_validator::survey::paths::is_in_cluster_storage;
 use callboard_validator::words::accounts::built_in_sid;
 
 use super::SettingTransition;
@@ -44,6 +45,11 @@ fn join_powershell_strings(texts: &[String], separator: &str) -> String {
 pub(super) fn invoke_on_owning_node(setting: &Setting, command: &str) -> String {
     let node = match owning_object(setting) {
         (Kind::Node, node) => literal(node),
+        // Every node reaches a Cluster Shared Volume.
+        _ if matches!(setting, Setting::Folder(_, path) | Setting::File(_, path) | Setting::Rights { path, .. } if is_in_cluster_storage(path)) =>
+        {
+            return command.to_owned();
+        }
         (kind, disk) => format!("({}).OwnerNode.Name", object_lookup_command(kind, disk)),
     };
     format!("Invoke-Command -ComputerName {node} {{ {command} }}")

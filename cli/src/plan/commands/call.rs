@@ -72,8 +72,15 @@ impl PowerShellCall {
         self.with_argument("IfAny", PowerShellArgument::List(tests))
     }
 
-    pub(in crate::plan) fn tests_of_need(&self) -> Option<&PowerShellArgument> {
-        self.parameters.iter().find(|(name, _)| name == "IfAny").map(|(_, tests)| tests)
+    /// Returns the tests that show whether the work of this call is needed.
+    pub(in crate::plan) fn tests_of_need(&self) -> Option<PowerShellArgument> {
+        if self.command == super::packages::COPY_COMMAND {
+            return Some(PowerShellArgument::Call(PowerShellCall {
+                command: "Test-Uncopied".into(),
+                ..self.clone()
+            }));
+        }
+        self.parameters.iter().find(|(name, _)| name == "IfAny").map(|(_, tests)| tests.clone())
     }
 
     /// Returns the name of the resource that this call creates, if it does.

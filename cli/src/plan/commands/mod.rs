@@ -7,7 +7,7 @@ pub(super) mod fixes;
 mod groups;
 pub(super) mod guide;
 mod manual;
-mod packages;
+pub(super) mod packages;
 mod reads;
 mod releases;
 pub(super) mod repairs;

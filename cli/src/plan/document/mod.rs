@@ -6,6 +6,7 @@ pub(crate) mod folds;
 mod groups;
 mod objectives;
 mod origin;
+mod packages;
 mod procedure;
 mod purpose;
 mod reasons;
@@ -65,6 +66,7 @@ impl PlanV1 {
         let cluster =
             |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
         let mut steps = steps::steps_to_json(plan, &origin, &objectives);
+        packages::add_checks(&mut steps, plan);
         let sql = sql::sql_to_json(plan, &steps);
         let reads_sql = sql.as_ref().is_some_and(|sql| !sql.instances.is_empty());
         let targets = safeguards::add_to(&mut steps, plan, reads_sql);
@@ -92,6 +94,7 @@ impl PlanV1 {
                 plan.manual_preparations.clone(),
                 rollback::preparations(plan),
                 groups::preparations(plan),
+                packages::preparations(plan),
             ]
             .concat(),
             other_orders: plan

@@ -80,6 +80,7 @@ impl PlanInputsV1 {
             dr_test: None,
             scenarios: Vec::new(),
             keeps_unread: false,
+            copies_packages: false,
             makes_repairs: false,
             ssis: None,
         }
@@ -94,8 +95,15 @@ impl PlanInputsV1 {
             sets_modes_by_node: false,
             has_defaults_of_2022: true,
             keeps_unread: true,
+            copies_packages: desired.has_ssis(),
             ..PlanInputsV1::for_patch_night(&current.without_unneeded_secrets(desired))
         }
+    }
+
+    pub(crate) fn desires_ssis(&self) -> bool {
+        self.desired
+            .as_ref()
+            .is_some_and(|estate| estate.to_cluster_description().is_ok_and(|one| one.has_ssis()))
     }
 
     /// Builds and simulates the change plan again from the estates that are embedded in the plan file.
@@ -107,6 +115,7 @@ impl PlanInputsV1 {
                 renames: self.renames.clone(),
                 is_fix: self.problems.is_some(),
                 makes_repairs: self.makes_repairs,
+                copies_packages: self.copies_packages,
             },
             (None, None) => PlanGoal::PatchNodes {
                 can_be_removed: self.update.is_some(),

@@ -79,6 +79,7 @@ impl Rollback {
                 unless_added_or_removed(complete(if is_started { "stop it" } else { "start it" }))
             }
             Setting::InstanceSetupOnNode { .. } => complete("Setup again"),
+            Setting::PackagesCopied(moved) if moved.is_scripted => complete("delete the unchanged copies"),
             Setting::PackagesCopied(_) => complete("copy them back"),
             Setting::DiskFilesMoved { .. } => complete("move them back"),
             Setting::SqlFilePathsUpdated(_) => complete("the old paths"),

@@ -305,15 +305,21 @@ fn change_to_json(
     };
     let commands = |transition: SettingTransition<'_>| {
         let mut call = commands::write_setting_call(&transition, plan, origin);
-        let command =
-            call.manual_instruction().is_none().then(|| by_hand::console_write_command(&transition, &call));
+        let copy = match setting {
+            Setting::PackagesCopied(moved) => {
+                Some(commands::packages::instruction(moved, transition.is_undo, plan))
+            }
+            _ => None,
+        };
+        let command = (copy.is_none() && call.manual_instruction().is_none())
+            .then(|| by_hand::console_write_command(&transition, &call));
         if !is_simulated && command.is_some() {
             let SettingTransition { from, to, .. } = transition;
             call = commands::manual_task_call(&format!(
                 "Find out what this interrupts, then do it: {setting}, from {from} to {to}."
             ));
         }
-        let task = call.manual_instruction().map(str::to_owned);
+        let task = call.manual_instruction().map(str::to_owned).or(copy);
         let work = sql::work_of(&transition).unwrap_or_default();
         let menu = Guide::of_change(&transition).menu;
         (call, ManualInstructionsV1 { menu, command, task, notes: work.notes(), statements: work.statements })

@@ -39,6 +39,7 @@ mod verdict;
 pub(crate) mod workloads;
 
 use callboard_sim::verdict::Verdict;
+use callboard_validator::change::ssis::stores::StoreMove;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
@@ -66,6 +67,8 @@ pub(crate) enum PlanGoal {
         is_fix: bool,
         /// False for the stored fix plans of earlier versions.
         makes_repairs: bool,
+        /// False for the stored plans in which a person copies the SSIS packages.
+        copies_packages: bool,
     },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
     PatchNodes { can_be_removed: bool, sets_modes_by_node: bool },
@@ -105,6 +108,8 @@ pub(crate) struct Plan {
     pub(crate) manual_follow_ups: Vec<String>,
     /// Those of the follow-ups for which a new plan would have a step that copies packages.
     pub(crate) missing_copies: Vec<String>,
+    /// The package folders that SSIS gets in place of others.
+    pub(crate) store_moves: Vec<StoreMove>,
     pub(crate) safety_gate: SafetyGate,
     pub(crate) kind: PlanKind,
     /// Whether each change cures a fault, which somebody may cure by hand first.
@@ -147,7 +152,7 @@ pub(crate) fn build_plan(
 ) -> Result<Plan, Refusal> {
     let current = current.with_shortcuts(shortcuts::are_allowed());
     let (start, differences) = match goal {
-        PlanGoal::ReachDesiredEstate { desired, renames, makes_repairs, .. } => {
+        PlanGoal::ReachDesiredEstate { desired, renames, makes_repairs, copies_packages, .. } => {
             let desired = desired.clone().with_releases_stated_for(&current);
             let mut start = LiveCluster::new(current, desired.clone())?;
             if series::allows_shortcuts(&start) {
@@ -157,6 +162,10 @@ pub(crate) fn build_plan(
             let mut differences = Differences::between(&start, &desired, renames)?;
             if !makes_repairs {
                 differences.leave_repairs_to_operator();
+            }
+            if *copies_packages {
+                differences.leave_copies_to_script();
+                differences.put_ssis_addresses_first();
             }
             (start, Differences { group_order, ..differences })
         }
@@ -213,6 +222,7 @@ pub(crate) fn build_plan(
         outages,
         overwritten_registry_edits: order.overwritten_edits,
         missing_copies: differences.missing_copies(),
+        store_moves: differences.current.store_moves(&differences.desired),
         manual_preparations: differences.manual_preparations,
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,

@@ -310,11 +310,11 @@ impl PlanStep {
     pub(crate) fn is_open_ended(&self) -> bool {
         let is_long = |setting: &Setting| {
             setting.serviced_node().is_some()
+                || matches!(setting, Setting::PackagesCopied(moved) if !moved.is_scripted)
                 || matches!(
                     setting,
                     Setting::InstanceSetupOnNode { .. }
                         | Setting::DiskFilesMoved { .. }
-                        | Setting::PackagesCopied(_)
                         | Setting::ApplicationTest
                 )
         };

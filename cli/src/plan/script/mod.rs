@@ -38,6 +38,8 @@ const SAFEGUARD_FUNCTIONS: &str = include_str!("../../../powershell/apply/safegu
 const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.ps1");
 /// Groups of functions that the runner does not call. Each may call those that follow it.
 const OPTIONAL_FUNCTIONS: &[&str] = &[
+    include_str!("../../../powershell/apply/package-copy.ps1"),
+    include_str!("../../../powershell/apply/package-folders.ps1"),
     include_str!("../../../powershell/apply/replica-faults.ps1"),
     include_str!("../../../powershell/apply/instance-faults.ps1"),
     include_str!("../../../powershell/apply/service-faults.ps1"),

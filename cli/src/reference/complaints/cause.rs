@@ -110,6 +110,8 @@ pub(crate) enum Sign {
     NoDatabaseFailover,
     Synchronous,
     SeveralAddresses,
+    DoubleHop,
+    LogonRefused,
 }
 
 /// Facts that the files must state to rule a cause out, because a default proves nothing.

@@ -150,8 +150,10 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
         table(estate, KdcMode::Windows, &Selection { targets, as_stated: true, ..Selection::default() })?;
     let (row, hop) = (rows.first()?, HopsV1::of(estate, KdcMode::Windows, &rows).hops.into_iter().next()?);
     let (path, user) = (row.followed.way.as_ref()?, &hop.client);
-    let (is_allowed, arrives) =
-        (row.followed.answer.verdict == RequestVerdict::Allowed, path.reaches_package_store());
+    let (is_allowed, arrives) = (
+        matches!(row.followed.answer.verdict, RequestVerdict::Allowed | RequestVerdict::DeniedLogon),
+        path.reaches_package_store(),
+    );
     let summary = match (is_allowed, arrives) {
         (true, true) => format!("{user} can manage the packages in msdb."),
         (false, false) => format!("{user} can't manage the packages in msdb (double hop)."),

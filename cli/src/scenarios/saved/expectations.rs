@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::clients::{RequestVerdict, evaluate_client_request};
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::impact;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
@@ -11,6 +11,7 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::{Action, Request, RequestAction, StoreName};
+use callboard_sim::second_hop::follow::decide_request;
 use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::expectations::{AssessedWhatIf, Downtime};
 use callboard_validator::change::AVAILABLE_STORAGE;
@@ -103,8 +104,7 @@ impl SavedExpectations {
         for (client, info) in estate.clients.pairs() {
             for (store, action) in REQUESTS {
                 let request = Request { action, store, package: None };
-                let before =
-                    evaluate_client_request(estate, &assessed.shown().before, client, request).verdict;
+                let before = decide_request(estate, &assessed.shown().before, client, request).answer.verdict;
                 let same = AccessExpectation {
                     client,
                     store,

@@ -7,8 +7,6 @@ use crate::engine::resources::checkpoints;
 use crate::world::event::Event;
 use std::sync::Arc;
 
-use crate::decisions::clients;
-use crate::delegation::mode::KdcMode;
 use crate::engine::context::StepContext;
 use crate::history::record::{Object, RecordKind};
 use crate::model::ids::*;
@@ -77,7 +75,7 @@ pub(crate) fn perform_script_action(cx: &mut StepContext<'_>, action: &Action) {
         Action::CheckpointRemove(checkpoint) => checkpoints::remove_checkpoint(cx, checkpoint),
         Action::PackageRun { service, package, lasts } => instances::run_package(cx, service, package, lasts),
         Action::Client { client, request } => {
-            let answer = clients::evaluate_client_request(cx.estate, cx.world, client, request);
+            let answer = follow::decide_request(cx.estate, cx.world, client, request);
             record_client_answer(cx, answer);
         }
         Action::Set(ref setting) => settings::set_property(cx, setting),
@@ -152,11 +150,11 @@ fn uses_default_trace_record(action: &Action) -> bool {
 }
 
 /// Records the answer to a client's request, and adds a saved package to its store.
-fn record_client_answer(cx: &mut StepContext<'_>, answer: clients::Answer) {
+fn record_client_answer(cx: &mut StepContext<'_>, follow::StoreAccess { answer, way }: follow::StoreAccess) {
     if let Some(saved) = answer.saved {
         Arc::make_mut(&mut cx.world.packages).insert(saved);
     }
-    let way = follow::credential_path(cx.estate, cx.world, KdcMode::Windows, &answer).map(Box::new);
+    let way = way.map(Box::new);
     cx.record(
         answer.node,
         RecordKind::ClientAnswered { answer: Box::new(answer), way },

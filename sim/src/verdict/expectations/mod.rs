@@ -14,13 +14,14 @@ use super::missing_evidence::MissingEvidence;
 use super::orders::FailedCommand;
 use super::trial::Trial;
 use crate::chain::{self, MissedStartError, WhatIfSequence, WhatIfSequenceOutcome};
-use crate::decisions::clients::{Answer, RequestVerdict, evaluate_client_request};
+use crate::decisions::clients::{Answer, RequestVerdict};
 use crate::judge::Judgement;
 use crate::model::estate::Estate;
 use crate::model::expectation::{AccessExpectation, ImpactCheck, ImpactExpectation, Workload};
 use crate::model::ids::GroupId;
 use crate::model::time::Millis;
 use crate::model::verb::{Request, RequestAction};
+use crate::second_hop::follow::decide_request;
 use crate::world::World;
 use crate::world::choices::Choices;
 
@@ -184,7 +185,7 @@ impl AssessedWhatIf {
         });
         scripted.cloned().unwrap_or_else(|| {
             let request = Request { action: action.unwrap_or(RequestAction::List), store, package: None };
-            evaluate_client_request(self.estate_of(ending), &ending.simulated.run.last, client, request)
+            decide_request(self.estate_of(ending), &ending.simulated.run.last, client, request).answer
         })
     }
 

@@ -185,8 +185,7 @@ fn slow_a_person_adds_a_disk_and_confirms_what_nobody_can_read() {
         Invoke-Apply 3010 'dcom-access.*BI.*-Done'
         Invoke-Apply 3010 'Add the Physical Disk P: to the role ISG' -Done
         Get-ClusterAvailableDisk | Add-ClusterDisk | Move-ClusterResource -Group ISG
-        Invoke-Apply 3010 'Copy the packages from S:'
-        Invoke-Apply 0 '^DONE' -Done
+        Invoke-Apply 0 '^DONE'
         Assert-Same (Get-ClusterResource SSIS | ForEach-Object { $_.State; $_.OwnerGroup; $_.OwnerNode }) 'Online ISG N2'");
 }
 

@@ -15,6 +15,11 @@ resource = [{ name = 'Fin Disk', type = 'Physical Disk', group = 'FIN', volumes 
   { name = 'Fin Name', type = 'Network Name', group = 'FIN', dns-name = 'FINSQL', depends-on = ['Fin IP'] },
   { name = 'SQL Server (FIN)', type = 'SQL Server', group = 'FIN', instance-name = 'FIN', virtual-server-name = 'FINSQL', depends-on = ['Fin Name', 'Fin Disk'] }]";
 
+pub(super) const TWO_FOLDERS: &str = include_str!("../../fixtures/erp/two-folders.patch");
+pub(super) const SHARED_VOLUMES: &str = include_str!("../../fixtures/erp/shared-volumes.patch");
+const WITHOUT_SQL: &str = "resource = [{ name = 'SQL Server', remove = true }, { name = 'SQL Server Agent', remove = true }]";
+const TWO_SUBNETS: &str = "node = [{ name = 'ERPDB01', subnet = '192.0.2.0/24' }, { name = 'ERPDB02', subnet = '198.51.100.0/24' }]";
+
 fn plan(change: &Change, arguments: &str) -> Value {
     let said = change.run(&format!("plan {arguments} --format json"));
     assert_eq!(said.code, 0, "{arguments}: {}{}", said.err, change.run(&format!("plan {arguments}")).out);
@@ -83,6 +88,9 @@ fn what_the_cluster_leaves_open_is_listed_with_its_option() {
         ("", "--ssis own-role --ssis-name erpsql --ssis-address 192.0.2.20", "already uses ERPSQL"),
         ("", "--ssis own-role --ssis-name ETL --ssis-address 192.0.2.10", "already uses 192.0.2.10"),
         (SECOND_INSTANCE, "--ssis same-role", "--sql-role: 'SQL Server (MSSQLSERVER)' or FIN"),
+        (WITHOUT_SQL, "--ssis same-role", "--ssis own-role"),
+        (SHARED_VOLUMES, "--ssis same-role", "use --ssis not-clustered"),
+        (TWO_SUBNETS, "--ssis own-role --ssis-name ETL --ssis-address 192.0.2.20", "not in the subnet of ERPDB02"),
         (second_version, "--ssis same-role", "--ssis-version: 2016 or 2019"),
         ("resource = [{ name = 'Cluster Disk 4', remove = true }]", "--ssis own-role", "there is none"),
         (
@@ -165,4 +173,34 @@ fn the_double_hop_of_the_assumed_workstation_fails_a_check_only_if_it_is_named()
     assert!(
         change.run("what-if @current.toml client-list WORKSTATION store=msdb").out.contains("double hop")
     );
+}
+
+#[test]
+fn each_folder_moves_with_its_rights_and_the_plan_says_what_others_must_do() {
+    let change = erp(&[TWO_FOLDERS]);
+    let said = change.run(&format!(r"plan @current.toml {OWN} --ssis-group CORP\Ops -o @plan.json")).out;
+    for words in ["running packages", "computer object ETL", r"rights of ERPDB01\Loaders and ERPDB02\Loaders", "job steps"] {
+        assert!(said.contains(words), "{words}: {said}");
+    }
+    assert_eq!(change.run("apply @plan.json --backend script").code, 0);
+    let script = change.read("apply.ps1");
+    for (path, account, letters) in [
+        (r"P:\Packages", r"CORP\Etl", "M"),
+        (r"P:\Packages", r"CORP\Ops", "M"),
+        (r"P:\Packages", r"BUILTIN\Administrators", "M"),
+        (r"P:\SSIS\Finance", r"CORP\Audit", "RX"),
+        (r"P:\SSIS", r"NT SERVICE\MsDtsServer150", "RX"),
+    ] {
+        assert!(script.contains(&format!("'{path}' -Account '{account}' -Letters '{letters}'")), "{path}: {account}");
+    }
+    assert_eq!(script.matches("{ Copy-Package ").count(), 2);
+}
+
+#[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+fn a_cluster_without_sql_server_gets_a_role_whose_packages_everybody_reaches() {
+    let change = erp(&[WITHOUT_SQL]);
+    keep_desired(&change, &plan(&change, &format!("@current.toml {OWN}")), "after");
+    let said = change.run("hop @after").out;
+    assert!(said.starts_with("WORKS"), "{said}");
 }

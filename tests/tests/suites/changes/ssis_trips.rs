@@ -4,7 +4,7 @@ use callboard_tests::changes::{Change, erp};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
 use super::serve::holds;
-use super::ssis_layouts::{OUTSIDE, OWN, SAME, SECOND_INSTANCE};
+use super::ssis_layouts::{OUTSIDE, OWN, SAME, SECOND_INSTANCE, SHARED_VOLUMES, TWO_FOLDERS};
 
 const NAMED_ON_THREE: &str = r"resource = [{ name = 'SQL Server', instance-name = 'ERP' }]
 [[node]]
@@ -12,6 +12,7 @@ name = 'ERPDB03'
 registry = 'local.reg'
 service = [{ name = 'MsDtsServer150', start-type = 'Automatic' }]
 file = [{ path = 'C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml', from = 'local.ini.xml' }]";
+const TWO_VERSIONS: &str = include_str!("../../fixtures/erp/two-versions.patch");
 const WITH_PACKAGES: &str = r"node = [{ name = 'ERPDB02', folder = [{ path = 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages', packages = ['Load'] }] }]";
 
 fn run(change: &Change, script: &str) {
@@ -22,7 +23,7 @@ fn run(change: &Change, script: &str) {
 #[test]
 #[ignore = "in .ci/run"]
 fn slow_ssis_is_clustered_from_an_export_and_rolled_back() {
-    run(&erp(&[WITH_PACKAGES]), &format!("Test-Trip '{SAME}' -Asks 'Copy the packages'"));
+    run(&erp(&[WITH_PACKAGES]), &format!("Test-Trip '{SAME}' -Packages 1"));
 }
 
 #[test]
@@ -69,4 +70,28 @@ fn the_script_changes_nothing_if_a_file_exists_that_an_earlier_collector_skipped
         &change,
         "Open-Cluster kept.state; Invoke-Apply 3 'SSIS'; Assert-Same @(Find-Command kept.state).Count 0",
     );
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn untidy_clusters_keep_their_packages() {
+    for (patch, options, count) in [
+        (TWO_FOLDERS, "same-role --ssis-disk Files", 4),
+        (TWO_VERSIONS, "same-role --ssis-drive E --ssis-version 2019", 4),
+        (SHARED_VOLUMES, "not-clustered --ssis-disk Data", 2),
+    ] {
+        run(&erp(&[patch]), &format!("Test-Trip '--change ssis --ssis {options}' -Packages {count}"));
+    }
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn the_copy_survives_an_interruption_and_touches_no_file_of_a_user() {
+    run(&erp(&[TWO_FOLDERS]), &format!("Test-Copy '{SAME}'"));
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_stored_plan_does_not_go_on_with_an_empty_folder() {
+    run(&erp(&[WITH_PACKAGES]), "Test-StoredPlan");
 }

@@ -238,16 +238,12 @@ fn what_fails_before_the_machine_is_reached_fails_on_one_machine_too() {
     assert!(kdc(&hops["hops"][0]).contains("KDC_ERR_CLIENT_REVOKED"), "{hops}");
 }
 
-/// The name the client asks for is the network name's, whose key a domain account does not have (D-32).
+/// The ticket for the network name is for the computer's object resolver (D-38). Only delegation would need the SPN.
 #[test]
-fn a_domain_account_cannot_open_tickets_for_the_network_name() {
+fn a_domain_account_does_not_break_the_first_hop() {
     let hop = way(with_account(""));
-    assert!(kdc(&hop).starts_with("refused at front-accept: KRB_AP_ERR_MODIFIED"), "{}", kdc(&hop));
-    assert!(hop["seen"].to_string().contains("Cannot generate SSPI context"));
-    for set in hop["kdc_only"].as_array().unwrap() {
-        let change = set["change"].as_str().unwrap();
-        assert!(change.contains("register `RPCSS/ISV1` for `svc-ssis`"), "{change}");
-    }
+    assert!(kdc(&hop).starts_with("refused at s4u2proxy"), "{}", kdc(&hop));
+    assert!(!hop["seen"].to_string().contains("Cannot generate SSPI context"));
 }
 
 /// Clients and services announce resource-based delegation from 2012 on (D-22, D-24).

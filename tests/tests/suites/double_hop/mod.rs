@@ -22,4 +22,5 @@ mod question_laws;
 mod questions;
 mod sequencers;
 mod ssis_service;
+mod store_laws;
 mod trusts;

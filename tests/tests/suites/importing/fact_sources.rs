@@ -29,7 +29,7 @@ fn source_of(rule: &Rule) -> Option<Source> {
         ("CLU", 8 | 11 | 29 | 46 | 47) | ("SSIS", 3 | 14 | 19 | 20 | 24 | 25 | 30 | 31) | ("DEL", 1..=3) => {
             Source::Typed
         }
-        ("CLU", ..=75) | ("SSIS", ..=36) | ("DEL", ..=5) => Source::Collector,
+        ("CLU", ..=75) | ("SSIS", ..=37) | ("DEL", ..=5) => Source::Collector,
         _ => panic!("say where the facts of {} come from", rule.code),
     })
 }

@@ -104,7 +104,7 @@ fn what_a_client_was_told_is_what_run_says() {
 }
 
 #[test]
-fn the_four_seats_are_those_of_s03() {
+fn the_clients_are_the_four_of_s03_and_one_of_ssis_outside_the_cluster() {
     let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let seats = questions(&lesson).filter_map(|question| match &question.asks {
         QuestionKind::Client { client, .. } => {
@@ -114,7 +114,7 @@ fn the_four_seats_are_those_of_s03() {
     });
     let seats: Vec<(String, String)> = seats.collect();
     let expected =
-        [("C1", "allowed"), ("C1", "denied-double-hop"), ("Seat-N2", "allowed"), ("Seat-N1", "allowed")];
+        [("C1", "allowed"), ("C1", "denied-double-hop"), ("Seat-N2", "allowed"), ("Seat-N1", "allowed"), ("C1", "denied-double-hop")];
     assert_eq!(seats, expected.map(|(client, result)| (client.to_owned(), result.to_owned())));
 }
 
@@ -302,11 +302,11 @@ fn on_a_terminal_it_waits_and_tells_right_from_wrong() {
         .collect();
     let said = typed(right.as_bytes(), &["lesson", "double-hop"]);
     assert_eq!(said.code, 0);
-    assert!(said.out.ends_with("9 of 9 correct.\n"), "{}", said.out);
+    assert!(said.out.ends_with("11 of 11 correct.\n"), "{}", said.out);
     assert!(!said.out.contains("Not quite."));
-    let said = typed(&b"a\n".repeat(9), &["lesson", "double-hop"]);
-    assert_eq!(said.out.matches("Not quite.").count(), 7);
-    assert!(said.out.ends_with("2 of 9 correct.\n"), "{}", said.out);
+    let said = typed(&b"a\n".repeat(11), &["lesson", "double-hop"]);
+    assert_eq!(said.out.matches("Not quite.").count(), 8);
+    assert!(said.out.ends_with("3 of 11 correct.\n"), "{}", said.out);
 }
 
 #[test]

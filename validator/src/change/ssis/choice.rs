@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
+use callboard_sim::model::registry::is_at_or_below;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::ServiceKind;
 use callboard_sim::model::ssis::FolderStore;
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
 use super::{Disk, Layout, OWN_DISK, Obstacle, Request};
-use crate::change::{AVAILABLE_STORAGE, Key, LiveCluster, Volume};
+use crate::change::{AVAILABLE_STORAGE, Key, LiveCluster, Volume, parent_of};
+use crate::survey::paths::{canonical, has_drive, is_in_cluster_storage, normalize_volume_path};
 use crate::survey::server_names::server_name_matches;
 use crate::words::names::same_name;
 
@@ -41,7 +43,8 @@ pub(super) struct Choice<'a> {
     pub(super) cluster: &'a LiveCluster,
     pub(super) layout: Layout,
     pub(super) request: Request<'a>,
-    pub(super) instance: Instance<'a>,
+    /// `None` in a cluster without one, which Microsoft's procedure allows.
+    pub(super) instance: Option<Instance<'a>>,
     pub(super) version: SqlVersion,
     /// The SSIS resource of today.
     pub(super) resource: Option<ResourceId>,
@@ -64,7 +67,16 @@ impl<'a> Choice<'a> {
         request: Request<'a>,
     ) -> Result<Choice<'a>, Obstacle> {
         let estate = cluster.estate();
-        let instance = choose_instance(cluster, request)?;
+        let needs_instance = request.sql_role.is_some()
+            || match layout {
+                Layout::SameRole => true,
+                Layout::OwnRole => false,
+                Layout::NotClustered => shared_volumes(cluster).is_empty(),
+            };
+        let instance = match choose_instance(cluster, request) {
+            Err(Obstacle::Instance(roles)) if roles.is_empty() && !needs_instance => None,
+            chosen => Some(chosen?),
+        };
         let is_unread = |node: &NodeId| {
             !request.may_assume
                 && cluster.description().is_marked_unknown(&estate.cluster.nodes[*node].name, Key::Services)
@@ -85,9 +97,10 @@ impl<'a> Choice<'a> {
         let nodes: Vec<NodeId> = match (layout, own_role.and(resource)) {
             (Layout::OwnRole, None) => estate.cluster.nodes.ids().collect(),
             (Layout::OwnRole, Some(ssis)) => estate.resources[ssis].possible_owners.iter().collect(),
-            (Layout::SameRole | Layout::NotClustered, _) => {
-                estate.resources[instance.id].possible_owners.iter().collect()
-            }
+            (Layout::SameRole | Layout::NotClustered, _) => instance
+                .map_or(estate.cluster.all_nodes(), |sql| estate.resources[sql.id].possible_owners)
+                .iter()
+                .collect(),
         };
         if let Some(node) = nodes.iter().copied().find(is_unread) {
             return Err(unread(node));
@@ -98,9 +111,9 @@ impl<'a> Choice<'a> {
                 .into_iter()
                 .chain([AVAILABLE_STORAGE])
                 .collect(),
-            Layout::SameRole | Layout::NotClustered => vec![instance.role],
+            Layout::SameRole | Layout::NotClustered => Vec::from_iter(instance.map(|sql| sql.role)),
         };
-        let (disk, has_assumed_disk) = choose_disk(cluster, &roles, resource, request)?;
+        let (disk, has_assumed_disk) = choose_disk(cluster, layout, &roles, resource, request)?;
         Ok(Choice {
             cluster,
             layout,
@@ -113,6 +126,12 @@ impl<'a> Choice<'a> {
             has_assumed_disk,
             nodes,
         })
+    }
+}
+
+impl Choice<'_> {
+    pub(super) fn node_of_instance(&self) -> Option<&str> {
+        self.cluster.owner(self.instance?.role)
     }
 }
 
@@ -207,33 +226,71 @@ fn find_resource(estate: &Estate, version: SqlVersion) -> Result<Option<Resource
     Ok(all.first().copied())
 }
 
-/// Lists the volumes of a role, without the witness and Cluster Shared Volumes.
-pub(super) fn disks_of(cluster: &LiveCluster, role: &str) -> Vec<Disk> {
+/// Lists the drive letters and mount points of a resource, unless it is the witness.
+fn roots_of(cluster: &LiveCluster, id: ResourceId) -> Vec<Disk> {
     let estate = cluster.estate();
-    let members = cluster.role(role).into_iter().flat_map(|role| &estate.groups[role].resources);
-    let mut disks = Vec::new();
-    for id in members.filter(|id| estate.cluster.witness.is_none_or(|witness| witness.resource != **id)) {
-        let name = &estate.resources[*id].name;
-        let roots = cluster.description().mount_points(name).into_iter();
-        let roots = roots.filter(|root| root.get(1..2) == Some(":") && !root.contains(r":\clusterstorage"));
-        disks.extend(
-            roots.map(|root| Disk { name: name.clone(), root: root[..1].to_uppercase() + &root[1..] }),
-        );
+    if estate.cluster.witness.is_some_and(|witness| witness.resource == id) {
+        return Vec::new();
     }
-    disks
+    let name = &estate.resources[id].name;
+    let to_disk = |written: &String| {
+        let plain = normalize_volume_path(written);
+        let written = written.trim().trim_end_matches('\\');
+        let root = if same_name(written, &plain) { written } else { &plain };
+        has_drive(root).then(|| Disk { name: name.clone(), root: root[..1].to_uppercase() + &root[1..] })
+    };
+    cluster.description().text_values(name, Key::Volumes).iter().filter_map(to_disk).collect()
+}
+
+/// Lists the volumes of a role, without Cluster Shared Volumes.
+fn disks_of(cluster: &LiveCluster, role: &str) -> Vec<Disk> {
+    let members = cluster.role(role).into_iter().flat_map(|role| &cluster.estate().groups[role].resources);
+    members.flat_map(|id| roots_of(cluster, *id)).filter(|disk| !disk.is_shared_volume()).collect()
+}
+
+/// Iterates over all volumes. An import gives a shared volume whose folder is unknown the root of them all.
+fn all_disks(cluster: &LiveCluster) -> impl Iterator<Item = Disk> {
+    let all = cluster.estate().resources.ids().flat_map(|id| roots_of(cluster, id));
+    all.filter(|disk| !disk.is_shared_volume() || parent_of(&disk.root).is_some())
+}
+
+fn shared_volumes(cluster: &LiveCluster) -> Vec<Disk> {
+    all_disks(cluster).filter(Disk::is_shared_volume).collect()
+}
+
+pub(super) fn disk_with(cluster: &LiveCluster, path: &str) -> Option<Disk> {
+    all_disks(cluster).filter(|disk| disk.holds(path)).max_by_key(|disk| disk.root.len())
+}
+
+impl Disk {
+    pub(super) fn holds(&self, path: &str) -> bool {
+        is_at_or_below(&canonical(path), &canonical(&self.root))
+    }
+
+    pub(super) fn is_shared_volume(&self) -> bool {
+        is_in_cluster_storage(&self.root)
+    }
 }
 
 /// Returns a disk of one of the roles, and whether it is assumed.
 fn choose_disk(
     cluster: &LiveCluster,
+    layout: Layout,
     roles: &[&str],
     resource: Option<ResourceId>,
     request: Request<'_>,
 ) -> Result<(Disk, bool), Obstacle> {
     let (estate, description) = (cluster.estate(), cluster.description());
-    let fitting = Vec::from_iter(roles.iter().flat_map(|role| disks_of(cluster, role)));
+    let mut fitting = Vec::from_iter(roles.iter().flat_map(|role| disks_of(cluster, role)));
+    let shared = shared_volumes(cluster);
+    if layout == Layout::NotClustered {
+        let served = cluster.served_folders();
+        let is_open = fitting.is_empty() || request.disk.is_some();
+        let fits = |disk: &&Disk| is_open || served.iter().any(|one| disk.holds(&one.folder.path));
+        fitting.extend(shared.iter().filter(fits).cloned());
+    }
     let mut admitted = Vec::from_iter(fitting.iter().filter(|disk| request.admits(disk)));
-    let everywhere = Vec::from_iter(estate.groups.iter().flat_map(|role| disks_of(cluster, &role.name)));
+    let everywhere = Vec::from_iter(all_disks(cluster));
     // In a comparison, the named disk is for the layouts that it fits.
     let may_assume =
         request.may_assume && (!request.names_a_disk() || everywhere.iter().any(|disk| request.admits(disk)));
@@ -273,5 +330,13 @@ fn choose_disk(
     if fitting.is_empty() && disks.any(|disk| description.is_marked_unknown(&disk.name, Key::Volumes)) {
         return Err(Obstacle::UnreadDisks);
     }
-    Err(Obstacle::Disk { role: roles.join(" or "), fitting })
+    if fitting.is_empty() && !shared.is_empty() {
+        return Err(Obstacle::OnlySharedVolumes);
+    }
+    let role = if fitting.iter().any(Disk::is_shared_volume) {
+        "the cluster".to_owned()
+    } else {
+        roles.join(" or ")
+    };
+    Err(Obstacle::Disk { role, fitting })
 }

@@ -73,6 +73,15 @@ pub(super) fn set_location(text: &mut String, folder: &Folder, location: &str) {
     );
 }
 
+/// Removes a folder. The places of the folders after it are out of date afterwards.
+pub(super) fn remove_folder(text: &mut String, folder: &Folder) {
+    const END: &str = "</Folder>";
+    let Some(inside) = folder.location.as_ref().map(|location| location.place.span()) else { return };
+    if let Some((start, rest)) = text[..inside.start].rfind("<Folder").zip(text[inside.end..].find(END)) {
+        text.replace_range(text[..start].trim_end().len()..inside.end + rest + END.len(), "");
+    }
+}
+
 /// Adds a folder at the end, with a number if its name is taken.
 pub(super) fn add_folder(text: &mut String, kind: FolderKind, wanted: &str, location: &str) {
     let Some(end) = text.rfind(END_OF_FOLDERS) else { return };

@@ -1,25 +1,21 @@
 //! The services, registry entries, configuration files and package folders of an SSIS layout.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-use callboard_sim::model::registry::is_at_or_below;
+use callboard_sim::model::service::ServiceKind;
 use serde_json::{Value as Json, json};
 
-use super::choice::{Choice, disks_of};
-use super::configuration::{self, add_folder, folders, location_of, name_of, set_location, usual_name};
-use super::{Disk, FOLDER_RIGHT, Layout, Obstacle, default_account, package_folder, shared_configuration};
+use super::choice::{Choice, disk_with};
+use super::configuration::{
+    self, add_folder, folders, location_of, name_of, remove_folder, set_location, usual_name,
+};
+use super::{Disk, Layout, Obstacle, default_account, package_folder, shared_configuration};
 use crate::artefact::service_configuration::{Folder, FolderKind};
-use crate::change::object::{
-    find_or_insert_table, json_table, list_as_strings, list_items, list_items_mut, text_or_empty,
-};
-use crate::change::storage::find_or_insert_path;
-use crate::change::{
-    ClusterDescription, Key, Kind, RegistryData, Setting, TextFile, Value, Volume, format_icacls_rights,
-};
+use crate::change::object::{find_or_insert_table, list_items, text_or_empty};
+use crate::change::{ClusterDescription, Key, Kind, RegistryData, Setting, TextFile, Value, Volume};
 use crate::survey::Survey;
-use crate::survey::paths::{canonical, has_drive, unc_host};
+use crate::survey::paths::{canonical, has_drive, is_in_cluster_storage, unc_host};
 use crate::survey::server_names::split_server_name;
-use crate::words::accounts::{ADMINISTRATORS, built_in_sid, normalize_account, same_account};
 use crate::words::names::same_name;
 
 impl Choice<'_> {
@@ -32,7 +28,7 @@ impl Choice<'_> {
         let mut nodes = Vec::from_iter(
             self.nodes.iter().map(|node| self.cluster.estate().cluster.nodes[*node].name.as_str()),
         );
-        nodes.sort_by_key(|node| self.cluster.owner(self.instance.role) != Some(node));
+        nodes.sort_by_key(|node| self.node_of_instance() != Some(node));
         nodes.iter().for_each(|node| self.set_start_type(desired, node));
         let common = self.adapt(self.configuration_of_today(&nodes)?, desired, role);
         for node in &nodes {
@@ -44,6 +40,7 @@ impl Choice<'_> {
                 .map_or_else(|| common.clone(), |own| self.adapt(own, desired, role));
             self.add_package_folders(desired, &file, &nodes);
             desired.put_file(&self.volume_of(node, &path), &path, file);
+            self.let_service_read(desired, node, &path)?;
             if canonical(&self.named_path(node)) != canonical(&path)
                 || self.layout != Layout::NotClustered && self.registry_entry(node).is_none()
             {
@@ -69,7 +66,7 @@ impl Choice<'_> {
     }
 
     /// Returns the account of the service on a node. A new installation gets that of the others.
-    fn account_on(&self, node: &str) -> String {
+    pub(super) fn account_on(&self, node: &str) -> String {
         let service = self.version.ssis_names().service_name;
         let nodes = std::iter::once(node.to_owned()).chain(self.cluster.description().names(Kind::Node));
         let mut accounts = nodes
@@ -129,15 +126,11 @@ impl Choice<'_> {
         if is_local { named } else { current.file_of_setup(node, self.version) }
     }
 
-    fn disk_of(&self, path: &str) -> Option<Disk> {
-        let all = self.cluster.estate().groups.iter().flat_map(|role| disks_of(self.cluster, &role.name));
-        let holders = all
-            .chain([self.disk.clone()])
-            .filter(|disk| is_at_or_below(&canonical(path), &canonical(&disk.root)));
-        holders.max_by_key(|disk| disk.root.len())
+    pub(super) fn disk_of(&self, path: &str) -> Option<Disk> {
+        disk_with(self.cluster, path).or_else(|| self.disk.holds(path).then(|| self.disk.clone()))
     }
 
-    fn volume_of(&self, node: &str, path: &str) -> Volume {
+    pub(super) fn volume_of(&self, node: &str, path: &str) -> Volume {
         self.disk_of(path).map_or_else(|| Volume::Local(node.to_owned()), |disk| Volume::Disk(disk.name))
     }
 
@@ -194,21 +187,39 @@ impl Choice<'_> {
         Ok(merged.unwrap_or_else(|| TextFile { text: configuration::of_setup(), is_utf16: false }))
     }
 
-    /// Makes a file name the instance and a folder on the disk. Its other folders stay, unless their disk is in another
-    /// role.
-    fn adapt(&self, mut file: TextFile, desired: &ClusterDescription, role: &str) -> TextFile {
+    /// Makes a file name the instance. Without any SQL Server, Setup's folder for msdb could only give an error.
+    fn set_server(&self, text: &mut String) {
         let is_of_node = |server: &str| {
             let host = split_server_name(server).0;
-            ["", ".", "localhost", "(local)", self.instance.host].iter().any(|own| same_name(own, &host))
-                || desired.has(Kind::Node, &host)
+            let mut own =
+                ["", ".", "localhost", "(local)"].into_iter().chain(self.instance.map(|sql| sql.host));
+            own.any(|own| same_name(own, &host)) || self.cluster.description().has(Kind::Node, &host)
         };
-        set_main_folder(
-            &mut file.text,
-            FolderKind::SqlServer,
-            &self.instance.server_name(),
-            |server| self.instance.answers_to(server),
-            is_of_node,
-        );
+        let estate = self.cluster.estate();
+        let has_engine = estate.services.iter().any(|one| matches!(one.kind, ServiceKind::SqlServer { .. }))
+            || estate.resources.iter().any(|one| one.is_availability_group());
+        if let Some(sql) = self.instance {
+            set_main_folder(
+                text,
+                FolderKind::SqlServer,
+                &sql.server_name(),
+                |server| sql.answers_to(server),
+                is_of_node,
+            );
+        } else if !has_engine {
+            for folder in folders(text).iter().rev() {
+                if folder.kind == FolderKind::SqlServer && is_of_node(location_of(folder)) {
+                    remove_folder(text, folder);
+                }
+            }
+        }
+    }
+
+    /// Makes a file name the instance and a folder on the disk. Its other folders move there too, if they are local or
+    /// their disk is in another role.
+    fn adapt(&self, mut file: TextFile, desired: &ClusterDescription, role: &str) -> TextFile {
+        self.set_server(&mut file.text);
+        let before = folders(&file.text);
         let is_on_disk = |path: &str| self.disk_of(path).as_ref() == Some(&self.disk);
         set_main_folder(
             &mut file.text,
@@ -223,6 +234,7 @@ impl Choice<'_> {
             // Outside the cluster, SSIS reaches the disks of any role on its node.
             let is_reachable = |disk: &Disk| {
                 desired.role_of(&disk.name) == role
+                    || disk.is_shared_volume()
                     || self.layout == Layout::NotClustered && self.own_role.is_none()
             };
             if let Some(end) = self
@@ -233,54 +245,39 @@ impl Choice<'_> {
                 set_location(&mut file.text, folder, &format!("{}{end}", self.disk.root));
             }
         }
+        self.move_local_folders(&mut file.text, &before);
         file
     }
 
-    /// Adds the folders of a file that the disk lacks. An existing folder keeps its rights, and gains a named group.
-    fn add_package_folders(&self, desired: &mut ClusterDescription, file: &TextFile, nodes: &[&str]) {
-        let (current, volume) = (self.cluster.description(), Volume::Disk(self.disk.name.clone()));
-        let served = self.cluster.served_folders();
-        for folder in folders(&file.text)
-            .iter()
-            .filter(|folder| self.disk_of(location_of(folder)).as_ref() == Some(&self.disk))
-        {
-            let path = location_of(folder).trim().trim_end_matches('\\');
-            let is_new = !current.has_folder(&volume, path);
-            let is_served = served.iter().any(|one| one.folder.is_at(&volume, path));
-            let mut accounts = BTreeSet::from_iter(self.request.managers.map(normalize_account));
-            if is_new || !is_served && current.are_folder_rights_known(&volume, path) {
-                accounts.extend(self.request.managers.is_none().then(|| ADMINISTRATORS.to_owned()));
-                accounts.extend(nodes.iter().map(|node| normalize_account(&self.account_on(node))));
-            }
-            if accounts.is_empty() {
-                continue;
-            }
-            let table =
-                find_or_insert_path(desired.file_or_folder_entries_mut(&volume, Key::DiskFolders), path);
-            let grants = list_items_mut(&mut table[Key::Grants]);
-            // Whoever was given rights in the old shared folder keeps them.
-            if is_new
-                && grants.is_empty()
-                && let Some(old) = served.iter().find(|old| same_name(&old.name, name_of(folder)))
-                && let Some(disk @ Volume::Disk(_)) = &old.folder.volume
-            {
-                let is_given = |to: &str| to.contains('\\') && built_in_sid(to).is_none();
-                let all = list_items(&current.folder_table(disk, &old.folder.path)[Key::Grants]).iter();
-                grants.extend(all.filter(|grant| is_given(text_or_empty(&grant[Key::GrantTo]))).cloned());
-            }
-            accounts.iter().for_each(|account| grant_folder_right(grants, account));
+    /// Gives each folder that is still local a place on the disk, under the name that users see. `before` has the
+    /// folders of the unchanged file: two that shared a path go on sharing one.
+    fn move_local_folders(&self, text: &mut String, before: &[Folder]) {
+        let is_local = |folder: &Folder| {
+            let path = location_of(folder).trim();
+            folder.kind == FolderKind::FileSystem
+                && !path.is_empty()
+                && unc_host(path).is_none()
+                && !is_in_cluster_storage(path)
+                && self.disk_of(path).is_none()
+        };
+        let all = folders(text);
+        let settled =
+            before.iter().zip(&all).filter(|(_, now)| now.kind == FolderKind::FileSystem && !is_local(now));
+        let mut places = BTreeMap::from_iter(
+            settled.map(|(old, now)| (canonical(location_of(old)), location_of(now).to_owned())),
+        );
+        for folder in all.iter().rev().filter(|folder| is_local(folder)) {
+            let name =
+                name_of(folder).trim().replace(|c: char| !c.is_alphanumeric() && !" -".contains(c), "_");
+            let wanted =
+                format!(r"{}\SSIS\{}", self.disk.root, if name.is_empty() { "Packages" } else { &name });
+            let mut paths =
+                std::iter::once(wanted.clone()).chain((2..).map(|number| format!("{wanted} {number}")));
+            let free = paths
+                .find(|path| places.values().all(|used| canonical(used) != canonical(path)))
+                .unwrap_or_default();
+            set_location(text, folder, places.entry(canonical(location_of(folder))).or_insert(free));
         }
-    }
-}
-
-fn grant_folder_right(grants: &mut Vec<Json>, account: &str) {
-    let is_own = |grant: &Json| same_account(text_or_empty(&grant[Key::GrantTo]), account);
-    let suffices = |grant: &Json| {
-        ["F", "M"].contains(&format_icacls_rights(&list_as_strings(&grant[Key::Rights])).as_str())
-    };
-    grants.retain(|grant| !is_own(grant) || suffices(grant));
-    if !grants.iter().any(is_own) {
-        grants.push(json_table([(Key::GrantTo, json!(account)), (Key::Rights, json!([FOLDER_RIGHT]))]));
     }
 }
 

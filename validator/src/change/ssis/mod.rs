@@ -4,6 +4,7 @@ mod choice;
 pub mod configuration;
 mod files;
 mod resources;
+mod rights;
 pub mod stores;
 
 use callboard_sim::model::version::SqlVersion;
@@ -63,7 +64,7 @@ pub struct Request<'a> {
     pub sql_role: Option<&'a str>,
     pub name: Option<&'a str>,
     pub address: Option<&'a str>,
-    /// The group that manages the packages, in place of the administrators.
+    /// The group that manages the packages, beside the administrators.
     pub managers: Option<&'a str>,
     /// Whether a disk, a name and an address may be assumed, because the result is only simulated.
     pub may_assume: bool,
@@ -101,6 +102,15 @@ pub enum Obstacle {
     UnreadNode(String),
     UnreadDisks,
     UnreadFile(String),
+    /// The cluster has only Cluster Shared Volumes, on which no resource can depend.
+    OnlySharedVolumes,
+    /// The address of SSIS cannot come online on these nodes.
+    OtherSubnet(Vec<String>),
+    /// The account may not read this file, and no grant on its folder is known to change that.
+    ClosedFile {
+        path: String,
+        account: String,
+    },
 }
 
 /// The cluster after the procedure.
@@ -122,6 +132,8 @@ pub fn set_up(cluster: &LiveCluster, layout: Layout, request: Request<'_>) -> Re
     let mut desired = cluster.description().clone();
     let (role, server) = choice.arrange_resources(&mut desired)?;
     choice.configure_nodes(&mut desired, &role)?;
+    choice.check_address(&desired)?;
+    rights::carry_over(cluster, &mut desired);
     Ok(Setup {
         version: choice.version,
         desired,

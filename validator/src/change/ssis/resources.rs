@@ -8,7 +8,9 @@ use serde_json::{Value as Json, json};
 use super::choice::Choice;
 use super::{Layout, OWN_ADDRESS, OWN_NAME, Obstacle, PLACEHOLDER_NAME, RESOURCE};
 use crate::change::description::CheckpointDescription;
-use crate::change::{AVAILABLE_STORAGE, ClusterDescription, Key, Kind, Setting, Value};
+use crate::change::{
+    AVAILABLE_STORAGE, CORE_ROLE, ClusterDescription, Key, Kind, LiveCluster, Setting, Value,
+};
 use crate::survey::keys::looks_like_ssis_key;
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
@@ -95,19 +97,22 @@ impl Choice<'_> {
             Some(name) => desired.text_value(&name, Key::DnsName),
             None => kept.map(|name| self.dns_name(name)),
         };
-        Ok((role, server.unwrap_or(self.instance.host).to_owned()))
+        let first_node = self.nodes.first().map(|node| estate.cluster.nodes[*node].name.as_str());
+        Ok((role, server.or(self.instance.map(|sql| sql.host)).or(first_node).unwrap_or_default().to_owned()))
     }
 
-    /// Returns the role, which has the disk afterwards.
+    /// Returns the role, which has the disk afterwards, unless that is a Cluster Shared Volume.
     fn prepare_role(&self, desired: &mut ClusterDescription) -> Result<String, Obstacle> {
         let disk = &self.disk.name;
         let role = match (self.layout, self.own_role) {
-            (Layout::SameRole | Layout::NotClustered, _) => self.instance.role.to_owned(),
+            (Layout::SameRole | Layout::NotClustered, _) => {
+                self.instance.map_or(desired.role_of(disk), |sql| sql.role).to_owned()
+            }
             (Layout::OwnRole, Some(own)) => self.cluster.estate().groups[own].name.clone(),
             (Layout::OwnRole, None) => {
                 let role = desired.add_numbered(Kind::Role, self.wanted_name()?);
                 // Sharing the load is what an own role is for.
-                let of_sql = self.cluster.owner(self.instance.role);
+                let of_sql = self.node_of_instance();
                 let mut nodes = desired.names(Kind::Node);
                 nodes.retain(|node| self.cluster.read(&Setting::Node(node.clone())) == Value::UP);
                 let is_remote = |node: &str| {
@@ -124,7 +129,7 @@ impl Choice<'_> {
             desired.add_resource_of_type(disk, ResourceType::PhysicalDisk);
             desired.set_value(disk, Key::Volumes, json!([self.disk.root]));
         }
-        if desired.role_of(disk) != role {
+        if desired.role_of(disk) != role && !self.disk.is_shared_volume() {
             desired.put_online_in(disk, &role);
         }
         Ok(role)
@@ -198,7 +203,7 @@ impl Choice<'_> {
         Ok(members[0].clone())
     }
 
-    /// Where the subnets are not stated, the address is in the network of SQL Server.
+    /// Where the subnets are not stated, the address is in the network of SQL Server, or else of the cluster name.
     fn set_address(
         &self,
         desired: &mut ClusterDescription,
@@ -206,7 +211,7 @@ impl Choice<'_> {
         address: &str,
     ) -> Result<(), Obstacle> {
         let (cluster, current) = (self.cluster, self.cluster.description());
-        let of_sql = current.members_of(self.instance.role);
+        let of_sql = current.members_of(self.instance.map_or(CORE_ROLE, |sql| sql.role));
         let unstated = of_sql
             .iter()
             .find_map(|one| cluster.network_of_address(one))
@@ -229,6 +234,34 @@ impl Choice<'_> {
         Ok(())
     }
 
+    /// Refuses an address with which an own role could not fail over, or SSIS could not follow SQL Server.
+    pub(super) fn check_address(&self, desired: &ClusterDescription) -> Result<(), Obstacle> {
+        let Some(address) = self.request.address.filter(|_| !self.request.may_assume) else { return Ok(()) };
+        // The planner reports an estate that cannot be simulated.
+        let Ok(after) = LiveCluster::new(desired.clone(), ClusterDescription::default()) else {
+            return Ok(());
+        };
+        let estate = after.estate();
+        let mut all = estate.resources.pairs().filter(|(id, _)| !estate.is_alternative(*id));
+        let Some((_, resource)) =
+            all.find(|(_, one)| desired.text_value(&one.name, Key::Address) == Some(address))
+        else {
+            return Ok(());
+        };
+        let members =
+            after.network_of_address(&resource.name).map(|network| after.nodes_of_network(&network));
+        let is_apart = |node: &String| {
+            members.as_ref().is_some_and(|members| !members.contains(node))
+                || after.node(node).is_ok_and(|id| resource.nodes_in_other_subnets.contains(id))
+        };
+        let names = self.nodes.iter().map(|node| self.cluster.estate().cluster.nodes[*node].name.clone());
+        let (apart, near): (Vec<_>, Vec<_>) = names.partition(is_apart);
+        if apart.is_empty() || self.layout == Layout::OwnRole && near.len() > 1 {
+            return Ok(());
+        }
+        Err(Obstacle::OtherSubnet(apart))
+    }
+
     fn join_role(&self, desired: &mut ClusterDescription, resource: &str, role: &str) {
         if self.layout == Layout::SameRole || desired.role_of(resource) != role {
             desired.set_value(resource, Key::RestartAction, json!(self.layout.restart_action()));
@@ -248,8 +281,10 @@ impl Choice<'_> {
             json!((owners.len() < estate.cluster.nodes.len()).then_some(owners)),
         );
         desired.drop_foreign_dependencies(role);
-        let sql =
-            (self.layout == Layout::SameRole).then_some(estate.resources[self.instance.id].name.as_str());
+        let sql = self
+            .instance
+            .filter(|_| self.layout == Layout::SameRole)
+            .map(|sql| estate.resources[sql.id].name.as_str());
         let mut dependencies = desired.dependencies(ssis);
         for provider in sql.into_iter().chain([self.disk.name.as_str()]).chain(own_name) {
             if !dependencies.iter().any(|any| *any == [provider]) {

@@ -6,11 +6,12 @@ use callboard_sim::model::ids::{NodeId, ServiceId};
 use callboard_sim::model::service::ServiceKind;
 use callboard_sim::model::ssis::{FolderStore, TopLevelFolder};
 use callboard_sim::model::storage::{self, StoreKind};
-use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion};
+use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion, ssis_versions_of_service};
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_sim::ssis::config_if_started_now;
 
-use crate::change::{ClusterDescription, LiveCluster, Setting, Volume, parent_of};
+use crate::change::object::{list_items, text_or_empty};
+use crate::change::{ClusterDescription, Key, Kind, LiveCluster, Setting, Volume, parent_of};
 use crate::survey::paths::{canonical, is_same_setup_path};
 use crate::words::names::{folded, same_name};
 
@@ -26,6 +27,8 @@ pub struct PackageFolder {
 pub struct StoreMove {
     pub from: Vec<PackageFolder>,
     pub to: PackageFolder,
+    /// Whether the script copies the packages, and not a person.
+    pub is_scripted: bool,
 }
 
 impl fmt::Display for PackageFolder {
@@ -81,6 +84,14 @@ pub(super) struct ServedFolder {
 }
 
 impl ClusterDescription {
+    /// Whether any node has the SSIS service.
+    #[doc(hidden)]
+    pub fn has_ssis(&self) -> bool {
+        let mut services = self.all(Kind::Node).flat_map(|node| list_items(&node[Key::Services]));
+        services
+            .any(|one| ssis_versions_of_service(text_or_empty(&one[Key::InstalledService])).next().is_some())
+    }
+
     /// Returns the path of the configuration file that Setup has put on a node.
     pub(super) fn file_of_setup(&self, node: &str, version: SqlVersion) -> String {
         let usual = version.default_configuration_file();
@@ -116,7 +127,11 @@ impl LiveCluster {
             for ServedFolder { folder: to, .. } in heirs {
                 match moves.iter_mut().find(|known| known.to == *to) {
                     Some(known) => known.from.push(gone.folder.clone()),
-                    None => moves.push(StoreMove { from: vec![gone.folder.clone()], to: to.clone() }),
+                    None => moves.push(StoreMove {
+                        from: vec![gone.folder.clone()],
+                        to: to.clone(),
+                        is_scripted: false,
+                    }),
                 }
             }
         }
@@ -191,7 +206,8 @@ impl LiveCluster {
                 Some(installed) if is_made_by_setup(path) => format!(r"{installed}\Packages"),
                 _ => path.trim_end_matches('\\').to_owned(),
             };
-            let folder = PackageFolder { volume: self.volume_by_name(*volume), path };
+            let shared = || super::choice::disk_with(self, &path).map(|disk| Volume::Disk(disk.name));
+            let folder = PackageFolder { volume: self.volume_by_name(*volume).or_else(shared), path };
             if !all.iter().any(|known| known.folder.is_same(&folder)) {
                 all.push(ServedFolder { name: name.clone(), folder, exists: *exists });
             }

@@ -50,6 +50,8 @@ pub struct FileDocument {
     /// The path of your local copy of the configuration file, relative to the estate file. It is read as
     /// `MsDtsSrvr.ini.xml`, whatever its name. Required.
     pub from: Field<String>,
+    /// The only users and groups that may read the file. `import` writes it unless all users may. Default: everybody.
+    pub readers: Field<Vec<Located<String>>>,
 }
 
 /// A folder that holds SSIS packages.

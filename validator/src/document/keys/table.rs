@@ -731,4 +731,5 @@ keys! {
     + DiskSpace: TotalMb "total-mb" => changed_with_table(Number(0, u32::MAX)),
     + DiskSpace: FreeMb "free-mb" => changed_with_table(Number(0, u32::MAX)),
     + DiskSpace: DiskFileSet "file-set" => changed_with_table(Number(0, u32::MAX)).default_to_number(1),
+    + File: FileReaders "readers" => non_windows_key(UnorderedList(Account)),
 }

@@ -15,6 +15,9 @@ use crate::import::inventory::{
 use crate::import::record::ObjectKind;
 use crate::source::text::{Encoding, encode};
 use crate::survey::keys::CONFIGURATION_VALUE;
+use crate::survey::paths::is_in_cluster_storage;
+use crate::survey::rights::Rights;
+use crate::words::accounts::is_all_users;
 use crate::words::names::{folded, same_name, strip_prefix_ignore_case};
 use crate::words::resource_types::ResourceType;
 
@@ -191,11 +194,6 @@ impl<'a> EstateBuilder<'a> {
     /// to that storage.
     fn find_storage_location(&self, path: &str, node: &str) -> Option<(StorageLocation, bool)> {
         let inventory = self.inventory;
-        if path.starts_with(r"\\") || strip_prefix_ignore_case(path, r"C:\ClusterStorage\").is_some() {
-            let share: Vec<&str> =
-                path.split('\\').take(if path.starts_with('\\') { 4 } else { 3 }).collect();
-            return Some((StorageLocation::Share(folded(&share.join("\\"))), false));
-        }
         let volumes = inventory
             .objects_of_kind(ObjectKind::Volume)
             .into_iter()
@@ -206,7 +204,16 @@ impl<'a> EstateBuilder<'a> {
             let is_owner = self
                 .online_disk_owner(disk)
                 .is_some_and(|owner| owner.value.eq_ignore_case(&FactValue::from_text(node)));
-            return Some((StorageLocation::Disk(folded(disk)), is_owner));
+            let is_shared = is_in_cluster_storage(path)
+                && inventory
+                    .get(ObjectKind::Resource, &[disk])
+                    .is_some_and(|disk| disk.text_fact("State") == Some("Online"));
+            return Some((StorageLocation::Disk(folded(disk)), is_owner || is_shared));
+        }
+        if path.starts_with(r"\\") || strip_prefix_ignore_case(path, r"C:\ClusterStorage\").is_some() {
+            let share: Vec<&str> =
+                path.split('\\').take(if path.starts_with('\\') { 4 } else { 3 }).collect();
+            return Some((StorageLocation::Share(folded(&share.join("\\"))), false));
         }
         let has_volumes = |resource: &&InventoryObject| {
             resource.text_fact("type").is_some_and(|kind| kind != ResourceType::PhysicalDisk.name())
@@ -238,6 +245,14 @@ impl<'a> EstateBuilder<'a> {
                     content.chars().map(|byte| byte as u8).collect(),
                 )),
             );
+            let rules = self.read_access_rules(file, path);
+            let may_read = |rights: &BTreeSet<&str>| rights.iter().any(|right| Rights::of(right).read);
+            let readers = Vec::from_iter(
+                rules.iter().filter(|(_, rights)| may_read(rights)).map(|(to, _)| (*to).to_owned()),
+            );
+            if !rules.is_empty() && !readers.iter().any(|to| is_all_users(to)) {
+                table.set_value("readers", FactValue::List(readers));
+            }
             return vec![EstateSection { header: file_header, ..table }];
         }
         if path.to_lowercase().ends_with(".xml") {
@@ -258,11 +273,7 @@ impl<'a> EstateBuilder<'a> {
                 Vec::from_iter(inheriting_accounts).join(", ")
             ));
         }
-        let grants = parse_access_rules(file.text_fact("Rights").unwrap_or_default()).unwrap_or_else(|| {
-            self.notes
-                .push_skipped_input(&file.at, format!("the permissions of `{path}`, which deny somebody"));
-            BTreeMap::new()
-        });
+        let grants = self.read_access_rules(file, path);
         [table]
             .into_iter()
             .chain(grants.into_iter().map(|(to, rights)| {
@@ -272,6 +283,18 @@ impl<'a> EstateBuilder<'a> {
                 grant
             }))
             .collect()
+    }
+
+    fn read_access_rules<'f>(
+        &mut self,
+        file: &'f InventoryObject,
+        path: &str,
+    ) -> BTreeMap<&'f str, BTreeSet<&'static str>> {
+        parse_access_rules(file.text_fact("Rights").unwrap_or_default()).unwrap_or_else(|| {
+            self.notes
+                .push_skipped_input(&file.at, format!("the permissions of `{path}`, which deny somebody"));
+            BTreeMap::new()
+        })
     }
 
     pub(super) fn add_shares(&mut self, contents: FileTablesByLocation) {

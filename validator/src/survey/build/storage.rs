@@ -69,7 +69,12 @@ impl Survey {
                     None
                 }
             };
-            self.files.push(FileFacts::new(self.effective_file_location(at, &path.value), path, content));
+            let readers =
+                file.value.readers.value().map(|all| all.iter().map(|one| one.value.clone()).collect());
+            self.files.push(FileFacts {
+                readers,
+                ..FileFacts::new(self.effective_file_location(at, &path.value), path, content)
+            });
         }
         for folder in folders {
             let Some(path) = path_or_report_missing(reader, &folder.value.path, folder.place) else {

@@ -1,5 +1,6 @@
 //! Decides whether the facts of a cause were read, so that their absence rules it out.
 
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::{FlawCheck, meaning_of_flaw};
 use callboard_sim::model::availability_group::{AvailabilityGroup, Replica, SynchronizationState};
@@ -16,6 +17,7 @@ use callboard_validator::finding::{NotChecked, SkipReason};
 
 use crate::analysis::checkup::Exam;
 use crate::analysis::checkup::causes::Evidence;
+use crate::analysis::store_access::verdicts_today;
 use crate::reference::complaints::{Cause, Need, Sign, all_causes};
 
 pub(super) struct Coverage<'a> {
@@ -134,6 +136,9 @@ impl<'a> Coverage<'a> {
         match sign {
             Sign::NamedNodeBarred | Sign::SeveralAddresses => true,
             Sign::VotersDown => false,
+            Sign::DoubleHop | Sign::LogonRefused => {
+                !verdicts_today(self.estate).contains(&RequestVerdict::Unknown)
+            }
             Sign::NoTarget | Sign::NoQuorum | Sign::NameOffline | Sign::ReplicaDown => has_states,
             Sign::FragileQuorum => self.has_votes(),
             Sign::ManualFailover | Sign::NoDatabaseFailover | Sign::Synchronous => {

@@ -132,10 +132,13 @@ pub(super) fn is_harmless(fact: &Fact<'_>, cause: &Cause) -> bool {
     cause.errors_only && matches!(fact, Fact::Finding(one) if one.severity != Severity::Error)
 }
 
+/// A warning that somebody has accepted still does its harm.
+pub(super) fn is_fault(finding: &Finding) -> bool {
+    finding.severity != Severity::Info || finding.acknowledged.is_some()
+}
+
 fn reports(finding: &Finding, cause: &Cause) -> bool {
-    // A warning that somebody has accepted still does its harm.
-    let is_fault = finding.severity != Severity::Info || finding.acknowledged.is_some();
     let is_other = finding.stated_causes.iter().any(|id| cause.other_faults.contains(&id.kind));
-    is_fault && !is_other && cause.faults.contains(&CauseKind::Rule(finding.code))
+    is_fault(finding) && !is_other && cause.faults.contains(&CauseKind::Rule(finding.code))
         || finding.flaw.is_some_and(|kind| cause.faults.contains(&CauseKind::Flaw(kind)))
 }

@@ -1,5 +1,6 @@
 //! Finds the facts that are finer than a fault of the checkup, or are no fault.
 
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::availability_group::{AvailabilityGroup, Replica, SynchronizationState};
@@ -15,8 +16,10 @@ use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::rule::RuleEffect;
 
 use super::coverage::has_sessions;
+use super::faults::is_fault;
 use super::{Fact, Inquiry, Proof, role_of_group, role_of_replica};
 use crate::analysis::checkup::{Problem, Symptom, WrongSetting, is_primary};
+use crate::analysis::store_access::verdicts_today;
 use crate::reference::complaints::{Cause, RoleKind, Sign};
 
 /// The queues that people notice, although they may be too short to be a defect (assumed).
@@ -24,10 +27,27 @@ const NOTICEABLE_REDO: Millis = Millis(30_000);
 const NOTICEABLE_SEND_QUEUE_KB: u32 = 10 * 1024;
 
 impl Inquiry<'_> {
+    /// Proves a refusal that `hop` finds, if these rules give it only a note, or nothing.
+    fn refused_requests(&self, verdict: RequestVerdict, rules: &[&str]) -> Vec<Proof<'_>> {
+        let findings =
+            Vec::from_iter(self.checkup.exam.findings.iter().filter(|one| rules.contains(&one.code)));
+        if findings.iter().any(|one| is_fault(one)) || !verdicts_today(self.estate).contains(&verdict) {
+            return Vec::new();
+        }
+        let role = self.question.roles_of(Some(RoleKind::Ssis)).into_iter().min_by_key(|role| {
+            let role = &self.estate.groups[*role];
+            role.core || role.is_available_storage
+        });
+        let noted = findings.first().map(|note| self.prove_by_finding(note));
+        Vec::from_iter(noted.or(role.map(|role| Proof::of_role(Fact::Setup(role), role))))
+    }
+
     pub(super) fn find_sign(&self, sign: Sign) -> Vec<Proof<'_>> {
         let estate = self.estate;
         match sign {
             Sign::ManualFailover => self.manual_replicas(),
+            Sign::DoubleHop => self.refused_requests(RequestVerdict::DeniedDoubleHop, &["DEL001", "DEL002"]),
+            Sign::LogonRefused => self.refused_requests(RequestVerdict::DeniedLogon, &[]),
             Sign::NoTarget => self.unavailable_targets(),
             Sign::NamedNodeBarred => self.barred_nodes(),
             Sign::NoQuorum => self.defects(|one| *one == Defect::NoQuorum),

@@ -2,10 +2,11 @@
 
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_validator::change::ssis::stores::{PackageFolder, StoreMove};
-use callboard_validator::change::{AVAILABLE_STORAGE, ClusterDescription, Kind, Setting, Volume};
+use callboard_validator::change::{AVAILABLE_STORAGE, ClusterDescription, Key, Kind, Setting, Volume};
 use callboard_validator::words::names::same_name;
 
 use super::Differences;
+use crate::plan::planner::addresses::property_setting;
 use crate::text::phrases::join_list;
 
 /// A folder with packages on a retired disk, and a folder that has one of them in the desired estate.
@@ -41,6 +42,35 @@ impl Differences {
         !self.current.description().takes_unread_as_absent()
     }
 
+    /// A folder on a file share stays with a person, because a remote session cannot open it (double hop).
+    pub(in crate::plan::planner) fn leave_copies_to_script(&mut self) {
+        for moved in &mut self.store_moves {
+            moved.is_scripted = moved.from.iter().chain([&moved.to]).all(|folder| folder.volume.is_some());
+        }
+    }
+
+    /// Windows may refuse a network for a resource that has no address yet. The script sets both with the address.
+    pub(in crate::plan::planner) fn put_ssis_addresses_first(&mut self) {
+        let estate = self.desired.estate();
+        let members = estate
+            .intended
+            .iter()
+            .flat_map(|ssis| &estate.groups[estate.resources[ssis.resource].group].resources);
+        for name in
+            members.map(|id| &estate.resources[*id].name).filter(|name| self.current.resource(name).is_err())
+        {
+            let position = |key| {
+                let wanted = property_setting(name, key).identity();
+                self.changes.iter().position(|(setting, _)| setting.identity() == wanted)
+            };
+            if let Some((network, address)) = position(Key::Network).zip(position(Key::Address))
+                && network < address
+            {
+                self.changes[network..=address].rotate_left(1);
+            }
+        }
+    }
+
     /// Returns a sentence for each copy that a stored plan has no step for.
     pub(in crate::plan::planner) fn missing_copies(&self) -> Vec<String> {
         let missing = self.store_moves.iter().filter(|_| !self.copies_stores());
@@ -68,9 +98,9 @@ impl Differences {
     }
 
     pub(super) fn add_store_moves(&mut self) {
-        for StoreMove { mut from, to } in self.current.store_moves(&self.desired) {
+        for StoreMove { mut from, to, is_scripted } in self.current.store_moves(&self.desired) {
             from.retain(|source| !self.move_with_disk(source, &to));
-            self.store_moves.extend((!from.is_empty()).then_some(StoreMove { from, to }));
+            self.store_moves.extend((!from.is_empty()).then_some(StoreMove { from, to, is_scripted }));
         }
         self.manual_follow_ups.extend(self.missing_copies());
         let (old, new) = (self.current.served_msdbs(), self.desired.served_msdbs());

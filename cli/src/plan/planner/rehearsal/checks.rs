@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use callboard_sim::decisions::{clients, quorum};
+use callboard_sim::decisions::quorum;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::fault_class::FaultClass;
@@ -13,6 +13,7 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
+use callboard_sim::second_hop::follow::decide_request;
 use callboard_sim::sweep::{Exploration, Settings, explore_promises, vocabulary};
 use callboard_sim::verdict::SweepUncertainty;
 use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, StateValidator};
@@ -138,7 +139,7 @@ fn client_refusals(cluster: &LiveCluster) -> BTreeSet<String> {
     for (id, client) in estate.clients.pairs() {
         for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
             let request = Request { action: RequestAction::List, store, package: None };
-            if clients::evaluate_client_request(estate, world, id, request).verdict.is_refusal() {
+            if decide_request(estate, world, id, request).answer.verdict.is_refusal() {
                 refusals.insert(format!("{} cannot list the packages in {place}", client.name));
             }
         }

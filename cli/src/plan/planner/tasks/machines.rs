@@ -334,9 +334,22 @@ pub(super) fn package_copy_tasks(differences: &Differences) -> Vec<Task> {
             .provides_each(ResourceReadyToStop, &disks)
             .provides_each(ResourceUnreferenced, &disks)
             .provides_each(FilesMoved, &disks);
+        let task = if moved.is_scripted { after_ssis_stops(task, differences) } else { task };
         tasks.push(before_ssis_starts(task, differences));
     }
     tasks
+}
+
+/// Orders a copy after the stop of SSIS, so that nobody saves a package in the old folder afterwards.
+fn after_ssis_stops(task: Task, differences: &Differences) -> Task {
+    let readers = differences
+        .changes
+        .iter()
+        .flat_map(|(setting, _)| services_reading_setting(&differences.current, setting));
+    readers.fold(task, |task, one| {
+        task.requires(ServiceStopped, &one.label())
+            .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service))
+    })
 }
 
 /// Returns the parent folders to create, outermost first. Only for cluster disks, because an estate lists too

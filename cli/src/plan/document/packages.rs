@@ -1,0 +1,149 @@
+//! What any plan that stops or moves SSIS asks of other people, and its check that the packages have arrived.
+
+use callboard_sim::model::resource::ResourceKind;
+use callboard_validator::change::{LiveCluster, Setting, Value};
+use callboard_validator::words::names::same_name;
+
+use super::{join_with_and, procedure, setting_changes};
+use crate::json::plan::{ScriptConditionV1, SimulatedPlanStepV1};
+use crate::plan::commands::packages::call_with_folders;
+use crate::plan::planner::Plan;
+use crate::plan::planner::differences::packages::describe_sources;
+use crate::plan::planner::step::SettingChange;
+use crate::text::phrases::singular_or_plural;
+
+/// Keeps the script from going on with an empty folder, whatever a person has confirmed.
+pub(super) fn add_checks(steps: &mut [SimulatedPlanStepV1], plan: &Plan) {
+    let steps_with = |fits: &dyn Fn(&SettingChange) -> bool| {
+        Vec::from_iter((0..plan.steps.len()).filter(|at| plan.steps[*at].step.changes.iter().any(fits)))
+    };
+    for moved in &plan.store_moves {
+        let Some(read) = call_with_folders("Read-Arrival", moved, plan) else { continue };
+        let check = || {
+            ScriptConditionV1::new(
+                format!("Packages in {}", moved.to),
+                "copied".to_owned(),
+                read.clone(),
+                None,
+            )
+        };
+        for at in steps_with(
+            &|change| matches!(&change.setting, Setting::PackagesCopied(own) if own.to == moved.to && !own.is_scripted),
+        ) {
+            steps[at].results.push(check());
+        }
+        for at in steps_with(&starts_ssis) {
+            steps[at].requires.push(check());
+        }
+    }
+}
+
+fn starts_ssis(change: &SettingChange) -> bool {
+    let after = &change.cluster_after;
+    match &change.setting {
+        Setting::State(name) => change.to == Value::ONLINE && procedure::is_ssis(after, name),
+        Setting::Service { node, service } => {
+            change.to == Value::RUNNING
+                && after.service(node, service).is_ok_and(|id| after.estate().is_ssis(id))
+        }
+        _ => false,
+    }
+}
+
+pub(super) fn preparations(plan: &Plan) -> Vec<String> {
+    if plan.steps.is_empty()
+        || ![&plan.initial_cluster, &plan.final_cluster].iter().any(|one| one.description().has_ssis())
+    {
+        return Vec::new();
+    }
+    let mut all = Vec::from_iter(running_packages(plan));
+    all.extend(computer_objects(plan));
+    all.extend(lost_rights(plan));
+    all.extend(job_steps(plan));
+    all
+}
+
+/// Whether a change stops a service that has `StopExecutingPackagesOnShutdown`.
+fn stops_packages(change: &SettingChange) -> bool {
+    let (before, after) = (&change.cluster_before, &change.cluster_after);
+    let estate = before.estate();
+    estate.services.pairs().any(|(id, service)| {
+        let Some(loaded) = before.simulation().world().services[id].and_then(|running| running.loaded) else {
+            return false;
+        };
+        let node = &estate.cluster.nodes[service.node].name;
+        let goes_on = change.setting.serviced_node() != Some(node)
+            && after
+                .service(node, &service.name)
+                .is_ok_and(|id| after.simulation().world().services[id].is_some());
+        !goes_on && estate.configuration(loaded.content).stop_executing_packages_on_shutdown
+    })
+}
+
+fn running_packages(plan: &Plan) -> Option<String> {
+    let stopping = (1..).zip(&plan.steps).filter(|(_, one)| one.step.changes.iter().any(stops_packages));
+    let numbers: Vec<usize> = stopping.map(|(number, _)| number).collect();
+    let copies = setting_changes(plan)
+        .any(|change| matches!(&change.setting, Setting::PackagesCopied(moved) if moved.is_scripted));
+    (!numbers.is_empty()).then(|| {
+        format!(
+            "Wait for running packages, and hold their jobs: SSIS cancels them when it stops in {} {}.{}",
+            singular_or_plural(numbers.len(), "step", "steps"),
+            join_with_and(&numbers),
+            if copies { " The copy adds to its downtime." } else { "" }
+        )
+    })
+}
+
+/// Iterates over the network names, each with whether its role has SSIS.
+fn network_names(cluster: &LiveCluster) -> impl Iterator<Item = (&String, bool)> {
+    let estate = cluster.estate();
+    estate.resources.iter().filter_map(|one| {
+        let ResourceKind::NetworkName { dns_name } = &one.kind else { return None };
+        Some((
+            dns_name,
+            estate.intended.iter().any(|ssis| estate.resources[ssis.resource].group == one.group),
+        ))
+    })
+}
+
+fn computer_objects(plan: &Plan) -> impl Iterator<Item = String> {
+    let is_new = |name: &str| !network_names(&plan.initial_cluster).any(|(old, _)| same_name(old, name));
+    network_names(&plan.final_cluster).filter(move |(name, has_ssis)| *has_ssis && is_new(name)).map(|(name, _)| {
+        format!("Have the computer object {name} prestaged in Active Directory, with Full Control for the cluster's account, unless that account may create it in its OU.")
+    })
+}
+
+fn lost_rights(plan: &Plan) -> Option<String> {
+    let (before, after) = (plan.initial_cluster.description(), plan.final_cluster.description());
+    let mut clauses = Vec::new();
+    for moved in &plan.store_moves {
+        let accounts = moved.accounts_left_behind(before, after);
+        if !accounts.is_empty() {
+            clauses.push(format!("{} does not get the rights of {}", moved.to, join_with_and(accounts)));
+        }
+        if moved.has_unread_rights(before) {
+            clauses.push(format!("the permissions of {} are not all known", describe_sources(moved)));
+        }
+    }
+    (!clauses.is_empty())
+        .then(|| format!("Check who must keep access to the packages: {}.", clauses.join("; ")))
+}
+
+/// The text of a job step can hold a password, so nothing collects it.
+fn job_steps(plan: &Plan) -> Option<String> {
+    let mut old = Vec::new();
+    old.extend((!plan.store_moves.is_empty()).then_some("an old package folder"));
+    old.extend(procedure::created_ssis_resource(plan).map(|_| "a node as their SSIS server"));
+    let is_kept = |name: &str| {
+        let is_clustered = !plan.final_cluster.estate().intended.is_empty();
+        network_names(&plan.final_cluster)
+            .any(|(new, has_ssis)| same_name(new, name) && (has_ssis || !is_clustered))
+    };
+    if network_names(&plan.initial_cluster).any(|(name, has_ssis)| has_ssis && !is_kept(name)) {
+        old.push("the old SSIS server");
+    }
+    (!old.is_empty()).then(|| {
+        format!("Find the job steps that name {}, and change them after the last step.", old.join(" or "))
+    })
+}
