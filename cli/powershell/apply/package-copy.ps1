@@ -5,7 +5,7 @@
 
 function Get-PartialSuffix { ".callboard-$($Plan.Id.Substring(0, 12)).tmp" }
 
-function Get-CopyKey([hashtable]$To, [string]$Name) { "copy $([Uri]::EscapeDataString("$($To.Path)\$Name"))" }
+function Get-CopyKey([string]$Name) { "copy $($Run.Current.Id)/$([Uri]::EscapeDataString($Name))" }
 
 function Get-StoreItem([hashtable]$Store) {
     # Everything below a folder, each with its relative Name, and a Hash that is "folder" for a subfolder.
@@ -77,8 +77,8 @@ function Copy-Package([hashtable[]]$From, [hashtable]$To) {
         }
         elseif (-not $present[$entry.Key]) { $versions[0] }
     }
-    $Progress.Marks[(Get-CopyKey $To)] = 'recorded'
-    foreach ($item in $missing) { $Progress.Marks[(Get-CopyKey $To $item.Name)] = $item.Hash }
+    $Progress.Marks[(Get-CopyKey)] = 'recorded'
+    foreach ($item in $missing) { $Progress.Marks[(Get-CopyKey $item.Name)] = $item.Hash }
     Save-Mark
     foreach ($item in $missing) {
         if ($item.Hash -eq 'folder') { New-Folder $To.Node "$($To.Path)\$($item.Name)" } else { Send-PackageFile $item $To }
@@ -88,16 +88,16 @@ function Copy-Package([hashtable[]]$From, [hashtable]$To) {
     # -Done cannot stand for a file that is not there.
     if ($isOpen) { $Progress.Asked = $null }
     $Run.Details = $questions
-    Request-Confirmation (Get-CopyKey $To) "Put the right version of each of these into $($To.Name). Everything else is copied."
+    Request-Confirmation (Get-CopyKey) "Put the right version of each of these into $($To.Name). Everything else is copied."
 }
 
 function Remove-PackageCopy([hashtable[]]$From, [hashtable]$To, [switch]$IsNewFolder) {
     Remove-PartialCopy $To
     $originals = Get-StoreIndex $From
     # Without a record, only a folder that the plan has made can be taken to hold its copies.
-    $isAllOwn = $IsNewFolder -and -not $Progress.Marks[(Get-CopyKey $To)]
+    $isAllOwn = $IsNewFolder -and -not $Progress.Marks[(Get-CopyKey)]
     $kept = foreach ($item in Get-StoreItem $To | Sort-Object -Property { $_.Name.Length } -Descending) {
-        $isOwn = $isAllOwn -or $Progress.Marks[(Get-CopyKey $To $item.Name)] -eq $item.Hash
+        $isOwn = $isAllOwn -or $Progress.Marks[(Get-CopyKey $item.Name)] -eq $item.Hash
         $hasOriginal = $originals[$item.Name].Hash -contains $item.Hash
         $isRemovable = if ($item.Hash -eq 'folder') { $isOwn -or $IsNewFolder } else { $isOwn -and $hasOriginal }
         if ($isRemovable) {
@@ -116,5 +116,5 @@ function Remove-PackageCopy([hashtable[]]$From, [hashtable]$To, [switch]$IsNewFo
         Request-Person "These files in $($To.Name) were saved since the copy, or their originals have changed. Copy those that you need to $old. Then move them out of $($To.Path)."
     }
     if ($kept) { $Run.Notes += "Only $($To.Path) has these versions, and SSIS no longer serves it: $(Join-Sorted $kept). Copy those that you need to $old." }
-    @($Progress.Marks.Keys) -like "$(Get-CopyKey $To)*" | ForEach-Object { $Progress.Marks.Remove($_) }
+    @($Progress.Marks.Keys) -like "$(Get-CopyKey)*" | ForEach-Object { $Progress.Marks.Remove($_) }
 }

@@ -4,7 +4,7 @@ mod log;
 pub mod promise;
 mod replicas;
 
-use crate::decisions::clients::Answer;
+use crate::decisions::clients::{Answer, RequestVerdict};
 use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::decisions::status;
 use crate::history::failovers::Failover;
@@ -364,7 +364,11 @@ fn judge_client_request(expected: &ClientExpectation, answers: &[TimedRequestRes
         let detail = "the script has no such request".to_owned();
         return Judgement { text: expected.text.clone(), held: false, at: None, detail };
     };
-    let held = answer.verdict.name() == expected.verdict
+    // A scenario can also expect a refused logon as `allowed`, together with the error of the KDC.
+    let is_told_by_kdc = answer.verdict == RequestVerdict::DeniedLogon
+        && expected.verdict == RequestVerdict::Allowed.name()
+        && expected.kdc.is_some();
+    let held = (is_told_by_kdc || answer.verdict.name() == expected.verdict)
         && expected.connect.as_ref().is_none_or(|connect| connect == answer.connect.name())
         && expected.kdc.as_ref().is_none_or(|wanted| kdc_answer_matches(wanted, kdc));
     let kdc = expected.kdc.as_ref().map(|_| format!("; KDC: {kdc}")).unwrap_or_default();

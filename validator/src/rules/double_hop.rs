@@ -105,7 +105,7 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
                 message,
             )
             .severity(if client.is_assumed { Severity::Info } else { Severity::Warning })
-            .help("run Management Studio on that node, or connect to an SSIS service on the client computer")
+            .help("run Management Studio on that node, or connect to an SSIS service on the client computer; through the active node it may work in practice")
             .add_related(sql.place, "runs as a separate server");
     }
 }

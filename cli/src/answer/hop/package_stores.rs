@@ -136,6 +136,10 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
             "SSIS can't pass on the user's credentials, and Microsoft does not support delegation for \
              it; scheduled packages still run"
         }
+        (_, RequestVerdict::DeniedLogon, _) => {
+            let refusal = denied.followed.way.as_ref().and_then(|way| way.played.failed_step()?.refusal());
+            &refusal.map_or_else(|| reply.detail.to_owned(), ToString::to_string)
+        }
         (_, RequestVerdict::DeniedPermission, RequestAction::Save) => {
             "the user can list packages, but not save one"
         }

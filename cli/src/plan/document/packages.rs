@@ -56,10 +56,11 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
     {
         return Vec::new();
     }
-    let mut all = Vec::from_iter(running_packages(plan));
+    // One task for each kind of people: those who run the jobs, the domain, and the owners of the packages.
+    let of_jobs = Vec::from_iter(running_packages(plan).into_iter().chain(job_steps(plan)));
+    let mut all = Vec::from_iter((!of_jobs.is_empty()).then(|| of_jobs.join(" ")));
     all.extend(computer_objects(plan));
     all.extend(lost_rights(plan));
-    all.extend(job_steps(plan));
     all
 }
 
@@ -143,7 +144,5 @@ fn job_steps(plan: &Plan) -> Option<String> {
     if network_names(&plan.initial_cluster).any(|(name, has_ssis)| has_ssis && !is_kept(name)) {
         old.push("the old SSIS server");
     }
-    (!old.is_empty()).then(|| {
-        format!("Find the job steps that name {}, and change them after the last step.", old.join(" or "))
-    })
+    (!old.is_empty()).then(|| format!("Afterwards, change the job steps that name {}.", old.join(" or ")))
 }

@@ -24,7 +24,7 @@ impl SsisChangeV1 {
     pub(crate) fn describe_double_hop(&self) -> Option<&'static str> {
         // An own role gets the warning of DEL001.
         (self.layout == Layout::NotClustered)
-            .then_some("in this layout, users on a workstation can't manage packages in msdb (double hop)")
+            .then_some("in this layout, users on a workstation can't manage packages in msdb (double hop), though it may work through the active node")
     }
 
     pub(crate) fn describe_assumed_managers(&self) -> Option<&'static str> {

@@ -17,7 +17,8 @@ resource = [{ name = 'Fin Disk', type = 'Physical Disk', group = 'FIN', volumes 
 
 pub(super) const TWO_FOLDERS: &str = include_str!("../../fixtures/erp/two-folders.patch");
 pub(super) const SHARED_VOLUMES: &str = include_str!("../../fixtures/erp/shared-volumes.patch");
-const WITHOUT_SQL: &str = "resource = [{ name = 'SQL Server', remove = true }, { name = 'SQL Server Agent', remove = true }]";
+const WITHOUT_SQL: &str =
+    "resource = [{ name = 'SQL Server', remove = true }, { name = 'SQL Server Agent', remove = true }]";
 const TWO_SUBNETS: &str = "node = [{ name = 'ERPDB01', subnet = '192.0.2.0/24' }, { name = 'ERPDB02', subnet = '198.51.100.0/24' }]";
 
 fn plan(change: &Change, arguments: &str) -> Value {
@@ -90,7 +91,11 @@ fn what_the_cluster_leaves_open_is_listed_with_its_option() {
         (SECOND_INSTANCE, "--ssis same-role", "--sql-role: 'SQL Server (MSSQLSERVER)' or FIN"),
         (WITHOUT_SQL, "--ssis same-role", "--ssis own-role"),
         (SHARED_VOLUMES, "--ssis same-role", "use --ssis not-clustered"),
-        (TWO_SUBNETS, "--ssis own-role --ssis-name ETL --ssis-address 192.0.2.20", "not in the subnet of ERPDB02"),
+        (
+            TWO_SUBNETS,
+            "--ssis own-role --ssis-name ETL --ssis-address 192.0.2.20",
+            "not in the subnet of ERPDB02",
+        ),
         (second_version, "--ssis same-role", "--ssis-version: 2016 or 2019"),
         ("resource = [{ name = 'Cluster Disk 4', remove = true }]", "--ssis own-role", "there is none"),
         (
@@ -179,7 +184,12 @@ fn the_double_hop_of_the_assumed_workstation_fails_a_check_only_if_it_is_named()
 fn each_folder_moves_with_its_rights_and_the_plan_says_what_others_must_do() {
     let change = erp(&[TWO_FOLDERS]);
     let said = change.run(&format!(r"plan @current.toml {OWN} --ssis-group CORP\Ops -o @plan.json")).out;
-    for words in ["running packages", "computer object ETL", r"rights of ERPDB01\Loaders and ERPDB02\Loaders", "job steps"] {
+    for words in [
+        "running packages",
+        "computer object ETL",
+        r"rights of ERPDB01\Loaders and ERPDB02\Loaders",
+        "job steps",
+    ] {
         assert!(said.contains(words), "{words}: {said}");
     }
     assert_eq!(change.run("apply @plan.json --backend script").code, 0);
@@ -191,7 +201,10 @@ fn each_folder_moves_with_its_rights_and_the_plan_says_what_others_must_do() {
         (r"P:\SSIS\Finance", r"CORP\Audit", "RX"),
         (r"P:\SSIS", r"NT SERVICE\MsDtsServer150", "RX"),
     ] {
-        assert!(script.contains(&format!("'{path}' -Account '{account}' -Letters '{letters}'")), "{path}: {account}");
+        assert!(
+            script.contains(&format!("'{path}' -Account '{account}' -Letters '{letters}'")),
+            "{path}: {account}"
+        );
     }
     assert_eq!(script.matches("{ Copy-Package ").count(), 2);
 }
@@ -203,4 +216,23 @@ fn a_cluster_without_sql_server_gets_a_role_whose_packages_everybody_reaches() {
     keep_desired(&change, &plan(&change, &format!("@current.toml {OWN}")), "after");
     let said = change.run("hop @after").out;
     assert!(said.starts_with("WORKS"), "{said}");
+}
+
+#[test]
+fn a_service_that_may_not_read_its_file_gets_the_right_and_a_restart() {
+    let change = erp(&[]);
+    keep_desired(&change, &plan(&change, &format!("@current.toml {SAME}")), "closed");
+    let mut estate: toml::Table = change.read("closed/estate.toml").parse().unwrap();
+    let disk =
+        estate["resource"].as_array_mut().unwrap().iter_mut().find(|one| one.get("file").is_some()).unwrap();
+    disk["file"][0].as_table_mut().unwrap().insert("readers".to_owned(), vec!["SYSTEM"].into());
+    let folders = disk["folder"].as_array_mut().unwrap();
+    folders.iter_mut().find(|one| one["path"].as_str() == Some(r"E:\SSIS")).unwrap()["grant"][0]["to"] =
+        "SYSTEM".into();
+    change.write("closed/estate.toml", &estate.to_string());
+    assert!(change.run("validate @closed").out.contains("SSIS037"));
+    let plan = plan(&change, &format!("@closed {SAME}"));
+    let titles = titles(&plan);
+    assert!(titles.contains(&r"Set the rights of NT SERVICE\MsDtsServer150 in E:\SSIS"), "{titles:#?}");
+    assert_eq!(titles.last(), Some(&"Bring SSIS online"));
 }

@@ -11,9 +11,15 @@ const LAYOUTS: [(&str, &str); 3] = [
     ("different", "own-role --ssis-name ETL --ssis-address 192.0.2.20"),
     ("standalone", "not-clustered --ssis-drive E"),
 ];
-const ACCOUNTS: [&str; 5] =
-    [r"CORP\svc-ssis", r"CORP\ssis$", r"NT SERVICE\MsDtsServer150", "LocalSystem", r"NT AUTHORITY\NETWORK SERVICE"];
-const STATED: &str = r"client = [{ name = 'WORKSTATION', user = 'CORP\anna', groups = ['BUILTIN\Administrators'] }]";
+const ACCOUNTS: [&str; 5] = [
+    r"CORP\svc-ssis",
+    r"CORP\ssis$",
+    r"NT SERVICE\MsDtsServer150",
+    "LocalSystem",
+    r"NT AUTHORITY\NETWORK SERVICE",
+];
+const STATED: &str =
+    r"client = [{ name = 'WORKSTATION', user = 'CORP\anna', groups = ['BUILTIN\Administrators'] }]";
 const DISABLED: &str = "directory.account = [{ name = 'anna', user-account-control = ['ACCOUNTDISABLE'] }]";
 
 fn ask(change: &Change, line: &str) -> Value {
@@ -39,20 +45,33 @@ fn assert_agreement((column, layout): (&str, &str), account: &str, users: &[&str
         assert_eq!(hop["hops"][0]["verdict"], expected, "{case}");
         assert_eq!(hop["answer"]["parts"]["word"] == "WORKS", works, "{case}");
         let said = change.run(&format!("what-if @after client-list WORKSTATION store={store}")).out;
-        assert!(said.contains(if works { "WORKSTATION can list" } else { "WORKSTATION can't list" }), "{case}: {said}");
+        assert!(
+            said.contains(if works { "WORKSTATION can list" } else { "WORKSTATION can't list" }),
+            "{case}: {said}"
+        );
         let may_work = column == "standalone" && store == "msdb" && logon == "allowed";
-        assert_eq!([hop.to_string(), said].map(|text| text.contains("may work in practice")), [may_work; 2], "{case}");
+        assert_eq!(
+            [hop.to_string(), said].map(|text| text.contains("may work in practice")),
+            [may_work; 2],
+            "{case}"
+        );
         change.write("list.toml", &format!(
             "title = 'List'\nscript = [{{ do = 'client-list', target = 'WORKSTATION', store = '{store}' }}]\n\
-             expect.client = [{{ client = 'WORKSTATION', verdict = '{expected}' }}]"
+             expect.client = [{{ client = 'WORKSTATION', store = '{store}', verdict = '{expected}' }}]"
         ));
         let run = change.run("run @list.toml --estate @after");
         assert_eq!(run.code, 0, "{case}: {run:?}");
     }
-    assert_eq!(ask(&change, "compare @current.toml")["rows"][0]["cells"][column]["value"], in_msdb, "{case}");
+    assert_eq!(ask(&change, "compare @current.toml")["rows"][0][column]["value"], in_msdb, "{case}");
     let explained = ask(&change, "explain ssis-no-connection @after");
-    let holds = |id: &str| explained["causes"].as_array().unwrap().iter().any(|one| one["id"] == id && one["state"] == "holds");
-    assert_eq!([holds("ssis-double-hop"), holds("ssis-client")], [column != "same", logon != "allowed"], "{case}");
+    let holds = |id: &str| {
+        explained["causes"].as_array().unwrap().iter().any(|one| one["id"] == id && one["state"] == "holds")
+    };
+    assert_eq!(
+        [holds("ssis-double-hop"), holds("ssis-client")],
+        [column != "same", logon != "allowed"],
+        "{case}"
+    );
 }
 
 #[test]

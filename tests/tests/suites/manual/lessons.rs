@@ -113,8 +113,13 @@ fn the_clients_are_the_four_of_s03_and_one_of_ssis_outside_the_cluster() {
         _ => None,
     });
     let seats: Vec<(String, String)> = seats.collect();
-    let expected =
-        [("C1", "allowed"), ("C1", "denied-double-hop"), ("Seat-N2", "allowed"), ("Seat-N1", "allowed"), ("C1", "denied-double-hop")];
+    let expected = [
+        ("C1", "allowed"),
+        ("C1", "denied-double-hop"),
+        ("Seat-N2", "allowed"),
+        ("Seat-N1", "allowed"),
+        ("C1", "denied-double-hop"),
+    ];
     assert_eq!(seats, expected.map(|(client, result)| (client.to_owned(), result.to_owned())));
 }
 

@@ -60,6 +60,8 @@ pub(super) struct Differences {
     /// The manual work that the operator must do before the first step of the plan.
     pub(super) manual_preparations: Vec<String>,
     pub(super) manual_follow_ups: Vec<String>,
+    /// The files and folders that the desired estate lacks, and that no step deletes.
+    left_behind: Vec<String>,
     /// The releases that cannot follow the current ones. If there is one, `changes` has no release.
     pub(super) release_obstacles: BTreeSet<ReleaseObstacle>,
     pub(super) subnet_moves: Vec<SubnetMove>,
@@ -169,6 +171,7 @@ impl Differences {
             manual_preparations: subnet_moves.iter().map(SubnetMove::preparation).collect(),
             subnet_moves,
             manual_follow_ups: not_included,
+            left_behind: Vec::new(),
             release_obstacles: BTreeSet::new(),
             package_copies: Vec::new(),
             store_moves: Vec::new(),
@@ -191,6 +194,7 @@ impl Differences {
             }
             differences.note_manual_work(&setting);
         }
+        differences.note_left_behind();
         differences.compare_releases();
         if differences.changes.len() > MAX_CHANGES {
             return Err(Refusal(format!(
@@ -219,6 +223,7 @@ impl Differences {
             groups: GroupDifferences::default(),
             manual_preparations: Vec::new(),
             manual_follow_ups: Vec::new(),
+            left_behind: Vec::new(),
             release_obstacles: BTreeSet::new(),
             subnet_moves: Vec::new(),
             package_copies: Vec::new(),
@@ -440,7 +445,7 @@ impl Differences {
         };
         let note = match setting {
             Setting::Folder(volume, path) | Setting::File(volume, path) if is_left_behind(volume) => {
-                format!("Delete {path} on {} when nobody needs it.", volume.name())
+                return self.left_behind.push(format!("{path} on {}", volume.name()));
             }
             Setting::Folder(volume, path) if self.is_copied_to(volume, path) => {
                 return;
@@ -503,6 +508,14 @@ impl Differences {
             _ => return,
         };
         self.manual_follow_ups.push(note);
+    }
+
+    fn note_left_behind(&mut self) {
+        self.manual_follow_ups.push(match &self.left_behind[..] {
+            [] => return,
+            [only] => format!("Delete {only} when nobody needs it."),
+            [first @ .., last] => format!("Delete {} and {last} when nobody needs them.", first.join(", ")),
+        });
     }
 
     fn note_departing_node(&mut self, node: &str) {

@@ -6,6 +6,7 @@
 use callboard_sim::model::registry::is_at_or_below;
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume, parent_of};
 use callboard_validator::survey::paths::{canonical, file_name};
+use callboard_validator::words::accounts::same_account;
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
@@ -35,27 +36,38 @@ pub(super) fn node_owns_resource(cluster: &LiveCluster, node: &str, resource: &s
     cluster.owner(cluster.description().role_of(resource)).is_some_and(|owner| same_name(owner, node))
 }
 
-/// Returns the SSIS services that read this registry value or file at startup.
+/// Returns the SSIS services that read this registry value or file at startup, or that need these rights for it.
 fn services_reading_setting<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<NodeService<'a>> {
     let estate = cluster.estate();
     let mut readers = Vec::new();
     for (id, service) in estate.services.pairs().filter(|(id, _)| estate.is_ssis(*id)) {
-        let (host, mut entries) =
-            (&estate.cluster.nodes[service.node], estate.configuration_entries[id].iter());
+        let (host, entries) = (&estate.cluster.nodes[service.node], estate.configuration_entries[id].iter());
+        let file = || {
+            let named =
+                entries.clone().find_map(|entry| host.registry[*entry]).map(|data| &estate.data[data]);
+            named.or(estate.default_files[id].map(|file| &estate.files[file].path))
+        };
         let reads = match setting {
             Setting::RegistryValue { node, key, name } => {
                 same_name(node, &host.name)
-                    && entries.any(|entry| {
+                    && entries.clone().any(|entry| {
                         same_name(&estate.entries[*entry].key, key)
                             && same_name(&estate.entries[*entry].value, name)
                     })
             }
-            Setting::File(Volume::Local(node), _) if !same_name(node, &host.name) => false,
-            Setting::File(_, path) => entries
-                .find_map(|entry| host.registry[*entry])
-                .map(|data| &estate.data[data])
-                .or(estate.default_files[id].map(|file| &estate.files[file].path))
-                .is_some_and(|read| canonical(read) == canonical(path)),
+            Setting::File(Volume::Local(node), _) | Setting::Rights { volume: Volume::Local(node), .. }
+                if !same_name(node, &host.name) =>
+            {
+                false
+            }
+            Setting::File(_, path) => file().is_some_and(|read| canonical(read) == canonical(path)),
+            Setting::Rights { volume, path, account } => file().is_some_and(|read| {
+                [&service.account, &format!(r"NT SERVICE\{}", service.name)]
+                    .iter()
+                    .any(|own| same_account(account, own))
+                    && is_at_or_below(&canonical(read), &canonical(path))
+                    && cluster.description().file_readers(volume, read).is_some()
+            }),
             _ => false,
         };
         if reads {
