@@ -151,7 +151,11 @@ function Invoke-Work($Change, $Way) {
     }
     $isShown = if ($Change.Read) { Test-Shown $Change $Way } else { [bool]$all }
     if ($Change.Read -and $all) { $remark += " If that takes you more than $ConfirmationMinutes min, first run this script again, so that it repeats its checks." }
-    if ($Way.Command -and -not $all) { Register-Command; & $Way.Command | Out-Null }
+    if ($Way.Command -and -not $all) {
+        Register-Command
+        Say "          $((Format-Command $Change $Way.Command) -replace '\r?\n *', ' ')"
+        & $Way.Command | Out-Null
+    }
     elseif (-not (Test-Needed $Way.Work)) { Say '          Skipped: there are no packages to copy.' }
     elseif ($open -or -not $isShown) { Request-Work $Change $Way.Work $open $remark }
     $Change.Mark = if (-not $Undo) { 'done' }

@@ -44,8 +44,18 @@ pub(in crate::plan) fn call_with_folders(
     Some(call.with_argument("To", PowerShellArgument::Call(locate(&moved.to)?)))
 }
 
+/// Says what the script does, and how a person does the same.
+pub(in crate::plan) fn describe_scripted(moved: &StoreMove, is_undo: bool, plan: &Plan) -> String {
+    let does = if is_undo {
+        "deletes its unchanged copies, and names the rest"
+    } else {
+        "copies each file, and compares its hash"
+    };
+    format!("The script {does}. Without it: {}", instruction(moved, is_undo, plan))
+}
+
 /// Tells a person how to copy, or how to roll that back.
-pub(in crate::plan) fn instruction(moved: &StoreMove, is_undo: bool, plan: &Plan) -> String {
+fn instruction(moved: &StoreMove, is_undo: bool, plan: &Plan) -> String {
     let (from, to) = (describe_sources(moved), &moved.to);
     if !is_undo {
         return format!(

@@ -306,8 +306,8 @@ fn change_to_json(
     let commands = |transition: SettingTransition<'_>| {
         let mut call = commands::write_setting_call(&transition, plan, origin);
         let copy = match setting {
-            Setting::PackagesCopied(moved) => {
-                Some(commands::packages::instruction(moved, transition.is_undo, plan))
+            Setting::PackagesCopied(moved) if moved.is_scripted => {
+                Some(commands::packages::describe_scripted(moved, transition.is_undo, plan))
             }
             _ => None,
         };

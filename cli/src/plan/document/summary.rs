@@ -110,7 +110,7 @@ impl PlanV1 {
             let tasks = step
                 .changes
                 .iter()
-                .filter(|one| one.undo_by_hand.as_ref().is_some_and(|one| one.task.is_some()));
+                .filter(|one| one.undo.as_ref().is_some_and(|call| call.manual_instruction().is_some()));
             let is_sql = tasks.map(|one| {
                 !one.undo_sql.is_empty() && one.undo_sql.iter().all(|one| one.statement.is_some())
             });

@@ -61,7 +61,7 @@ pub(super) struct Differences {
     pub(super) manual_preparations: Vec<String>,
     pub(super) manual_follow_ups: Vec<String>,
     /// The files and folders that the desired estate lacks, and that no step deletes.
-    left_behind: Vec<String>,
+    pub(super) left_behind: Vec<String>,
     /// The releases that cannot follow the current ones. If there is one, `changes` has no release.
     pub(super) release_obstacles: BTreeSet<ReleaseObstacle>,
     pub(super) subnet_moves: Vec<SubnetMove>,
