@@ -241,7 +241,7 @@ fn describe_risks(document: &PlanV1) -> Vec<String> {
         .into_iter()
         .chain(document.gate.objections.iter().filter(|_| document.gate.open).cloned());
     let passing = warnings(document, |one| !one.lasts && one.weight != WarningWeight::Harm);
-    let mut risks: Vec<String> = accepted.chain(passing).collect();
+    let mut risks: Vec<String> = accepted.chain(passing).chain(document.held_log.clone()).collect();
     let unfinished = document.steps_where(|step| step.id < document.steps.len() && !step.checks.is_empty());
     risks.extend(unfinished.map(|steps| {
         format!(

@@ -10,6 +10,17 @@ pub(crate) fn name_absent(held: &HeldLog) -> String {
     join_list(held.absent.iter().map(|name| display_host(name)), "and")
 }
 
+pub(crate) fn while_absent(held: &HeldLog) -> String {
+    match held.absent.len() {
+        0 => "if no log is truncated".to_owned(),
+        count => format!("while {} {} no data", name_absent(held), singular_or_plural(count, "gets", "get")),
+    }
+}
+
+pub(crate) fn describe_unmeasured() -> String {
+    format!("the primary's log grows while a replica is down; {NOT_CHECKED}")
+}
+
 /// Says when writes stop and why, or else how much room there is. `server` is the primary, ready for display.
 pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
     let limit = headroom.limit().describe(quoted_name);

@@ -14,8 +14,8 @@ use super::wording::quoted_group_name;
 use crate::analysis::headroom::{Outlook, has_log_sizes};
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
-use crate::text::headroom::{NOT_CHECKED, describe, describe_basis, name_absent};
-use crate::text::phrases::{display_host, join_list, name_few, quoted_name, singular_or_plural};
+use crate::text::headroom::{describe, describe_basis, describe_unmeasured, name_absent, while_absent};
+use crate::text::phrases::{display_host, join_list, name_few, quoted_name};
 use crate::text::printable;
 
 const MAX_LISTED: usize = 2;
@@ -29,14 +29,7 @@ pub(crate) fn state(label: LabelV1, when: &str, held: &HeldLog) -> Option<Statem
 }
 
 pub(crate) fn state_unmeasured() -> Statement {
-    Statement::new(LabelV1::Note, format!("the primary's log grows while a replica is down; {NOT_CHECKED}"))
-}
-
-pub(crate) fn while_absent(held: &HeldLog) -> String {
-    match held.absent.len() {
-        0 => "if no log is truncated".to_owned(),
-        count => format!("while {} {} no data", name_absent(held), singular_or_plural(count, "gets", "get")),
-    }
+    Statement::new(LabelV1::Note, describe_unmeasured())
 }
 
 /// Returns whether an answer should say that the free space of a replica is not known. A typed estate without any

@@ -211,7 +211,7 @@ fn add_held_log(answer: &mut Answer, plan: &Plan) {
     let Some(one) = &plan.safety_gate.held_log else { return };
     match headroom::state(
         LabelV1::Note,
-        &format!("{} in step {}", headroom::while_absent(&one.held), one.step),
+        &format!("{} in step {}", crate::text::headroom::while_absent(&one.held), one.step),
         &one.held,
     ) {
         Some(estimate) => {

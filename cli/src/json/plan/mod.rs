@@ -46,6 +46,9 @@ pub(crate) struct PlanV1 {
     pub(crate) interruptions: Vec<PlanInterruptionV1>,
     /// Problems that the plan introduces, but that do not prevent it from being run.
     pub(crate) warnings: Vec<PlanWarningV1>,
+    /// The sentences on a log that grows during a step, unless a warning has them. The answer says the same.
+    #[serde(skip)]
+    pub(crate) held_log: Option<String>,
     /// Errors of the current estate that the plan does not fix.
     pub(crate) older_errors: Vec<PlanWarningV1>,
     /// Alternative step orders that were simulated, with their results.

@@ -235,7 +235,8 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
     let mut seen = BTreeSet::new();
     let step_checks = step_checks.filter(|(_, check)| seen.insert(*check));
     let step_checks = step_checks.map(|(id, check)| format!("After step {id}: {}", check.replace('`', "\"")));
-    let mut lines: Vec<String> = accepted.chain(warnings).chain(step_checks).collect();
+    let mut lines: Vec<String> =
+        accepted.chain(warnings).chain(plan.held_log.clone()).chain(step_checks).collect();
     if lines.is_empty() && plan.steps.iter().all(|step| step.simulated) {
         lines.push("The rehearsal raised no warnings.".to_owned());
     }

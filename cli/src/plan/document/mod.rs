@@ -88,6 +88,7 @@ impl PlanV1 {
             gate: reasons::safety_gate_to_json(gate, origin.overridden.clone(), &objectives, wording),
             interruptions: interruptions_to_json(plan, &steps),
             warnings,
+            held_log: gate.held_log.as_ref().map(side_effects::describe_held_log),
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
             preparations: [
                 repairs::preparations(plan),

@@ -8,7 +8,7 @@ use callboard_sim::model::flaw::FlawKind;
 use super::join_with_and;
 use super::reasons::safety_problem_at_step;
 use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
-use crate::plan::planner::gate::held_logs::ShortLog;
+use crate::plan::planner::gate::held_logs::{ShortLog, StepHeldLog};
 use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
 use crate::text::headroom;
 use crate::text::line::{GROUP, Line, STEPS, Steps};
@@ -76,4 +76,14 @@ pub(super) fn describe_short_log(
     );
     let first = steps.first().copied().unwrap_or_default();
     safety_problem_at_step(first, FlawKind::LogRoomShort.info().keyword, &Vec::from_iter(primaries), text)
+}
+
+pub(super) fn describe_held_log(StepHeldLog { step, held }: &StepHeldLog) -> String {
+    let Some(estimate) = &held.headroom else { return to_sentence(&headroom::describe_unmeasured()) };
+    to_sentence(&format!(
+        "{} in step {step}, {} ({})",
+        headroom::while_absent(held),
+        headroom::describe(estimate, &display_host(&held.primary)),
+        headroom::describe_basis(estimate)
+    ))
 }

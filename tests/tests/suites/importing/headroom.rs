@@ -169,6 +169,13 @@ fn every_answer_gives_the_time_the_limit_and_the_basis() {
 }
 
 #[test]
+fn the_page_of_a_plan_has_the_time_among_its_risks() {
+    let change = usual().save();
+    says(&change, "plan @all.json --change patch -o @plan.html", &[]);
+    assert!(change.read("plan.html").contains("in step 4, writes on N1 stop after about 20 h"));
+}
+
+#[test]
 fn maxsize_comes_before_the_disk() {
     let limit = "the log of Orders reaches its MAXSIZE of 60 GB";
     let time = "after about 2 h (75 min at the peak rate)";
