@@ -223,7 +223,7 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: Option<&Exam
         match &finding.acknowledged {
             Some(reason) => lines.push(say(LabelV1::Accepted, reason)),
             None if fixes.is_empty() => {
-                lines.extend(finding.help.as_ref().map(|help| say(LabelV1::Fix, help)))
+                lines.extend(finding.help.as_ref().map(|help| say(LabelV1::Fix, help)));
             }
             None => lines.extend(fixes),
         }

@@ -88,21 +88,21 @@ impl Header {
             Detail::Commands if shown.series().is_none() => actions.iter().flat_map(instructions).collect(),
             Detail::Commands | Detail::Values | Detail::Titles => Vec::new(),
         };
-        self.add_to_step("Change:", step.actions.iter().flat_map(|one| one.values.clone()).collect());
+        self.add_to_step("Change:", step.actions.iter().flat_map(|one| one.values.clone()));
         self.add_to_step("Command:", list(&step.actions));
         if detail == Detail::Commands && shown.series().is_some() {
             let first = shown.first().changes[0].sql.iter().filter_map(|one| one.statement.as_ref());
-            self.add_to_step(
-                "Command:",
-                first.map(|text| format!("for each group, as in {text};")).collect(),
-            );
+            self.add_to_step("Command:", first.map(|text| format!("for each group, as in {text};")));
         }
         let undo: Vec<String> = list(&step.rollback_actions);
         self.add_to_step("Rollback:", if undo.is_empty() { vec![step.rollback.clone()] } else { undo });
     }
 
-    fn add_to_step(&mut self, label: &str, texts: Vec<String>) {
-        let mut lines = Vec::from_iter(texts.iter().flat_map(|text| text.lines()).map(str::to_owned));
+    fn add_to_step(&mut self, label: &str, texts: impl IntoIterator<Item = String>) {
+        let mut lines = Vec::new();
+        for text in texts {
+            lines.extend(text.lines().map(str::to_owned));
+        }
         if self.is_dense && !lines.is_empty() {
             lines = vec![Vec::from_iter(lines.iter().map(|line| line.trim())).join("  ")];
         }

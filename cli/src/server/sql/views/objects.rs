@@ -250,7 +250,7 @@ pub(super) fn backups(viewer: Viewer<'_>) -> Table {
         for database in backed_up(local, viewer) {
             match super::space::backup_history(local, database).filter(|_| is_first) {
                 Some(history) => {
-                    rows.extend(history.into_iter().map(|(hours, size)| (database, hours, Some(size))))
+                    rows.extend(history.into_iter().map(|(hours, size)| (database, hours, Some(size))));
                 }
                 None => rows.push((database, 0, None)),
             }
