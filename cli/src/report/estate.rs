@@ -56,6 +56,9 @@ pub(crate) struct EstateReportV1 {
     pub(super) path: String,
     /// When and where the facts were read; null if the estate does not say.
     source: Option<SourceV1>,
+    /// The closing line in a terminal.
+    #[serde(skip)]
+    pub(super) closing_line: String,
     windows_server: &'static str,
     sql_server: Option<u16>,
     node_count: usize,
@@ -134,6 +137,7 @@ impl EstateReportV1 {
             name,
             path: swept.path.clone(),
             source: SourceV1::of(estate),
+            closing_line: answer::phrases::origin::describe_basis(estate, &swept.path),
             windows_server: estate.cluster.windows.name(),
             sql_server: estate.sql_server.map(|release| release.year()),
             node_count: estate.cluster.nodes.len(),

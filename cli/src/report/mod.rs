@@ -151,7 +151,10 @@ impl ReportV1 {
             return plan.short_answer();
         }
         let (path, mut answer) = self.answer_of_tab(1);
-        answer.basis = wording::simulation_disclaimer(path);
+        answer.basis = self
+            .estates
+            .first()
+            .map_or_else(|| wording::simulation_disclaimer(path), |one| one.closing_line.clone());
         answer.finish()
     }
 

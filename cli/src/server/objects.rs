@@ -107,11 +107,16 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
             );
         }
     }
-    for (id, one) in estate.groups.pairs() {
+    // Windows hides a shared volume and its role from the other cmdlets.
+    let shared_volumes: BTreeSet<GroupId> =
+        estate.groups.ids().filter(|role| is_shared_volume(cluster, *role)).collect();
+    for (id, one) in estate.groups.pairs().filter(|(id, _)| !shared_volumes.contains(id)) {
         add("ClusterGroup", named(Kind::Role, &one.name, role_object(cluster, id)));
     }
     for (id, one) in estate.resources.pairs() {
-        add("ClusterResource", named(Kind::Resource, &one.name, resource_object(cluster, id)));
+        let of_type =
+            if shared_volumes.contains(&one.group) { "ClusterSharedVolume" } else { "ClusterResource" };
+        add(of_type, named(Kind::Resource, &one.name, resource_object(cluster, id)));
     }
     let types: BTreeSet<&str> = RESOURCE_TYPES
         .iter()
@@ -133,6 +138,18 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
         }
     }
     objects
+}
+
+/// Returns whether a role stands for a Cluster Shared Volume, which is then its only resource.
+fn is_shared_volume(cluster: &LiveCluster, role: GroupId) -> bool {
+    let estate = cluster.estate();
+    let role = &estate.groups[role];
+    let [disk] = role.resources[..] else { return false };
+    let is_shared = |root: &String| root.to_lowercase().starts_with(r"c:\clusterstorage");
+    !role.core
+        && !role.is_available_storage
+        && estate.resources[disk].is_disk()
+        && cluster.description().mount_points(&estate.resources[disk].name).iter().any(is_shared)
 }
 
 /// An estate can have one network for all addresses. Returns the subnet of a node that none of them fits, for
@@ -267,6 +284,7 @@ fn resource_object(cluster: &LiveCluster, id: ResourceId) -> Json {
         "Checkpoints": checkpoints,
         "Parameters": resource_parameters(cluster, id),
         "Partitions": disk_partitions(cluster, &resource.name),
+        "Folders": cluster.description().value(&resource.name, Key::Volumes),
     })
 }
 

@@ -101,8 +101,7 @@ impl<'a> Eligibility<'a> {
 
     /// Returns the reason why a node may not own a group; `None` if it may.
     pub fn exclusion(&self, group: GroupId, node: NodeId) -> Option<Exclusion> {
-        let excludes_node =
-            |resource: &&ResourceId| !self.estate.resources[**resource].possible_owners.contains(node);
+        let excludes_node = |resource: &&ResourceId| self.estate.bars_role(**resource, node);
         let resource = self.estate.groups[group].resources.iter().find(excludes_node);
         let by_sql_server = owners::possible_owners_in_role(self.estate, self.world, group)
             .filter(|(_, nodes)| !nodes.contains(node));
@@ -122,11 +121,10 @@ fn exclusion_from_all_groups(node: &NodeWorld) -> Option<Exclusion> {
     (!node.status.can_own_groups()).then_some(Exclusion::SetAside(node.status))
 }
 
-/// Returns the nodes that are possible owners of every resource of a group.
+/// Returns the nodes that are possible owners of every resource of a group, except of an address that another one
+/// replaces there.
 pub fn possible_owners(estate: &Estate, group: GroupId) -> NodeSet {
-    estate.groups[group].resources.iter().fold(estate.cluster.all_nodes(), |owners, resource| {
-        owners.intersection(estate.resources[*resource].possible_owners)
-    })
+    estate.unbarred_nodes(group)
 }
 
 /// Returns the nodes that are possible owners of every resource of a group, including the changes that SQL

@@ -24,6 +24,7 @@ pub(crate) fn misconfiguration_reason(
         ConfigurationDefect::AddressOutsideNetwork => Reason::AddressOutsideNetwork,
         ConfigurationDefect::NameOfNode => Reason::NameOfNode,
         ConfigurationDefect::NameOfCluster => Reason::NameInUse,
+        ConfigurationDefect::AddressOfNode => Reason::AddressInUse,
     })
 }
 

@@ -319,13 +319,13 @@ fn try_start_initially_online(estate: &Estate, world: &mut World, resource: Reso
     let node = world.owner_of(estate, resource);
     let info = &estate.resources[resource];
     let has_failed = world.resources[resource].state == ResourceState::Failed;
-    if has_failed || !world.view.contains(node) || !info.possible_owners.contains(node) {
+    if has_failed || !world.view.contains(node) || estate.bars_role(resource, node) {
         return true;
     }
     if !world.are_dependencies_online(estate, resource) {
         return false;
     }
-    if is_unusable_address(estate, resource, node) {
+    if is_unusable_address(estate, resource, node) || !info.possible_owners.contains(node) {
         let state = &mut world.resources[resource];
         state.parked = true;
         let alternative = estate.is_alternative(resource);

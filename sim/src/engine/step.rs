@@ -11,6 +11,7 @@ use crate::engine::operator::{orders, script, settings};
 use crate::engine::resources::replicas::sessions;
 use crate::engine::resources::{
     checkpoints, health, lease, loops, monitors, offline, online, packages, pending, restart, services,
+    shared_volumes,
 };
 pub use crate::history::record::StepOutput;
 use crate::model::scenario::Scenario;
@@ -88,6 +89,7 @@ pub(crate) fn apply_immediate_consequences(cx: &mut StepContext<'_>) {
     }
     forced::stop_cluster_rivaling_forced_quorum(cx);
     regroup::start_missing_regroups(cx);
+    shared_volumes::fail_instances_without_volume(cx);
     deliver_notifications(cx);
     cx.record_settled_groups();
     forming::finish_forming_if_core_group_settled(cx);

@@ -360,7 +360,7 @@ pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
     };
     use FlawKind::*;
     use Gravity::{Harm, Irrelevant};
-    use ReplicaCheck::{Connect, DatabaseStates, Endpoint, Settings, Transactions};
+    use ReplicaCheck::{Connect, DatabaseStates, Endpoint, Permissions, Settings, Transactions};
     use Scope::{Item, ItemOfResource, ItemOnNode, Resource, ResourceOnNode, Server};
     let cell = |state| Meaning::new(kind.info().keyword, kind.info().condition, state);
     let failure = failed_start(cell(ConditionState::Failed));
@@ -422,6 +422,13 @@ pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
         EndpointStopped | EndpointCertificateExpired => row(failure, Replica(Endpoint), Server),
         EndpointCertificateExpiring => row(warning, Replica(Endpoint), Server),
         ConnectMissing | PartnerLacksConnect => row(failure, Replica(Connect), ItemOnNode),
+        SpnWithOtherPort => row(warning, Directory, Item).counting_as(ListenerWithoutSpn),
+        AgentCannotLogOn => row(warning, Directory, Item),
+        LoginDenied => row(problem, Replica(Permissions), ItemOnNode),
+        LoginLacksRights => row(warning, Replica(Permissions), ItemOnNode),
+        OtherDataFolder => FlawMeaning { ends_at_failback: true, ..row(warning, Folders, ItemOnNode) },
+        SelfSignedCertificate => row(warning, Certificate, ItemOnNode),
+        BrowserNotStarted | DefaultDcomAccess => row(warning, Services, ItemOnNode),
     }
 }
 

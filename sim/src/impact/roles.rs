@@ -45,6 +45,7 @@ pub fn is_needed_by_clients(estate: &Estate, resource: ResourceId) -> bool {
         true => matches!(info.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. }),
         false => {
             !estate.is_alternative(resource)
+                && !estate.database_disks.unneeded.contains(&resource)
                 && estate.cluster.witness.is_none_or(|witness| witness.resource != resource)
         }
     }

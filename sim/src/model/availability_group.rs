@@ -411,12 +411,7 @@ impl Estate {
     pub fn replica_nodes(&self, replica: ReplicaId) -> NodeSet {
         match self.replicas[replica].instance {
             ReplicaInstance::StandAlone(service) => NodeSet::of(self.services[service].node),
-            ReplicaInstance::Clustered(instance) => {
-                let members = self.groups[self.resources[instance].group].resources.iter();
-                members.fold(self.cluster.all_nodes(), |nodes, member| {
-                    nodes.intersection(self.resources[*member].possible_owners)
-                })
-            }
+            ReplicaInstance::Clustered(instance) => self.unbarred_nodes(self.resources[instance].group),
         }
     }
 

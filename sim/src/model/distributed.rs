@@ -2,6 +2,7 @@
 
 use super::estate::Estate;
 use super::ids::ResourceId;
+use super::stall::Backlog;
 
 /// The state of a link at the time of an export, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,6 +33,15 @@ pub struct Link {
     pub partner: String,
     /// The stated state.
     pub state: LinkState,
+    /// Its queues, if they are too long. SQL Server calls an asynchronous link healthy however far it is behind.
+    pub backlog: Option<Backlog>,
+}
+
+impl Link {
+    /// Whether it is broken or far behind.
+    pub fn is_at_fault(&self) -> bool {
+        self.state.is_broken() || self.backlog.is_some()
+    }
 }
 
 impl Estate {

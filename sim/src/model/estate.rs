@@ -110,6 +110,8 @@ pub struct Estate {
     /// Whether work may be skipped that cannot change an answer. Tests turn that off, and compare.
     #[doc(hidden)]
     pub allows_shortcuts: bool,
+    #[doc(hidden)]
+    pub database_disks: super::storage::DatabaseDisks,
 }
 
 /// Returns every group except the core group `Cluster Group`, highest priority first (`wsfc:W-START-01`).
@@ -207,15 +209,9 @@ impl Estate {
     pub fn is_helper(&self, resource: ResourceId) -> bool {
         let info = &self.resources[resource];
         let ResourceKind::GenericService { service_name, .. } = &info.kind else { return false };
-        let starts_like = |prefix: &str| {
-            service_name.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
-        };
-        let is_telemetry = info.name.split(' ').any(|word| word == "CEIP")
-            || starts_like("SQLTELEMETRY")
-            || starts_like("SSASTELEMETRY")
-            || starts_like("SSISTELEMETRY");
         let mut members = self.groups[info.group].resources.iter();
-        is_telemetry && members.any(|other| self.resources[*other].is_sql_instance_or_availability_group())
+        super::service::is_telemetry(&info.name, service_name)
+            && members.any(|other| self.resources[*other].is_sql_instance_or_availability_group())
     }
 
     /// Returns the resources that must work for clients to use a role. This excludes IP addresses that are
@@ -233,6 +229,7 @@ impl Estate {
             .iter()
             .copied()
             .filter(move |resource| !self.is_alternative(*resource) && !is_switched_off(*resource))
+            .filter(move |resource| !self.database_disks.unneeded.contains(resource))
     }
 
     /// Returns the dependency path from `dependent` (exclusive) down to `provider`. It is empty if

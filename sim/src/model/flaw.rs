@@ -235,6 +235,30 @@ flaws! { |subject, node|
     ListenerWithoutSpn "listener-without-spn" ClientsConnect Warning "ag:AG-80", "its listener has no SPN",
         "the listener {subject} has no SPN although its instances have one, so clients fall back to NTLM",
         "register an MSSQLSvc SPN with the full name and port of {subject} on the service account, with setspn -S";
+    SpnWithOtherPort "spn-with-other-port" ClientsConnect Warning "ag:AG-80", "the SPN of its listener has another port",
+        "no SPN has the port of the listener {subject}, so clients fall back to NTLM",
+        "register an MSSQLSvc SPN with the full name and port of {subject} on the service account, with setspn -S";
+    AgentCannotLogOn "agent-cannot-log-on" Works Warning "start:T-07", "the account of SQL Server Agent cannot log on",
+        "the account {subject} of SQL Server Agent is disabled, locked out, expired or deleted, so Agent will not start again on {node}",
+        "repair the account {subject} in Active Directory";
+    LoginDenied "login-denied" Works Warning "ag:AG-130", "a needed login may not connect",
+        "the login {subject} is denied CONNECT SQL on {node}, so it cannot log on there (error 18456)",
+        "on {node}, GRANT CONNECT SQL to {subject}, and revoke any DENY of its server roles";
+    LoginLacksRights "login-lacks-rights" Works Warning "ag:AG-130", "a needed login has fewer rights",
+        "on {node}, the login {subject} lacks a server role or permission that it has on the primary",
+        "compare sys.server_role_members and sys.server_permissions, and give {subject} what it needs on {node}";
+    OtherDataFolder "other-data-folder" StaysProtected Warning "ag:AG-01", "its databases are in other folders",
+        "{node} keeps no database in the primary's folder {subject}, and if it lacks that folder, a new file suspends the database there",
+        "check that the folder {subject} exists on {node}, with full control for the SQL Server service";
+    SelfSignedCertificate "self-signed-certificate" ClientsConnect Warning "start:T-14", "it has only a self-signed certificate",
+        "unlike the primary, {subject} has no TLS certificate on {node}, so clients that validate it cannot connect there",
+        "select a certificate for {subject} on {node}, in SQL Server Configuration Manager";
+    BrowserNotStarted "browser-not-started" ClientsConnect Warning "start:T-06", "SQL Server Browser does not start",
+        "SQL Server Browser does not start on {node}, so clients that give no port cannot find the named instance there (error 26)",
+        "set the startup type of the service {subject} on {node} to Automatic, and start it";
+    DefaultDcomAccess "default-dcom-access" ClientsConnect Warning "ssis:S-20", "SSIS has only the default DCOM permissions",
+        "the DCOM permissions of {subject} were set on its owner node but not on {node}, so remote users may be refused there",
+        "in dcomcnfg on {node}, grant the same launch, activation and access permissions for SSIS";
 }
 
 impl FlawKind {

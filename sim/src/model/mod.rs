@@ -27,6 +27,8 @@ mod interruption;
 pub mod logon_check;
 pub mod network;
 pub mod object;
+#[doc(hidden)]
+pub mod owners;
 pub mod platform;
 pub mod promise;
 pub mod rates;

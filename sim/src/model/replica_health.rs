@@ -1,6 +1,7 @@
 //! What was measured on the instance of a replica, beyond its synchronization state.
 
 use super::availability_group::{Replica, SynchronizationState, SystemPermission};
+use super::time::Millis;
 
 /// A kind of fact that an estate states only if it is bad, so that its absence alone proves nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -91,6 +92,30 @@ impl LoginFault {
     pub const NAMED: &[(&str, LoginFault)] = &[("missing", Self::Missing), ("disabled", Self::Disabled)];
 }
 
+/// A role that a replica reports against the one that it has in the estate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ReportedRole {
+    Resolving,
+    Primary,
+}
+
+impl ReportedRole {
+    pub const NAMED: &[(&str, ReportedRole)] = &[("RESOLVING", Self::Resolving), ("PRIMARY", Self::Primary)];
+}
+
+/// A fault of an endpoint with which no connection can be open.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EndpointFault {
+    Missing,
+    /// It has no kind of authentication in common with that of the primary.
+    Authentication,
+}
+
+impl EndpointFault {
+    pub const NAMED: &[(&str, EndpointFault)] =
+        &[("missing", Self::Missing), ("authentication", Self::Authentication)];
+}
+
 /// The keys of the same names in `[[replica]]`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ReplicaHealth {
@@ -106,6 +131,12 @@ pub struct ReplicaHealth {
     pub log_reuse_waits: Vec<String>,
     /// The databases that have those waits, other than the one for a log backup; empty if that is not known.
     pub held_logs: Vec<String>,
+    pub reported_role: Option<ReportedRole>,
+    pub endpoint_fault: Option<EndpointFault>,
+    /// `stopped` of its service.
+    pub is_instance_stopped: bool,
+    pub suspect_states: Vec<String>,
+    pub redo_lag: Option<Millis>,
 }
 
 impl Replica {
@@ -114,6 +145,16 @@ impl Replica {
     pub fn is_unchecked(&self, check: ReplicaCheck) -> bool {
         let is_collected = self.read_at.is_some() || !self.health.checked.is_empty();
         is_collected && !self.health.checked.contains(&check)
+    }
+
+    /// Returns a state of its databases in the words of SQL Server, which has several for a suspect one.
+    #[doc(hidden)]
+    pub fn name_of_state(&self, state: UnusableState) -> String {
+        if state == UnusableState::Suspect && !self.health.suspect_states.is_empty() {
+            self.health.suspect_states.join(" or ")
+        } else {
+            state.name().to_owned()
+        }
     }
 
     /// Returns whether the estate shows how far a secondary is behind.

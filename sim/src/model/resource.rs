@@ -123,6 +123,8 @@ pub enum ConfigurationDefect {
     NameOfNode,
     /// The resource's DNS name is already the name of the cluster.
     NameOfCluster,
+    /// The resource's IP address is that of a node.
+    AddressOfNode,
 }
 
 /// An address, DNS name or volume that several resources are configured with, but only one can hold at a

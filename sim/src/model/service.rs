@@ -126,3 +126,12 @@ pub fn agent_service_name(instance: &str) -> String {
 fn is_default_instance(instance: &str) -> bool {
     instance.trim().eq_ignore_ascii_case("MSSQLSERVER")
 }
+
+/// Returns whether a Generic Service resource only sends usage data to Microsoft.
+#[doc(hidden)]
+pub fn is_telemetry(resource: &str, service: &str) -> bool {
+    let starts_like =
+        |prefix: &str| service.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
+    resource.split(' ').any(|word| word == "CEIP")
+        || ["SQLTELEMETRY", "SSASTELEMETRY", "SSISTELEMETRY"].into_iter().any(starts_like)
+}

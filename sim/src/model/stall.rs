@@ -1,32 +1,112 @@
-//! Why a secondary gets no data when a run starts.
+//! Why a secondary gets no data when a run starts, or gets it too late.
 
+use super::assumptions::{Assumption, Assumptions};
 use super::availability_group::SynchronizationState;
 use super::estate::Estate;
 use super::flaw::{Flaw, FlawKind};
 use super::ids::ReplicaId;
-use super::replica_health::UnusableState;
+use super::replica_health::{EndpointFault, ReportedRole, UnusableState};
+use super::time::Millis;
+
+/// The unsent log from which a replica is far behind, in KB (assumed). Commits wait for a synchronous one.
+const SYNCHRONOUS_SEND_QUEUE_LIMIT: u32 = 1024 * 1024;
+const ASYNCHRONOUS_SEND_QUEUE_LIMIT: u32 = 10 * 1024 * 1024;
 
 /// One reason. They are in the order of dependence: the repair of each needs those above it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stall<'a> {
+    /// It runs as a primary too, so the two copies diverge.
+    SecondPrimary,
     ServerDown,
+    InstanceStopped,
+    /// The endpoint of this replica, which can be the primary, takes no connection.
+    UnfitEndpoint(ReplicaId, EndpointFault),
     /// The endpoint of the replica, or that of the primary, is stopped or refuses the other side.
     Endpoint(&'a Flaw),
     /// The last connection failed with this error, and nothing above explains that.
     Disconnected(&'a str),
+    /// It is RESOLVING, because its group is down.
+    NoPrimary,
+    /// It is RESOLVING while its group runs elsewhere.
+    Resolving,
     NotJoined(&'a [String]),
+    /// The primary cannot use a database, and so sends nothing of it.
+    UnusableOnPrimary(ReplicaId),
     Unusable(UnusableState),
     /// A database that is suspended on the primary reaches no secondary.
     SuspendedOnPrimary(ReplicaId),
     Suspended,
 }
 
+/// The log that a secondary, or the other side of a distributed group, has yet to apply.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Backlog {
+    /// The age of the commits that it has not received.
+    pub lag: Option<Millis>,
+    /// In KB.
+    pub send_queue: Option<u32>,
+    pub redo_time: Option<Millis>,
+    /// The age of the commits that it has received, but not redone.
+    pub redo_lag: Option<Millis>,
+    pub is_synchronous: bool,
+}
+
+/// The part of a [`Backlog`] that is above its limit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Excess {
+    Lag(Millis),
+    SendQueue(u32),
+    RedoLag(Millis),
+    RedoTime(Millis),
+}
+
+impl Backlog {
+    pub fn excess(self, assumptions: &Assumptions) -> Option<Excess> {
+        let is_long =
+            |time: &Millis| *time > Millis::ZERO && *time >= assumptions.time(Assumption::TolerableLag);
+        let limit =
+            if self.is_synchronous { SYNCHRONOUS_SEND_QUEUE_LIMIT } else { ASYNCHRONOUS_SEND_QUEUE_LIMIT };
+        (self.lag.filter(is_long).map(Excess::Lag))
+            .or(self.send_queue.filter(|size| *size >= limit).map(Excess::SendQueue))
+            .or(self.redo_lag.filter(is_long).map(Excess::RedoLag))
+            // `tolerable-redo` is the limit for the target of a failover.
+            .or(self.redo_time.filter(|time| !self.is_synchronous && is_long(time)).map(Excess::RedoTime))
+    }
+}
+
 impl Stall<'_> {
+    /// Returns whether it leaves the replica without a connection, and so concerns all its databases.
+    pub fn is_disconnection(self) -> bool {
+        match self {
+            Stall::SecondPrimary
+            | Stall::ServerDown
+            | Stall::InstanceStopped
+            | Stall::UnfitEndpoint(..)
+            | Stall::Endpoint(_)
+            | Stall::Disconnected(_)
+            | Stall::NoPrimary
+            | Stall::Resolving => true,
+            Stall::NotJoined(_)
+            | Stall::UnusableOnPrimary(_)
+            | Stall::Unusable(_)
+            | Stall::SuspendedOnPrimary(_)
+            | Stall::Suspended => false,
+        }
+    }
+
     /// Returns whether it is still there after `SET HADR RESUME` on the running secondary.
     pub(crate) fn outlasts_resume(self) -> bool {
         match self {
-            Stall::ServerDown | Stall::Suspended | Stall::Unusable(UnusableState::Suspect) => false,
-            Stall::Endpoint(_)
+            Stall::NoPrimary
+            | Stall::Resolving
+            | Stall::ServerDown
+            | Stall::Suspended
+            | Stall::Unusable(UnusableState::Suspect) => false,
+            Stall::SecondPrimary
+            | Stall::InstanceStopped
+            | Stall::UnfitEndpoint(..)
+            | Stall::UnusableOnPrimary(_)
+            | Stall::Endpoint(_)
             | Stall::Disconnected(_)
             | Stall::NotJoined(_)
             | Stall::Unusable(UnusableState::Reverting | UnusableState::Initializing)
@@ -43,7 +123,26 @@ impl Estate {
         group.map_or_else(Vec::new, |group| self.stalls_under(group.initial_primary, replica))
     }
 
-    /// The same under any primary, since a failover leaves the faults of the first one behind.
+    /// Returns what puts a secondary that does get data too far behind.
+    #[doc(hidden)]
+    pub fn excess_backlog(&self, id: ReplicaId) -> Option<Excess> {
+        let replica = &self.replicas[id];
+        let primary = &self.replicas[self.availability_group(replica.availability_group)?.initial_primary];
+        let is_synchronous = replica.modes.is_synchronous() && primary.modes.is_synchronous();
+        let has_every_commit = is_synchronous
+            && replica.synchronization_state == SynchronizationState::Synchronized
+            && !replica.synchronization_state_is_unknown;
+        let backlog = Backlog {
+            lag: replica.estimated_data_loss.filter(|_| !has_every_commit),
+            send_queue: replica.health.send_queue,
+            redo_time: replica.redo_time,
+            redo_lag: replica.health.redo_lag,
+            is_synchronous,
+        };
+        backlog.excess(&self.assumptions)
+    }
+
+    /// Lists the stalls under any primary, since a failover leaves the faults of the first one behind.
     pub(crate) fn stalls_under(&self, primary: ReplicaId, id: ReplicaId) -> Vec<Stall<'_>> {
         let replica = &self.replicas[id];
         if id == primary || replica.synchronization_state != SynchronizationState::NotSynchronizing {
@@ -52,6 +151,9 @@ impl Estate {
         let mut all = self.connection_stalls(primary, id);
         if !replica.missing_databases.is_empty() {
             all.push(Stall::NotJoined(&replica.missing_databases));
+        }
+        if self.is_first_primary(primary) && !self.replicas[primary].health.unusable_databases.is_empty() {
+            all.push(Stall::UnusableOnPrimary(primary));
         }
         let is_in =
             |state: &UnusableState| replica.health.unusable_databases.iter().any(|(_, own)| own == state);
@@ -65,6 +167,11 @@ impl Estate {
 
     fn connection_stalls(&self, primary: ReplicaId, id: ReplicaId) -> Vec<Stall<'_>> {
         let (replica, nodes) = (&self.replicas[id], self.replica_nodes(id));
+        let role = replica.health.reported_role.filter(|_| self.is_first_primary(primary));
+        // Each half of a split cluster takes the other for down.
+        if role == Some(ReportedRole::Primary) {
+            return vec![Stall::SecondPrimary];
+        }
         if nodes.iter().all(|node| !self.cluster.nodes[node].starts_up) {
             return vec![Stall::ServerDown];
         }
@@ -82,11 +189,22 @@ impl Estate {
         // A failover cluster instance has its flaw on each of its nodes.
         flaws.sort_by_key(|flaw| (flaw.kind as usize, &flaw.subject));
         flaws.dedup_by(|one, other| one.kind == other.kind && one.subject == other.subject);
-        if flaws.is_empty() {
-            Vec::from_iter(error.filter(|_| self.is_first_primary(primary)).map(Stall::Disconnected))
-        } else {
-            flaws.into_iter().map(Stall::Endpoint).collect()
+        let mut all = Vec::from_iter(replica.health.is_instance_stopped.then_some(Stall::InstanceStopped));
+        for host in [primary, id] {
+            all.extend(
+                self.replicas[host].health.endpoint_fault.map(|fault| Stall::UnfitEndpoint(host, fault)),
+            );
         }
+        all.extend(flaws.into_iter().map(Stall::Endpoint));
+        let is_resolving = role == Some(ReportedRole::Resolving);
+        if is_resolving && !self.resources[replica.availability_group].starts_online {
+            all.push(Stall::NoPrimary);
+        }
+        if all.is_empty() {
+            all.extend(error.filter(|_| self.is_first_primary(primary)).map(Stall::Disconnected));
+            all.extend(is_resolving.then_some(Stall::Resolving));
+        }
+        all
     }
 
     fn is_first_primary(&self, replica: ReplicaId) -> bool {
@@ -110,19 +228,27 @@ impl Estate {
         if let Some((database, state)) = replica.health.unusable_databases.first() {
             return format!(
                 "database {database} is {} on {name}, and would not start after a forced failover",
-                state.name()
+                replica.name_of_state(*state)
             );
         }
         let suspended = format!("data movement to {name} is suspended");
         match self.stalls(id).first() {
-            Some(Stall::Endpoint(_) | Stall::Disconnected(_)) => format!("{name} is DISCONNECTED"),
+            Some(Stall::SecondPrimary) => format!("{name} is a second primary"),
+            Some(Stall::InstanceStopped) => format!("SQL Server is stopped on {name}"),
+            Some(Stall::NoPrimary | Stall::Resolving) => format!("{name} is RESOLVING"),
+            Some(Stall::UnfitEndpoint(..) | Stall::Endpoint(_) | Stall::Disconnected(_)) => {
+                format!("{name} is DISCONNECTED")
+            }
             Some(Stall::NotJoined([only])) => format!("{name} has not joined the database {only}"),
             Some(Stall::NotJoined([first, others @ ..])) => {
                 format!("{name} has not joined the database {first} and {} more", others.len())
             }
             Some(Stall::Suspended | Stall::SuspendedOnPrimary(_)) => suspended,
             None if replica.synchronization_state != SynchronizationState::NotSynchronizing => suspended,
-            None | Some(Stall::ServerDown | Stall::Unusable(_) | Stall::NotJoined([])) => {
+            None
+            | Some(
+                Stall::ServerDown | Stall::UnusableOnPrimary(_) | Stall::Unusable(_) | Stall::NotJoined([]),
+            ) => {
                 format!("{name} is NOT SYNCHRONIZING")
             }
         }

@@ -14,6 +14,16 @@ pub enum Volume {
     Share,
 }
 
+/// What the folders of clustered instances show of their disks, beyond the dependencies.
+#[derive(Debug, Clone, Default)]
+#[doc(hidden)]
+pub struct DatabaseDisks {
+    /// Each instance with each Cluster Shared Volume that holds its databases.
+    pub shared_volumes: Vec<(ResourceId, ResourceId)>,
+    /// The disks in the role of an instance that hold no database, and on which nothing depends.
+    pub unneeded: Vec<ResourceId>,
+}
+
 /// An SSIS configuration file that exists at the start or that the script creates.
 #[derive(Debug, Clone)]
 pub struct File {

@@ -158,6 +158,11 @@ fn directly_coupled_roles(estate: &Estate) -> Vec<Vec<GroupId>> {
             resource.shared_identifiers.iter().filter_map(|identifier| identifier.resources.first());
         first_users.map(move |first| vec![role(*first), role(id)])
     });
+    let shared_volumes = estate
+        .database_disks
+        .shared_volumes
+        .iter()
+        .map(|(instance, volume)| vec![role(*instance), role(*volume)]);
     let affinity = estate.affinity_rules.iter().map(|rule| rule.groups.clone());
     let ssis =
         ssis_resources(estate).into_iter().chain(resources_used_by_clients(estate)).map(role).collect();
@@ -167,6 +172,7 @@ fn directly_coupled_roles(estate: &Estate) -> Vec<Vec<GroupId>> {
     .chain(start_order)
     .chain(hosted_replicas)
     .chain(identifiers)
+    .chain(shared_volumes)
     .chain(affinity)
     .chain(roles_sharing_sql_instances(estate))
     .chain(estate.call_graph.roles_per_call_chain())

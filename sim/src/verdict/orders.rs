@@ -100,9 +100,7 @@ fn failed_command_from_record(
 fn not_possible_owner_cause(run: &CompletedRun<'_>, action: &Action) -> Option<CommandFailureCause> {
     let (estate, &Action::Move { group, to: Some(to) }) = (run.estate(), action) else { return None };
     let members = estate.groups[group].resources.iter().copied();
-    let barred: Vec<ResourceId> = members
-        .filter(|one| !estate.is_alternative(*one) && !estate.resources[*one].possible_owners.contains(to))
-        .collect();
+    let barred: Vec<ResourceId> = members.filter(|one| estate.bars_role(*one, to)).collect();
     (!barred.is_empty()).then_some(CommandFailureCause::NotAPossibleOwner(to, barred))
 }
 

@@ -378,6 +378,7 @@ reasons! {
     DrainInProgress ("the node is already being drained (error 5962)") &["wsfc:W-DRAIN-01"];
     DatabaseWouldNotStart ("a database there is reverting, initializing or suspect, and would not start") &["ag:AG-51"];
     ResumeIsNotEnough ("a resume there does not end the fault that keeps data from that replica") &["ag:AG-05"];
+    SharedVolumeLost ("the Cluster Shared Volume with its databases is not online") &["wsfc:W-DISK-03"];
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.

@@ -146,6 +146,24 @@ pub struct ReplicaDocument {
     pub endpoint_certificate: Field<String>,
     /// The replicas whose service accounts lack CONNECT on the endpoint of this one. Default: none.
     pub lacks_connect: Vec<Located<String>>,
+    /// The role that the replica itself reports, if that is "RESOLVING", or "PRIMARY" beside another primary. It explains
+    /// its `synchronization-state`. Default: neither.
+    pub reported_role: Field<String>,
+    /// Why its endpoint takes no connection: it is "missing", or its "authentication" does not fit that of the primary. It
+    /// explains a `synchronization-state`. Default: neither.
+    pub endpoint_fault: Field<String>,
+    /// The states of `suspect-databases`: "SUSPECT", "RECOVERY_PENDING", "EMERGENCY", "RECOVERING", "RESTORING" or
+    /// "OFFLINE". Default: the first.
+    pub suspect_states: Vec<Located<String>>,
+    /// How far the redo of a SYNCHRONIZED replica is behind the primary, in s. No commit is at risk. Default: not read.
+    pub redo_lag: Field<Quantity>,
+    /// The logins that the group needs, and that are denied CONNECT SQL here but not on the primary. Default: none.
+    pub denied_logins: Vec<Located<String>>,
+    /// The logins that the group needs, and that have fewer server roles or permissions here than on the primary.
+    /// Default: none.
+    pub lacks_rights: Vec<Located<String>>,
+    /// The folders of the primary's databases, if this replica keeps its copies in others. Default: none.
+    pub lacks_data_folders: Vec<Located<String>>,
 }
 
 impl ReplicaDocument {

@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 use super::estate::{is_built_in, resource_type_of};
 use super::health::is_node_down;
 use super::hosts::host_of_server_name;
-use super::inventory::{Inventory, InventoryObject};
-use super::notes::Notes;
-use super::record::ObjectKind;
+use super::inventory::{Fact, FactValue, Inventory, InventoryObject};
+use super::notes::{Note, Notes};
+use super::record::{ObjectKind, ParsedExport};
 use crate::words::accounts::same_account;
 use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
@@ -145,6 +145,57 @@ pub(super) fn harmless<'a>(
         }
     }
     texts
+}
+
+/// Lists the parts that a file lacks, although today's collector would have run them. Somebody has deleted their
+/// blocks, or the file is from an earlier version.
+pub(super) fn skipped_parts(has: impl Fn(&str) -> bool, windows_build: Option<u32>) -> Vec<&'static str> {
+    const WITH_ALL: [&str; 4] = ["other_nodes", "sql_server", "sql_folders", "sql_installations"];
+    const WINDOWS_2016: u32 = 14393;
+    const WINDOWS_2022: u32 = 20348;
+    let is_due = |part: &str| match part {
+        "computer" | "services" | "ssis_registry" | "ssis_files" | "ssis_dcom" => true,
+        // The other nodes run only those.
+        _ if !has("schema") => false,
+        "fault_domains" | "group_sets" => windows_build >= Some(WINDOWS_2016),
+        "affinity_rules" => windows_build >= Some(WINDOWS_2022),
+        _ => !WITH_ALL.contains(&part) || WITH_ALL.into_iter().any(&has),
+    };
+    COLLECTOR_PARTS.iter().map(|part| part.name).filter(|part| is_due(part) && !has(part)).collect()
+}
+
+/// Lists the parts that did not run as not checked, where they could matter. The next file of the collector replaces
+/// that list.
+pub(super) fn note_skipped(exports: &[ParsedExport], inventory: &mut Inventory, notes: &mut Notes) {
+    const PROPERTY: &str = "SkippedParts";
+    let collected = exports.iter().filter_map(|export| Some((export.skipped_parts.as_ref()?, &export.name)));
+    if let Some((_, file)) = collected.clone().max_by_key(|(parts, _)| parts.len())
+        && inventory.cluster().is_some()
+    {
+        let parts = collected.flat_map(|(parts, _)| parts).map(|part| (*part).to_owned());
+        inventory.set(
+            ObjectKind::Cluster,
+            &[],
+            PROPERTY,
+            Fact { value: FactValue::List(parts.collect()), at: file.clone() },
+        );
+    }
+    let Some(cluster) = inventory.cluster() else { return };
+    let skipped = cluster.list_fact(PROPERTY).unwrap_or_default();
+    let matters = |part: &&CollectorPart| {
+        skipped.iter().any(|name| name == part.name) && could_decide(part.relevance, None, inventory)
+    };
+    let parts = Vec::from_iter(COLLECTOR_PARTS.iter().filter(matters));
+    let what = match parts[..] {
+        [] => return,
+        [part] => format!("{}: the collector did not run its part `{}`", part.facts, part.name),
+        _ => format!(
+            "the parts that the collector did not run: {}",
+            Vec::from_iter(parts.iter().map(|part| part.name)).join(", ")
+        ),
+    };
+    let text = format!("{what}; `callboard import --collector` writes the whole script");
+    notes.exclusions.push(Note { place: cluster.facts[PROPERTY].at.clone(), text });
 }
 
 fn could_decide(relevance: Relevance, subject: Option<&str>, inventory: &Inventory) -> bool {

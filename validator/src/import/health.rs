@@ -2,14 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::service::engine_service_name;
 use callboard_sim::model::unknown::{WarnedState, WarningKind};
 
+use super::hosts::host_of_server_name;
 use super::implied::has_lost_its_vote;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
 use super::record::ObjectKind;
 use super::states::NODE_DOWN_REASON_PROPERTY;
-use crate::words::names::folded;
+use crate::words::names::{DEFAULT_INSTANCE, folded};
 
 /// The states that an import checks, as (object kind, its noun in messages, property, healthy values).
 const HEALTHY_STATES: [(ObjectKind, &str, &str, &[&str]); 6] = [
@@ -115,7 +117,7 @@ pub(super) fn is_stopped_agent(service: &InventoryObject) -> bool {
     let name = folded(service.name());
     (name == "sqlserveragent" || name.starts_with("sqlagent$"))
         && service.text_fact("start-type") == Some("Automatic")
-        && service.text_fact("State").is_some_and(|state| state.eq_ignore_ascii_case("Stopped"))
+        && is_stopped(service)
 }
 
 pub(super) fn awaits_restart(node: &InventoryObject) -> bool {
@@ -136,4 +138,22 @@ pub(super) fn has_adapter_failed(inventory: &Inventory, node: &str, network: &st
 
 pub(super) fn is_node_down(inventory: &Inventory, node: &str) -> bool {
     inventory.get(ObjectKind::Node, &[node]).and_then(|one| one.text_fact("State")) == Some("Down")
+}
+
+/// Returns the service of a stand-alone replica.
+pub(super) fn engine_of_replica<'a>(inventory: &'a Inventory, server: &str) -> Option<&'a InventoryObject> {
+    let instance = server.split_once('\\').map_or(DEFAULT_INSTANCE, |(_, name)| name);
+    inventory.get(ObjectKind::Service, &[host_of_server_name(server), &engine_service_name(instance)])
+}
+
+/// Any other instance may be stopped on purpose, or by the cluster.
+pub(super) fn is_stopped_replica(inventory: &Inventory, service: &InventoryObject) -> bool {
+    let hosts = |replica: &&InventoryObject| {
+        engine_of_replica(inventory, replica.name()).is_some_and(|engine| engine.names == service.names)
+    };
+    is_stopped(service) && inventory.objects_of_kind(ObjectKind::Replica).iter().any(hosts)
+}
+
+pub(super) fn is_stopped(service: &InventoryObject) -> bool {
+    service.text_fact("State").is_some_and(|state| state.eq_ignore_ascii_case("Stopped"))
 }

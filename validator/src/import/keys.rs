@@ -39,7 +39,7 @@ const PROPERTIES_WITHOUT_ESTATE_KEY: &[(ObjectKind, ValueSyntax, &str)] = &[
     (ObjectKind::Cluster, Number, "ClusterFunctionalLevel WitnessDynamicWeight"),
     (ObjectKind::Cluster, Text, "Domain BuildNumber QuorumType"),
     (ObjectKind::Cluster, ObjectName(ObjectKind::Resource), "QuorumResource ClusterNameResource"),
-    (ObjectKind::Node, Number, "DynamicWeight"),
+    (ObjectKind::Node, Number, "DynamicWeight HasDefaultDcom"),
     (ObjectKind::Node, EnumMember(states::NODE_STATES), "State"),
     (
         ObjectKind::Node,
@@ -50,6 +50,7 @@ const PROPERTIES_WITHOUT_ESTATE_KEY: &[(ObjectKind, ValueSyntax, &str)] = &[
     (ObjectKind::Node, UnorderedList, "RestartPending Networks FaultDomain"),
     (ObjectKind::Network, EnumMember(states::NETWORK_STATES), "State"),
     (ObjectKind::Interface, EnumMember(states::INTERFACE_STATES), "State"),
+    (ObjectKind::Interface, Text, "Address"),
     (ObjectKind::Group, EnumMember(states::ROLE_STATES), "State"),
     (ObjectKind::Group, Text, "GroupType"),
     (ObjectKind::Resource, EnumMember(states::RESOURCE_STATES), "State"),

@@ -307,6 +307,7 @@ fn import_cluster(
     let unread = last.warnings.iter().filter_map(|warning| warning.unread_part.as_ref());
     collector_parts::note_down_nodes(unread.clone(), &inventory, &mut notes);
     notes.harmless_gaps.extend(collector_parts::harmless(unread, &inventory));
+    collector_parts::note_skipped(&exports, &mut inventory, &mut notes);
     health::report_unhealthy_states(&inventory, &mut notes);
     replica_states::complete(&mut inventory, &mut notes);
     last.listings.extend(new_listings);

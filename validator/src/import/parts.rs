@@ -265,6 +265,7 @@ fn without_rows(export: &ParsedExport) -> ParsedExport {
         has_failed_query: false,
         errors: Vec::new(),
         unread_parts: export.unread_parts.clone(),
+        skipped_parts: export.skipped_parts.clone(),
         other_nodes: Vec::new(),
     }
 }

@@ -374,6 +374,8 @@ pub(super) struct ParsedExport {
     pub(super) other_nodes: Vec<ParsedExport>,
     /// The parts of the collector that failed. Each has a finding too.
     pub(super) unread_parts: Vec<super::collector_parts::UnreadPart>,
+    /// The parts of the collector that did not run; `None` for any other file.
+    pub(super) skipped_parts: Option<Vec<&'static str>>,
 }
 
 impl ParsedExport {

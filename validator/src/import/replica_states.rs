@@ -5,7 +5,7 @@ use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::unknown::{WarnedState, WarningKind};
 
 use super::databases::WARNING_PROPERTIES;
-use super::health::is_node_down;
+use super::health::{engine_of_replica, is_node_down, is_stopped};
 use super::hosts::host_of_server_name;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::{Note, Notes};
@@ -23,6 +23,10 @@ pub(super) const MEASURED_COMMIT_PROPERTY: &str = "MeasuredCommit";
 /// The imported property of a replica with its last commit in a result that has no lag.
 pub(super) const OWN_COMMIT_PROPERTY: &str = "OwnCommit";
 
+/// The imported property of a SYNCHRONIZED replica with the age of its last redone commit, in seconds.
+pub(super) const COMMIT_LAG_PROPERTY: &str = "CommitLag";
+
+pub(super) const ROLE: &str = "reported-role";
 const STATE: &str = "synchronization-state";
 const LAG: &str = "estimated-data-loss";
 
@@ -35,7 +39,7 @@ pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
         report_troubles(replica, inventory, notes);
     }
     for group in inventory.objects_of_kind(ObjectKind::AvailabilityGroup) {
-        if group.has_fact(QUERIED_PROPERTY) {
+        if group.has_fact(QUERIED_PROPERTY) && !has_no_primary(group, inventory) {
             report_unread_lag(group, inventory, notes);
         }
     }
@@ -51,12 +55,25 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
     for key in WARNING_PROPERTIES {
         let Some(text) = replica.text_fact(key) else { continue };
         let is_recorded = key == not_joined || key == suspended || key == disconnected;
-        if is_recorded && is_secondary(replica, inventory) {
+        if is_recorded && (is_secondary(replica, inventory) || is_resolving(replica)) {
             notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
         } else {
             notes.push_finding(&replica.facts[key].at, text.to_owned());
         }
     }
+}
+
+fn is_resolving(replica: &InventoryObject) -> bool {
+    replica.text_fact(ROLE) == Some("RESOLVING")
+}
+
+/// One RESOLVING replica may only be cut off, so each must say so or be down.
+pub(super) fn has_no_primary(group: &InventoryObject, inventory: &Inventory) -> bool {
+    let replicas = inventory.children_of(ObjectKind::Replica, &[group.name()]);
+    replicas.iter().any(|one| is_resolving(one))
+        && replicas
+            .iter()
+            .all(|one| is_resolving(one) || is_node_down(inventory, host_of_server_name(one.name())))
 }
 
 fn is_secondary(replica: &InventoryObject, inventory: &Inventory) -> bool {
@@ -71,7 +88,8 @@ pub(super) fn report_unexplained_disconnections(inventory: &Inventory, notes: &m
     for replica in inventory.objects_of_kind(ObjectKind::Replica) {
         let Some(text) = replica.text_fact(disconnected) else { continue };
         let has_reason = is_node_down(inventory, host_of_server_name(replica.name()))
-            || replica.text_fact("connect-error").is_some();
+            || ["connect-error", "endpoint-fault", ROLE].iter().any(|key| replica.text_fact(key).is_some())
+            || engine_of_replica(inventory, replica.name()).is_some_and(is_stopped);
         if is_secondary(replica, inventory) && !has_reason {
             let text = format!("{text}, for a reason that was not read");
             let state =

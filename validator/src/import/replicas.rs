@@ -40,6 +40,9 @@ pub const LISTS_ONLY_ITSELF: &str =
 /// The largest number of replicas that any release allows in one group (`ag:AG-02`).
 const MAX_REPLICAS: usize = 9;
 
+/// The lag from which it may be only the pause between two commits, in seconds.
+const DOUBTFUL_LAG: i64 = 60;
+
 /// A key of the estate that is copied from a column of the query or of dbatools.
 struct Setting {
     key: &'static str,
@@ -114,10 +117,18 @@ impl<'a> ReplicaRow<'a> {
             .map(|columns| self.record.sql_value(&columns))
     }
 
-    fn is_primary(&self) -> bool {
+    fn has_role(&self, wanted: &str) -> bool {
         self.record
             .sql_value(&["roledesc", "role"])
-            .is_some_and(|role| lowercase_alphanumerics(role) == "primary")
+            .is_some_and(|role| lowercase_alphanumerics(role) == wanted)
+    }
+
+    fn is_primary(&self) -> bool {
+        self.has_role("primary")
+    }
+
+    fn read_at(&self) -> Option<i64> {
+        Some(self.record.sql_value(&["readat"])?.parse::<jiff::Timestamp>().ok()?.as_second())
     }
 
     fn database(&self) -> Option<&'a str> {
@@ -220,14 +231,39 @@ impl<'a> InstanceQueryResult<'a> {
     }
 
     /// Returns how many seconds a replica's slowest database is behind the primary, if all commit times are
-    /// known.
-    fn max_lag_seconds(&self, rows: &[ReplicaRow<'_>]) -> Option<i64> {
-        let own: BTreeMap<&str, i64> =
+    /// known. `own` are its rows in its own result. If they have the primary's last commit, that took at most the time
+    /// between the two results.
+    fn max_lag_seconds(&self, rows: &[ReplicaRow<'_>], own: &[ReplicaRow<'_>]) -> Option<i64> {
+        let seen: BTreeMap<&str, i64> =
             rows.iter().filter_map(|row| row.database().zip(row.last_commit())).collect();
-        let commits = self.primary_rows()?.iter().filter_map(|row| row.database().zip(row.last_commit()));
-        let lags: Option<Vec<i64>> =
-            commits.map(|(database, time)| Some((time - own.get(database)?).max(0))).collect();
+        let confirmed: BTreeMap<&str, i64> =
+            own.iter().filter_map(|row| row.database().zip(row.last_commit())).collect();
+        let primary = self.primary_rows()?;
+        let delay = own.first().and_then(|row| Some((row.read_at()? - primary[0].read_at()?).max(1)));
+        let commits = primary.iter().filter_map(|row| row.database().zip(row.last_commit()));
+        let lags: Option<Vec<i64>> = commits
+            .map(|(database, time)| {
+                let lag = (time - seen.get(database)?).max(0);
+                let has_arrived =
+                    lag >= DOUBTFUL_LAG && confirmed.get(database).is_some_and(|own| *own >= time);
+                Some(delay.filter(|_| has_arrived).map_or(lag, |delay| lag.min(delay)))
+            })
+            .collect();
         lags?.into_iter().max()
+    }
+
+    /// Returns whether two results come from two primaries that do not see each other. Results from before and after a
+    /// failover differ too, but the earlier one shows a connection.
+    fn is_rival_of(&self, other: &InstanceQueryResult<'_>) -> bool {
+        let misses = |one: &InstanceQueryResult<'_>, other: &InstanceQueryResult<'_>| {
+            let seen =
+                other.primary_rows().and_then(|rows| one.rows_by_replica.get(&folded(rows[0].replica)));
+            seen.is_some_and(|rows| {
+                !rows[0].is_primary()
+                    && rows[0].record.sql_value(&["connectedstatedesc"]) == Some("DISCONNECTED")
+            })
+        };
+        misses(self, other) && misses(other, self)
     }
 }
 
@@ -384,6 +420,14 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
                 FactValue::List(view.databases().into_values().map(str::to_owned).collect()),
             );
         }
+        if view.primary_rows().is_some() && !view.is_partial && record.get("isdatabasejoined").is_some() {
+            let is_empty = view.databases().is_empty()
+                && record.get("databasename").is_some_and(|cell| *cell != PropertyValue::Unreadable);
+            set_group_fact(
+                "lacks-databases",
+                if is_empty { FactValue::Flag(true) } else { FactValue::LeftOut },
+            );
+        }
         if let Some(id) = record.sql_value(&["groupid"]) {
             set_group_fact(GROUP_ID_PROPERTY, FactValue::from_text(id));
         }
@@ -439,6 +483,8 @@ fn add_states(views: &[InstanceQueryResult<'_>], listed: &ListedDatabases<'_>, i
         // A secondary can't judge the primary.
         results.truncate(if first.is_primary() { 1 } else { usize::MAX });
         results.retain(|(view, rows)| view.knows_state_of(rows));
+        // Nor can a second primary judge the replicas that it does not reach.
+        results.retain(|(view, rows)| rows[0].is_primary() || !view.is_rival_of(&views[0]));
         let mut health = ReplicaHealth::default();
         results.iter().for_each(|(view, rows)| health.add(&view.rows_of(rows)));
         if let Some(rows) = listed.rows_of(group, first.replica, primary.map(|row| row.replica)) {
@@ -458,6 +504,15 @@ fn add_states(views: &[InstanceQueryResult<'_>], listed: &ListedDatabases<'_>, i
             row.record.get("roledesc").is_none() || row.record.sql_value(&["roledesc"]).is_some()
         };
         let is_first_hand = primary.is_some() || results.iter().any(|(_, rows)| has_details(&rows[0]));
+        let own = results.iter().find(|(view, rows)| view.primary_rows().is_none() && has_details(&rows[0]));
+        let own = own.map_or(&[][..], |(_, rows)| rows.as_slice());
+        if results.iter().any(|(view, rows)| rows[0].is_primary() && view.is_rival_of(&views[0])) {
+            fill(replica_states::ROLE, here(FactValue::from_text("PRIMARY")));
+        } else if own.iter().any(|row| row.has_role("resolving")) {
+            fill(replica_states::ROLE, here(FactValue::from_text("RESOLVING")));
+        } else if is_first_hand {
+            fill(replica_states::ROLE, here(FactValue::LeftOut));
+        }
         for (key, fact) in health.facts(group, first.replica, &first.file_and_line) {
             if fact.value != FactValue::LeftOut || is_first_hand && health.state.is_some() {
                 fill(key, fact);
@@ -478,9 +533,18 @@ fn add_states(views: &[InstanceQueryResult<'_>], listed: &ListedDatabases<'_>, i
         let commit = commit.map_or(FactValue::LeftOut, FactValue::Number);
         if primary.is_some() || is_synchronized {
             let is_behind = !is_synchronized && !first.is_primary();
-            let lag =
-                results.iter().find_map(|(view, rows)| view.max_lag_seconds(rows)).filter(|_| is_behind);
-            fill("estimated-data-loss", here(lag.map_or(FactValue::LeftOut, FactValue::Number)));
+            let lag = results.iter().find_map(|(view, rows)| view.max_lag_seconds(rows, own));
+            if primary.is_some() {
+                let of_redo = lag.filter(|lag| is_synchronized && *lag >= DOUBTFUL_LAG);
+                fill(
+                    replica_states::COMMIT_LAG_PROPERTY,
+                    here(of_redo.map_or(FactValue::LeftOut, FactValue::Number)),
+                );
+            }
+            fill(
+                "estimated-data-loss",
+                here(lag.filter(|_| is_behind).map_or(FactValue::LeftOut, FactValue::Number)),
+            );
             fill(replica_states::MEASURED_COMMIT_PROPERTY, here(commit));
         } else {
             fill(replica_states::OWN_COMMIT_PROPERTY, here(commit));
@@ -499,6 +563,9 @@ fn report_conflicting_results(views: &[InstanceQueryResult<'_>], notes: &mut Not
             let difference = match other {
                 None => "is missing",
                 Some(other) if modes(other) != modes(row) => "has other modes, which the estate has,",
+                Some(_) if row.is_primary() && view.is_rival_of(best) => {
+                    "is one of two primaries; the other one has answered"
+                }
                 Some(other) if row.is_primary() && !other.is_primary() => "is not the primary",
                 Some(_) => continue,
             };

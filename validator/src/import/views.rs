@@ -408,13 +408,16 @@ fn add_listener(row: Row<'_>, inventory: &mut Inventory) {
     );
     let column = if row.record.get("dnsname").is_some() { "dnsname" } else { "name" };
     let Some(listener) = row.text(column) else { return };
+    let has_no_port = is_whole
+        && row.text("port").is_none()
+        && row.record.get("port").is_some_and(|cell| *cell != PropertyValue::Unreadable);
     inventory.get_or_insert(ObjectKind::Listener, &[group, listener], &row.at());
     row.fill(
         inventory,
         ObjectKind::Listener,
         &[group, listener],
         "Port",
-        row.number("port").or(row.number("portnumber")),
+        row.number("port").or(row.number("portnumber")).or(has_no_port.then_some(FactValue::LeftOut)),
     );
     // dbatools prints the dependency expression: `('IP Address: 192.0.2.40' or 'IP Address: 198.51.100.40')`.
     let words = row.text("clusteripconfiguration").unwrap_or_default().split([' ', '\'']);

@@ -37,6 +37,9 @@ impl Lowering<'_, '_> {
             for user in users.iter() {
                 let resource = &mut resources[*user];
                 match clash.existing_name_owner {
+                    Some(ComputerNameOwner::Node(_)) if clash.kind == UniqueIdentifierKind::Address => {
+                        resource.configuration_defect = Some(ConfigurationDefect::AddressOfNode);
+                    }
                     Some(ComputerNameOwner::Node(_)) => {
                         resource.configuration_defect = Some(ConfigurationDefect::NameOfNode);
                     }

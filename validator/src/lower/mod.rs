@@ -11,6 +11,7 @@ mod clients;
 mod cloud;
 mod cluster;
 mod configuration;
+mod database_disks;
 mod directory;
 mod expectations;
 mod expected_log;
@@ -320,6 +321,7 @@ impl Lowering<'_, '_> {
             availability_groups_with_unknown_owners: Vec::new(),
             call_graph: CallGraph::default(),
             allows_shortcuts: true,
+            database_disks: self.lower_database_disks(),
         };
         resources::keep_instances_on_their_release(&mut estate);
         self.add_availability_groups(&mut estate);

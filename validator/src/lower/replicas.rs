@@ -1,12 +1,17 @@
 //! Converts availability groups, with their replicas and listeners, to the simulator's model.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::availability_group::{AvailabilityGroup, Listener, Replica, ReplicaInstance};
 use callboard_sim::model::distributed::{Link, LinkState};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
-use callboard_sim::model::replica_health::{LoginFault, ReplicaCheck, ReplicaHealth};
+use callboard_sim::model::replica_health::{
+    EndpointFault, LoginFault, ReplicaCheck, ReplicaHealth, ReportedRole,
+};
 use callboard_sim::model::resource::SqlHealth;
 use callboard_sim::model::server_object::{DirectClient, ServerObject};
+use callboard_sim::model::stall::Backlog;
 use callboard_sim::model::time::Millis;
 
 use super::Lowering;
@@ -147,19 +152,28 @@ impl Lowering<'_, '_> {
     }
 
     /// A side that is in several lists has the worst of their states.
-    fn lower_links(&self, group: usize) -> Vec<Link> {
+    fn lower_links(&mut self, group: usize) -> Vec<Link> {
         let document = &self.survey.document.resource[group].value;
+        let backlog = Backlog {
+            send_queue: document.link_send_queue.value().copied(),
+            redo_time: self.duration_if_set(Key::LinkRedoTime, &document.link_redo_time),
+            ..Backlog::default()
+        };
+        let lagging =
+            BTreeSet::from_iter(document.lagging_links.iter().map(|name| name.value.to_lowercase()));
         let mut links = Vec::new();
         for (state, partners) in [
             (LinkState::Disconnected, &document.disconnected_links),
             (LinkState::Unhealthy, &document.unhealthy_links),
             (LinkState::Unread, &document.unread_links),
             (LinkState::Healthy, &document.healthy_links),
+            (LinkState::Healthy, &document.lagging_links),
         ] {
             links.extend(partners.iter().map(|name| Link {
                 distributed_group: None,
                 partner: name.value.clone(),
                 state,
+                backlog: lagging.contains(&name.value.to_lowercase()).then_some(backlog),
             }));
         }
         links.sort_by_cached_key(|link| (link.partner.to_lowercase(), link.state));
@@ -236,11 +250,11 @@ impl Lowering<'_, '_> {
             suspended_databases: names(&document.suspended_databases),
             readers: names(&document.readers),
             read_at: document.read_at.text().map(str::to_owned),
-            health: self.lower_replica_health(document),
+            health: self.lower_replica_health(facts, document),
         }
     }
 
-    fn lower_replica_health(&mut self, document: &ReplicaDocument) -> ReplicaHealth {
+    fn lower_replica_health(&mut self, facts: &ReplicaFacts, document: &ReplicaDocument) -> ReplicaHealth {
         self.check_keyword(Key::EndpointCertificate, &document.endpoint_certificate);
         let checked = document.checked.iter().map(|word| Field::of(word.clone()));
         ReplicaHealth {
@@ -259,6 +273,15 @@ impl Lowering<'_, '_> {
             send_queue: document.send_queue.value().copied(),
             log_reuse_waits: names(&document.log_reuse_waits),
             held_logs: names(&document.held_logs),
+            reported_role: parse_sql_keyword(self.reader, &document.reported_role, ReportedRole::NAMED),
+            endpoint_fault: parse_sql_keyword(self.reader, &document.endpoint_fault, EndpointFault::NAMED),
+            is_instance_stopped: self
+                .survey
+                .engine_of(facts)
+                .and_then(|engine| engine.stopped.value())
+                .is_some_and(|flag| flag.0),
+            suspect_states: names(&document.suspect_states),
+            redo_lag: self.duration_if_set(Key::RedoLag, &document.redo_lag),
         }
     }
 }

@@ -34,6 +34,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 | FlawKind::ListenerWithoutSpn
                 | FlawKind::CertificateNotFound
                 | FlawKind::OtherAccount
+                | FlawKind::SpnWithOtherPort
+                | FlawKind::SelfSignedCertificate
+                | FlawKind::BrowserNotStarted
+                | FlawKind::DefaultDcomAccess
         )
     });
 }

@@ -33,6 +33,10 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
                 | FlawKind::OtherCollation
                 | FlawKind::AgentDisabled
                 | FlawKind::AgentNotStarted
+                | FlawKind::AgentCannotLogOn
+                | FlawKind::LoginDenied
+                | FlawKind::LoginLacksRights
+                | FlawKind::OtherDataFolder
         )
     });
 }

@@ -34,7 +34,9 @@ fn check_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
         let has_ssis = survey.resources_in(role).any(|one| survey.is_ssis(one));
         // SSIS007 reports a disk that holds packages.
         let has_packages = |disk: usize| has_ssis && !survey.document.resource[disk].value.folder.is_empty();
-        let is_unused = |disk: &usize| !required.contains(disk) && !has_packages(*disk);
+        let is_unused = |disk: &usize| {
+            !required.contains(disk) && !has_packages(*disk) && survey.may_hold_databases(sql, *disk)
+        };
         for disk in survey.data_disks_in_role(role).into_iter().filter(is_unused) {
             let (name, sql_name) = (&survey.resources[disk].name, &survey.resources[sql].name);
             let message = format!(

@@ -35,7 +35,7 @@ fn check_disks_outside_role(survey: &Survey, findings: &mut Findings<'_>) {
         }
         let outside: Vec<_> = unused
             .iter()
-            .filter(|disk| !survey.shares_group(**disk, sql))
+            .filter(|disk| !survey.shares_group(**disk, sql) && survey.may_hold_databases(sql, **disk))
             .map(|disk| &survey.resources[*disk].name)
             .collect();
         if outside.is_empty() {

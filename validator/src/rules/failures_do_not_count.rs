@@ -1,5 +1,6 @@
-//! CLU023: FailureConditionLevel of SQL Server should be 0 only during maintenance.
+//! CLU023: the failover of SQL Server should be switched off only during maintenance.
 
+use super::wording::report_restart_action;
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -10,12 +11,12 @@ pub(super) static RULE: Rule = rule! {
     name: "failures-do-not-count",
     severity: Severity::Warning,
     subject: Resource,
-    summary: "FailureConditionLevel of SQL Server should be 0 only during maintenance",
+    summary: "the failover of SQL Server should be switched off only during maintenance",
     grade: Grade::Documented,
-    sources: &["wsfc:W-SQL-02"],
+    sources: &["wsfc:W-SQL-02", "wsfc:W-RST-01"],
     page: include_str!("failures_do_not_count.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/failures-do-not-count.toml"),
-    checks: &[Check::Estate(check_failure_condition_level)],
+    checks: &[Check::Estate(check_failure_condition_level), Check::Estate(check_restart_action)],
     effect: None,
     implies: [BreaksFailover],
 };
@@ -38,5 +39,13 @@ fn check_failure_condition_level(survey: &Survey, findings: &mut Findings<'_>) {
             .report(name, level.place, message)
             .help("set FailureConditionLevel back to 3 (the default) after the maintenance")
             .suggest(Edit::number(EstateTable::Listed("resource", resource), "failure-condition-level", 3));
+    }
+}
+
+fn check_restart_action(survey: &Survey, findings: &mut Findings<'_>) {
+    for kind in [ResourceType::SqlServer, ResourceType::AvailabilityGroup] {
+        for resource in survey.resources_of_type(kind) {
+            report_restart_action(survey, resource, 2, findings);
+        }
     }
 }

@@ -43,6 +43,7 @@ mod files_on_the_sql_disk;
 mod folder_rights_missing;
 mod foreign_service_name;
 mod group_with_one_host;
+mod group_without_database;
 mod group_without_host;
 mod impossible_dependency;
 mod instance_in_the_connect_box;
@@ -53,6 +54,7 @@ mod later_release;
 mod lease_outlasts_heartbeats;
 mod local_account;
 mod log_not_backed_up;
+mod log_waits_for_no_reader;
 mod long_computer_name;
 mod long_transaction;
 mod misleading_expectation;
@@ -61,10 +63,12 @@ mod misspelt_checkpoint_key;
 mod mixed_releases;
 mod modes_contradict_promise;
 mod mount_point_without_root_disk;
+mod name_misleads_clients;
 mod needed_job_disabled;
 mod needed_object_differs;
 mod never_brought_online;
 mod no_automatic_partner;
+mod no_automatic_recovery;
 mod no_name_of_its_own;
 mod no_network_name_for_clients;
 mod no_replica_for_backups;
@@ -111,6 +115,7 @@ mod service_accounts_differ;
 mod service_cannot_start;
 mod service_not_installed;
 mod service_starts_by_itself;
+mod setup_dependency_missing;
 mod side_service_fails_the_role_over;
 mod spn_on_wrong_account;
 mod sql_server_not_required;
@@ -264,6 +269,11 @@ pub static RULES: &[&Rule] = &[
     &endpoint_certificate_expiring::RULE,
     &database_suspect::RULE,
     &long_transaction::RULE,
+    &no_automatic_recovery::RULE,
+    &setup_dependency_missing::RULE,
+    &name_misleads_clients::RULE,
+    &group_without_database::RULE,
+    &log_waits_for_no_reader::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,

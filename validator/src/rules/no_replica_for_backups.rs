@@ -4,6 +4,7 @@ use callboard_sim::model::availability_group::BackupPreference;
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
+use crate::survey::replicas::ReplicaFacts;
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = rule! {
@@ -24,17 +25,23 @@ fn check_backups(survey: &Survey, findings: &mut Findings<'_>) {
     for group in survey.resources_of_type(ResourceType::AvailabilityGroup) {
         let Some(primary) = survey.initial_primary(group) else { continue };
         let preference = survey.backup_preference(group);
-        let has_candidate = survey.replicas_of(group).any(|replica| {
-            preference
-                .admits(replica.document_index == primary.document_index, survey.backup_priority(replica))
-        });
-        if has_candidate {
-            continue;
-        }
+        let has_candidate = |primary: &ReplicaFacts| {
+            survey.replicas_of(group).any(|replica| {
+                preference
+                    .admits(replica.document_index == primary.document_index, survey.backup_priority(replica))
+            })
+        };
+        let mut primaries = [primary].into_iter().chain(survey.automatic_failover_partners(group));
+        let Some(unserved) = primaries.find(|one| !has_candidate(one)) else { continue };
+        let when = if unserved.document_index == primary.document_index {
+            String::new()
+        } else {
+            format!("after a failover to `{}`, ", unserved.name.value)
+        };
         let name = &survey.resources[group].name;
         let candidates = if preference == BackupPreference::SecondaryOnly { "secondary" } else { "replica" };
         let message = format!(
-            "no replica of `{}` is preferred for backups, so jobs that honor the preference skip its databases and report success",
+            "{when}no replica of `{}` is preferred for backups, so jobs that honor the preference skip its databases and report success",
             name.value
         );
         let stated = survey.document.resource[group].value.automated_backup_preference.place();

@@ -78,6 +78,8 @@ fn check_resource_states(survey: &Survey, role: usize, findings: &mut Findings<'
             continue;
         } else if survey.should_be_online(resource) == Some(true) {
             format!("`{name}` of role `{role_name}` is Offline, but is meant to be online")
+        } else if facts.kind == ResourceType::NetworkName && survey.groups[role].is_core() {
+            format!("`{name}` is Offline, so no tool reaches the cluster by its name")
         } else {
             continue;
         };

@@ -25,7 +25,8 @@ pub(super) static RULE: Rule = rule! {
 fn check_sql_server_has_disk(survey: &Survey, findings: &mut Findings<'_>) {
     for sql in survey.resources_of_type(ResourceType::SqlServer).filter(|sql| !survey.depends_on_disk(*sql)) {
         let Some(role) = survey.resources[sql].group else { continue };
-        let disks = survey.data_disks_in_role(role);
+        let mut disks = survey.data_disks_in_role(role);
+        disks.retain(|disk| survey.may_hold_databases(sql, *disk));
         if disks.is_empty() {
             continue;
         }

@@ -6,7 +6,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::{Located, Place};
 use crate::survey::files::FileLocation;
-use crate::survey::paths::canonical;
+use crate::survey::paths::{canonical, unc_host};
 use crate::survey::witness::{ShareServer, unc_server_name};
 use crate::survey::{ResourceFacts, ResourceType, Survey, same_name};
 
@@ -158,6 +158,18 @@ fn check_file_share_witness(survey: &Survey, witness: usize, findings: &mut Find
             path.place,
             &fact,
             "use a share on a file server outside the cluster",
+            findings,
+        );
+    }
+    let domain = survey.document.directory.domain.text();
+    if unc_host(path.value).zip(domain).is_some_and(|(host, domain)| same_name(&host, domain)) {
+        let fact = "is in a DFS namespace of the domain, which is not supported and can give two halves of the cluster a vote each";
+        report_witness_problem(
+            survey,
+            witness,
+            path.place,
+            fact,
+            "use a share on one file server, by the name of that server",
             findings,
         );
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use callboard_sim::model::flaw::FlawKind;
 
+use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Severity};
 use crate::source::Place;
 use crate::survey::flaws::FlawFacts;
@@ -21,6 +22,30 @@ pub(super) fn quoted_list<'a>(names: impl Iterator<Item = &'a String>) -> String
         [first, second] => format!("{first} and {second}"),
         _ => join_names(names.iter().map(String::as_str)),
     }
+}
+
+/// Reports a RestartAction below the one that a resource needs.
+pub(super) fn report_restart_action(
+    survey: &Survey,
+    resource: usize,
+    needed: u8,
+    findings: &mut Findings<'_>,
+) {
+    let Some(action) = survey.restart_action(resource).filter(|action| action.value < u32::from(needed))
+    else {
+        return;
+    };
+    let name = &survey.resources[resource].name.value;
+    let message = if action.value == 0 {
+        format!("the cluster never restarts `{name}` after a failure, because its RestartAction is 0")
+    } else {
+        format!("a failure of `{name}` never makes its role fail over, because its RestartAction is 1")
+    };
+    findings
+        .report(name, action.place, message)
+        .about("RestartAction")
+        .help(format!("set the RestartAction of `{name}` to {needed}"))
+        .suggest(Edit::number(EstateTable::Listed("resource", resource), "restart-action", needed.into()));
 }
 
 /// Reports an address or a DNS name that is used twice.

@@ -1,11 +1,41 @@
 //! Finds the nodes from which a role is kept by mistake. A wrong list of possible owners must not hide what else they lack.
 
-use super::{Survey, same_name};
+use callboard_sim::model::owners::AddressOnNode;
+
+use super::{ResourceType, Survey, same_name};
 
 /// Whoever acknowledges this rule keeps a role on one node on purpose.
 const ONE_HOST_RULE: &str = "CLU003";
 
 impl Survey {
+    /// Returns whether the possible owners of a resource keep its role from a node (`wsfc:W-PLC-02`).
+    pub(crate) fn bars_role(&self, resource: usize, node: usize) -> bool {
+        let facts = &self.resources[resource];
+        if facts.owners.contains(&node) {
+            return false;
+        }
+        let Some(role) = facts.group.filter(|_| facts.kind == ResourceType::IpAddress) else { return true };
+        let on_node = |one: usize| AddressOnNode {
+            is_allowed: self.resources[one].owners.contains(&node),
+            is_in_subnet: self.address_fits_node(one, node),
+        };
+        let own = on_node(resource);
+        let mut parts = self
+            .resources_in(role)
+            .flat_map(|member| &self.resources[member].depends_on.parts)
+            .filter(|part| part.iter().any(|provider| provider.resource == Some(resource)))
+            .peekable();
+        if parts.peek().is_none() {
+            return own.is_in_subnet
+                || self.resources_in(role).all(|member| self.dependencies_are_known(member));
+        }
+        !parts.all(|part| {
+            part.iter()
+                .filter_map(|provider| provider.resource)
+                .any(|other| own.is_replaced_by(on_node(other)))
+        })
+    }
+
     /// Returns whether the possible owners leave a role nowhere to go, and nobody has accepted that.
     pub(crate) fn lacks_second_owner(&self, role: usize) -> bool {
         let mut accepted = self.document.acknowledge.iter().filter_map(|one| one.value.rule.text());

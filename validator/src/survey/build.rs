@@ -78,6 +78,9 @@ impl Survey {
         let positions = survey.extract_calling_clients(&mut document);
         survey.resolve_clients(&document, &positions);
         survey.document = document;
+        for group in 0..survey.groups.len() {
+            survey.groups[group].common_possible_owners = survey.find_common_owners(group);
+        }
         survey.resolve_ssis_resources(reader);
         survey.assume_workstation();
         survey.sql_servers = survey.find_sql_servers();
@@ -351,9 +354,6 @@ impl Survey {
                 unknown_owners: unknown.into_iter().cloned().collect(),
                 depends_on: Expression::default(),
             });
-        }
-        for group in 0..self.groups.len() {
-            self.groups[group].common_possible_owners = self.find_common_owners(group);
         }
         for (index, resource) in document.resource.iter().enumerate() {
             if let Some(written) = resource.value.depends_on.located() {

@@ -58,7 +58,7 @@ pub(crate) struct DuplicateIdentifier {
     pub(crate) resources: Vec<usize>,
     /// The source location where each resource uses the duplicate identifier.
     pub(crate) source_locations: Vec<Place>,
-    /// The node or cluster that already has this DNS name, so that no resource can register it.
+    /// The node or cluster that already has this DNS name or address, so that no resource can register it.
     pub(crate) existing_name_owner: Option<ComputerNameOwner>,
 }
 
@@ -229,10 +229,25 @@ impl Survey {
                 clash.source_locations.remove(own);
             }
         }
+        for (node, address) in self.node_addresses() {
+            if let Some(clash) = users.get_mut(&(UniqueIdentifierKind::Address, address.to_string())) {
+                clash.existing_name_owner = Some(ComputerNameOwner::Node(node));
+            }
+        }
         let count = |clash: &DuplicateIdentifier| {
             clash.resources.len() + usize::from(clash.existing_name_owner.is_some())
         };
         users.into_values().filter(|clash| count(clash) > 1).collect()
+    }
+
+    /// Iterates over the stated addresses of adapters, each with its node.
+    pub(super) fn node_addresses(&self) -> impl Iterator<Item = (usize, IpAddr)> {
+        self.document.node.iter().take(self.nodes.len()).enumerate().flat_map(|(index, node)| {
+            node.value
+                .addresses
+                .iter()
+                .filter_map(move |address| Some((index, parse_address(address.value.trim())?)))
+        })
     }
 
     /// Returns the identifiers of a resource as (kind, normalized form, written form).

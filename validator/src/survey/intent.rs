@@ -1,5 +1,7 @@
 //! Queries about initial states: which resources are meant to be online, and which of them a role needs.
 
+use callboard_sim::model::service::is_telemetry;
+
 use super::unknown::EstateTableRef;
 use super::{Survey, same_name};
 
@@ -12,6 +14,12 @@ impl Survey {
     /// Whether the estate explicitly gives a resource this initial state.
     pub(crate) fn is_resource_in_state(&self, resource: usize, state: &str) -> bool {
         self.document.resource[resource].value.state.text().is_some_and(|stated| same_name(stated, state))
+    }
+
+    /// Whether a resource is a telemetry service, which many people turn off.
+    pub(crate) fn is_telemetry(&self, resource: usize) -> bool {
+        self.service_name(resource)
+            .is_some_and(|service| is_telemetry(&self.resources[resource].name.value, service.value))
     }
 
     /// Whether a resource is meant to be online; `None` if its state was not read from the real cluster.

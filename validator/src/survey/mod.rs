@@ -407,19 +407,20 @@ impl Survey {
         (0..self.resources.len()).filter(move |resource| self.resources[*resource].kind == kind)
     }
 
-    /// Returns the nodes that are possible owners of every resource in a role.
+    /// Returns the nodes that are possible owners of every resource that a role needs there.
     pub fn possible_owners_of_role(&self, group: usize) -> &[usize] {
         &self.groups[group].common_possible_owners
     }
 
     fn find_common_owners(&self, group: usize) -> PossibleOwnerNodes {
-        let lists = self.resources_in(group).map(|resource| &self.resources[resource].owners);
-        let mut own_lists = lists.filter(|owners| !owners.ptr_eq(&self.default_possible_owners));
-        let Some(first) = own_lists.next() else { return self.default_possible_owners.clone() };
-        let mut hosts: Vec<usize> =
-            self.default_possible_owners.iter().copied().filter(|node| first.contains(node)).collect();
-        for owners in own_lists {
-            hosts.retain(|node| owners.contains(node));
+        let has_own_list = |one: &usize| !self.resources[*one].owners.ptr_eq(&self.default_possible_owners);
+        let mut limited = self.resources_in(group).filter(has_own_list).peekable();
+        if limited.peek().is_none() {
+            return self.default_possible_owners.clone();
+        }
+        let mut hosts = self.default_possible_owners.to_vec();
+        for resource in limited {
+            hosts.retain(|node| !self.bars_role(resource, *node));
         }
         hosts.into_iter().collect()
     }

@@ -1,8 +1,8 @@
 //! Queries about the role that a resource is in, and whether SSIS shares a role with SQL Server.
 
 use super::Survey;
-use crate::document::values::Quantity;
-use crate::source::Place;
+use crate::document::keys::Key;
+use crate::source::{Located, Place};
 
 /// Whether SSIS is in the same role as SQL Server (`seed:011`, `seed:012`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -40,11 +40,18 @@ impl Survey {
 
     /// Returns a phrase that says why failures of a resource make its role fail over. `None` if they do not.
     pub(crate) fn why_failure_causes_failover(&self, resource: usize) -> Option<&'static str> {
-        match self.document.resource[resource].value.restart_action.value().map(Quantity::to_string) {
+        match self.restart_action(resource) {
             None => Some("by default"),
-            Some(action) => (action == "2" || action.eq_ignore_ascii_case("RestartNotify"))
-                .then_some("with RestartAction 2"),
+            Some(action) => (action.value == 2).then_some("with RestartAction 2"),
         }
+    }
+
+    /// Returns the stated RestartAction of a resource as a number.
+    pub(crate) fn restart_action(&self, resource: usize) -> Option<Located<u32>> {
+        let stated = self.document.resource[resource].value.restart_action.located()?;
+        let text = stated.value.to_string();
+        let code = text.parse().ok().or_else(|| Key::RestartAction.row().value_type.enum_code(&text))?;
+        Some(Located::new(code, stated.place))
     }
 
     /// Returns the name of a resource's role, or "no role".

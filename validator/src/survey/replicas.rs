@@ -118,6 +118,12 @@ impl Survey {
         })
     }
 
+    /// Returns the service of a stand-alone replica.
+    pub(crate) fn engine_of(&self, replica: &ReplicaFacts) -> Option<&ServiceDocument> {
+        let InstanceRef::StandAlone(node, service) = replica.instance else { return None };
+        Some(&self.document.node[node].value.service[service].value)
+    }
+
     /// Iterates over the replicas of an availability group, in file order.
     pub(crate) fn replicas_of(&self, resource: usize) -> impl Iterator<Item = &ReplicaFacts> + Clone {
         let first = self.replicas.partition_point(|replica| replica.availability_group < resource);

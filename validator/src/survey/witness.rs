@@ -51,7 +51,9 @@ impl Survey {
             }
         };
         let is_node = |node: &usize| same_name(&split_server_name(&self.nodes[*node].name.value).0, server);
-        if let Some(node) = (0..self.nodes.len()).find(is_node) {
+        let by_address =
+            || self.node_addresses().find(|(_, own)| Some(*own) == address).map(|(node, _)| node);
+        if let Some(node) = (0..self.nodes.len()).find(is_node).or_else(by_address) {
             return Some(ShareServer::Node(node));
         }
         if let Some(resource) = (0..self.resources.len()).find(answers) {

@@ -57,7 +57,7 @@ public class GetClusterResourceTypeCommand : GetCmdlet { protected override void
 public class GetClusterNetworkCommand : GetCmdlet { protected override void Run() { Write(Mirror.Networks, Name, Mirror.Networks, false); } }
 
 [Cmdlet("Get", "ClusterSharedVolume"), OutputType(typeof(ClusterSharedVolume))]
-public class GetClusterSharedVolumeCommand : GetCmdlet { protected override void Run() { Write([], Name, new Table<ClusterSharedVolume>("shared volume"), false); } }
+public class GetClusterSharedVolumeCommand : GetCmdlet { protected override void Run() { Write(Mirror.SharedVolumes, Name, Mirror.SharedVolumes, false); } }
 
 [Cmdlet("Get", "ClusterNetworkInterface"), OutputType(typeof(ClusterNetworkInterface))]
 public class GetClusterNetworkInterfaceCommand : GetCmdlet

@@ -14,7 +14,7 @@ public abstract class OwnerCmdlet : PipedCmdlet
     {
         get
         {
-            if (Input is ClusterGroup || Input is ClusterResource) return (ClusterObject)Input;
+            if (Input is ClusterGroup || Input is ClusterResource || Input is ClusterSharedVolume) return (ClusterObject)Input;
             if (Group != null) return Mirror.Groups.Get(Group);
             if (Resource != null) return Mirror.Resources.Get(Resource);
             throw new Refusal("Name a group or a resource.");

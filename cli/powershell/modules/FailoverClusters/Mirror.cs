@@ -17,6 +17,7 @@ internal static class Mirror
     public static readonly Table<ClusterNode> Nodes = new("node");
     public static readonly Table<ClusterGroup> Groups = new("group");
     public static readonly Table<ClusterResource> Resources = new("resource");
+    public static readonly Table<ClusterSharedVolume> SharedVolumes = new("shared volume");
     public static readonly Table<ClusterResourceType> Types = new("resource type");
     public static readonly Table<ClusterNetwork> Networks = new("network");
     public static readonly Table<ClusterNetworkInterface> Interfaces = new("network interface");

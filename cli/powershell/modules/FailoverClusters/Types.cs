@@ -420,7 +420,7 @@ public partial class ClusterSharedVolume : ClusterObject
     public String Id { get => Get<String>(); set => Set(value); }
     public String Name { get => Get<String>(); set => Set(value); }
     public ClusterNode OwnerNode { get => Get<ClusterNode>(); set => Set(value); }
-    public System.Collections.Generic.ICollection<ClusterSharedVolumeInfo> SharedVolumeInfo { get => Get<System.Collections.Generic.ICollection<ClusterSharedVolumeInfo>>(); set => Set(value); }
+    public System.Collections.Generic.ICollection<ClusterSharedVolumeInfo> SharedVolumeInfo { get => Volumes(); set => Set(value); }
     public ClusterResourceState State { get => Get<ClusterResourceState>(); set => Set(value); }
 }
 

@@ -288,7 +288,7 @@ fn for_target(estate: &Estate, role: GroupId, node: NodeId) -> Option<Vec<Edit>>
     };
     for id in estate.groups[role].resources.iter().copied() {
         let resource = &estate.resources[id];
-        if !resource.possible_owners.contains(node) {
+        if estate.bars_role(id, node) {
             // SQL Server overwrites the owners of an availability group, whose replicas are not known here.
             if resource.is_availability_group() {
                 return None;

@@ -1,29 +1,25 @@
 //! Finds the problems that only repeat something that is broken now.
 
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::stall::Stall;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::change::Repair;
 
 use super::{Problem, Remedy, Symptom};
 
-/// A server that is down covers its replicas, and any defect covers a finding that its own repair clears.
+/// A server or group that is down covers its replicas, and any defect covers a finding that its own repair clears.
 pub(super) fn mark(problems: &mut [Problem], estate: &Estate) {
     let defects = problems.iter().filter(|one| matches!(one.lead(), Symptom::Defect(_)));
     let mut of_defects = Vec::from_iter(defects.filter_map(|one| repairs(estate, one)).flatten());
     of_defects.dedup();
-    let down = Vec::from_iter(problems.iter().filter_map(|one| {
-        if let Symptom::Defect(Defect::NodeDown(node)) = one.lead() { Some(*node) } else { None }
-    }));
     for problem in problems {
         problem.is_repetition = if let Symptom::Defect(Defect::ReplicaWithoutData(id)) = *problem.lead() {
-            let replica = &estate.replicas[id];
-            // These faults would outlast the start of the server.
-            let has_own_fault = !replica.missing_databases.is_empty()
-                || !replica.suspended_databases.is_empty()
-                || !replica.health.unusable_databases.is_empty()
-                || replica.health.suspend_reason.is_some();
-            let nodes = estate.replica_nodes(id);
-            !has_own_fault && !nodes.is_empty() && nodes.iter().all(|node| down.contains(&node))
+            // Any other fault of its own would outlast the start of the server or the group.
+            let mut stalls = estate.stalls(id);
+            stalls
+                .retain(|stall| !matches!(stall, Stall::SuspendedOnPrimary(_) | Stall::UnusableOnPrimary(_)));
+            matches!(stalls[..], [Stall::ServerDown | Stall::NoPrimary])
+                && !estate.replica_nodes(id).is_empty()
         } else {
             matches!(problem.lead(), Symptom::Finding(_))
                 && repairs(estate, problem).is_some_and(|own| own.iter().all(|one| of_defects.contains(one)))

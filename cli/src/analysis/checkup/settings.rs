@@ -201,7 +201,7 @@ fn of_owners(estate: &Estate, role: GroupId) -> Vec<WrongSetting> {
 pub(super) fn barring(estate: &Estate, role: GroupId, node: NodeId) -> impl Iterator<Item = WrongSetting> {
     let members = estate.groups[role].resources.iter();
     members
-        .filter(move |one| !estate.resources[**one].possible_owners.contains(node))
+        .filter(move |one| estate.bars_role(**one, node))
         .map(move |one| WrongSetting::NotPossibleOwner(*one, node))
 }
 

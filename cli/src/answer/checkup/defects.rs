@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
-use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{NodeId, ReplicaId};
+use callboard_sim::model::replica_health::ReportedRole;
 use callboard_sim::model::resource::ResourceKind;
-use callboard_sim::model::stall::Stall;
+use callboard_sim::model::stall::{Excess, Stall};
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::{Defect, cannot_commit};
 use callboard_validator::change::Repair;
@@ -40,6 +41,20 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
     }
     add_replica_causes(estate, defect, problem);
     if let Defect::Offline(role, named) = defect {
+        if let Some(group) =
+            estate.availability_group_in_role(*role).filter(|group| named.contains(&group.resource))
+        {
+            let primary = group.initial_primary;
+            if estate.replicas[primary].health.is_instance_stopped {
+                problem.cause = Some(stalls::describe(estate, primary, Stall::InstanceStopped, false).clause);
+            } else if group
+                .replicas
+                .iter()
+                .any(|id| estate.replicas[*id].health.reported_role == Some(ReportedRole::Resolving))
+            {
+                problem.summary += ", and has no primary (RESOLVING)";
+            }
+        }
         let failed = failed_beside(estate, *role, named).into_iter();
         problem
             .further_causes
@@ -66,6 +81,11 @@ fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut Proble
             }
             steps.push(cause.fix);
         }
+    } else if let Defect::ReplicaFarBehind(id) = *defect
+        && let Some(Excess::RedoLag(_) | Excess::RedoTime(_)) = estate.excess_backlog(id)
+    {
+        let server = display_host(&estate.replicas[id].server_name);
+        steps.push(format!("look on {server} for a reader that blocks redo, or for a slow data disk"));
     } else if let Defect::ReplicaBehind(id) | Defect::ReplicaFarBehind(id) = *defect
         && let Some(cause) = stalls::send_queue(&estate.replicas[id])
     {
@@ -157,10 +177,12 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
             None => format!("{} has not caught up", name_replica(estate, *replica)),
         },
         Defect::ReplicaFarBehind(replica) => format!(
-            "{} was {} behind at collection time (assumed limit: {})",
+            "{} {}",
             name_replica(estate, *replica),
-            describe_lag(estate, *replica).unwrap_or_default(),
-            display_duration(estate.assumptions.time(Assumption::TolerableLag))
+            estate.excess_backlog(*replica).map_or_else(
+                || "was far behind".to_owned(),
+                |excess| stalls::describe_excess(estate, excess)
+            )
         ),
     }
 }
@@ -239,6 +261,7 @@ pub(super) fn describe_held_log(estate: &Estate, defects: &[Defect]) -> Option<S
         let is_down = estate.replica_nodes(*id).iter().all(|node| defects.contains(&Defect::NodeDown(node)));
         is_down
             || defects.contains(&Defect::ReplicaWithoutData(*id))
+                && !estate.stalls(*id).contains(&Stall::NoPrimary)
                 && estate.replicas[*id].missing_databases.is_empty()
     };
     let names: BTreeSet<String> = estate
@@ -276,7 +299,7 @@ pub(super) fn describe_stalled_capture(estate: &Estate, defects: &[Defect]) -> V
                 replica.missing_databases.iter().chain(&replica.suspended_databases).chain(unusable),
             );
             let is_cut_off =
-                is_down || named.is_empty() || health.is_endpoint_stopped || health.connect_error.is_some();
+                is_down || named.is_empty() || estate.stalls(id).iter().any(|stall| stall.is_disconnection());
             let stalled = group
                 .replicated_databases
                 .iter()
@@ -292,22 +315,4 @@ pub(super) fn describe_stalled_capture(estate: &Estate, defects: &[Defect]) -> V
         }
     }
     clauses
-}
-
-/// Names each Agent that was taken offline beside a running instance. That may be on purpose, so it is no defect.
-pub(super) fn describe_idle_agents(estate: &Estate) -> Vec<String> {
-    let instances = estate
-        .resources
-        .iter()
-        .filter(|one| one.starts_online && matches!(one.kind, ResourceKind::SqlServer { .. }));
-    let is_idle = |id: &&ResourceId| {
-        let agent = &estate.resources[**id];
-        agent.kind == ResourceKind::SqlServerAgent
-            && !agent.starts_online
-            && !agent.starts_failed
-            && !agent.persistent_state
-    };
-    let idle = instances.flat_map(|one| &one.dependents).filter(is_idle);
-    idle.map(|id| format!("{} was taken offline, so none of its jobs run", format_resource(estate, *id)))
-        .collect()
 }

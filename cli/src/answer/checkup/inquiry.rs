@@ -129,7 +129,7 @@ impl Facts<'_> {
             "your files have no role of the kind that you ask about"
         };
         answer.add(Statement::new(LabelV1::Note, caveat));
-        answer.basis = format!("Simulated from {}; your cluster was not touched.", self.path);
+        answer.basis = super::origin::describe_basis(&self.inquiry.checkup.exam.estate, self.path);
     }
 }
 

@@ -82,7 +82,6 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
             |naming, one| naming.finding(one),
         ),
     );
-    answer.state_first(MAX_LISTED, LabelV1::Warning, defects::describe_idle_agents(estate));
     answer.add_all(other_side::describe_unread(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unread_backups(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unchecked(estate));

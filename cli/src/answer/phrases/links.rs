@@ -5,7 +5,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 
 use super::wording::format_role;
-use crate::text::phrases::display_host;
+use crate::text::phrases::{display_duration, display_host};
 
 fn name_distributed_group(link: &Link) -> String {
     let named =
@@ -22,10 +22,17 @@ pub(crate) fn describe_state(estate: &Estate, group: ResourceId, link: &Link) ->
     let state = match link.state {
         LinkState::Disconnected => "is disconnected",
         LinkState::Unhealthy => "is not synchronizing, or has not caught up",
+        LinkState::Unread | LinkState::Healthy if link.backlog.is_some() => "is far behind",
         LinkState::Unread => "has no known state",
         LinkState::Healthy => "is healthy",
     };
-    format!("{} {state}", name_link(estate, group, link))
+    let backlog = link.backlog.unwrap_or_default();
+    let unsent = backlog.send_queue.map(|size| format!("{} MB of unsent log", size / 1024));
+    let redo = backlog.redo_time.map(|time| format!("{} of redo", display_duration(time)));
+    let queues = Vec::from_iter(unsent.into_iter().chain(redo));
+    let detail =
+        if queues.is_empty() { String::new() } else { format!(", with up to {}", queues.join(" and ")) };
+    format!("{} {state}{detail}", name_link(estate, group, link))
 }
 
 pub(crate) fn advise(link: &Link) -> String {
@@ -35,6 +42,8 @@ pub(crate) fn advise(link: &Link) -> String {
             "check that {partner} is online, that each primary reaches the other's LISTENER_URL, and that its \
              service account has CONNECT on the other's endpoint"
         )
+    } else if !link.state.is_broken() {
+        format!("check the network to {partner}, and the disks and redo_queue_size of the side that receives")
     } else {
         format!(
             "check suspend_reason_desc and log_send_queue_size in sys.dm_hadr_database_replica_states, on the \

@@ -9,10 +9,13 @@ use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::unknown::{ImportWarning, WarningKind};
 use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
+use jiff::tz::Offset;
 
 use super::links;
+use super::wording::simulation_disclaimer;
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
+use crate::plan::export_age::readings;
 use crate::text::phrases::{display_host, join_list};
 use crate::text::printable;
 
@@ -93,6 +96,16 @@ fn state_import_warning(estate: &Estate, warning: &ImportWarning) -> Statement {
     Statement::new(LabelV1::Caution, printable(&clause))
 }
 
+/// Returns the closing line of an answer, with the day of the oldest reading in UTC, so that a stale export shows.
+pub(crate) fn describe_basis(estate: &Estate, path: &str) -> String {
+    match readings(estate).map(|reading| reading.time).min() {
+        Some(time) => {
+            simulation_disclaimer(&format!("{path}, read on {}", Offset::UTC.to_datetime(time).date()))
+        }
+        None => simulation_disclaimer(path),
+    }
+}
+
 pub(crate) fn describe_answers(estate: &Estate) -> Option<String> {
     let clause = "this is based on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it";
     estate.is_from_answers.then(|| clause.to_owned())
@@ -101,7 +114,7 @@ pub(crate) fn describe_answers(estate: &Estate) -> Option<String> {
 /// Adds the doubts about its facts to an answer that is not a report.
 pub(crate) fn add_cautions(answer: &mut Answer, estate: &Estate) {
     answer.state(LabelV1::Caution, describe_answers(estate));
-    let unsound = estate.links().filter(|(_, link)| link.state != LinkState::Healthy);
+    let unsound = estate.links().filter(|(_, link)| link.state != LinkState::Healthy || link.is_at_fault());
     answer.state_first(
         1,
         LabelV1::Caution,

@@ -1,13 +1,14 @@
 //! Words why a replica gets no data or lags, where the export shows it.
 
+use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::ReplicaId;
-use callboard_sim::model::replica_health::UnusableState;
-use callboard_sim::model::stall::Stall;
+use callboard_sim::model::replica_health::{EndpointFault, UnusableState};
+use callboard_sim::model::stall::{Excess, Stall};
 
-use crate::text::phrases::{display_host, join_list};
+use crate::text::phrases::{display_duration, display_host, join_list};
 use crate::text::printable;
 use crate::text::takeover::describe_fix;
 
@@ -25,6 +26,26 @@ pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_d
             clause: "its server is down".to_owned(),
             fix: "check that it catches up once the server runs".to_owned(),
         },
+        Stall::SecondPrimary => Cause {
+            clause: format!("the group has two primaries: {server} also runs as one, so their data diverges"),
+            fix: "keep clients away from one of them, and save its changes before it rejoins".to_owned(),
+        },
+        Stall::InstanceStopped => Cause {
+            clause: format!("SQL Server is stopped on {server}"),
+            fix: format!("look in the error log of {server} for why it stopped, and start it"),
+        },
+        Stall::UnfitEndpoint(host, fault) => unfit_endpoint(&estate.replicas[host], fault),
+        Stall::NoPrimary => Cause {
+            clause: "it is RESOLVING, because the group has no primary".to_owned(),
+            fix: "check that it catches up once the group is online".to_owned(),
+        },
+        Stall::Resolving => Cause {
+            clause: "it is RESOLVING".to_owned(),
+            fix: format!(
+                "check that {server} reaches the cluster, and look in its error log for why it has no role"
+            ),
+        },
+        Stall::UnusableOnPrimary(primary) => unusable_on_primary(&estate.replicas[primary]),
         Stall::Endpoint(flaw) => endpoint(estate, replica, flaw),
         Stall::Disconnected(error) => Cause {
             clause: failed_connection(error),
@@ -74,9 +95,50 @@ fn unusable_databases(replica: &Replica, state: UnusableState) -> Cause {
         }
     };
     Cause {
-        clause: format!("{noun} {database} {verb} {} there", state.name()),
+        clause: format!("{noun} {database} {verb} {} there", printable(&replica.name_of_state(state))),
         fix: format!("{step}; do not force a failover, after which it would not start"),
     }
+}
+
+fn unusable_on_primary(primary: &Replica) -> Cause {
+    let databases = primary.health.unusable_databases.iter().map(|(name, state)| {
+        format!("{} is {}", display_host(name), printable(&primary.name_of_state(*state)))
+    });
+    Cause {
+        clause: format!("database {} on the primary", join_list(databases, "and")),
+        fix: format!(
+            "look in the error log of {} for the cause, or for the progress of a recovery",
+            display_host(&primary.server_name)
+        ),
+    }
+}
+
+fn unfit_endpoint(host: &Replica, fault: EndpointFault) -> Cause {
+    let server = display_host(&host.server_name);
+    match fault {
+        EndpointFault::Missing => Cause {
+            clause: format!("{server} has no database mirroring endpoint"),
+            fix: format!("create the endpoint on {server}, and grant the other replicas CONNECT on it"),
+        },
+        EndpointFault::Authentication => Cause {
+            clause: format!("the endpoint of {server} takes another authentication than that of the primary"),
+            fix: format!("on {server}, run ALTER ENDPOINT with the AUTHENTICATION of the primary"),
+        },
+    }
+}
+
+/// Returns the predicate for a replica that is far behind.
+pub(crate) fn describe_excess(estate: &Estate, excess: Excess) -> String {
+    let limit = display_duration(estate.assumptions.time(Assumption::TolerableLag));
+    let measured = match excess {
+        Excess::SendQueue(_) => return "had a long send queue at collection time".to_owned(),
+        Excess::Lag(lag) => format!("was {} behind", display_duration(lag)),
+        Excess::RedoLag(lag) => {
+            format!("has every commit, but its redo was {} behind", display_duration(lag))
+        }
+        Excess::RedoTime(time) => format!("needed about {} for its redo queue", display_duration(time)),
+    };
+    format!("{measured} at collection time (assumed limit: {limit})")
 }
 
 fn failed_connection(error: &str) -> String {

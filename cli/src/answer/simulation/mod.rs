@@ -112,7 +112,7 @@ impl AssessedRun<'_> {
         answer.reasons = VerdictReasonV1::from_assessment(estate, assessment);
         answer.roles = effects.interrupted_roles.iter().map(|hit| self.role_to_json(hit)).collect();
         answer.table = self.table();
-        answer.basis = wording::simulation_disclaimer(self.path);
+        answer.basis = origin::describe_basis(estate, self.path);
         answer
     }
 

@@ -102,6 +102,8 @@ pub(crate) enum Sign {
     OlderRelease,
     Behind,
     SendQueue,
+    SynchronousSendQueue,
+    AgentOffline,
     LongRedo,
     NameOffline,
     CaptureJob,

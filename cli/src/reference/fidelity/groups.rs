@@ -28,7 +28,7 @@ rows! {
     "W-PLC-01" Documented Simulated ["failures-and-recovery/preferred-owners-order-the-walk"]
         "The node list of a role is its preferred owners in order, then the other nodes by NodeID.";
     "W-PLC-02" Documented Simulated ["failures-and-recovery/group-with-one-host"]
-        "A new owner must be up, not paused, isolated or quarantined, and a possible owner of every resource.";
+        "A new owner must be up, not paused, isolated or quarantined, and a possible owner of every resource that it needs.";
     "W-PLC-03" Documented Simulated []
         "After a resource fails, the role goes to the next node after its owner in the node list.";
     "W-PLC-04" Documented Simulated ["failures-and-recovery/preferred-owners-order-the-walk"]

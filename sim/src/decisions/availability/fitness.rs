@@ -35,11 +35,8 @@ impl AvailabilityGroupView<'_> {
         let is_admitted = estate.replicas[replica].grants_cluster_permissions(&estate.assumptions);
         let node = self.replica_node(replica);
         let members = estate.groups[estate.resources[self.group.resource].group].resources.iter();
-        // An address is often limited to the nodes of its subnet, which is no obstacle.
         let barred = members
-            .filter(move |id| {
-                !estate.resources[**id].possible_owners.contains(node) && !estate.is_alternative(**id)
-            })
+            .filter(move |id| estate.bars_role(**id, node))
             .map(move |id| Unfitness::NotPossibleOwner(estate.resources[*id].name.clone()));
         address.into_iter().chain((!is_admitted).then_some(Unfitness::NoPermissions)).chain(barred)
     }

@@ -114,11 +114,7 @@ fn start_second_cluster(cx: &mut StepContext<'_>, partition: Partition, reason: 
         cx.record(Some(node), RecordKind::NodeStateChanged { node, from: NodeState::Down, to }, reason);
     }
     for (role, info) in cx.estate.groups.pairs().filter(|(_, info)| info.persistent_state && !info.core) {
-        let may_own = |node: &NodeId| {
-            info.resources.iter().all(|one| {
-                cx.estate.is_alternative(*one) || cx.estate.resources[*one].possible_owners.contains(*node)
-            })
-        };
+        let may_own = |node: &NodeId| info.resources.iter().all(|one| !cx.estate.bars_role(*one, *node));
         // After a forced start an availability group waits for a forced failover (`ag:AG-62`).
         let waits = partition.forced && cx.estate.availability_group_in_role(role).is_some();
         if let Some(node) = partition.nodes.iter().find(may_own).filter(|_| !waits) {

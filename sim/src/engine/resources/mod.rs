@@ -14,3 +14,4 @@ pub(crate) mod pending;
 pub(crate) mod replicas;
 pub(crate) mod restart;
 pub(crate) mod services;
+pub(crate) mod shared_volumes;

@@ -104,7 +104,7 @@ fn may_run_on_owner(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
         && !cx.world.blocked.has(info.group)
         && node.cluster == ClusterService::Member
         && cx.world.view.contains(group.owner)
-        && info.possible_owners.contains(group.owner)
+        && !cx.estate.bars_role(resource, group.owner)
         && !restart::is_blocked_by_pause(cx, resource)
 }
 
@@ -170,6 +170,9 @@ fn check_online_call(cx: &mut StepContext<'_>, resource: ResourceId, owner: Node
                 .unwrap_or(Err(Reason::NetworkNotForClients))
         }
         ResourceKind::AvailabilityGroup => super::replicas::instance::check_online_call(cx, resource, owner),
+        ResourceKind::SqlServer { .. } if super::shared_volumes::lacks_volume(cx, resource) => {
+            Err(Reason::SharedVolumeLost)
+        }
         _ => Ok(()),
     }
 }
@@ -207,10 +210,15 @@ fn skip_other_subnet_address(cx: &mut StepContext<'_>, resource: ResourceId, own
     let no_interface = address.nodes_in_other_subnets.contains(owner)
         || network
             .is_some_and(|network| check_address_network(cx, network, owner) == Err(Reason::NoInterface));
-    let stays = no_interface && cx.estate.is_alternative(resource);
+    let stays =
+        (no_interface || !address.possible_owners.contains(owner)) && cx.estate.is_alternative(resource);
     if stays {
         cx.world.resources[resource].parked = true;
-        cx.record(Some(owner), RecordKind::AddressLeftOffline { resource }, Reason::NoInterface);
+        cx.record(
+            Some(owner),
+            RecordKind::AddressLeftOffline { resource },
+            if no_interface { Reason::NoInterface } else { Reason::TargetNotEligible },
+        );
     }
     stays
 }

@@ -46,7 +46,8 @@ fn is_group_unreferenced(estate: &Estate, group: GroupId) -> bool {
         matches!(connects_to, Some(NameTarget::NetworkName(name)) if own(name))
     });
     let is_volume = |volume: Volume| matches!(volume, Volume::Disk(disk) if own(disk));
-    let holds_files = estate.files.iter().any(|file| is_volume(file.volume));
+    let holds_files = estate.files.iter().any(|file| is_volume(file.volume))
+        || estate.database_disks.shared_volumes.iter().any(|(_, volume)| own(*volume));
     let is_plain = |resource: &ResourceId| {
         let info = &estate.resources[*resource];
         let service =

@@ -4,14 +4,14 @@ use crate::call_chain::count_broken_chains;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::ssis::EffectiveConfig;
 use crate::impact;
-use crate::model::assumptions::Assumption;
 use crate::model::availability_group::SynchronizationState;
 use crate::model::distributed::Link;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use crate::model::object::Object;
+use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
-use crate::model::time::Millis;
+use crate::model::stall::Stall;
 use crate::model::unknown::UnknownFact;
 use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::lacks_quorum;
@@ -40,11 +40,11 @@ pub enum Defect {
     NodePaused(NodeId),
     /// The cluster runs without a majority, because somebody has forced quorum.
     ForcedQuorum,
-    /// A replica was further behind than the assumption `tolerable-lag`.
+    /// A replica was further behind than the assumption `tolerable-lag`, or had too long a queue.
     ReplicaFarBehind(ReplicaId),
     /// A synchronous replica needed longer for its redo queue than the assumption `tolerable-redo`.
     LongRedo(ReplicaId),
-    /// A link of this availability group to another cluster is disconnected or unhealthy.
+    /// A link of this availability group to another cluster is disconnected, unhealthy or far behind.
     BrokenLink(ResourceId, Link),
 }
 
@@ -82,11 +82,15 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     for view in AvailabilityGroupView::all(estate, &world) {
         all.extend(view.secondaries().filter_map(|replica| replica_defect(view, replica)));
     }
-    let broken = estate.links().filter(|(_, link)| link.state.is_broken());
+    let broken = estate.links().filter(|(_, link)| link.is_at_fault());
     all.extend(broken.map(|(group, link)| Defect::BrokenLink(group, link.clone())));
     all.extend(
         nodes.ids().filter(|id| nodes[*id].starts_up && nodes[*id].starts_paused).map(Defect::NodePaused),
     );
+    // Two primaries lose more data with every commit.
+    all.sort_by_cached_key(|defect| {
+        defect.replica().is_none_or(|id| !estate.stalls(id).contains(&Stall::SecondPrimary))
+    });
     all
 }
 
@@ -110,27 +114,38 @@ fn offline_resources(estate: &Estate, world: &World, role: GroupId) -> Option<De
         };
         down.extend(group.resources.iter().copied().filter(is_wanted).filter(is_down));
     }
+    for agent in idle_agents(estate, world, role) {
+        if !down.contains(&agent) {
+            down.push(agent);
+        }
+    }
     (!down.is_empty() && !group.is_available_storage).then_some(Defect::Offline(role, down))
+}
+
+/// Without its Agent, a running instance takes no backups, also if somebody has stopped that on purpose.
+fn idle_agents(estate: &Estate, world: &World, role: GroupId) -> impl Iterator<Item = ResourceId> {
+    let members = estate.groups[role].resources.iter().copied();
+    let has_running_instance = members.clone().any(|one| {
+        matches!(estate.resources[one].kind, ResourceKind::SqlServer { .. }) && world.serving(estate, one)
+    });
+    members.filter(move |one| {
+        let agent = &estate.resources[*one];
+        has_running_instance
+            && agent.kind == ResourceKind::SqlServerAgent
+            && !agent.starts_online
+            && !agent.starts_failed
+    })
 }
 
 fn replica_defect(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Option<Defect> {
     let stated = &view.estate.replicas[replica];
-    let limit = view.estate.assumptions.time(Assumption::TolerableLag);
-    let is_far_behind = stated.estimated_data_loss.is_some_and(|lag| lag > Millis::ZERO && lag >= limit);
     match stated.synchronization_state {
         SynchronizationState::NotSynchronizing => Some(Defect::ReplicaWithoutData(replica)),
         SynchronizationState::Synchronizing if view.is_synchronous(replica) => {
             Some(Defect::ReplicaBehind(replica))
         }
         _ if impact::readiness::long_redo(view, replica).is_some() => Some(Defect::LongRedo(replica)),
-        // A synchronized replica has every commit, however long its redo takes.
-        SynchronizationState::Synchronized
-            if view.is_synchronous(replica) && !stated.synchronization_state_is_unknown =>
-        {
-            None
-        }
-        _ if is_far_behind => Some(Defect::ReplicaFarBehind(replica)),
-        _ => None,
+        _ => view.estate.excess_backlog(replica).map(|_| Defect::ReplicaFarBehind(replica)),
     }
 }
 

@@ -212,7 +212,9 @@ impl<'a> Candidates<'a> {
     /// because the role then tries every other node.
     fn may_run_on(self, role: GroupId, node: NodeId) -> bool {
         let (estate, world) = (self.estate, self.world);
-        placement::possible_owners(estate, role).difference(self.avoided).contains(node)
+        let mut volumes = estate.database_disks.shared_volumes.iter();
+        volumes.all(|(user, volume)| estate.resources[*user].group != role || world.serving(estate, *volume))
+            && placement::possible_owners(estate, role).difference(self.avoided).contains(node)
             && estate.required_resources(role).all(|resource| {
                 let faults = &world.resources[resource].faults;
                 let lacks_network = match estate.resources[resource].kind {

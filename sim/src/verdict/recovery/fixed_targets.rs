@@ -105,9 +105,7 @@ impl Candidates<'_> {
         });
         let is_installed = !has_stand_alone_instance
             && members.iter().any(|one| estate.resources[*one].checked_on.folders.contains(node));
-        let barred = members.iter().find(|one| {
-            !estate.resources[**one].possible_owners.contains(node) && !estate.is_alternative(**one)
-        })?;
+        let barred = members.iter().find(|one| estate.bars_role(**one, node))?;
         is_installed.then_some(TargetFix::AllowOwner(*barred, node))
     }
 }

@@ -1,20 +1,16 @@
-//! Each column of the query and each field of the collector changes the estate or a finding, or is listed here with
-//! the reason why it does not.
+//! Each field of the collector changes the estate or a finding, or is listed with the reason why it does not. A harmless
+//! row of `every_value` cannot show that.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::BTreeSet;
 use std::fs;
 
-use callboard_tests::changes::Change;
 use callboard_tests::workspace;
 use callboard_validator::files::{FileNameOrigin, MemoryFiles};
-use callboard_validator::import::{EXPORT_SCRIPT_TEXT, Options, REPLICA_QUERY, STATE_FILE_NAME, import};
+use callboard_validator::import::{EXPORT_SCRIPT_TEXT, Options, STATE_FILE_NAME, import};
 use callboard_validator::source::text::decode;
 use serde_json::{Value, json};
-
-use super::fact_laws::cluster;
-use super::saved_results::{json_rows, run_query};
 
 /// The file with the values to try, further rows for the samples, and the unused fields.
 fn fixture() -> Value {
@@ -40,8 +36,8 @@ struct Sample {
 }
 
 impl Sample {
-    fn new(mut collected: Value, section: &str) -> Sample {
-        let fixture = fixture()[section].take();
+    fn new(mut collected: Value) -> Sample {
+        let fixture = fixture()["collector"].take();
         for (part, rows) in fixture["rows"].as_object().unwrap() {
             let known = collected[part].as_array().into_iter().flatten();
             collected[part] = known.chain(rows.as_array().unwrap()).cloned().collect();
@@ -72,32 +68,6 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphanumeric() && !"_-()".contains(c)).filter(|word| !word.is_empty())
 }
 
-#[test]
-fn each_column_and_each_kind_of_row_of_the_query_is_used() {
-    let estate = cluster(3, "kind = 'job', missing-on = ['N2']", "");
-    let change = Change::between(&estate.replace("databases =", "healthy-links = ['Far'], databases ="), "");
-    let grids = ["N1", "N2", "N3"].map(|server| run_query(&change, server, "", 20_000)).concat();
-    let rows = json_rows(&grids);
-    // The rows of the fixture can't know the id of the group.
-    let rows: Value =
-        rows.to_string().replace(rows[0]["group_id"].as_str().unwrap(), "GROUP").parse().unwrap();
-    let sample = Sample::new(json!({ "schema": "collected/1", "sql_server": rows }), "query");
-    let mut columns: BTreeSet<String> = grids.into_iter().flat_map(|grid| grid.columns).collect();
-    columns.retain(|column| !sample.uses("sql_server", column, |row| row.get(column).is_some()));
-    let is_keyword =
-        |text: &&str| text.find('_') > Some(0) && text.chars().all(|c| c.is_ascii_uppercase() || c == '_');
-    let mut keywords: BTreeSet<String> =
-        REPLICA_QUERY.split('\'').filter(is_keyword).map(str::to_owned).collect();
-    assert!(keywords.contains("HAS_LOGIN"));
-    keywords.retain(|keyword| {
-        // A master key that matches has no effect until its detail differs.
-        !["fact", "fact_detail"]
-            .iter()
-            .any(|field| sample.uses("sql_server", field, |row| row["fact"] == *keyword))
-    });
-    sample.assert_only_listed_are(&(&columns | &keywords));
-}
-
 /// Returns the names in the list that follows each `start`. A list goes on after a line that ends with a comma.
 fn lists_after<'a>(block: &'a str, start: &'a str) -> impl Iterator<Item = &'a str> {
     block.split(start).skip(1).filter(|rest| !rest.starts_with(['$', '@'])).flat_map(|rest| {
@@ -123,9 +93,18 @@ fn each_field_of_the_collector_is_used() {
     let file =
         decode(fs::read(workspace().join("tests/tests/exports/alma.collected.json")).unwrap()).unwrap();
     // Only its type identifies a built-in group whose name is not the English one.
-    let sample =
-        Sample::new(file.text.replace("Available Storage", "Spare disks").parse().unwrap(), "collector");
-    let mut unused = BTreeSet::new();
+    let sample = Sample::new(file.text.replace("Available Storage", "Spare disks").parse().unwrap());
+    let mut unused = collector_fields();
+    unused.retain(|&(part, field)| {
+        let is_parameter = part == "parameters" && sample.uses(part, "Value", |row| row["Name"] == field);
+        !is_parameter && !sample.uses(part, field, |_| true)
+    });
+    sample.assert_only_listed_are(&unused.iter().map(|(part, field)| format!("{part}.{field}")).collect());
+}
+
+/// Lists each part of the collector with each of its fields. The name of a parameter counts as a field.
+pub(super) fn collector_fields() -> Vec<(&'static str, &'static str)> {
+    let mut all = Vec::new();
     let body = EXPORT_SCRIPT_TEXT.split_once("#---- The cluster").unwrap().1;
     for block in body.split("Read-Part ").skip(1) {
         let part = words(block).next().unwrap();
@@ -133,14 +112,10 @@ fn each_field_of_the_collector_is_used() {
         let mut fields = fields_of(block.split("\nfunction ").next().unwrap());
         let is_made_of_others = ["other_nodes", "sql_server", "not_read"].contains(&part);
         assert!(!fields.is_empty() || is_made_of_others, "the fields of `{part}` were not found");
-        fields.retain(|field| !sample.uses(part, field, |_| true));
         if part == "parameters" {
-            fields.extend(
-                lists_after(block, "$names = ")
-                    .filter(|name| !sample.uses(part, "Value", |row| row["Name"] == *name)),
-            );
+            fields.extend(lists_after(block, "$names = "));
         }
-        unused.extend(fields.into_iter().map(|field| format!("{part}.{field}")));
+        all.extend(fields.into_iter().map(|field| (part, field)));
     }
-    sample.assert_only_listed_are(&unused);
+    all
 }

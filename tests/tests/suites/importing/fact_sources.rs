@@ -25,11 +25,11 @@ fn source_of(rule: &Rule) -> Option<Source> {
     let (family, number) = rule.code.split_at(rule.code.len() - 3);
     Some(match (family, number.parse::<u32>().unwrap()) {
         ("SYN" | "EXP", _) => return None,
-        ("CLU", 7 | 9 | 28 | 39..=43 | 45 | 49 | 58..=63 | 69..=71 | 76..=80) => Source::Query,
+        ("CLU", 7 | 9 | 28 | 39..=43 | 45 | 49 | 58..=63 | 69..=71 | 76..=80 | 84 | 85) => Source::Query,
         ("CLU", 8 | 11 | 29 | 46 | 47) | ("SSIS", 3 | 14 | 19 | 20 | 24 | 25 | 30 | 31) | ("DEL", 1..=3) => {
             Source::Typed
         }
-        ("CLU", ..=75) | ("SSIS", ..=36) | ("DEL", ..=5) => Source::Collector,
+        ("CLU", ..=75 | 81..=83) | ("SSIS", ..=36) | ("DEL", ..=5) => Source::Collector,
         _ => panic!("say where the facts of {} come from", rule.code),
     })
 }
@@ -68,6 +68,7 @@ const PARTS: &str = "
 ## Parts of the collector
 
 A part that fails makes the report UNKNOWN only where it could decide. Otherwise it is listed under `Not checked`.
+So is a part that could decide and did not run, because its block was deleted or the collector is older.
 
 | Part | Facts | Could decide |
 |---|---|---|

@@ -5,6 +5,7 @@ mod collect_all;
 mod collect_flaws;
 mod collected_fields;
 mod distributed;
+mod every_value;
 mod fact_laws;
 mod fact_sources;
 mod first_run;

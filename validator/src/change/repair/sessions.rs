@@ -3,6 +3,7 @@
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
+use callboard_sim::model::stall::Stall;
 use serde_json::Value as Json;
 
 use super::has_running_node;
@@ -93,8 +94,19 @@ impl ClusterDescription {
             if old.prevent_connection() && !new.prevent_connection() {
                 set(self, Key::ConnectError, Json::Null);
             }
-            let is_connected =
-                !new.prevent_connection() && self.table_of_replica(estate, id)[Key::ConnectError].is_null();
+            let has_no_repair = |stall: &Stall<'_>| {
+                matches!(
+                    stall,
+                    Stall::SecondPrimary
+                        | Stall::InstanceStopped
+                        | Stall::UnfitEndpoint(..)
+                        | Stall::NoPrimary
+                        | Stall::Resolving
+                )
+            };
+            let is_connected = !new.prevent_connection()
+                && !estate.stalls(id).iter().any(has_no_repair)
+                && self.table_of_replica(estate, id)[Key::ConnectError].is_null();
             if new.is_suspended && !old.is_suspended || new.is_endpoint_stopped && !old.is_endpoint_stopped {
                 set(self, Key::SynchronizationState, SynchronizationState::NotSynchronizing.name().into());
             } else if is_connected && !new.is_suspended && self.gets_no_data(estate, id) {

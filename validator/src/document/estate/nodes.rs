@@ -88,6 +88,11 @@ pub struct NodeDocument {
     pub unknown: Vec<Located<String>>,
     /// 1 if Windows waits for a restart. Default 0.
     pub restart_pending: Field<Flag>,
+    /// The IP addresses of the node's own adapters. `import` states only those that a resource uses too. Default: not read.
+    pub addresses: Vec<Located<String>>,
+    /// 1 if SSIS has no DCOM permissions of its own here. `import` states it only if another node has `dcom-access`.
+    /// Default 0.
+    pub default_dcom_access: Field<Flag>,
     /// The files and folders that the collector looked for on the node's own disks. Those that are not listed do not exist, and all
     /// other paths are unknown. `import` writes it, and `diff` ignores it. Default: not stated.
     pub looked_for: Field<Vec<Located<String>>>,
@@ -124,6 +129,6 @@ pub struct ServiceDocument {
     /// "no-private-key" or "missing". With the last two, the instance does
     /// not start here. Default: not checked.
     pub certificate: Field<String>,
-    /// SQL Server Agent of a replica: 1 if it is stopped, although it starts automatically. Default 0.
+    /// 1 if the instance of a replica is stopped, or its Agent although that starts automatically. Default 0.
     pub stopped: Field<Flag>,
 }

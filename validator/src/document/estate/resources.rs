@@ -241,6 +241,17 @@ pub struct ResourceDocument {
     pub unhealthy_links: Vec<Located<String>>,
     /// SQL Server Availability Group: the other sides whose state is unknown. Default: none.
     pub unread_links: Vec<Located<String>>,
+    /// The other sides of distributed groups whose link has 10 GB of unsent log or 15 minutes of redo (assumed limits).
+    /// Default: none.
+    pub lagging_links: Vec<Located<String>>,
+    /// The longest send queue of `lagging-links`, in KB. Default: not read.
+    pub link_send_queue: Field<u32>,
+    /// The longest time that one of `lagging-links` needs for its redo queue, in s. Default: not read.
+    pub link_redo_time: Field<Quantity>,
+    /// 1 if the primary shows no database in this availability group. Default 0.
+    pub lacks_databases: Field<Flag>,
+    /// 1 if SQL Server has no port for this listener, as for one that was created in the cluster. Default 0.
+    pub lacks_port: Field<Flag>,
     /// The files and folders that the collector looked for on a disk. Those that are not listed do not exist, and all
     /// other paths are unknown. `import` writes it, and `diff` ignores it. Default: not stated.
     pub looked_for: Field<Vec<Located<String>>>,

@@ -87,6 +87,9 @@ impl Key {
                     | Key::ConnectError
                     | Key::HealthyLinks
                     | Key::UnreadLinks
+                    | Key::RedoLag
+                    | Key::LinkSendQueue
+                    | Key::LinkRedoTime
             )
     }
 

@@ -712,4 +712,25 @@ keys! {
     + ImportWarning: WarningObject "object" => changed_with_table(Text(M::HostEndpoint)),
     + ImportWarning: WarningGroup "availability-group" => changed_with_table(Text(M::Resource)),
     + Replica: HeldLogs "held-logs" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: ReportedRole "reported-role" => set_by_cluster(NamedEnum(&[&["RESOLVING"], &["PRIMARY"]])).read_from_export(L::Replicas),
+    + Replica: EndpointFault "endpoint-fault" => set_by_cluster(NamedEnum(&[&["missing"], &["authentication"]])).read_from_export(L::Replicas),
+    + Replica: SuspectStates "suspect-states" => set_by_cluster(UnorderedList(M::Other)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: RedoLag "redo-lag" => set_by_cluster(Time(Seconds, 0, MAX_SQL_INT)).read_from_export(L::Replicas),
+    + Replica: DeniedLogins "denied-logins" => set_by_cluster(UnorderedList(Account)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: LacksRights "lacks-rights" => set_by_cluster(UnorderedList(Account)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: LacksDataFolders "lacks-data-folders" => set_by_cluster(UnorderedList(Path)).with_default(Empty),
+    + Resource: LaggingLinks "lagging-links" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).with_default(Empty)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Resource: LinkSendQueue "link-send-queue" => set_by_cluster(Number(0, u32::MAX)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Resource: LinkRedoTime "link-redo-time" => set_by_cluster(Time(Seconds, 0, MAX_SQL_INT)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Resource: LacksDatabases "lacks-databases" => set_by_cluster(Flag).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).default_to_number(0)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Resource: LacksPort "lacks-port" => set_by_cluster(Flag).read_from_export(L::Replicas).for_resource_types(&[NetworkName]).default_to_number(0)
+        .not_settable("it is a state that SQL Server reports; state it in the estate"),
+    + Node: NodeAddresses "addresses" => set_by_cluster(UnorderedList(M::IpAddress)).with_default(Empty)
+        .not_settable("it is a state that Windows reports; state it in the estate"),
+    + Node: DefaultDcomAccess "default-dcom-access" => set_by_cluster(Flag).default_to_number(0)
+        .not_settable("it is a state that Windows reports; state it in the estate"),
 }

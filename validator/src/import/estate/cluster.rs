@@ -22,6 +22,7 @@ use crate::import::inventory::{
 use crate::import::record::ObjectKind;
 use crate::import::views::MEMBER_STATE_PROPERTY;
 use crate::survey::keys::CONFIGURATION_VALUE;
+use crate::survey::witness::unc_server_name;
 use crate::words::names::{folded, strip_prefix_ignore_case};
 use crate::words::releases;
 use crate::words::resource_types::ResourceType;
@@ -212,6 +213,8 @@ impl EstateBuilder<'_> {
         let instances: Vec<_> =
             resources.filter_map(|resource| ClusteredInstance::of(inventory, resource)).collect();
         let mut nodes = inventory.objects_of_kind(ObjectKind::Node);
+        let has_dcom_access = nodes.iter().any(|node| node.has_fact("dcom-access"));
+        let used_addresses = self.addresses_of_resources();
         // A node without an id is numbered by its position, which could collide with another node's id.
         nodes.sort_by_key(|node| node.number_fact("node-id").unwrap_or(i64::MAX));
         let are_numbered = nodes.iter().all(|node| node.has_fact("node-id"))
@@ -230,6 +233,14 @@ impl EstateBuilder<'_> {
             match node.text_fact("State") {
                 Some("Up") => section.set_value("state", FactValue::LeftOut),
                 state => section.set_text("state", state.filter(|state| *state != "Joining")),
+            }
+            let adapters = inventory.children_of(ObjectKind::Interface, &[node.name()]).into_iter();
+            let addresses = adapters
+                .filter_map(|one| one.text_fact("Address"))
+                .filter(|one| used_addresses.contains(*one));
+            section.set_value("addresses", FactValue::List(addresses.map(str::to_owned).collect()));
+            if has_dcom_access && node.number_fact("HasDefaultDcom") == Some(1) {
+                section.set_value("default-dcom-access", FactValue::Flag(true));
             }
             if awaits_restart(node) {
                 section.set_value("restart-pending", FactValue::Flag(true));
@@ -265,6 +276,18 @@ impl EstateBuilder<'_> {
             self.add_services(node.name(), &instances);
             self.toml_sections.extend(files);
         }
+    }
+
+    /// Returns the addresses that resources have, and the servers of their shares.
+    fn addresses_of_resources(&self) -> BTreeSet<String> {
+        let resources = self.inventory.objects_of_kind(ObjectKind::Resource).into_iter();
+        resources
+            .filter_map(|one| {
+                one.text_fact("address")
+                    .map(str::to_owned)
+                    .or_else(|| unc_server_name(one.text_fact("share-path")?))
+            })
+            .collect()
     }
 
     fn has_ssis(&self, node: &InventoryObject) -> bool {

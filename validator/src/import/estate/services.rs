@@ -3,7 +3,7 @@
 use super::EstateBuilder;
 use super::roles::instance_service_names;
 use super::section::EstateSection;
-use crate::import::health::is_stopped_agent;
+use crate::import::health::{is_stopped_agent, is_stopped_replica};
 use crate::import::inventory::{ALL_SERVICES_KNOWN_PROPERTY, FactValue, Inventory, InventoryObject};
 use crate::import::record::ObjectKind;
 use crate::survey::paths::{self, PathKind, Volumes};
@@ -121,7 +121,7 @@ impl EstateBuilder<'_> {
                 missing = missing.and_then(|folders| instance.local_folders(&folders));
             }
             section.set_value("missing-folders", missing.map_or(FactValue::LeftOut, FactValue::List));
-            if is_stopped_agent(service) {
+            if is_stopped_agent(service) || is_stopped_replica(self.inventory, service) {
                 section.set_value("stopped", FactValue::Flag(true));
             }
             section.stated_if_empty = &["missing-folders"];

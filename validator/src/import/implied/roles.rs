@@ -9,6 +9,7 @@ use crate::import::hosts::{host_of_server_name, stand_alone_node};
 use crate::import::inventory::{Fact, FactValue, Inventory, InventoryObject};
 use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
+use crate::import::replica_states::has_no_primary;
 use crate::import::replicas::PRIMARY_REPLICA_PROPERTY;
 use crate::import::views::{ALL_LISTENERS_KNOWN_PROPERTY, IPV6_SUBNETS_PROPERTY, SUBNET_PROPERTIES};
 use crate::words::names::{DEFAULT_INSTANCE, folded, parse_instance_name, same_name};
@@ -64,7 +65,16 @@ pub(super) fn add_listener_ports(stated: &Inventory, inventory: &mut Inventory) 
     for listener in stated.objects_of_kind(ObjectKind::Listener) {
         let port = listener.facts.get("Port").filter(|port| port.value != FactValue::Number(DEFAULT_PORT));
         if let Some((resource, port)) = by_dns_name.get(&folded(listener.name())).zip(port) {
-            inventory.fill(ObjectKind::Resource, &[resource], "port", port.clone());
+            if port.value == FactValue::LeftOut {
+                inventory.fill(
+                    ObjectKind::Resource,
+                    &[resource],
+                    "lacks-port",
+                    Fact { value: FactValue::Flag(true), at: port.at.clone() },
+                );
+            } else {
+                inventory.fill(ObjectKind::Resource, &[resource], "port", port.clone());
+            }
         }
     }
 }
@@ -131,6 +141,7 @@ fn add_role(
         owner.and_then(|node| inventory.get(ObjectKind::Node, &[node])).map(|node| node.name().to_owned());
     Draft::new(inventory, ObjectKind::Group, name, &group.at).text("owner-node", owner.as_deref());
     let mut is_whole = group.has_fact(ALL_LISTENERS_KNOWN_PROPERTY);
+    let is_down = has_no_primary(group, stated);
     let mut providers = Vec::new();
     for listener in stated.children_of(ObjectKind::Listener, &[name]) {
         let listener = Listener::new(stated, group, listener);
@@ -141,7 +152,7 @@ fn add_role(
             ));
         }
         let resource = listener.add_to(inventory);
-        if primary.is_some() && listener.state() == Some("Offline") {
+        if primary.is_some() && !is_down && listener.state() == Some("Offline") {
             // The group would have gone down with it (`ag:AG-87`), so its resources are not the usual ones.
             is_whole = false;
             listener.report_offline(&resource, inventory, notes);
@@ -154,7 +165,8 @@ fn add_role(
     Draft::new(inventory, ObjectKind::Resource, name, &group.at)
         .text("type", ResourceType::AvailabilityGroup.name())
         .text("group", name)
-        .text("State", primary.map(|_| "Online"))
+        .text("State", if is_down { Some("Offline") } else { primary.map(|_| "Online") })
+        .value("persistent-state", is_down.then_some(FactValue::Number(1)))
         .value("depends-on", (is_whole || !providers.is_empty()).then_some(depends_on));
     is_whole
 }

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::model::replica_health::{LoginFault, ReplicaCheck, UnusableState};
+use callboard_sim::model::availability_group::SynchronizationState;
+use callboard_sim::model::replica_health::{EndpointFault, LoginFault, ReplicaCheck, UnusableState};
 use callboard_sim::model::server_object::ServerObjectKind;
 
 use super::fact::{InstanceFact, Subject};
@@ -13,6 +14,7 @@ use crate::change::SUSPENDED_BY_USER;
 use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::keys::parse_number;
 use crate::import::notes::Notes;
+use crate::import::record::ObjectKind;
 use crate::words::names::{folded, same_name};
 
 /// The time before the expiry of a certificate from which it is a warning, in minutes (assumed).
@@ -89,7 +91,43 @@ impl<'a> Writer<'a> {
         );
     }
 
+    /// Returns whether a replica is NOT SYNCHRONIZING, and no state of its databases explains that.
+    fn is_stalled(&self, replica: &Replica<'_>) -> bool {
+        let reasons =
+            ["missing-databases", UnusableState::Reverting.key(), UnusableState::Initializing.key()];
+        self.inventory.get(ObjectKind::Replica, &[&self.group.name, &replica.name]).is_some_and(|one| {
+            one.text_fact("synchronization-state") == Some(SynchronizationState::NotSynchronizing.name())
+                && reasons.iter().all(|key| one.list_fact(key).is_none())
+        })
+    }
+
+    /// A replica that does get data refutes any such fault.
+    fn endpoint_fault(&self) -> Option<EndpointFault> {
+        let own = self.replica.exact(Part::Endpoint)?.rows(Subject::Endpoint).next();
+        let is_cut_off = if self.replica.is_primary {
+            self.group.replicas.len() > 1
+                && self.group.replicas.iter().all(|one| one.is_primary || self.is_stalled(one))
+        } else {
+            self.is_stalled(self.replica)
+        };
+        if !is_cut_off {
+            return None;
+        }
+        let Some(own) = own else { return Some(EndpointFault::Missing) };
+        let other = self.primary()?.exact(Part::Endpoint)?.rows(Subject::Endpoint).next()?;
+        let offers = |row: &InstanceFact, kind: &str| {
+            row.name.contains(kind) || kind != "CERTIFICATE" && row.name.contains("NEGOTIATE")
+        };
+        let agree = own.name == other.name
+            || ["NTLM", "KERBEROS", "CERTIFICATE"]
+                .iter()
+                .any(|kind| offers(own, kind) && offers(other, kind));
+        (!agree).then_some(EndpointFault::Authentication)
+    }
+
     fn add_endpoint(&mut self) {
+        let fault = self.endpoint_fault().map(|fault| EndpointFault::NAMED[fault as usize].0);
+        self.set("endpoint-fault", fault.map(FactValue::from_text));
         let is_stopped = self.rows(Subject::Endpoint).iter().any(|row| row.state != "STARTED");
         self.set("endpoint-stopped", is_stopped.then_some(FactValue::Flag(true)));
         let minutes =
@@ -115,7 +153,16 @@ impl<'a> Writer<'a> {
     fn add_databases(&mut self) {
         if self.replica.exact(Part::Health).is_some() {
             let states = self.rows_of_databases(Subject::DatabaseState).into_iter();
-            let suspect = states.filter(|row| UnusableState::named(&row.state).is_some());
+            // A secondary passes through the other states in normal work.
+            let must_be_online = self.replica.is_primary || self.is_stalled(self.replica);
+            let suspect = states.filter(|row| {
+                UnusableState::named(&row.state).is_some() || must_be_online && row.state != "ONLINE"
+            });
+            let has_other_state = suspect.clone().any(|row| row.state != UnusableState::Suspect.name());
+            self.set(
+                "suspect-states",
+                list(suspect.clone().map(|row| &row.state)).filter(|_| has_other_state),
+            );
             self.set(UnusableState::Suspect.key(), list(suspect.map(|row| &row.name)));
         }
         let is_primary = self.replica.is_primary;

@@ -2,11 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::model::assumptions::Assumptions;
 use callboard_sim::model::distributed::LinkState;
+use callboard_sim::model::stall::Backlog;
+use callboard_sim::model::time::Millis;
 use serde::{Deserialize, Serialize};
 
 use super::Group;
-use super::fact::Subject;
+use super::fact::{InstanceFact, Subject};
 use crate::document::keys::Key;
 use crate::import::group_kinds::GroupKind;
 use crate::import::inventory::{Fact, FactValue, Inventory};
@@ -64,6 +67,35 @@ impl LinkRows {
             is_connected,
             place: format!("{file}:{}", other.line),
         })
+    }
+
+    /// The rows are about the side that receives, which on a forwarder is its own.
+    fn backlog(&self, group: &Group<'_>) -> Backlog {
+        let rows = |subject| {
+            let primary = group.replicas.iter().filter(|one| one.is_primary).filter_map(|one| one.instance);
+            primary.flat_map(move |instance| instance.rows(subject))
+        };
+        let unsent = rows(Subject::SendQueue).filter(|row| super::is_same_id(&self.id, &row.detail));
+        // A primary has a redo queue in its own group only as a forwarder.
+        let is_forwarded = |row: &InstanceFact| {
+            same_name(&row.name, &group.name)
+                && group.replicas.iter().any(|one| one.is_primary && same_name(&one.name, &row.state))
+        };
+        let receives = rows(Subject::LinkHealth)
+            .any(|row| super::is_same_id(&self.id, &row.detail) && same_name(&row.name, &group.name));
+        let redo = rows(Subject::Redo)
+            .filter(|row| same_name(&row.name, &self.name) || receives && is_forwarded(row));
+        Backlog {
+            send_queue: unsent
+                .filter_map(|row| row.name.parse::<u64>().ok())
+                .max()
+                .map(|size| u32::try_from(size).unwrap_or(u32::MAX)),
+            redo_time: redo
+                .filter_map(|row| row.detail.parse::<u32>().ok())
+                .max()
+                .map(|time| Millis::seconds(time.into())),
+            ..Backlog::default()
+        }
     }
 
     fn state(&self, group: &Group<'_>) -> LinkState {
@@ -147,6 +179,19 @@ impl Links {
         };
         if links.is_empty() {
             set(Key::DistributedGroup, None, FactValue::LeftOut);
+        }
+        let limits = Assumptions::default();
+        let lagging =
+            Vec::from_iter(links.iter().filter(|link| link.backlog(group).excess(&limits).is_some()));
+        let backlogs = || lagging.iter().map(|link| link.backlog(group));
+        let send_queue = backlogs().filter_map(|one| one.send_queue).max().map(i64::from);
+        let redo_time = backlogs().filter_map(|one| i64::try_from(one.redo_time?.0 / 1000).ok()).max();
+        for (key, value) in [
+            (Key::LaggingLinks, FactValue::List(lagging.iter().map(|link| link.partner.clone()).collect())),
+            (Key::LinkSendQueue, send_queue.map_or(FactValue::LeftOut, FactValue::Number)),
+            (Key::LinkRedoTime, redo_time.map_or(FactValue::LeftOut, FactValue::Number)),
+        ] {
+            set(key, lagging.first().copied(), value);
         }
         for (state, key, words) in STATES {
             let own: Vec<&LinkRows> = links.iter().filter(|link| link.state(group) == state).collect();

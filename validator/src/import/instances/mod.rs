@@ -164,6 +164,9 @@ pub(super) fn add_instances(
         needs::add_collations(group, inventory);
         health::add(group, inventory, notes);
         settings::add_redo_times(group, inventory);
+        settings::add_redo_lags(group, inventory);
+        permissions::add_rights_of_logins(group, own, inventory);
+        needs::add_data_folders(group, inventory);
         settings::add_direct_clients(group, inventory);
         settings::add_readers(group, inventory);
         settings::add_accounts_and_times(group, inventory, notes);

@@ -10,6 +10,7 @@ use super::listing::Listing;
 use super::part::Part;
 use super::settings::set;
 use super::{Group, Replica};
+use crate::import::health::engine_of_replica;
 use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::record::ObjectKind;
 use crate::words::names::{folded, same_name};
@@ -111,6 +112,31 @@ pub(super) fn add_collations(group: &Group<'_>, inventory: &mut Inventory) {
     for (replica, at, name) in read {
         let value = if differ { FactValue::Text(name.clone()) } else { FactValue::LeftOut };
         set(group, replica, "collation", Fact { value, at }, inventory);
+    }
+}
+
+/// The collector does not say which database a folder has. So one that only the primary uses may be that of a database
+/// outside the group, unless the secondary has another in its place.
+pub(super) fn add_data_folders(group: &Group<'_>, inventory: &mut Inventory) {
+    let folders = |replica: &Replica<'_>, inventory: &Inventory| {
+        let service = engine_of_replica(inventory, &replica.name)?;
+        let paths = service.list_fact("DataFolders")?.iter().map(|path| (folded(path), path.clone()));
+        Some((BTreeMap::from_iter(paths), service.at.clone()))
+    };
+    let Some(primary) = group.replicas.iter().find(|one| one.is_primary) else { return };
+    let Some((wanted, _)) = folders(primary, inventory) else { return };
+    let has_other_databases = primary
+        .instance
+        .is_none_or(|one| one.rows(Subject::Object(ServerObjectKind::Database)).next().is_some());
+    for replica in &group.replicas {
+        let Some((own, at)) = folders(replica, inventory) else { continue };
+        let lacking = Vec::from_iter(
+            wanted.iter().filter(|(key, _)| !own.contains_key(*key)).map(|(_, path)| path.clone()),
+        );
+        let is_elsewhere = own.keys().any(|key| !wanted.contains_key(key))
+            && (!has_other_databases || lacking.len() == wanted.len());
+        let value = if is_elsewhere { FactValue::List(lacking) } else { FactValue::LeftOut };
+        set(group, replica, "lacks-data-folders", Fact { value, at }, inventory);
     }
 }
 

@@ -1,6 +1,6 @@
 //! The effective permissions of the cluster and of the other replicas on an instance.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::SystemPermission;
 use callboard_sim::model::replica_health::LoginFault;
@@ -8,13 +8,15 @@ use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::service::NetworkIdentity;
 
 use super::compare::short_account;
+use super::evidence::{Evidence, Need};
 use super::fact::{InstanceFact, Subject};
 use super::listing::Listing;
 use super::part::Part;
-use super::settings::engine_accounts;
+use super::settings::{engine_accounts, set};
 use super::side::is_windows_name;
 use super::{Group, Replica};
 use crate::import::hosts::host_of_server_name;
+use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::tsql::LOCAL_SYSTEM_SID;
 use crate::words::names::{folded, same_computer, same_name};
 
@@ -197,4 +199,95 @@ pub(super) fn may_connect(host: &Replica<'_>, partner: &Replica<'_>) -> Option<b
     let has_other_name = partner.instance?.rows(Subject::ServiceAccount).any(|row| row.name.contains('@'))
         && own.sids.is_empty();
     if has_other_name || Token::new(permissions, &logins).has("CONNECT") { None } else { Some(false) }
+}
+
+/// The rows of each grantee, by its folded SID. A group can need thousands of logins.
+struct Grants<'a>(BTreeMap<String, Vec<&'a InstanceFact>>);
+
+/// The server roles and permissions of one login, by name.
+#[derive(Default)]
+struct Rights<'a> {
+    held: BTreeSet<&'a str>,
+    denied: BTreeSet<&'a str>,
+    is_sysadmin: bool,
+}
+
+impl<'a> Grants<'a> {
+    fn new(permissions: &'a Listing) -> Grants<'a> {
+        let mut rows: BTreeMap<String, Vec<&InstanceFact>> = BTreeMap::new();
+        // Those on the endpoint are for replicas.
+        let on_server = permissions
+            .rows(Subject::Permission)
+            .filter(|row| !implies(&row.name, "CONNECT") || row.name == "CONTROL SERVER");
+        for row in on_server.chain(permissions.rows(Subject::RoleMember)) {
+            rows.entry(folded(&row.detail)).or_default().push(row);
+        }
+        Grants(rows)
+    }
+
+    fn rights_of(&self, sid: &str) -> Rights<'a> {
+        let mut rights = Rights::default();
+        let mut open = vec![folded(sid)];
+        while let Some(grantee) = open.pop() {
+            for &row in self.0.get(&grantee).into_iter().flatten() {
+                if row.state == "D" {
+                    rights.denied.insert(&row.name);
+                } else if rights.held.insert(&row.name) && row.subject == Subject::RoleMember {
+                    rights.is_sysadmin |= row.state == SYSADMIN_SID;
+                    open.push(folded(&row.state));
+                }
+            }
+        }
+        rights
+    }
+}
+
+impl Rights<'_> {
+    fn is_locked_out(&self) -> bool {
+        !self.is_sysadmin && self.denied.contains(SystemPermission::ConnectSql.name())
+    }
+
+    fn covers(&self, other: &Rights<'_>) -> bool {
+        let has = |wanted: &&str| {
+            !self.denied.contains(*wanted) && self.held.iter().any(|held| implies(held, wanted))
+        };
+        self.is_sysadmin || other.held.difference(&other.denied).all(has)
+    }
+}
+
+/// Lists on each replica the needed logins that may do less there than on the primary.
+pub(super) fn add_rights_of_logins(group: &Group<'_>, evidence: &Evidence<'_>, inventory: &mut Inventory) {
+    let Some(primary) = group.replicas.iter().find(|one| one.is_primary && !group.is_contained) else {
+        return;
+    };
+    let Some(on_primary) = primary.exact(Part::Permissions).map(Grants::new) else { return };
+    for replica in &group.replicas {
+        let Some((listing, logins)) = replica.exact(Part::Permissions).zip(replica.logins()) else {
+            continue;
+        };
+        let grants = Grants::new(listing);
+        let mut denied = BTreeSet::new();
+        let mut weaker = BTreeSet::new();
+        for login in logins.filter(|login| !login.is_disabled() && !admits_cluster(login)) {
+            let usual = on_primary.rights_of(&login.detail);
+            if usual.is_locked_out() || evidence.need_of(ServerObjectKind::Login, login) != Need::Needed {
+                continue;
+            }
+            let own = grants.rights_of(&login.detail);
+            if own.is_locked_out() {
+                denied.insert(login.name.clone());
+            } else if !own.covers(&usual) {
+                weaker.insert(login.name.clone());
+            }
+        }
+        for (key, names) in [("denied-logins", denied), ("lacks-rights", weaker)] {
+            set(
+                group,
+                replica,
+                key,
+                Fact { value: FactValue::List(Vec::from_iter(names)), at: listing.place() },
+                inventory,
+            );
+        }
+    }
 }

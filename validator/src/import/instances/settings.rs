@@ -10,6 +10,7 @@ use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::keys::parse_number;
 use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
+use crate::import::replica_states::COMMIT_LAG_PROPERTY;
 use crate::syntax::nearest::join_names;
 use crate::words::names::{folded, same_computer, same_name};
 
@@ -78,6 +79,26 @@ pub(super) fn add_redo_times(group: &Group<'_>, inventory: &mut Inventory) {
         };
         let fact = Fact { value, at: listing.place() };
         inventory.set(ObjectKind::Replica, &[&group.name, &replica.name], "redo-time", fact);
+    }
+}
+
+/// The first commit after idle hours looks like a lag of hours for a moment. So the primary's figure counts only with a
+/// second sign: the replica's own result, a redo queue, or a log that waits for a replica.
+pub(super) fn add_redo_lags(group: &Group<'_>, inventory: &mut Inventory) {
+    let rows = |subject| group.instances().flat_map(move |one| one.rows(subject));
+    let is_log_held = rows(Subject::LogWait)
+        .any(|row| row.state == "AVAILABILITY_REPLICA" && group.databases.contains(&row.name));
+    for replica in &group.replicas {
+        let stated = inventory.get(ObjectKind::Replica, &[&group.name, &replica.name]);
+        let Some(mut lag) = stated.and_then(|one| one.facts.get(COMMIT_LAG_PROPERTY)).cloned() else {
+            continue;
+        };
+        let has_queue = rows(Subject::Redo)
+            .any(|row| same_name(&row.name, &group.name) && same_name(&row.state, &replica.name));
+        if replica.instance.is_none() && !has_queue && !is_log_held {
+            lag.value = FactValue::LeftOut;
+        }
+        set(group, replica, "redo-lag", lag, inventory);
     }
 }
 
@@ -222,7 +243,10 @@ pub(super) fn add_log_backups(group: &Group<'_>, inventory: &mut Inventory, note
 }
 
 fn recent_backups(listing: &Listing) -> BTreeSet<String> {
-    let is_recent =
-        |backup: &&InstanceFact| parse_number(&backup.detail).is_some_and(|age| age <= MAX_BACKUP_AGE);
+    // The age is negative for an hour after the clocks went back.
+    let is_recent = |backup: &&InstanceFact| {
+        backup.detail.parse::<i64>().is_ok_and(i64::is_negative)
+            || parse_number(&backup.detail).is_some_and(|age| age <= MAX_BACKUP_AGE)
+    };
     listing.rows(Subject::LogBackup).filter(is_recent).map(|backup| folded(&backup.name)).collect()
 }

@@ -3,7 +3,7 @@
 use super::installations;
 use super::{objects, security};
 use crate::artefact::registry_values::relative_to_hklm;
-use crate::import::collector_parts::UnreadPart;
+use crate::import::collector_parts::{UnreadPart, skipped_parts};
 use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport, PropertyValue};
 use crate::import::script_errors::{ErrorSource, ScriptError};
 use crate::syntax::tree::{Node, Tree};
@@ -21,6 +21,11 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
     let (computer, gaps) = (records("computer").pop().unwrap_or_default(), records("not_read"));
     let node = computer.get_text("name").unwrap_or_default();
     export.export_time = computer.get_text("time").and_then(|time| time.parse().ok());
+    let build = computer.get_text("buildnumber").and_then(|build| build.parse().ok());
+    export.skipped_parts = Some(skipped_parts(
+        |part| tree.get(part).is_some() || gaps.iter().any(|gap| gap.get_text("part") == Some(part)),
+        build,
+    ));
     for gap in &gaps {
         let text = |column| gap.get_text(column).unwrap_or_default().to_owned();
         let unread = UnreadPart { part: text("part"), reason: text("reason") };
@@ -53,13 +58,17 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
                 if is_whole() { export.fully_listed_kinds.insert(ObjectKind::RegistryValue); }
             }
             ("ssis_dcom", _) => match dcom_remote_accounts(&records("ssis_dcom")) {
-                Some(access) => export.records.push(ExportRecord::new(ObjectKind::Computer, line).with_text_property("Name", node).with_list_property("DcomAccess", access)),
+                Some(access) => export.records.push(ExportRecord::new(ObjectKind::Computer, line).with_text_property("Name", node).with_text_property("HasDefaultDcom", "0").with_list_property("DcomAccess", access)),
                 None if json_section_rows(part).is_empty() => {}
+                None if records("ssis_dcom").iter().all(has_default_permissions) => export.records.push(ExportRecord::new(ObjectKind::Computer, line).with_text_property("Name", node).with_text_property("HasDefaultDcom", "1")),
                 None => export.push_skipped_item(line, "DCOM permissions that are the computer's default, deny somebody, or differ between releases"),
             },
             (_, Some(kind)) => {
                 for row in json_section_rows(part) {
                     let mut record = record_from_row(kind, row, node, lines);
+                    if kind == ObjectKind::File && gaps.iter().any(|gap| may_hide_file(gap, &record)) {
+                        continue;
+                    }
                     if kind == ObjectKind::Account {
                         record = installations::with_logon_state(record, export.export_time);
                     }
@@ -70,6 +79,18 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
             (other, None) => export.push_skipped_item(line, format!("the part `{other}`")),
         }
     }
+}
+
+/// Test-Path says False for a path that it may not see. Its error names no path, unlike those of the other commands.
+fn may_hide_file(gap: &ExportRecord, file: &ExportRecord) -> bool {
+    let reason = gap.get_text("reason").unwrap_or_default();
+    gap.get_text("part") == Some("ssis_files")
+        && file.get_text("exists") == Some("False")
+        && (!reason.contains('\\') || file.get_text("path").is_some_and(|path| reason.contains(path)))
+}
+
+fn has_default_permissions(application: &ExportRecord) -> bool {
+    matches!(application.get("launchpermission"), Some(PropertyValue::Text(text)) if text.is_empty())
 }
 
 /// Reads the parts of one other node, which are those of a file that the script writes there.

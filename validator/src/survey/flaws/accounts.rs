@@ -7,12 +7,13 @@ use callboard_sim::model::service::NetworkIdentity;
 use callboard_sim::model::version::WindowsVersion;
 
 use super::{FlawSearch, Placement};
-use crate::document::estate::AccountDocument;
+use crate::document::estate::{AccountDocument, ServiceDocument};
 use crate::document::values::Flag;
 use crate::source::Located;
 use crate::survey::directory::account_name;
+use crate::survey::replicas::ReplicaFacts;
 use crate::survey::{Survey, folded, same_name};
-use crate::words::accounts::Account;
+use crate::words::accounts::{Account, same_account};
 
 /// The accounts of `[directory]`, by their lowercase `sAMAccountName`.
 pub(super) struct Accounts<'a>(HashMap<String, &'a Located<AccountDocument>>);
@@ -56,6 +57,24 @@ impl FlawSearch<'_> {
             self.add(at, kind, account.value.name.text().unwrap_or(written), account.place);
         }
         true
+    }
+
+    /// The Agent of a replica is no cluster resource, so its account stops no failover.
+    pub(super) fn check_agent_account(
+        &mut self,
+        at: Placement,
+        agent: &ServiceDocument,
+        replica: &ReplicaFacts,
+    ) {
+        let is_own = |account: &&str| {
+            replica.service_account.as_ref().is_none_or(|engine| !same_account(&engine.value, account))
+        };
+        let first = self.flaws.found.len();
+        self.check_account(at, agent.account.text().filter(is_own));
+        self.flaws.found.truncate(first + 1);
+        if let Some(flaw) = self.flaws.found.get_mut(first) {
+            flaw.kind = FlawKind::AgentCannotLogOn;
+        }
     }
 
     pub(super) fn check_generic_service(&mut self, resource: usize, role: usize) {

@@ -6,13 +6,13 @@ use std::collections::BTreeSet;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::service::{CLUSTER_SERVICE, agent_service_name, engine_service_name};
 
+use super::differences::Side;
 use super::{FlawSearch, Placement};
 use crate::document::estate::ServiceDocument;
 use crate::survey::paths::PathKind;
 use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey, same_name};
 use crate::syntax::field::Field;
-use crate::words::accounts::same_account;
 use crate::words::names::folded;
 
 /// The values of the key `certificate`, each with the flaw that it means.
@@ -66,7 +66,7 @@ impl<'a> FlawSearch<'a> {
         Some((*index, &self.survey.document.node[node].value.service[*index].value))
     }
 
-    fn owner_of(&self, role: usize) -> Option<usize> {
+    pub(super) fn owner_of(&self, role: usize) -> Option<usize> {
         let group = &self.survey.groups[role];
         let first = group.preferred.first().or(self.survey.possible_owners_of_role(role).first());
         group.owner.or(first.copied())
@@ -140,14 +140,12 @@ impl<'a> FlawSearch<'a> {
                 matches!(one.kind, ResourceType::SqlServer | ResourceType::NetworkName)
                     && !one.owners.contains(&node)
             });
-            if let Some(on_owner) = on_owner.filter(|_| !is_kept_off) {
+            if let Some((on_owner, owner)) = on_owner.zip(self.owner_of(role)).filter(|_| !is_kept_off) {
                 let first = self.flaws.found.len();
                 self.check_build(at, &service.product_version, &on_owner.product_version);
-                if let Some((own, running)) = service.account.located().zip(on_owner.account.text())
-                    && !same_account(own.value, running)
-                {
-                    self.add(at, FlawKind::OtherAccount, own.value, own.place);
-                }
+                let side =
+                    |node: usize, engine| Side::ClusteredInstance(&survey.document.node[node].value, engine);
+                self.check_differences(at, side(node, service), side(owner, on_owner));
                 self.flaws.found[first..].iter_mut().for_each(|flaw| flaw.service = Some(index));
             }
         }

@@ -1,6 +1,7 @@
 //! Finds what each resource lacks on each node. The rules report this list, and the simulation gets the same.
 
 mod accounts;
+mod differences;
 mod health;
 mod instances;
 mod network;
@@ -67,7 +68,10 @@ impl Survey {
                 match facts.kind {
                     ResourceType::SqlServer => search.check_clustered_instance(resource, role),
                     ResourceType::SqlServerAgent => search.check_agent(resource, role),
-                    ResourceType::GenericService => search.check_generic_service(resource, role),
+                    ResourceType::GenericService => {
+                        search.check_generic_service(resource, role);
+                        search.check_ssis_nodes(resource, role);
+                    }
                     ResourceType::NetworkName => {
                         search.check_computer_object(resource, role);
                         search.check_name_status(resource, role);

@@ -98,27 +98,39 @@ impl<'a> FlawSearch<'a> {
         }
     }
 
-    fn find_sql_spn(&self, host: &str) -> Option<&'a Located<String>> {
+    /// Lists the SPNs of SQL Server for a host, each with its port if it has one.
+    fn sql_spns(&self, host: &str) -> Vec<(&'a Located<String>, Option<u32>)> {
         let accounts = self.survey.document.directory.account.iter();
-        accounts.filter_map(|account| account.value.service_principal_name.value()).flatten().find(|spn| {
-            let address = strip_prefix_ignore_case(&spn.value, "MSSQLSvc/");
-            address
-                .and_then(|address| address.split(':').next())
-                .is_some_and(|own| same_computer(short_computer_name(own), host))
+        let spns = accounts.filter_map(|account| account.value.service_principal_name.value()).flatten();
+        spns.filter_map(|spn| {
+            let address = strip_prefix_ignore_case(&spn.value, "MSSQLSvc/")?;
+            let (own, port) = address.split_once(':').unwrap_or((address, ""));
+            same_computer(short_computer_name(own), host).then(|| (spn, port.parse().ok()))
         })
+        .collect()
     }
 
     /// SQL Server registers the SPN of its instance, but never that of a listener. Stated calls are simulated instead.
     pub(super) fn check_listener_spns(&mut self, at: Placement, primary: &ReplicaFacts) {
+        const DEFAULT_PORT: u32 = 1433;
         let survey = self.survey;
-        let host = primary.name.value.split('\\').next().unwrap_or_default();
-        let Some(spn) = self.find_sql_spn(host).filter(|_| survey.document.call.is_empty()) else { return };
+        if !survey.document.call.is_empty() {
+            return;
+        }
+        let of_instance = self.sql_spns(primary.name.value.split('\\').next().unwrap_or_default());
+        // An import leaves the default out, which it knows only from the query.
+        let default_port = self.table_of(primary).read_at.value().map(|_| DEFAULT_PORT);
         let providers =
             survey.resources[at.resource].depends_on.providers().filter_map(|provider| provider.resource);
         for listener in providers.filter(|one| survey.resources[*one].kind == ResourceType::NetworkName) {
-            if let Some(name) = survey.dns_name(listener)
-                && self.find_sql_spn(&name).is_none()
-            {
+            let Some(name) = survey.dns_name(listener) else { continue };
+            let port = survey.document.resource[listener].value.port.value().copied().or(default_port);
+            let spns = self.sql_spns(&name);
+            if let Some((spn, _)) = spns.first() {
+                if port.is_some() && spns.iter().all(|(_, own)| *own != port) {
+                    self.add(at, FlawKind::SpnWithOtherPort, &name, spn.place);
+                }
+            } else if let Some((spn, _)) = of_instance.first() {
                 self.add(at, FlawKind::ListenerWithoutSpn, &name, spn.place);
             }
         }

@@ -3,12 +3,12 @@
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::service::{agent_service_name, instance_of_engine_service};
 
+use super::differences::Side;
 use super::instances::has_start_type;
 use super::{FlawSearch, Placement};
 use crate::document::estate::ServiceDocument;
 use crate::document::replica::ReplicaDocument;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
-use crate::survey::same_name;
 
 fn takes_log_backups(replica: &ReplicaDocument) -> bool {
     replica.log_backups.value().is_some_and(|databases| !databases.is_empty())
@@ -43,8 +43,7 @@ impl<'a> FlawSearch<'a> {
                     &self.table_of(replica).product_version,
                     &self.table_of(primary).product_version,
                 );
-                self.check_databases(at, self.table_of(replica));
-                self.check_collation(at, replica, primary);
+                self.check_differences(at, self.side_of(replica), self.side_of(primary));
                 self.check_replica_agent(at, replica);
                 self.check_backup_jobs(at, replica);
                 self.check_unknown_needs(at, position);
@@ -57,25 +56,8 @@ impl<'a> FlawSearch<'a> {
         }
     }
 
-    fn check_databases(&mut self, at: Placement, replica: &ReplicaDocument) {
-        let lists = [
-            (FlawKind::NotTrustworthy, &replica.lacks_trustworthy),
-            (FlawKind::OtherOwner, &replica.lacks_owner),
-            (FlawKind::MasterKeyClosed, &replica.lacks_master_key),
-            (FlawKind::ClrDisabled, &replica.lacks_clr),
-        ];
-        for (kind, databases) in lists {
-            databases.iter().for_each(|database| self.add(at, kind, &database.value, database.place));
-        }
-    }
-
-    fn check_collation(&mut self, at: Placement, replica: &ReplicaFacts, primary: &ReplicaFacts) {
-        let both = self.table_of(replica).collation.located().zip(self.table_of(primary).collation.text());
-        if let Some((own, running)) = both
-            && !same_name(own.value, running)
-        {
-            self.add(at, FlawKind::OtherCollation, own.value, own.place);
-        }
+    fn side_of(&self, replica: &ReplicaFacts) -> Side<'a> {
+        Side::Replica(self.table_of(replica), self.survey.engine_of(replica))
     }
 
     fn agent_of(&self, replica: &ReplicaFacts) -> Option<&'a ServiceDocument> {
@@ -88,6 +70,9 @@ impl<'a> FlawSearch<'a> {
     fn check_replica_agent(&mut self, at: Placement, replica: &ReplicaFacts) {
         let Some(agent) = self.agent_of(replica) else { return };
         let Some(name) = agent.name.located() else { return };
+        if !has_start_type(agent, "Disabled") {
+            self.check_agent_account(at, agent, replica);
+        }
         let mut agents = self.survey.replicas_of(at.resource).map(|other| self.agent_of(other));
         if has_start_type(agent, "Disabled") {
             if agents.any(|other| other.is_none_or(|other| !has_start_type(other, "Disabled"))) {

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::distributed::Link;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::{Flaw, FlawKind};
+use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::stall::Stall;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Severity, Subject};
@@ -125,7 +126,11 @@ pub(crate) fn failed_beside(estate: &Estate, role: GroupId, named: &[ResourceId]
         estate.resources[*one].starts_failed
             && !named.contains(one)
             && !estate.is_helper(*one)
-            && !estate.is_alternative(*one)
+            && (!estate.is_alternative(*one)
+                || estate.resources[*one]
+                    .dependents
+                    .iter()
+                    .any(|name| !estate.resources[*name].starts_online))
             && estate.cluster.witness.is_none_or(|witness| witness.resource != *one)
     });
     failed
@@ -186,26 +191,11 @@ fn of_replica_without_data<'a>(
         part: Part::Database(name),
         origins: Vec::new(),
     }));
-    let nodes = estate.replica_nodes(id);
-    let is_disconnected = replica.health.is_endpoint_stopped || replica.health.connect_error.is_some();
-    let is_suspended = !all.is_empty() || replica.health.suspend_reason.is_some();
-    let mut origins = Vec::new();
-    if nodes.iter().all(|node| !estate.cluster.nodes[node].starts_up) {
-        origins.extend(nodes.iter().map(|node| of_node(estate, CauseKind::NodeDown, node)));
-    } else if is_disconnected || !is_suspended {
-        let primary = estate.groups[group.group].owner_node;
-        let cuts_off = |flaw: &&Flaw| match flaw.kind {
-            FlawKind::EndpointStopped => nodes.contains(flaw.node) || flaw.node == primary,
-            // These leave an open connection alone, so only a failed attempt points to them.
-            kind => {
-                kind.stops_reconnect()
-                    && replica.health.connect_error.is_some()
-                    && (nodes.contains(flaw.node) || flaw.subject == replica.server_name)
-            }
-        };
-        origins.extend(group.flaws.iter().filter(cuts_off).map(|flaw| {
-            CauseId::from_flaw(flaw.kind, &group.name, &estate.cluster.nodes[flaw.node].name, &flaw.subject)
-        }));
+    let stalls = estate.stalls(id);
+    let is_down = stalls.contains(&Stall::ServerDown);
+    let is_disconnected = !is_down && stalls.iter().any(|stall| stall.is_disconnection());
+    let mut origins = Vec::from_iter(stalls.iter().flat_map(|stall| facts_behind(estate, id, *stall)));
+    if is_disconnected || stalls.is_empty() {
         origins.extend(
             causing(estate, suspects, group.group, RuleEffect::OlderRelease)
                 .into_iter()
@@ -216,4 +206,40 @@ fn of_replica_without_data<'a>(
         all.push(Trace { id: whole, part: Part::Whole, origins });
     }
     all
+}
+
+/// Lists the facts of a stall that are causes of their own.
+fn facts_behind(estate: &Estate, id: ReplicaId, stall: Stall<'_>) -> Vec<CauseId> {
+    let group = &estate.resources[estate.replicas[id].availability_group].name;
+    match stall {
+        Stall::ServerDown => {
+            estate.replica_nodes(id).iter().map(|node| of_node(estate, CauseKind::NodeDown, node)).collect()
+        }
+        Stall::Endpoint(flaw) => {
+            // A missing CONNECT is a flaw of both sides, and is reported for the one with the endpoint.
+            let own = &estate.replicas[id];
+            let flaws = estate.resources[own.availability_group].flaws.iter().filter(|one| {
+                one.kind == flaw.kind && one.subject == flaw.subject
+                    || flaw.kind == FlawKind::ConnectMissing
+                        && one.kind == FlawKind::PartnerLacksConnect
+                        && one.subject == own.server_name
+            });
+            flaws
+                .map(|one| {
+                    CauseId::from_flaw(one.kind, group, &estate.cluster.nodes[one.node].name, &one.subject)
+                })
+                .collect()
+        }
+        Stall::NoPrimary => vec![CauseId::new(CauseKind::Offline).of(group)],
+        Stall::SecondPrimary
+        | Stall::InstanceStopped
+        | Stall::UnfitEndpoint(..)
+        | Stall::Disconnected(_)
+        | Stall::Resolving
+        | Stall::NotJoined(_)
+        | Stall::UnusableOnPrimary(_)
+        | Stall::Unusable(_)
+        | Stall::SuspendedOnPrimary(_)
+        | Stall::Suspended => Vec::new(),
+    }
 }

@@ -153,6 +153,8 @@ impl<'a> Coverage<'a> {
             Sign::Behind => {
                 self.secondaries(roles, |one| has_state(one) && (one.has_measured_lag() || !gets_data(one)))
             }
+            Sign::AgentOffline => has_states,
+            Sign::SynchronousSendQueue => self.primaries(roles, has_health),
             Sign::SendQueue => {
                 self.primaries(roles, has_health)
                     || self.secondaries(roles, |one| has_state(one) && is_synchronized(one))

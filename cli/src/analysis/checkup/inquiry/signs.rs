@@ -8,6 +8,7 @@ use callboard_sim::model::ids::{GroupId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::replica_health::UnusableState;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::{Difference, ServerObjectKind};
+use callboard_sim::model::stall::{Backlog, Excess, Stall};
 use callboard_sim::model::time::Millis;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
@@ -42,6 +43,10 @@ impl Inquiry<'_> {
                     .filter(|one| one.lead().victim(estate) == Some(HarmedObject::Cluster));
                 own.map(|one| self.prove_by_problem(one)).collect()
             }
+            Sign::AgentOffline => {
+                let is_agent = |id: &ResourceId| estate.resources[*id].kind == ResourceKind::SqlServerAgent;
+                self.defects(|one| matches!(one, Defect::Offline(_, down) if down.iter().any(is_agent)))
+            }
             Sign::NameOffline => self.defects(
                 |one| matches!(one, Defect::Offline(role, down) if self.has_offline_name(*role, down)),
             ),
@@ -52,14 +57,15 @@ impl Inquiry<'_> {
             Sign::ReplicaDown => self.replica_defects(|_, defect| matches!(defect, Defect::NodeDown(_))),
             Sign::NoData => {
                 let mut all = self.replica_defects(|_, defect| stops_data(defect));
-                all.extend(self.defects(|one| matches!(one, Defect::BrokenLink(..))));
+                all.extend(
+                    self.defects(|one| matches!(one, Defect::BrokenLink(_, link) if link.state.is_broken())),
+                );
                 all
             }
             Sign::Disconnected => {
                 let mut all = self.find_sign(Sign::ReplicaDown);
-                all.extend(self.without_data(|one| {
-                    one.health.is_endpoint_stopped || one.health.connect_error.is_some()
-                }));
+                let is_cut_off = |stall: &Stall<'_>| stall.is_disconnection() && *stall != Stall::ServerDown;
+                all.extend(self.replica_defects(|_, defect| matches!(defect, Defect::ReplicaWithoutData(id) if estate.stalls(*id).iter().any(is_cut_off))));
                 all.extend(self.defects(
                     |one| matches!(one, Defect::BrokenLink(_, link) if link.state == LinkState::Disconnected),
                 ));
@@ -76,14 +82,31 @@ impl Inquiry<'_> {
                 one.health.unusable_databases.iter().any(|it| it.1 != UnusableState::Reverting)
             }),
             Sign::OlderRelease => self.older_secondaries(),
-            Sign::Behind => self.replica_defects(|_, defect| {
-                matches!(defect, Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_))
-            }),
-            Sign::SendQueue => self.receiving_secondaries(Fact::SendQueue, |one| {
-                one.health.send_queue >= Some(NOTICEABLE_SEND_QUEUE_KB)
+            Sign::Behind => {
+                let mut all = self.replica_defects(|_, defect| {
+                    matches!(defect, Defect::ReplicaBehind(_) | Defect::ReplicaFarBehind(_))
+                });
+                all.extend(self.lagging_links(|_| true));
+                all
+            }
+            Sign::SendQueue => {
+                let mut all = self.receiving_secondaries(Fact::SendQueue, |one| {
+                    one.health.send_queue >= Some(NOTICEABLE_SEND_QUEUE_KB)
+                });
+                all.extend(self.lagging_links(|one| one.send_queue >= Some(NOTICEABLE_SEND_QUEUE_KB)));
+                all
+            }
+            Sign::SynchronousSendQueue => self.receiving_secondaries(Fact::SendQueue, |one| {
+                one.modes.is_synchronous()
+                    && one.synchronization_state == SynchronizationState::Synchronized
+                    && one.health.send_queue >= Some(NOTICEABLE_SEND_QUEUE_KB)
             }),
             Sign::LongRedo => {
-                self.receiving_secondaries(Fact::Redo, |one| one.redo_time >= Some(NOTICEABLE_REDO))
+                let mut all =
+                    self.receiving_secondaries(Fact::Redo, |one| one.redo_time >= Some(NOTICEABLE_REDO));
+                all.extend(self.replica_defects(|_, defect| matches!(defect, Defect::ReplicaFarBehind(id) if matches!(estate.excess_backlog(*id), Some(Excess::RedoLag(_))))));
+                all.extend(self.lagging_links(|one| one.redo_time >= Some(NOTICEABLE_REDO)));
+                all
             }
             Sign::CaptureJob => {
                 let mut all = self.find_gaps(ServerObjectKind::Job);
@@ -132,6 +155,10 @@ impl Inquiry<'_> {
             .iter()
             .filter(|one| matches!(one.lead(), Symptom::Defect(defect) if is_wanted(defect)));
         own.map(|one| self.prove_by_problem(one)).collect()
+    }
+
+    fn lagging_links(&self, is_wanted: impl Fn(Backlog) -> bool) -> Vec<Proof<'_>> {
+        self.defects(|one| matches!(one, Defect::BrokenLink(_, link) if link.backlog.is_some_and(&is_wanted)))
     }
 
     /// Those of a replica's only node count too.

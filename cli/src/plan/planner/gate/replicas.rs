@@ -105,7 +105,7 @@ impl SafetyGate {
         if let Some(distributed) = start.description().text_value(name, Key::DistributedGroup)
             && changes.any(|one| matches!(one.setting, Setting::Node(_)) || one.role() == Some(role))
         {
-            for link in group.group.links.iter().filter(|link| link.state.is_broken()) {
+            for link in group.group.links.iter().filter(|link| link.is_at_fault()) {
                 self.uncertainties.push(PlanUncertainty::BrokenLink {
                     group: name.to_owned(),
                     partner: link.partner.clone(),

@@ -71,6 +71,8 @@ impl Coverage {
             | PasswordExpired
             | ComputerObjectDeleted
             | ComputerObjectDisabled
+            | SpnWithOtherPort
+            | AgentCannotLogOn
             | ListenerWithoutSpn => Coverage::Unreadable(Unreadable::NeedsDirectory),
             DataOnLocalDrive => Coverage::Unreadable(Unreadable::NeedsLoginToInstance),
             NotTrustworthy
@@ -78,14 +80,21 @@ impl Coverage {
             | MasterKeyClosed
             | ClrDisabled
             | OtherCollation
+            | LoginDenied
+            | LoginLacksRights
+            | OtherDataFolder
             | NoBackupJob
             | NoLogBackup
             | OlderBuild
             | NewerBuild
             | EndpointCertificateExpiring => Coverage::Unreadable(Unreadable::NeedsWholeExport),
-            OtherAccount | CertificateExpired | DnsFailed | KerberosFailed => {
-                Coverage::Unreadable(Unreadable::ShowsOnlyToClients)
-            }
+            OtherAccount
+            | CertificateExpired
+            | DnsFailed
+            | KerberosFailed
+            | SelfSignedCertificate
+            | BrowserNotStarted
+            | DefaultDcomAccess => Coverage::Unreadable(Unreadable::ShowsOnlyToClients),
             NodeNotRead | NeedUnknown => Coverage::NoState,
         }
     }

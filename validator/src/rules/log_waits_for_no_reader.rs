@@ -1,0 +1,49 @@
+//! CLU085: a log should wait for replication only if something reads it.
+
+use callboard_sim::model::replica_health::ReplicaCheck;
+
+use crate::finding::{Findings, Grade, Severity};
+use crate::rules::rule::{Check, HarmDemonstration, Rule};
+use crate::survey::{ResourceType, Survey};
+use crate::words::names::same_name;
+
+pub(super) static RULE: Rule = rule! {
+    code: "CLU085",
+    name: "log-waits-for-no-reader",
+    severity: Severity::Warning,
+    subject: Resource,
+    summary: "a log should wait for replication only if something reads it",
+    grade: Grade::Derived,
+    sources: &["ag:AG-132"],
+    page: include_str!("log_waits_for_no_reader.md"),
+    harm: HarmDemonstration::None("it is a state of the cluster, which `report` shows"),
+    checks: &[Check::Estate(check_waits)],
+    effect: None,
+};
+
+fn check_waits(survey: &Survey, findings: &mut Findings<'_>) {
+    for group in survey.resources_of_type(ResourceType::AvailabilityGroup) {
+        let Some(primary) = survey.initial_primary(group) else { continue };
+        let stated = &survey.document.replica[primary.document_index].value;
+        let Some(wait) = stated.log_reuse_waits.iter().find(|wait| same_name(&wait.value, "REPLICATION"))
+        else {
+            continue;
+        };
+        let are_readers_known =
+            stated.checked.iter().any(|check| same_name(&check.value, ReplicaCheck::Settings.name()));
+        let replicated = &survey.document.resource[group].value.replicated_databases;
+        let may_be_read = replicated.iter().any(|read| {
+            stated.held_logs.is_empty()
+                || stated.held_logs.iter().any(|held| same_name(&held.value, &read.value))
+        });
+        if are_readers_known && !may_be_read {
+            let name = &survey.resources[group].name.value;
+            let message = format!(
+                "a log in `{name}` waits for REPLICATION, but its database is neither published nor captured, so it keeps growing"
+            );
+            findings.report(name, wait.place, message).help(
+                "find it by log_reuse_wait_desc in sys.databases, and remove what is left of its replication",
+            );
+        }
+    }
+}
