@@ -155,7 +155,16 @@ impl Fix {
             }
             Stall::SuspendedOnPrimary(primary) => Repair::of_suspension(estate, primary).map(Fix::Repair),
             Stall::Suspended => Repair::of_suspension(estate, replica).map(Fix::Repair),
-            Stall::ServerDown | Stall::Disconnected(_) | Stall::NotJoined(_) | Stall::Unusable(_) => None,
+            Stall::SecondPrimary
+            | Stall::ServerDown
+            | Stall::InstanceStopped
+            | Stall::UnfitEndpoint(..)
+            | Stall::NoPrimary
+            | Stall::Resolving
+            | Stall::UnusableOnPrimary(_)
+            | Stall::Disconnected(_)
+            | Stall::NotJoined(_)
+            | Stall::Unusable(_) => None,
         }
     }
 

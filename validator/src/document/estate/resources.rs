@@ -244,6 +244,17 @@ pub struct ResourceDocument {
     /// The log files of an availability group, from which the time until a log is full is estimated. Default: not
     /// read.
     pub log_file: Vec<Located<crate::document::space::LogFileDocument>>,
+    /// The other sides of distributed groups whose link has 10 GB of unsent log or 15 minutes of redo (assumed limits).
+    /// Default: none.
+    pub lagging_links: Vec<Located<String>>,
+    /// The longest send queue of `lagging-links`, in KB. Default: not read.
+    pub link_send_queue: Field<u32>,
+    /// The longest time that one of `lagging-links` needs for its redo queue, in s. Default: not read.
+    pub link_redo_time: Field<Quantity>,
+    /// 1 if the primary shows no database in this availability group. Default 0.
+    pub lacks_databases: Field<Flag>,
+    /// 1 if SQL Server has no port for this listener, as for one that was created in the cluster. Default 0.
+    pub lacks_port: Field<Flag>,
     /// The files and folders that the collector looked for on a disk. Those that are not listed do not exist, and all
     /// other paths are unknown. `import` writes it, and `diff` ignores it. Default: not stated.
     pub looked_for: Field<Vec<Located<String>>>,

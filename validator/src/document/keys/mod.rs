@@ -89,6 +89,9 @@ impl Key {
                     | Key::ConnectError
                     | Key::HealthyLinks
                     | Key::UnreadLinks
+                    | Key::RedoLag
+                    | Key::LinkSendQueue
+                    | Key::LinkRedoTime
             )
     }
 

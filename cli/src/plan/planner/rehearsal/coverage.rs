@@ -71,6 +71,8 @@ impl Coverage {
             | PasswordExpired
             | ComputerObjectDeleted
             | ComputerObjectDisabled
+            | SpnWithOtherPort
+            | AgentCannotLogOn
             | ListenerWithoutSpn => Coverage::Unreadable(Unreadable::NeedsDirectory),
             DataOnLocalDrive => Coverage::Unreadable(Unreadable::NeedsLoginToInstance),
             NotTrustworthy
@@ -78,6 +80,9 @@ impl Coverage {
             | MasterKeyClosed
             | ClrDisabled
             | OtherCollation
+            | LoginDenied
+            | LoginLacksRights
+            | OtherDataFolder
             | NoBackupJob
             | NoLogBackup
             | LogRoomShort
@@ -85,9 +90,13 @@ impl Coverage {
             | OlderBuild
             | NewerBuild
             | EndpointCertificateExpiring => Coverage::Unreadable(Unreadable::NeedsWholeExport),
-            OtherAccount | CertificateExpired | DnsFailed | KerberosFailed => {
-                Coverage::Unreadable(Unreadable::ShowsOnlyToClients)
-            }
+            OtherAccount
+            | CertificateExpired
+            | DnsFailed
+            | KerberosFailed
+            | SelfSignedCertificate
+            | BrowserNotStarted
+            | DefaultDcomAccess => Coverage::Unreadable(Unreadable::ShowsOnlyToClients),
             NodeNotRead | NeedUnknown => Coverage::NoState,
         }
     }
