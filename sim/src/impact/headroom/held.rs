@@ -86,8 +86,16 @@ fn stalled_databases(view: AvailabilityGroupView<'_>, id: ReplicaId) -> Option<V
     let mut names: Vec<&String> = Vec::new();
     for stall in stalls {
         let named = match stall {
-            Stall::ServerDown | Stall::Endpoint(_) | Stall::Disconnected(_) => return None,
-            Stall::NotJoined(_) => continue,
+            Stall::SecondPrimary
+            | Stall::ServerDown
+            | Stall::InstanceStopped
+            | Stall::UnfitEndpoint(..)
+            | Stall::NoPrimary
+            | Stall::Resolving
+            | Stall::Endpoint(_)
+            | Stall::Disconnected(_) => return None,
+            // A database that the primary cannot use writes no log.
+            Stall::NotJoined(_) | Stall::UnusableOnPrimary(_) => continue,
             Stall::Unusable(_) => {
                 Vec::from_iter(replica.health.unusable_databases.iter().map(|(name, _)| name))
             }
