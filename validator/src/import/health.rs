@@ -109,7 +109,30 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
             ),
         );
     }
+    report_lost_networks(inventory, notes);
     notes.findings.extend(others);
+}
+
+/// A network that only an address names has been removed or renamed since.
+fn report_lost_networks(inventory: &Inventory, notes: &mut Notes) {
+    let is_listed = |network: &InventoryObject| network.has_fact("State");
+    if !inventory.fully_listed_kinds.contains(&ObjectKind::Network)
+        || !inventory.objects_of_kind(ObjectKind::Network).into_iter().any(is_listed)
+    {
+        return;
+    }
+    for address in inventory.objects_of_kind(ObjectKind::Resource) {
+        if let Some(name) = address.text_fact("network")
+            && address.text_fact("State") != Some("Online")
+            && inventory.get(ObjectKind::Network, &[name]).is_some_and(|network| !is_listed(network))
+        {
+            let text = format!(
+                "`{}` names the network `{name}`, which the cluster does not list, so it may not come online",
+                address.name()
+            );
+            notes.push_finding(&address.facts["network"].at, text);
+        }
+    }
 }
 
 /// The estate shows an Agent that is not set to start by itself, and the cluster starts that of its instances.

@@ -6,6 +6,7 @@ use callboard_sim::impact::shared_objects::Gaps;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ReplicaId, ResourceId};
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::verdict::diagnosis::{Damage, Defect, IncompleteReplica, Known, find_defects};
 use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
 
@@ -72,7 +73,9 @@ fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Fix> 
         let resource = &estate.resources[*id];
         let is_wanted = resource.persistent_state
             || resource.starts_failed
-            || resource.dependents.iter().any(|one| offline.contains(one));
+            || resource.dependents.iter().any(|one| offline.contains(one))
+            || resource.kind == ResourceKind::SqlServerAgent
+                && resource.depends_on.providers().any(|one| offline.contains(&one));
         !resource.starts_online && (offline.contains(id) || is_wanted && !estate.is_alternative(*id))
     };
     group.resources.iter().copied().filter(|id| is_explained && is_due(id)).map(Fix::BringOnline).collect()
