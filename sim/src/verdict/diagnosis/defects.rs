@@ -150,7 +150,7 @@ fn replica_defect(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Option
 }
 
 /// Returns the estate with its nodes, witness and replicas repaired; `None` if they need no repair. Roles
-/// that are offline stay so, because no other role needs them to fail over.
+/// that are offline stay so, because no other role needs them to fail over, except a shared volume.
 pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
     let mut repaired = None;
     for defect in defects {
@@ -169,6 +169,17 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             }
             Defect::ReplicaWithoutData(replica) | Defect::ReplicaBehind(replica) => {
                 synchronize(repaired.get_or_insert_with(|| estate.clone()), replica);
+            }
+            Defect::Offline(role, ref down)
+                if estate.database_disks.shared_volumes.iter().any(|(_, volume)| down.contains(volume)) =>
+            {
+                let estate = repaired.get_or_insert_with(|| estate.clone());
+                estate.groups[role].persistent_state = true;
+                for volume in down {
+                    let stated = &mut estate.resources[*volume];
+                    (stated.starts_online, stated.starts_failed, stated.persistent_state) =
+                        (true, false, true);
+                }
             }
             Defect::ForcedQuorum => {
                 repaired.get_or_insert_with(|| estate.clone()).cluster.starts_forced = false;
