@@ -158,7 +158,7 @@ pub(crate) fn describe_script_mismatch(mismatch: &Mismatch, script: &str, file: 
         Mismatch::Reencoded => {
             "was saved with other line endings or another encoding, so its SHA-256 differs".to_owned()
         }
-        Mismatch::Edited { line } => {
+        Mismatch::Edited { line } | Mismatch::Commented { line } => {
             format!("was edited: it differs from the plan's script from line {line} on")
         }
     };
@@ -166,7 +166,7 @@ pub(crate) fn describe_script_mismatch(mismatch: &Mismatch, script: &str, file: 
     let (first, folder) = match mismatch {
         Mismatch::OtherRelease(_) => ("", script.rsplit_once('/').map(|(folder, _)| folder)),
         Mismatch::OtherPlan => ("", Some("NEW-FOLDER")),
-        Mismatch::Reencoded | Mismatch::Edited { .. } => {
+        Mismatch::Reencoded | Mismatch::Edited { .. } | Mismatch::Commented { .. } => {
             ("remove it, and ", script.rsplit_once('/').map(|(folder, _)| folder))
         }
     };

@@ -22,7 +22,9 @@ pub(crate) fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {
     if document.steps.is_empty() && document.origin.problems.as_ref().is_some_and(|one| !one.is_empty()) {
         return Verdict::Unknown;
     }
-    let has_manual_steps = document.steps.iter().any(SimulatedPlanStepV1::is_manual);
+    // After a copy, somebody must point the jobs to the new folder.
+    let needs_person = |step: &SimulatedPlanStepV1| step.is_manual() || step.copies_packages;
+    let has_manual_steps = document.steps.iter().any(needs_person);
     plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into()
 }
 

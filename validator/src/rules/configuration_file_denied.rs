@@ -1,7 +1,8 @@
 //! SSIS037: the SSIS service must be allowed to read its configuration file.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use super::wording::quoted_list;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
@@ -43,7 +44,7 @@ fn files_in_use(survey: &Survey) -> Vec<(&FileFacts, (usize, usize))> {
 }
 
 fn check_readers(survey: &Survey, findings: &mut Findings<'_>) {
-    let mut reported = BTreeSet::new();
+    let mut refused = BTreeMap::new();
     for (file, (node, service)) in files_in_use(survey) {
         let (severity, condition) = match survey.read_access(file, node, service) {
             ReadAccess::Granted => continue,
@@ -59,12 +60,14 @@ fn check_readers(survey: &Survey, findings: &mut Findings<'_>) {
         } else {
             String::new()
         };
-        let message = format!("`{account}` may not read the configuration file `{path}`{place}{condition}");
-        if reported.insert(message.clone()) {
-            findings
-                .report(path, file.path.place, message)
-                .severity(severity)
-                .help("grant the account Read on the file, then restart the SSIS service");
-        }
+        let rest = format!("may not read the configuration file `{path}`{place}{condition}");
+        let (_, _, accounts) = refused.entry(rest).or_insert((file, severity, BTreeSet::new()));
+        accounts.insert(account);
+    }
+    for (rest, (file, severity, accounts)) in refused {
+        findings
+            .report(&file.path.value, file.path.place, format!("{} {rest}", quoted_list(accounts.iter())))
+            .severity(severity)
+            .help("grant the account Read on the file, then restart the SSIS service");
     }
 }

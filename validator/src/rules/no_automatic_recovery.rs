@@ -40,7 +40,9 @@ fn check_restart_actions(survey: &Survey, findings: &mut Findings<'_>) {
         // What a resource of another maker needs is not known.
         let is_exempt = is_database || facts.kind == ResourceType::Other || survey.is_telemetry(resource);
         if !is_exempt && survey.should_be_online(resource) != Some(false) {
-            report_restart_action(survey, resource, if vital.contains(&resource) { 2 } else { 1 }, findings);
+            // CLU004 advises against letting SSIS move the role.
+            let moves_role = vital.contains(&resource) && !survey.is_ssis(resource);
+            report_restart_action(survey, resource, if moves_role { 2 } else { 1 }, findings);
         }
     }
 }

@@ -213,6 +213,9 @@ pub(crate) struct PlanInterruptionV1 {
     /// Whether databases must recover before clients can use it again.
     #[serde(skip)]
     pub(crate) has_databases: bool,
+    /// Whether it also lasts while the script copies packages.
+    #[serde(skip)]
+    pub(crate) waits_for_copy: bool,
     /// The separate outages, between which the resource or service is online.
     #[schemars(default)]
     pub(crate) outages: Vec<PlanOutageV1>,

@@ -34,6 +34,9 @@ pub(crate) struct SimulatedPlanStepV1 {
     /// Whether the step lasts as long as an update or a person's work, so that `seconds` is no prediction.
     #[schemars(default)]
     pub(crate) open_ended: bool,
+    /// Whether the script copies packages, whose size is not known.
+    #[serde(skip)]
+    pub(crate) copies_packages: bool,
     /// The resources and services that are offline during or after the step.
     pub(crate) interrupts: Vec<String>,
     /// The interrupted resources and services with their outage times, as display text.
@@ -173,6 +176,11 @@ pub(crate) struct ManualInstructionsV1 {
 }
 
 impl SimulatedPlanStepV1 {
+    /// Returns whether `seconds` predicts how long the step takes.
+    pub(crate) fn is_timed(&self) -> bool {
+        self.simulated && !self.open_ended && !self.copies_packages
+    }
+
     pub(crate) fn is_manual(&self) -> bool {
         self.who == "person"
     }

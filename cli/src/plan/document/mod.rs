@@ -207,11 +207,12 @@ impl PlanInterruptionV1 {
             true => "as long as the manual steps take".to_owned(),
             false => format_time(Millis::seconds(self.seconds)),
         };
+        let copy = if self.waits_for_copy { ", plus the time to copy the packages" } else { "" };
         match self.outages.len() {
-            1 => format!("offline for {time}"),
-            2 if !self.waits_for_person => format!("offline twice, for {time} in total"),
+            1 => format!("offline for {time}{copy}"),
+            2 if !self.waits_for_person => format!("offline twice, for {time} in total{copy}"),
             count if self.waits_for_person => format!("offline {count} times, for {time}"),
-            count => format!("offline {count} times, for {time} in total"),
+            count => format!("offline {count} times, for {time} in total{copy}"),
         }
     }
 }
@@ -348,6 +349,10 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
         .map(|(name, outages)| PlanInterruptionV1 {
             of: name.clone(),
             has_databases: has_databases(name),
+            waits_for_copy: outages
+                .iter()
+                .flat_map(|outage| outage.time_per_step.keys())
+                .any(|id| steps[id - 1].copies_packages),
             seconds: seconds_rounded_up(Millis(outages.iter().map(|outage| outage.total_time().0).sum())),
             from_step: outages[0].first_step(),
             to_step: outages[outages.len() - 1].last_step(),

@@ -84,14 +84,11 @@ fn stops_packages(change: &SettingChange) -> bool {
 fn running_packages(plan: &Plan) -> Option<String> {
     let stopping = (1..).zip(&plan.steps).filter(|(_, one)| one.step.changes.iter().any(stops_packages));
     let numbers: Vec<usize> = stopping.map(|(number, _)| number).collect();
-    let copies = setting_changes(plan)
-        .any(|change| matches!(&change.setting, Setting::PackagesCopied(moved) if moved.is_scripted));
     (!numbers.is_empty()).then(|| {
         format!(
-            "Wait for running packages, and hold their jobs: SSIS cancels them when it stops in {} {}.{}",
+            "Wait for running packages, and hold their jobs: SSIS cancels them when it stops in {} {}.",
             singular_or_plural(numbers.len(), "step", "steps"),
             join_with_and(&numbers),
-            if copies { " The copy adds to its downtime." } else { "" }
         )
     })
 }

@@ -81,11 +81,11 @@ fn step_to_json(
         true => Some("the old value was not collected".to_owned()),
         false => failures.undo_outage_times.as_ref().err().map(ToString::to_string),
     };
-    let describe =
-        |interrupted: &BTreeMap<String, Millis>| match step.is_open_ended() && !interrupted.is_empty() {
-            true => format!("{} (no fixed time)", join_with_and(interrupted.keys())),
-            false => describe_outages(interrupted),
-        };
+    let is_timed = !step.is_open_ended() && !step.copies_packages();
+    let describe = |interrupted: &BTreeMap<String, Millis>| match !is_timed && !interrupted.is_empty() {
+        true => format!("{} (no fixed time)", join_with_and(interrupted.keys())),
+        false => describe_outages(interrupted),
+    };
     // Unless the step itself stops the cluster's own name, that name only moves.
     let noticed = |times: &BTreeMap<String, Millis>| {
         let mut times = times.clone();
@@ -131,7 +131,7 @@ fn step_to_json(
             (false, true) => "not simulated".to_owned(),
             (false, false) => format!("{}; the rest is not simulated", describe(&interrupted)),
         },
-        downtime: interrupted.values().copied().max().filter(|_| !step.is_open_ended()),
+        downtime: interrupted.values().copied().max().filter(|_| is_timed),
         interrupts: interrupted.into_keys().chain(stopped_ssis).collect(),
         undo: format!("{undo_summary}{}", if is_undo_manual { ", by hand" } else { "" }),
         undo_summary,
@@ -160,6 +160,7 @@ fn step_to_json(
         is_on_way_back: plan.is_on_way_back(id),
         point_of_no_return: step.point_of_no_return.is_some(),
         open_ended: step.is_open_ended(),
+        copies_packages: step.copies_packages(),
         requires: facts(&conditions.preconditions),
         undo_requires: facts(&conditions.undo_preconditions),
         results: facts::update_confirmation(step, origin)

@@ -32,7 +32,7 @@ impl PlanV1 {
             let replicas = if self.sql.is_some() { ", plus resynchronization" } else { "" };
             return format!("{count} {work}{replicas}; how long that takes is not estimated");
         }
-        let is_timed = |step: &SimulatedPlanStepV1| step.simulated && !step.open_ended;
+        let is_timed = SimulatedPlanStepV1::is_timed;
         let seconds: u64 = self.steps.iter().filter(|step| is_timed(step)).map(|step| step.seconds).sum();
         let untimed = self.steps_where(|step| !is_timed(step) || step.is_manual());
         let time = format!("about {}", display_duration(Millis::seconds(seconds)));

@@ -322,6 +322,11 @@ impl PlanStep {
             || !self.database_upgrades().is_empty()
     }
 
+    pub(crate) fn copies_packages(&self) -> bool {
+        let mut settings = self.changes.iter().map(|change| &change.setting);
+        settings.any(|setting| matches!(setting, Setting::PackagesCopied(moved) if moved.is_scripted))
+    }
+
     pub(crate) fn cluster_before(&self) -> &LiveCluster {
         &self.changes[0].cluster_before
     }

@@ -287,7 +287,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> 
     let stands_alone = (is_guarded || is_fix) && step.safeguards.stands_alone;
     let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
     let flags = [
-        ("ByPerson", step.is_manual() || step.open_ended),
+        ("ByPerson", step.is_manual() || step.open_ended || step.copies_packages),
         ("StandsAlone", stands_alone),
         ("ChangesTargets", is_guarded && !step.safeguards.keeps_targets),
         ("NoReturn", step.point_of_no_return),

@@ -14,12 +14,21 @@ pub(crate) enum Mismatch {
     Edited {
         line: usize,
     },
+    /// Comments follow it that are no signature.
+    Commented {
+        line: usize,
+    },
 }
 
 /// Compares a file with the script that this release writes. Only a signature may follow it.
 pub(crate) fn compare(file: &[u8], script: &str) -> Result<(), Mismatch> {
     if file.strip_prefix(script.as_bytes()).is_some_and(|rest| is_signature(&String::from_utf8_lossy(rest))) {
         return Ok(());
+    }
+    let is_comment = |line: &[u8]| line.first().is_none_or(|first| *first == b'#');
+    let appended = file.strip_prefix(script.as_bytes());
+    if appended.is_some_and(|rest| rest.split(|byte| b"\r\n".contains(byte)).all(is_comment)) {
+        return Err(Mismatch::Commented { line: script.lines().count() + 1 });
     }
     let text =
         decode(file.to_vec()).map_or_else(|_| String::from_utf8_lossy(file).into_owned(), |one| one.text);

@@ -58,8 +58,11 @@ impl AvailabilityGroupView<'_> {
         };
         let usable = self.group.replicas.iter().copied().filter(is_usable);
         // Clients can't reach a replica whose network is down, however complete its data is.
-        let is_unreachable =
-            |replica| self.world.lacks_client_interface(self.estate, self.replica_node(replica));
+        let is_unreachable = |replica| {
+            let node = self.replica_node(replica);
+            !self.world.links.reaches_outside(&self.estate.cluster, node)
+                || self.world.lacks_client_interface(self.estate, node)
+        };
         // A GRANT is a smaller price than any loss of data.
         let needs_grant = |replica: ReplicaId| {
             !self.estate.replicas[replica].grants_cluster_permissions(&self.estate.assumptions)
