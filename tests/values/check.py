@@ -168,7 +168,7 @@ class Export:
 def sqlcmd_table(rows: list[Fields]) -> str:
     spelling = {"": "NULL", "True": "1", "False": "0"}
     lines = [list(rows[0]), *([spelling.get(text, text) for text in row.values()] for row in rows)]
-    widths = [max(map(len, column)) for column in zip(*lines)]
+    widths = [max(map(len, column)) for column in zip(*lines, strict=True)]
     lines.insert(1, ["-" * width for width in widths])
     table = "\n".join(" ".join(map(str.ljust, line, widths)) for line in lines)
     return f"{table}\n\n({len(rows)} rows affected)\n"

@@ -230,7 +230,10 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     assert!(plan.out.contains("the 5 groups") && !plan.out.contains("CLU043"), "{}", plan.out);
     for shown in [&report, &loss] {
         assert!(shown.contains("the 5 groups"), "{shown}");
-        assert_eq!(shown.matches("its permissions on N2").count(), 1, "{shown}");
+        // A recovery that needs the fix has it among its steps, and then has the only command.
+        let advice = shown.lines().filter(|line| !line.trim_start().starts_with("1 grant"));
+        assert_eq!(advice.filter(|line| line.contains("its permissions on N2")).count(), 1, "{shown}");
+        assert_eq!(shown.matches("GRANT ").count(), 1, "{shown}");
         assert!(!shown.contains("CLU043"), "{shown}");
     }
     assert_eq!(loss.matches("\nCause").count(), 1, "{loss}");

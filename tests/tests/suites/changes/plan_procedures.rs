@@ -40,7 +40,7 @@ fn procedures_with_a_person_are_ready_and_name_their_source() {
         }
         let list = change.run("plan @current.toml @desired.toml --format checklist").out;
         let headings: Vec<&str> = list.lines().filter(|line| line.starts_with("## ")).take(4).collect();
-        assert_eq!(headings, ["## Outage", "## Time", "## Risks", "## Rollback"]);
+        assert_eq!(headings, ["## The change", "## Risks", "## Rollback", "## Approval"]);
         assert!(list.contains("](https://learn.microsoft.com/"), "{name}: {list}");
         assert!(!list.lines().any(|line| line.ends_with("...")), "{name}: {list}");
         text += &format!("{name}: {}\n  {}\n", said.out.lines().next().unwrap(), steps(&plan).join("\n  "));
@@ -182,11 +182,13 @@ fn a_change_without_a_known_effect_is_unknown_and_for_a_person() {
 fn the_agent_and_the_name_of_the_cluster_count_as_interrupted() {
     for (desired, name) in [
         ("resource = [{ name = 'SQL Server Agent', separate-monitor = 1 }]", "SQL Server Agent"),
-        ("group = [{ name = 'Cluster Group', owner-node = 'A2' }]", "Cluster Name"),
+        ("resource = [{ name = 'Cluster Name', separate-monitor = 1 }]", "Cluster Name"),
         ("group = [{ name = 'SQL', owner-node = 'A2' }]", "SQL Server"),
     ] {
         assert_eq!(each(&plan("", desired)["interruptions"], "of"), [name]);
     }
+    let moved = plan("", "group = [{ name = 'Cluster Group', owner-node = 'A2' }]");
+    assert!(each(&moved["interruptions"], "of").is_empty(), "a move of the name is no outage");
 }
 
 #[test]

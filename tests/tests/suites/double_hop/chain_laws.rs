@@ -391,7 +391,8 @@ fn lattice(layers: usize, width: usize) -> Value {
 #[test]
 fn long_chains_are_followed_and_too_many_are_refused_without_listing_them() {
     let long = chains(&lattice(12, 1));
-    assert_eq!(long[0]["fixes"][0]["steps"].as_array().unwrap().len(), 11);
+    // For each service that passes the user on, one step asks for its account, and one lets that delegate.
+    assert_eq!(long[0]["fixes"][0]["steps"].as_array().unwrap().len(), 2 * 11);
     assert_eq!(chains(&lattice(3, 3)).len(), 27);
     for (estate, complaint) in
         [(lattice(60, 4), "more than 5000 chains"), (lattice(3_000, 1), "a chain has 3000 calls")]

@@ -112,7 +112,10 @@ fn a_default_that_changes_nothing_is_not_named_and_neither_is_a_fact() {
 
 #[test]
 fn the_short_answer_has_the_first_defaults_with_their_commands_and_the_long_one_all() {
-    let estate = estate(&shop(&json!({})));
+    // With a step that asks for the account, the fix would leave no room for a default.
+    let mut known = shop(&json!({}));
+    known["chain"][0]["account"] = json!("NetworkService");
+    let estate = estate(&known);
     let chain = chains(&estate).remove(0);
     let defaults = chain["defaults"].as_array().unwrap();
     let shown = |options: &[&str]| -> Vec<bool> {

@@ -443,7 +443,7 @@ fn a_name_that_changes_its_subnet_needs_dns() {
 fn a_paused_partner_is_named_as_the_cause() {
     let estate = Changed::of("two-subnets").with("node", "DB2", "state = 'Paused'");
     estate.says("what-if|node-power-off|DB1", "Resume-ClusterNode -Name 'DB2'");
-    estate.says("what-if|patch|DB1", "resume DB2 first");
+    estate.says("what-if|patch|DB1", "resume node DB2");
 }
 
 #[test]

@@ -450,6 +450,8 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
         assert_eq!(estate.matches("\nread-at = ").count(), 1);
         estate.lines().filter(|line| !line.starts_with("read-at = ")).collect::<Vec<_>>().join("\n")
     });
+    let (then, warning) = then.split_once("\n\n[[import-warning]]\ncould-decide = false\n").unwrap();
+    assert!(warning.lines().count() == 2 && warning.contains("`shared_volumes`"), "{warning}");
     assert_eq!(now, then);
     assert!(
         callboard(&["redact", &path("prod/estate.toml"), "-o", &path("copy")]).out.contains("has the same")

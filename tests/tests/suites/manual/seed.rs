@@ -133,7 +133,7 @@ fn documented(change: &Change) -> (String, Vec<String>) {
 fn seed_007_045_046_049_067_068_the_plan_has_four_tasks_and_each_documented_step_once() {
     let (steps, phases) = documented(&clustering_ssis());
     assert_eq!(steps, "B1 B2 B3 B4 B5 B6 B7 B8 C2 C1 C3 C4 C5 C5 B9 B10 D1", "C5 is done on each node");
-    assert_eq!(phases, ["done before", "steps 1 and 9", "steps 2, 3, 6 and 8", "step 10"]);
+    assert_eq!(phases, ["done before", "steps 1 and 9", "steps 2, 3, 5 and 8", "step 10"]);
 }
 
 #[test]

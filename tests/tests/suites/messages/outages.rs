@@ -107,7 +107,7 @@ fn the_worst_of_many_incidents_comes_first_and_their_node_is_named() {
     }
     let told = folder.told(&[]);
     assert!(
-        told.lines().next().unwrap().ends_with("10:33:20") && told.contains("\n2026-05-12 10:33:20 "),
+        told.lines().next().unwrap().ends_with("10:30:00") && told.contains("\n2026-05-12 10:33:20 "),
         "{told}"
     );
     assert!(told.contains("18 of the 18 incidents that were not planned began on N1"), "{told}");

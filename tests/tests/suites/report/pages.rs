@@ -148,7 +148,7 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     let shown = text(between(&page(&[&path]), "<main>", "</main>"));
     let parts = [
         "What changes",
-        "Downtime Steps 7 to 10: SSIS is offline for about 15 s.",
+        "Downtime Steps 6 to 10: SSIS is offline for about 15 s, plus the time to copy the packages.",
         "Risks during the change",
         "Rollback",
         string(&stored["hash"]),

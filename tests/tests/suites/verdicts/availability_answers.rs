@@ -100,7 +100,7 @@ fn the_four_usual_questions_get_their_answers() {
 
     let refused = what_if(&sites, "failover Orders to N3");
     assert_eq!((&refused["verdict"], &refused["reasons"][0]["sql_error"]), (&json!("no"), &json!(41142)));
-    assert_shows(&refused, ADVICE, &["N2", "N3 synchronous"]);
+    assert_shows(&refused, ADVICE, &["N2", "N3 of Orders to synchronous"]);
 }
 
 #[test]

@@ -306,3 +306,11 @@ fn a_recovery_needs_each_of_its_steps() {
         }
     }
 }
+
+#[test]
+fn a_complete_replica_without_a_network_saves_no_data() {
+    let results = "tests/tests/replicas/all-results.txt";
+    let answer = callboard_tests::callboard(&["what-if", results, "lose", "192.0.2.0/24"]).out;
+    assert!(answer.contains("force a failover of \"Sales EU\" to N3"), "{answer}");
+    assert!(!answer.contains("loses no committed data"), "{answer}");
+}

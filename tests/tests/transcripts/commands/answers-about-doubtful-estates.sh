@@ -17,18 +17,18 @@ ask move DB | without_basis
 #> UNKNOWN  whether you can safely move role DB
 #>
 #> Caution      role DB may not work on N2: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
-#> Outage       DB is offline for about 25 s, N1 -> N2; "Available Storage" stays online
+#> Outage       DB is offline for about 25 s, N1 -> N2
 #> Not checked  SQL Server's account, tempdb folders and certificate on N2
 #>
 #> Next         first move the disks of its databases into its role, and make it depend on each
 #> [exit 1]
 ask restart SQL | labelled Verdict Outage Exit
 #> YES  you can restart SQL
-#> Outage   DB is offline for about 20 s, back on N1; "Available Storage" stays online
+#> Outage   DB is offline for about 20 s, back on N1
 echo "acknowledge = [{ rule = 'CLU027', reason = 'a spare' }]" >> estate.toml
 ask move DB | labelled Verdict Outage Exit
 #> YES  you can move role DB
-#> Outage       DB is offline for about 25 s, N1 -> N2; "Available Storage" stays online
+#> Outage       DB is offline for about 25 s, N1 -> N2
 
 ## `diff` tells of disks that stay behind only if one estate has that flaw, and leaves their role out
 cat > bad.toml <<'END'

@@ -50,7 +50,7 @@ callboard what-if prod/ lose ALMA3 | tail -n 1 | cut -d ';' -f 1
 callboard plan shipped:k2d patch --format json | grep -c '"since"'
 #> IMPORTED, WITH GAPS  cluster ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts
 #> Wrote prod.html; open it in a browser.
-#> Simulated from prod/estate.toml
+#> Simulated from prod/estate.toml, read on 2026-03-14
 #> 1
 
 ## The copy of an example never replaces somebody's work

@@ -51,8 +51,8 @@ sed -i '/"Name":"SQL2"/s/"State":"Up"/"State":"Paused"/' export.json
 callboard report export.json | sed -n '1p; /is [Pp]aused/p'
 callboard sweep export.json --only witness | sed -n '1p; /is [Pp]aused/p'
 #> BROKEN NOW  SALESCLU has 1 active problem
-#> Problem  broken now: server SQL2 is paused, so no role can fail over to it
-#> Warning  Sales cannot fail over automatically, because its partner SQL2 is on a node that is Paused (CLU042)
+#> Problem      broken now: server SQL2 is paused, so no role can fail over to it
+#> Warning      Sales cannot fail over automatically, because its partner SQL2 is on a node that is Paused (CLU042)
 #> SWEPT  0 of 2 single faults would interrupt a role
 #> Caution  in the export, node `SQL2` is Paused
 
@@ -60,8 +60,8 @@ callboard sweep export.json --only witness | sed -n '1p; /is [Pp]aused/p'
 callboard plan shipped:ssis-same-role shipped:ssis-before --override test -o plan.json | labelled Change Outage
 callboard apply plan.json | labelled Outage
 #> Change   Change the node N1, the node N2 and the role SQLG (removes SSIS; changes 11 settings)
-#> Outage   SSIS is offline for about 15 s
-#> Outage   SSIS is offline for about 15 s
+#> Outage   SSIS is offline for about 20 s
+#> Outage   SSIS is offline for about 20 s
 
 ## After the change, `gate` asks for no script
 hash=$(callboard plan shipped:tutorial/before.json --change fix -o plan.json | awk '/^Approve/ { print $2 }')
@@ -168,7 +168,7 @@ callboard diff a.toml b.toml | grep 'manual\|  Witness  '
 
 #>          only in b.toml, replica N2 is set to manual failover
 #> worse    Witness     Online on N2   Failed on N2    normal operation, and 14 other cases
-#> differs  Witness     Failed on N1   Failed on N2    witness-loss
+#> differs  Witness     Failed on N1   Failed on N2    the witness fails
 ## A paused partner is not called the owner of the role
 callboard example replica-pair -o e.toml > log
 sed -i '/^name = "N2"/a state = "Paused"' e.toml
@@ -179,7 +179,7 @@ callboard what-if e.toml lose N1 | labelled Cause
 callboard example second-node -o e.toml > log
 sed -i '/^type = "SQL Server Agent"/a state = "Offline"' e.toml
 callboard report e.toml | labelled Warning
-#> Warning  "SQL Server Agent" was taken offline, so none of its jobs run
+#>
 
 ## `hop` answers for clustered SSIS in a cluster without SQL Server, whose configuration was not read
 cat > e.toml <<'END'

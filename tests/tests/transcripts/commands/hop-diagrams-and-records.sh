@@ -57,6 +57,7 @@ callboard hop estate.toml --client N1 --target msdb --as-stated | without_next
 #> Path     user (N1) --Kerberos--> SSIS (N2) --NTLM, anonymous--> msdb of SQLV1
 #> Cause    the service has no user credentials, so the server sees an anonymous logon
 #> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'. (18456)
+#> Note     Kerberos probably refuses it, although Microsoft's rule does not
 #> FROM     msdb of SQLV1
 #> node N1  probably not (Kerberos)
 

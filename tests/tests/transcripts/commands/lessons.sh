@@ -56,7 +56,7 @@ sed -n '/^2\. /,/^3\. /p' page | grep -v '^3\. '
 #>    although N2 could run SQL Server.
 #>
 #>    rule    A new owner must be up, not paused, isolated or quarantined, and a possible owner of
-#>            every resource.
+#>            every resource that it needs.
 #>    rule    If no other node can own a role, it stays on its node, or stays offline if that node is
 #>            lost.
 #>    rule    CLU003: every role should have at least two possible owner nodes
@@ -114,7 +114,7 @@ callboard lesson double-hop | sed -n '/^2\. /,/^3\. /p'
 
 ## A lesson in JSON has its questions, and their answers only on request
 callboard lesson double-hop --format json | grep '"answer"' | uniq -c
-#>       9           "answer": null
+#>      11           "answer": null
 callboard lesson double-hop --format json --answers > lesson.json
 grep -e '"heading"' -e '"result"' -e '"question": null' lesson.json
 #>         "heading": "Why one hop works and two do not",
@@ -141,8 +141,12 @@ grep -e '"heading"' -e '"result"' -e '"question": null' lesson.json
 #>             "result": "allowed",
 #>         "heading": "A client on the SQL Server node, two roles",
 #>             "result": "allowed",
+#>         "heading": "SSIS outside the cluster",
+#>             "result": "denied-double-hop",
 #>         "heading": "What Kerberos allows, and what Microsoft supports",
 #>             "result": "SQL Server sees the user",
+#>         "heading": "The SSIS catalog",
+#>             "result": "anonymous",
 grep -m1 -B1 -A2 '"at": "client-as"' lesson.json
 #>                 "t_ms": 0,
 #>                 "at": "client-as",

@@ -50,7 +50,7 @@ sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
 callboard plan now.toml desired.toml -o plan.json > /dev/null
 callboard apply plan.json --backend script > /dev/null
 grep Zo apply.ps1 | sed -n '1p;$p'
-#> Set FailoverThreshold of Zo\u00EB's \u0023\u003E \u003A:error to 2
+#> Set FailoverThreshold of Zo\u00EB's \u0023> \u003A:error to 2
 #>                 Undo = { Find-Role -Name (Text 'Zo\u00EB''s #> \u003A:error') | Set-Property -Name 'FailoverThreshold' -Value 1 }
 
 ## An argument with a control character is escaped in a usage error

@@ -9,9 +9,11 @@ END
 sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\}`/HASH/' | grep HASH
 #> Hash to approve: HASH
+#> SHA-256 of the unsigned `apply.ps1` of callboard 0.2.3: HASH
 echo "cluster.name = 'SHOPCLU'" | tee -a now.toml >> desired.toml
 callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\}`/HASH/' | grep HASH
 #> Cluster SHOPCLU. Hash to approve: HASH
+#> SHA-256 of the unsigned `apply.ps1` of callboard 0.2.3: HASH
 
 ## The check list of a closed gate has its reasons and no steps, and an override makes the verdict conditional
 cat > now.toml <<'END'
@@ -36,13 +38,13 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollback.*step/,$p' | grep -v '^$' | head -9
 #> ## Rollback steps
 #> ### Roll back step 9: drain it again
-#> - [ ] Check first. Roles on N1 other than G: none
-#> Failover Cluster Manager: Nodes, N1, Pause, Drain Roles.
+#> - [ ] Before: Roles on N1 other than G: none
+#> - [ ] **Do:** Node N1: Up -> Paused. Failover Cluster Manager: Nodes, N1, Pause, Drain Roles. Or run:
 #> ```powershell
 #> Get-ClusterNode -Name 'N1' | Suspend-ClusterNode -Drain -Wait
 #> ```
-#> ### Roll back step 8: no rollback
-#> - [ ] Check first. Roles on N1: none
+#> ### Roll back step 8: none: the plan does not know which updates were installed (--update names one)
+#> - [ ] Before: Roles on N1: none
 
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml
@@ -142,11 +144,7 @@ END
 sed '/^group/d' now.toml > desired.toml
 callboard plan now.toml desired.toml --format checklist | sed -n '/^### 1/,/^```$/p'
 #> ### 1. Remove the role Shop
-#>
-#> - [ ] Role Shop: present -> none
-#>
-#> Failover Cluster Manager: Roles, Shop, Remove.
-#>
+#> - [ ] **Do:** Role Shop: present -> none. Failover Cluster Manager: Roles, Shop, Remove. Or run:
 #> ```powershell
 #> Get-ClusterGroup -Name 'Shop' | Remove-ClusterGroup -Force
 #> ```

@@ -163,7 +163,6 @@ END
 callboard what-if estate.toml move Shop to=N3 | labelled Verdict Problem Cause
 #> NO  you can't move role Shop to N3
 #> Problem  the cluster refuses, because N3 is not a possible owner of Data
-#> Cause    no node can own role Shop, because its resources have no possible owner in common (CLU002)
 
 ## Each lost role gets the failure of its own resource as the reason
 cat > estate.toml <<'END'

@@ -44,9 +44,9 @@ callboard diff a.toml b.toml | without_basis
 #>          resource SQL: online-time = 10s -> 40s
 #>
 #>        WHAT           BEFORE          AFTER           WHEN
-#> worse  Agent          Online on N1    Failed on N1    dll-hang SQL, and 4 other cases
-#> worse  "Backup disk"  Online on N1    Failed on N1    dll-hang SQL, and 3 other cases
-#> worse  SQL            offline 30.6 s  offline 60.6 s  node-power-off N1, and 8 other cases
+#> worse  Agent          Online on N1    Failed on N1    the resource DLL of SQL hangs, and 4 other cases
+#> worse  "Backup disk"  Online on N1    Failed on N1    the resource DLL of SQL hangs, and 3 other cases
+#> worse  SQL            offline 30.6 s  offline 60.6 s  N1 loses power, and 8 other cases
 #>
 #> Next     check the rows marked worse before you make this change
 

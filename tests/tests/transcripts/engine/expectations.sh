@@ -52,7 +52,7 @@ script = [{ at = '0s', do = 'client-list', target = 'C1', store = 'msdb' }]
 expect.client = [{ at = '0s', client = 'C1', verdict = 'allowed', kdc = 'not-asked' }]
 END
 callboard run scenario.toml --show expectations | grep 'KDC' | tail -1
-#>   NOT MET client: C1 at 0s is allowed, KDC not-asked (connect ok, allowed: SSIS and SQL Server count as one server (no double hop); KDC: KDC_ERR_CLIENT_REVOKED)
+#>   NOT MET client: C1 at 0s is allowed, KDC not-asked (connect ok, denied-logon: Windows refuses the user's logon; KDC: KDC_ERR_CLIENT_REVOKED)
 
 ## A promise about a role can name a node or another state, and one about an empty role is about its state
 cat > scenario.toml <<'END'

@@ -72,7 +72,7 @@ with 'tide\n'
 #> 1 ERROR  in scenario.toml
 #> Error    SYN001 scenario.toml:2: `other.toml` is not an estate
 with "[cluster]\nname = 'HARBOR'\n"
-#> FIX NEEDED  the configuration has 1 problem to fix; no errors and 1 warning in scenario.toml
+#> FIX NEEDED  1 problem in scenario.toml: the whole cluster can stop if N1 fails
 
 ## A path with a drive letter is not taken to be relative to the estate
 mkdir prod
@@ -87,7 +87,7 @@ callboard validate prod/estate.toml | labelled Error
 printf "windows-server = '2019'\nnode = [{ name = 'N1', registry = 'n1.reg' }]\n" > 'prod\estate.toml'
 echo REGEDIT4 > n1.reg
 callboard validate 'prod\estate.toml' | head -1
-#> FIX NEEDED  the configuration has 1 problem to fix; no errors and 1 warning in prod\estate.toml
+#> FIX NEEDED  1 problem in prod\estate.toml: the whole cluster can stop if N1 fails
 
 ## An export in the place of an estate is named, and none of it is quoted
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Harbor]\n"Password"="tide"\n' > n1.reg

@@ -80,7 +80,7 @@ resource = [
 ]
 END
 callboard validate estate.toml | head -1
-#> FIX NEEDED  the configuration has 1 problem to fix; no errors and 1 warning in estate.toml
+#> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
 
 ## A joiner is part of a name, and other invisible characters get a warning
 cat > estate.toml <<'END'

@@ -6,7 +6,7 @@ callboard validate e.toml | labelled Fix
 #> Fix          set replica N2 of Sales to automatic failover:
 #>                ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 #>              with this fix, Sales is back within about 25 s of a failure (simulated)
-#> Fix      set replica N2 of Sales to automatic failover:
+#> Fix      set replica N2 of Sales to automatic failover (or acknowledge CLU042, if this is intended):
 #>            ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 
 ## A witness that is offline is not to be added
@@ -43,7 +43,7 @@ done
 #> N1 is lost                                                    manual failover to N3  until you act     none
 #> N1 is lost                                forced failover to N2  until you act     possible
 #> N1 is lost                                                    manual failover to N3  until you act     none
-#> N1 is lost                                                    manual: bring it back  until you act     since last backup
+#> N1 is lost                                manual: bring it back  until you act     since last backup
 
 ## A plan does not solve an outage that a suspended partner still causes afterwards
 trio '' "$suspended"

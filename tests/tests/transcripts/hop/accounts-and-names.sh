@@ -69,6 +69,8 @@ echo "[directory]
 account = [{ name = 'SVC-SSIS' }, { name = 'DBA', member-of = ['Protected Users'] }]" >> k2d.toml
 callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | sed -n '/Kerberos settings/,/^$/p'
 #>   Kerberos settings that would work, but that Microsoft does not support for SSIS:
+#>     - set TRUSTED_FOR_DELEGATION on `ISV1$`; remove `dba` from Protected Users
+#>       whoever controls the account can then act as its users on any server; the user loses the other protections of the group
 #>     - add `MSSQLSvc/SQLV1:1433` to msDS-AllowedToDelegateTo of `svc-ssis`; register `RPCSS/ISV1` for `svc-ssis`, after removing it from any other account; remove `dba` from Protected Users
 #>       allows delegation to this SPN only; other RPC services at that name then get tickets that they cannot decrypt; the user loses the other protections of the group
 #>     - add `svc-ssis` to msDS-AllowedToActOnBehalfOfOtherIdentity of `account of SQL Server`; register `RPCSS/ISV1` for `svc-ssis`, after removing it from any other account; remove `dba` from Protected Users

@@ -159,7 +159,7 @@ for group in '' 'WEST\'; do
     callboard hop my.toml --show fixes | sed -n '1p; /^Fixes /,${/Add-AD/p; /administrator/p;}'
 done
 #> FAILS AT HOP 2  WEB1 cannot pass the user's credentials to DB1 (double hop), so Ben reaches Orders as NT AUTHORITY\ANONYMOUS LOGON
-#>              Add-ADGroupMember -Identity 'S-1-5-32-560' -Members (Get-ADComputer -Identity 'WEB1' -Server 'east.example') -Server 'west.example'
+#>              Add-ADGroupMember -Identity 'S-1-5-32-560' -Members (Get-ADComputer -Identity $account -Server 'east.example') -Server 'west.example'
 #> Next     hand the fix to a domain administrator of west.example
 #> Next     hand the fix to an administrator of Shop, with an administrator of Orders
 #> Next     hand the fix to an administrator of Shop, with an administrator of Orders

@@ -13,6 +13,7 @@ callboard report prod | labelled Verdict
 #>            callboard report prod/estate.toml
 #> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness
 #> Note         this is based on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it
+#>              the primary's log grows while a replica is down; free space was not checked
 #> name = "billing_app"
 #> missing-on = ["N2"]
 #> # Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.

@@ -322,6 +322,7 @@ with_primary N3
 #> IMPORTED, WITH GAPS  a cluster: 3 nodes, 1 role and 1 resource
 #> 3
 #> Warning  CLU042 N3/estate.toml:55: `Orders` cannot fail over automatically, because its primary `N3\SQL` has the failover mode MANUAL
+#> Fix      set replica "N3\SQL" of Orders to automatic failover (or acknowledge CLU042, if this is intended):
 
 ## The owners of an availability group stay unknown while a mode of any replica is missing
 cat > cluster.csv <<'END'
@@ -443,6 +444,11 @@ sed -n -e '/^\[cluster/,/^$/p' -e '/^\[\[resource/,$p' imported/estate.toml
 #> [[resource-type]]
 #> name = "Generic Application"
 #> deadlock-timeout = 200000
+#>
+#> [[import-warning]]
+#> could-decide = false
+#> source = "n1.json"
+#> text = "the parts that the collector did not run: quorum, networks, network_interfaces, possible_owners, checkpoints, parameters, shared_volumes, volumes, computer, services, accounts; `callboard import --collector` writes the whole script"
 
 ## A mistake of the cluster itself stays in the estate, where validate finds it
 cat > cluster.csv <<'END'

@@ -80,6 +80,7 @@ callboard report shipped:contoso
 #> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>              with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Data         if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
+#> Note         the primary's log grows while a replica is down; free space was not checked
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
@@ -90,8 +91,7 @@ callboard report shipped:contoso
 #> SQL3, the witness or site Branch is lost  automatic                none            none
 #> network "Head office LAN" fails           forced failover to SQL3  until you act   about 25 s
 #> one of 4 disks fails                      manual                   until you act   since last backup
-#> "Import service" hangs                    manual                   until you act   none
-#> ... and 2 more rows (-v)
+#> ... and 3 more rows (-v)
 #>
 #> Next         plan the fix:
 #>                callboard plan shipped:contoso --change fix
@@ -102,6 +102,7 @@ callboard report shipped:contoso
 callboard report shipped:replica-pair
 #> NOTHING TO FIX  "Replica pair" survives the loss of any one server or the witness
 #>
+#> Note         the primary's log grows while a replica is down; free space was not checked
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #>
 #> FAILURE                            RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
@@ -126,13 +127,14 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Outage   "Import service" is offline twice, for about 60 s in total
 #>          "Finance SQL Server" is offline twice, for about 50 s in total
 #>          "Documents file server" is offline for about 15 s
-#>          2 more (-v)
+#>          "Orders availability group" is offline for about 10 s
 #> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data.
 #>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #>          It was not checked whether logins, jobs and other server objects match on all replicas.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
+#>          the primary's log grows while a replica is down; free space was not checked
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
 #> Next     plan the fix:
@@ -149,7 +151,6 @@ callboard import "$PROJECT/tests/tests/exports/alma.collected.json" -o prod
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 #> Note     the replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`
-#> Skipped  1 item in the files was not imported (--show not-understood)
 #> Wrote    prod/estate.toml and 3 more files
 #>
 #> Next     see whether it would survive a failure:
@@ -173,7 +174,7 @@ callboard what-if prod lose ALMA1
 #>
 #> Next         to collect it, run the replica query on the primary and import the result:
 #>                callboard import --query -o replicas.sql
-#> Simulated from prod/estate.toml; your cluster was not touched. Assumed: 14 values. More: -v
+#> Simulated from prod/estate.toml, read on 2026-03-14; your cluster was not touched. Assumed: 14 values. More: -v
 
 ## Notes are only counted beside errors, and the reason of an accepted finding is said once
 callboard validate shipped:contoso | cut -c 1-100
@@ -203,17 +204,17 @@ callboard hop my.toml
 #> Cause    the computer account WEB1$ is not trusted for delegation (assumed)
 #> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.
 #> Fix      after these steps, Anna connects as CONTOSO\anna (simulated):
-#>          1 in AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module:
-#>              Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }
-#>          2 purge the Kerberos tickets on WEB1:
+#>          1 look up the account of Shop; if it is not WEB1$, state it as `account` and run hop again:
+#>              $account = Read-Host -Prompt 'Account, without its domain'
+#>          2 in AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module:
+#>              Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }
+#>          3 purge the Kerberos tickets on WEB1:
 #>              klist purge -li 0x3e7
-#>          3 restart the application pool of Shop on WEB1 (this interrupts its users)
-#>          4 purge the Kerberos tickets on WS1:
+#>          4 restart the application pool of Shop on WEB1 (this interrupts its users)
+#>          5 purge the Kerberos tickets on WS1:
 #>              klist purge
 #> Or       4 more options (--show fixes)
 #> Unknown  the fix rests on unread facts: the intranet zone, service accounts, the way of logging on, SPNs, aliases, enabled protocols, ports (1433 is assumed)
-#> Assumed  WEB1$ has no constrained delegation list; check:
-#>            (Get-ADComputer -Identity 'WEB1' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
 #>
 #> Next     verify the assumptions first; this writes a read-only script that collects the settings:
 #>            callboard hop my.toml --collector -o collect-chain.ps1
@@ -221,7 +222,7 @@ callboard hop my.toml
 
 ## Logs have every change in a table, and then one incident
 callboard explain shipped:logs
-#> 3 FAILOVERS  2 planned, 1 unplanned: lease timeout on N1 at 2026-03-10 14:02:19
+#> 3 FAILOVERS  2 planned, 1 unplanned: lease timeout on N1 at 2026-03-10 14:02:10
 #>
 #> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 02:10:04  Sales  N1    N2  4 s           node-stopped
@@ -274,7 +275,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines
 callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /callboard /p' > next.sh
 . ./next.sh | grep -e '^READY' -e '^WRITTEN'
-#> READY  10 steps, with an outage, can be rolled back
+#> READY  10 steps, with an outage, takes about 35 s, can be rolled back
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 grep -c '"parts"' plan.json
 #> 0

@@ -98,7 +98,7 @@ mkdir logs; callboard explain logs; callboard explain oldlogs; callboard explain
 
 ## The page has a lane for each server, and the line that proves a cause
 callboard explain shipped:logs -o history.html; grep -o 'scope="row">N.\|data-hold="[a-z]*">' history.html | tr -d '\n' | sed 's/data-hold=\|scope="row"\|"//g; s/>/ /g'; echo
-#> 3 FAILOVERS  2 planned, 1 unplanned: lease timeout on N1 at 2026-03-10 14:02:19
+#> 3 FAILOVERS  2 planned, 1 unplanned: lease timeout on N1 at 2026-03-10 14:02:10
 #> Wrote history.html; open it in a browser.
 #>  N1yes no yes no  N2no yes no yes
 grep -o '<samp>SQL Server is term[^<]*' history.html

@@ -74,7 +74,7 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; stop 14:20:00
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
-#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: failure of unknown cause at 2026-03-10 14:00:02
+#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: failure of unknown cause at 2026-03-10 14:00:00
 #> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 14:00:02  Sales  N1    N2  at least 2 s  unknown
 #> Cause    role Sales failed over from N1 to N2 and was down for at least 2 s; these lines do not say why
@@ -100,7 +100,7 @@ file a/ERRORLOG; start 01:00:00 'N1\A'; primary 01:00:09
 line 01:00:12 "A connection for availability group 'Sales' from availability replica 'N1\\A' with id  [1F] to 'N2\\A' with id [2E] has been successfully established."
 leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 told
-#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: failure of unknown cause at 2026-03-10 14:00:02
+#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: failure of unknown cause at 2026-03-10 14:00:00
 #> WHEN                 ROLE   FROM  TO    DOWNTIME      CAUSE
 #> 2026-03-10 10:00:00  Sales  N1\A  N2\A  unknown       admin-move (probable)
 #> 2026-03-10 14:00:02  Sales  N2\A  N1\A  at least 2 s  unknown
@@ -113,7 +113,7 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 told
-#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: failure of unknown cause at 2026-03-10 14:00:02
+#> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: failure of unknown cause at 2026-03-10 14:00:00
 #> WHEN                 ROLE   FROM     TO       DOWNTIME      CAUSE
 #> 2026-03-10 10:00:00  Sales  N1       unknown  unknown       admin-move (probable)
 #> 2026-03-10 14:00:02  Sales  unknown  N2       at least 2 s  unknown
@@ -147,7 +147,7 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 09:59:30 'Worker 0x1 appears to be non-yielding on Scheduler 3.'; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; line 13:59:50 'LogWriter: Operating system error 21 encountered.'; leaves 14:00:00
 told
-#> 2 FAILOVERS  1 of unknown cause, 1 unplanned: storage failure on N2 at 2026-03-10 14:00:02
+#> 2 FAILOVERS  1 of unknown cause, 1 unplanned: storage failure on N2 at 2026-03-10 14:00:00
 #> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 10:00:02  Sales  N1    N2  at least 2 s  unknown
 #> 2026-03-10 14:00:02  Sales  N2    N1  at least 2 s  storage-lost (probable)
@@ -196,7 +196,7 @@ trace 08:59:59 '[RES] SQL Server Availability Group: [hadrag] Failure detected, 
 trace 09:00:01 '[RCM] move of group Sales from N1(1) to N2(2) of type MoveType::Failover is about to succeed'
 trace 13:00:01 '[RCM] move of group Sales from N2(2) to N1(1) of type MoveType::Manual is about to succeed'
 told
-#> 2 FAILOVERS  1 planned, 1 unplanned: health check timeout on N1 at 2026-03-10 10:00:02
+#> 2 FAILOVERS  1 planned, 1 unplanned: health check timeout on N1 at 2026-03-10 09:59:59
 #> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 10:00:02  Sales  N1    N2  at least 3 s  health-check-timeout
 #> 2026-03-10 14:00:02  Sales  N2    N1  2 s           admin-move
@@ -292,7 +292,7 @@ told
 rm b/ERRORLOG; file b/ERRORLOG.1; start 01:00:00 N2; secondary 01:00:11; stop 08:00:00
 file b/ERRORLOG; start 12:00:00 N2; alive 12:00:00 08:00:00; secondary 12:00:05
 told
-#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: failure of unknown cause at 2026-03-10 10:00:02
+#> 1 FAILOVER  1 of unknown cause; 1 other incident (1 planned); shown below: failure of unknown cause at 2026-03-10 10:00:00
 #> WHEN                 ROLE   FROM     TO  DOWNTIME      CAUSE
 #> 2026-03-10 10:00:02  Sales  unknown  N1  at least 2 s  unknown
 #> Cause    role Sales failed over from another server to N1 and was down for at least 2 s; these lines do not say why
@@ -340,7 +340,7 @@ told
 #> Impact   role Sales failed over from N1 to another server
 #> Unknown  why SQL Server, the Cluster service or the whole node was frozen
 #>          when the other server took over, which can be minutes earlier: a frozen server writes its log late
-#> Note     the longest outage on record (2 s): failure of unknown cause at 2026-03-10 06:00:02
+#> Note     the longest outage on record (2 s): failure of unknown cause at 2026-03-10 06:00:00
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A replica is rehearsed as a replica, and a verb that only stands in is named as that

@@ -87,18 +87,21 @@ tail -n 1 apply.ps1 | tr -d '\r'
 grep -m 1 -F '[x]' checklist.md
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 #>
+#> Note     the page for the change board has the SHA-256 of this script:
+#>            callboard report plan.json
+#>
 #> Next     right before the change, test the cluster as it is then:
 #>          1 write the collector, and copy it to a node with apply.ps1:
 #>              callboard import --collector -o collect.ps1
 #>          2 take a fresh export there, in Windows PowerShell:
 #>              .\collect.ps1 -All
 #>          3 test that export, with the approved hash:
-#>              callboard gate plan.json --approved HASH --current EXPORT
+#>              callboard gate plan.json --approved HASH --current EXPORT --script apply.ps1
 #>          4 after a GO, preview the script on the node:
 #>              .\apply.ps1 -WhatIf
 #> The plan was simulated again; your cluster was not touched.
 #> # SIG # End signature block
-#> - [x] Node N2: Up -> Paused
+#> - [x] Before: Roles on N2: none
 echo 'Restart-Computer' >> apply.ps1
 callboard apply plan.json --backend script
 #> error: cannot write `apply.ps1`: it belongs to another plan, or was edited: choose another folder with -o
@@ -165,7 +168,7 @@ callboard apply plan.json --backend powershell --powershell ./powershell --what-
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> Nothing was changed.
 #> Step 1, preview: Drain N2
-#>   Node N2: Paused
+#>   Node N2: Up -> Paused
 
 ## A closed gate stops the hand-over, and an override opens it and is shown
 cat > now.toml <<'END'

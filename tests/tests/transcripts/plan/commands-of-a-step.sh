@@ -35,29 +35,27 @@ callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Ap
 #>          While N1 is paused or down, the whole cluster could stop if N2 or N3 fails.
 #> To do    Afterwards Role runs on N2. The plan does not move it back.
 #>          Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
-#> Time     about 8 s, not counting manual work and waits in steps 1, 2, 4, 5, 7 and 8
+#> Time     3 installations and restarts, plus resynchronization; how long that takes is not estimated
 #> #  STEP                                             HOW           INTERRUPTS  ROLLBACK
 #> 1  Drain N2                                         manual        -           resume it
-#> 2  Update and restart N2                            manual on N2  -           remove it
+#> 2  Install KB1 on N2 and restart                    manual on N2  -           uninstall KB1
 #>    wait until N2 is in sync, if it hosts a replica
 #> 3  Resume N2                                        script        -           drain it again, by hand
 #> 4  Drain N3                                         manual        -           resume it
-#> 5  Update and restart N3                            manual on N3  -           remove it
+#> 5  Install KB1 on N3 and restart                    manual on N3  -           uninstall KB1
 #>    wait until N3 is in sync, if it hosts a replica
 #> 6  Resume N3                                        script        -           drain it again, by hand
 #> 7  Drain N1                                         manual        AG (2 s)    resume it
-#> 8  Update and restart N1                            manual on N1  -           remove it
+#> 8  Install KB1 on N1 and restart                    manual on N1  -           uninstall KB1
 #>    wait until N1 is in sync, if it hosts a replica
 #> 9  Resume N1                                        script        -           drain it again, by hand
 sed '/^name = "Role"/,/^$/s/owner-node.*/owner-node = "N2"\npreferred-owners = ["N2"]/' ag3.toml > new.toml
 callboard plan ag3.toml new.toml --format checklist | grep -e 'SQL Server' -e FAILOVER -e '^Failover'
-#> Failover Cluster Manager: Roles, Role, Properties, General.
-#> - [ ] Check first. Check that the replica of AG on N2 is SYNCHRONIZED, has a short redo queue, and runs the same major version of SQL Server as the primary.
-#> Fail the availability group of the role Role over to N2: ALTER AVAILABILITY GROUP ... FAILOVER, on that node.
+#> - [ ] Before: Check that the replica of AG on N2 is SYNCHRONIZED, has a short redo queue, and runs the same major version of SQL Server as the primary.
+#> - [ ] **Do:** Owner node of Role: N1 -> N2. Fail the availability group of the role Role over to N2: ALTER AVAILABILITY GROUP ... FAILOVER, on that node.
 #> - [ ] Preferred owners of Role: SQL Server sets them again at each failover. Change the failover mode of the replicas.
-#> - [ ] Check first. Check that the replica of AG on N1 is SYNCHRONIZED, has a short redo queue, and runs the same major version of SQL Server as the primary.
-#> Fail the availability group of the role Role over to N1: ALTER AVAILABILITY GROUP ... FAILOVER, on that node.
-#> Failover Cluster Manager: Roles, Role, Properties, General.
+#> - [ ] Before: Check that the replica of AG on N1 is SYNCHRONIZED, has a short redo queue, and runs the same major version of SQL Server as the primary.
+#> - [ ] **Do:** Owner node of Role: N2 -> N1. Fail the availability group of the role Role over to N1: ALTER AVAILABILITY GROUP ... FAILOVER, on that node.
 
 ## A name with a bracket stands in a dependency by its id, and one list of alternatives stays a list
 cat > now.toml <<'END'
@@ -139,8 +137,8 @@ group-set = [{ name = 'First', groups = ['G'], startup-delay = 10 }]
 END
 sed 's/1000/3000/; s/delay = 10/delay = 30/' now.toml > new.toml
 callboard plan now.toml new.toml --format checklist | grep ': change '
-#> The setting group-set: change group-set First, startup-delay from 10 to 30.
-#> The setting group-set: change group-set First, startup-delay from 30 to 10.
+#> - [ ] **Do:** The setting group-set: change group-set First, startup-delay from 10 to 30.
+#> - [ ] **Do:** The setting group-set: change group-set First, startup-delay from 30 to 10.
 
 ## Only the steps for SSIS count as those of Microsoft's procedure
 printf '%s\n' 'Windows Registry Editor Version 5.00' '[HKEY_LOCAL_MACHINE\SOFTWARE\App]' '"Mode"="old"' > old.reg

@@ -265,6 +265,7 @@ echo "promise = [{ group = 'G', is = 'Online', within = '10min', after = 'any-on
 callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> gate
 #>   A recovery objective that is met today would be missed: G is Online within 600s after one fault.
+#>   Warning: CLU081: The cluster never restarts `App` after a failure, because its RestartAction is 0.
 #> [exit 1]
 
 ## The limit is 1,000 settings

@@ -117,7 +117,7 @@ callboard gate plan.json --approved "$hash" --current more.toml | labelled Verdi
 "$PROGRAM" report less.toml --fail-on new --format json > last.json
 cp more.toml less.toml
 callboard report less.toml --since last.json -o page.html | labelled Verdict Problem Cause
-#> FIX NEEDED  of 1 cluster, 1 has a problem that was not checked before
+#> FIX NEEDED  since last.json: of 1 cluster, 1 has a problem that was not checked before
 #> Problem  new in less.toml: Sales stays offline if N1 fails
 #> Cause    NT AUTHORITY\SYSTEM lacks permissions on N2
 #>          this may be older: the earlier report did not check it

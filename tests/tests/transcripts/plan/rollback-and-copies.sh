@@ -24,8 +24,8 @@ with "kind = 'login', missing-on"
 with "kind = 'login', disabled-on"
 #> READY  1 step, no outage, can be rolled back
 #> To do    The plan turns back on what may be off on purpose, so ask first: login "app" on N2.
-#> #  STEP                      HOW           INTERRUPTS  ROLLBACK
-#> 1  Enable login "app" on N2  manual on N2  -           disable it
+#> #  STEP                      HOW          INTERRUPTS  ROLLBACK
+#> 1  Enable login "app" on N2  T-SQL on N2  -           disable it
 callboard plan now.toml --change fix --format json | grep -oE -m 1 'ALTER LOGIN .app. DISABLE'
 #> ALTER LOGIN [app] DISABLE
 

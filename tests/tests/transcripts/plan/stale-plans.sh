@@ -126,7 +126,7 @@ callboard apply plan.json --current shipped:m2w | labelled Problem Note | head -
 take scenarios/estates/m2w.toml
 sed '/^name = "N1"/a state = "Paused"' m2w.toml | sed '/^owner-node/s/N1/N2/' > export.toml
 callboard apply plan.json --current export.toml | labelled Problem Note | head -n 1
-#> Note         the export matches the plan; next is step 5 of 6: Update and restart N1
+#> Note         the export matches the plan; next is step 5 of 6: Install KB1 on N1 and restart
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', folder = [{ path = 'C:\Kept' }, { path = 'C:\Old', grant = [] }] }]

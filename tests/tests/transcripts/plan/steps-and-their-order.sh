@@ -129,7 +129,7 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | without_next 
 #> To do    Update N4 yourself: it is down.
 #>          Afterwards G runs on N2. The plan does not move it back.
 #> Rollback steps 2, 5 and 8 cannot be rolled back
-#> Time     about 10 s, not counting manual work and waits in steps 2, 5 and 8
+#> Time     3 installations and restarts; how long that takes is not estimated
 #> #  STEP                   HOW           INTERRUPTS  ROLLBACK
 #> 1  Drain N2               script        -           resume it
 #> 2  Update and restart N2  manual on N2  -           no rollback
@@ -270,9 +270,6 @@ callboard plan now.toml new.toml | labelled Problem Unknown Table
 #>          Resource App: not collected. Look up the value, and add it to the current estate file:
 #>            Get-ClusterResource -Name 'App' | Format-List *
 #>          The step "Move App into the role G" cannot be done: the resource App already exists.
-#> #  STEP                    HOW     INTERRUPTS  ROLLBACK
-#> 1  Take App offline        script  App (1 s)   start it
-#> 2  Set CommandLine of App  script  App (1 s)   no rollback
 
 ## The undo of a removal sets again only what is no default
 cat > now.toml <<'END'

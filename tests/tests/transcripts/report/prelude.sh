@@ -16,8 +16,8 @@ resource = [
 END
 }
 
-# The text of the row of the table of failures that has this name.
-row() { callboard report estate.toml -o - | tr '\n' ' ' | sed 's/<tr/\n&/g' | grep '^<tr class="part"> *<th scope="row">\(<a[^>]*>\)\?'"$1[ <]" | sed 's/<\/tr>.*//; s/<[^>]*>/ /g; s/&quot;/"/g' | tr -s ' ' | sed 's/^ //'; }
+# The text of the row of the table of failures that has this name, or a replay of it.
+row() { callboard report estate.toml -o - | tr '\n' ' ' | sed 's/<tr/\n&/g' | sed 's/<\/tr>.*//' | grep '^<tr class="\(part\|screen-only\)">.*[> ]'"$1[ ,<]" | sed 's/<[^>]*>/ /g; s/&quot;/"/g' | tr -s ' ' | sed 's/^ //'; }
 
 # The short answer of `report` on e.toml.
 diagnose() { callboard report e.toml | labelled Verdict Caution Problem Cause Fix Risk Unknown Table Exit; }

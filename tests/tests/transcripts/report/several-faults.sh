@@ -35,7 +35,7 @@ sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
 callboard report replica-pair.toml -o week1.json > /dev/null
 callboard report moved.toml --since week1.json --fail-on new | labelled Verdict Problem Cause Exit
 callboard plan moved.toml --change fix | labelled Verdict
-#> WORSE  of 1 cluster, 1 has a new problem
+#> WORSE  since week1.json: of 1 cluster, 1 has a new problem
 #> Problem  new in Replica pair: Sales is Online on N2, but not working
 #> Cause    login "shop_app" is missing on N2
 #> [exit 1]
@@ -57,8 +57,8 @@ printf "[[server-object]]\nkind = 'login'\nname = 'shop_app'\navailability-group
 callboard report week.toml --since report-without-facts.json --fail-on new | labelled Verdict Exit
 sed -i 's/^log-backups.*/log-backups = []/' week.toml
 callboard report week.toml --since report-without-facts.json --fail-on new | labelled Verdict Problem Exit
-#> SAME  of 1 cluster, none has a new problem; 1 still needs a fix
-#> WORSE  of 1 cluster, 1 has a new problem; 1 still needs a fix
+#> SAME  since report-without-facts.json: of 1 cluster, none has a new problem; 1 still needs a fix
+#> WORSE  since report-without-facts.json: of 1 cluster, 1 has a new problem; 1 still needs a fix
 #> Problem  new in Replica pair: no replica has backed up the log of Orders in the last 24 hours (CLU076)
 #>          this may be older: another problem could have masked it in the earlier report
 #> [exit 1]
@@ -90,7 +90,7 @@ callboard report k2-before.toml | labelled Verdict Problem Cause Fix
 #> FIX NEEDED  "K2 before" does not survive the loss of N1
 #> Problem      if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
 #> Cause        SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
-#>              ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
+#>              SSIS cannot reach msdb: in its configuration file, ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
 #> Fix          set ServerName to SQLV1, then restart the SSIS service
 #>              this resolves it (simulated)
 
@@ -130,15 +130,15 @@ for name in server-is-dot two unclosed; do sed "s/k2\/MsDtsSrvr/k2\/$name/" k2.t
 changes server-is-dot.toml two.toml
 changes two.toml unclosed.toml
 changes unclosed.toml two.toml
-#> WORSE  of 1 cluster, 1 has a new problem; 1 is still broken
+#> WORSE  since week.json: of 1 cluster, 1 has a new problem; 1 is still broken
 #> Problem  new in K2: SSIS comes back on N2 with the wrong configuration if N1 fails
 #> Cause    ServerName N1 is the node N1, which does not move with SQL Server; expected SQLV1 (SSIS015)
 #> [exit 1]
-#> WORSE  of 1 cluster, 1 has a new problem
+#> WORSE  since week.json: of 1 cluster, 1 has a new problem
 #> Problem  new in K2: SSIS comes back on N2 with the wrong configuration if N1 fails
 #> Cause    "<ServerName>" is not closed (SSIS021)
 #> [exit 1]
-#> BETTER  of 1 cluster, 1 has improved; 1 is still broken
+#> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
 
 ## A restart policy is no fix for two resources of one service
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -165,15 +165,15 @@ END
 pair
 cat calls.toml >> e.toml
 for two in calls.toml e.toml; do grep -v Billing $two > one.toml; changes one.toml $two; changes $two one.toml; done
-#> WORSE  of 1 cluster, 1 has a new problem; 1 is still broken
+#> WORSE  since week.json: of 1 cluster, 1 has a new problem; 1 is still broken
 #> Problem  new in Shop: authentication fails at the hop from Front to Billing
 #> [exit 1]
-#> BETTER  of 1 cluster, 1 has improved; 1 is still broken
-#> WORSE  of 1 cluster, 1 has a new problem; 1 is still broken
+#> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
+#> WORSE  since week.json: of 1 cluster, 1 has a new problem; 1 is still broken
 #> Problem  new in Shop: 2 authentication paths fail
 #> Cause    authentication fails at the hop from Front to Billing
 #> [exit 1]
-#> BETTER  of 1 cluster, 1 has improved; 1 is still broken
+#> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
 
 ## A node that is back is only better, unless a setting has become worse too
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }, { name = "N3" }/'

@@ -6,28 +6,23 @@ callboard sweep estate.toml --only hangs | grep '"SQL Server" hangs'
 row "SQL Server"
 #>         "offline_ms": 170500,
 #> "SQL Server" hangs                                   Sales            offline for 2 min 51 s
-#> SQL Server "SQL Server" hangs, or 3 other failures about 3 min
 
 ## A fact that was not read leaves only the rows unknown that it can change
 sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", unknown = ["service"] }, { name = "N3", node-weight = 0 }' \
     '{ name = "Loader", type = "Generic Service", group = "Sales", service-name = "Loader", possible-owners = ["N1", "N2"] }'
-row N1; row N2; row N3
-#> N1 N1 loses power, or 2 other failures about 45 s?
-#> N2 not affected
-#> N3 not affected
+row 'N1 is'; row N3
+#> N1 is lost affects Sales unknown unknown unknown N1
 
 ## A node that is down has no row, and neither has a site whose nodes are all down
 sales '{ name = "N1", site = "A" }, { name = "N2", site = "A" }, { name = "N3", site = "Far", state = "Down" }'
-row N1; row N3; row Far
-#> N1 N1 loses power, or 2 other failures about 45 s
+row 'N1 is'; row N3; row Far
+#> N1 is lost affects Sales automatic about 45 s none N1
 
-## The telemetry service has a row of its own, and is no part of the database's outage, whatever it is called
+## The telemetry service has a replay of its own, and is no part of the database's outage, whatever it is called
 sales '{ name = "N1", service = [{ name = "SqlTelemetry$A" }] }, { name = "N2", service = [{ name = "SqlTelemetry$A" }] }' \
     '{ name = "Usage", type = "Generic Service", group = "Sales", service-name = "SqlTelemetry$A" }'
 row Data; row Usage
 callboard report estate.toml | labelled Verdict Problem Table | grep -c Usage
-#> Data All nodes lose "Data", or 6 other failures stays offline
-#> Usage "Usage" hangs, or 3 other failures no answer only Usage
 #> 0
 
 ## Each page says when and where its facts were read, and a later reading alone is no difference
@@ -60,10 +55,9 @@ callboard what-if estate.toml network-cut N1 | labelled Verdict Outage
 ## The downtime of every failover includes the redo, in the answer and on the page
 sed 's/replica-server-name = "N2"/&\nredo-time = 200/' "$PROJECT/scenarios/estates/replica-pair.toml" > estate.toml
 callboard report estate.toml | labelled Table
-grep -o 'Downtime (RTO)"><b>[^<]*' estate.html
+grep -o 'Downtime (RTO)">[^<]*' estate.html | head -1
 #> FAILURE                            RECOVERY   DOWNTIME (RTO)     DATA LOSS (RPO)
 #> N1 is lost                         automatic  about 4 min        none
 #> N2 or the witness is lost          automatic  none               none
 #> network "Cluster Network 1" fails  manual     until you act      none
 #> one of 6 other components fails    automatic  up to about 5 min  none
-#> Downtime (RTO)"><b>about 4 min

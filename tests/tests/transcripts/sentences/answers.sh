@@ -11,6 +11,7 @@ callboard what-if shipped:two-data-centers lose Main
 #>   20 s  N3 loses contact with N1
 #>   20 s  N3 loses contact with N2
 #> 20.6 s  N3 loses quorum
+#> 20.6 s  role "Orders" stays offline: the cluster has no quorum
 #>
 #> More: -v, or --show before,timeline,after,recovery,risks,limits
 #> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 3 values.
@@ -51,22 +52,22 @@ callboard validate shipped:k2
 take scenarios/estates/m2w.toml
 callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Ready: rolling patch in 6 steps, with an outage, can be rolled back.
-#> Change: Rolling patch, one node at a time
+#> Change: Rolling patch with KB1, one node at a time
 #> "App" is offline for about 2 s.
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
-#> Time: about 6 s, not counting manual work and waits in steps 2 and 5.
-#> Hash to approve: 014f35cd6b60481ca974e52caaa4cab6a71485654fda1e01b7ba0df9a70567ee
+#> Time: 2 installations and restarts; how long that takes is not estimated.
+#> Hash to approve: a385e3371d7ffca0a9d9859ec28bdc62ab464bb2c30bd7d109863e831defd28e
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        Afterwards G runs on N2. The plan does not move it back.
 #>
-#> STEP                     WHO     INTERRUPTS  UNDO
-#> 1 Drain N2               script  -           resume it
-#> 2 Update and restart N2  person  -           remove it, by hand
-#> 3 Resume N2              script  -           drain it again
-#> 4 Drain N1               script  App (2 s)   resume it
-#> 5 Update and restart N1  person  -           remove it, by hand
-#> 6 Resume N1              script  -           drain it again
+#> STEP                             WHO     INTERRUPTS  UNDO
+#> 1 Drain N2                       script  -           resume it
+#> 2 Install KB1 on N2 and restart  person  -           uninstall KB1, by hand
+#> 3 Resume N2                      script  -           drain it again
+#> 4 Drain N1                       script  App (2 s)   resume it
+#> 5 Install KB1 on N1 and restart  person  -           uninstall KB1, by hand
+#> 6 Resume N1                      script  -           drain it again
 #>
 #> More: -v, or --show steps,failures,order,gate,limits
 #> Simulated: each step, its failures and its rollback; your cluster was not touched. Assumed: 1 value.
@@ -76,7 +77,8 @@ callboard gate plan.json --approved "$(sed -n 's/^Hash to approve: //p' answer)"
 #> The age of the export is unknown: it records no time.
 callboard apply plan.json --backend script
 #> The script is apply.ps1, with checklist.md and ansible.yml beside it.
-#> Right before the change, test the cluster as it is then. (1) Write the collector, and copy it to a node with apply.ps1: `callboard import --collector -o collect.ps1`. (2) Take a fresh export there, in Windows PowerShell: `.\collect.ps1 -All`. (3) Test that export, with the approved hash: `callboard gate plan.json --approved HASH --current EXPORT`. (4) After a GO, preview the script on the node: `.\apply.ps1 -WhatIf`.
+#> The page for the change board has the SHA-256 of this script: callboard report plan.json
+#> Right before the change, test the cluster as it is then. (1) Write the collector, and copy it to a node with apply.ps1: `callboard import --collector -o collect.ps1`. (2) Take a fresh export there, in Windows PowerShell: `.\collect.ps1 -All`. (3) Test that export, with the approved hash: `callboard gate plan.json --approved HASH --current EXPORT --script apply.ps1`. (4) After a GO, preview the script on the node: `.\apply.ps1 -WhatIf`.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 
 ## An import names the files that it wrote
@@ -105,7 +107,7 @@ callboard hop shipped:iis-to-sql-server
 #> Assumed: "Shop" runs as the computer account; check on WEB1: & $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName
 #> Assumed: "Shop" impersonates its callers; check on WEB1: Get-WebConfiguration system.web/identity "IIS:\Sites\$(Read-Host Site)" | Format-List PSPath, Location, imp*, user*
 #> Assumed: CONTOSO\svc-sql has the SPNs of "Orders".
-#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (2) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (3) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (4) Purge the Kerberos tickets on WS1: `klist purge`.
+#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) Look up the account of "Shop"; if it is not WEB1$, state it as `account` and run hop again: `$account = Read-Host -Prompt 'Account, without its domain'`. (2) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (3) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (4) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (5) Purge the Kerberos tickets on WS1: `klist purge`.
 #>        Or: in AD, let CONTOSO\svc-sql accept delegation from WEB1$ (resource-based). Then Anna connects as CONTOSO\anna. The delegating account can then impersonate any user to every service of the target account.
 #>        Or: on WEB1, configure "Shop" to call "Orders" with its own account, and give that account access. Then Anna connects as CONTOSO\WEB1$.
 #>        Hand the fix to a domain administrator.

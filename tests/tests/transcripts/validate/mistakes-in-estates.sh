@@ -299,7 +299,7 @@ node = [{ name = 'N1' }]
 'SQL Server' = { uniform = ['2s', '1s'] }
 END
 callboard validate estate.toml | labelled Verdict Error Warning
-#> FIX NEEDED  the configuration has 1 problem to fix; no errors and 3 warnings in estate.toml
+#> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
 #> Warning  SYN003 estate.toml:4: this is not a valid timing
 #> Warning  SYN003 estate.toml:5: this is not a valid timing
 #> Warning  CLU009 estate.toml:2: `N1` is the only node, so nothing can fail over

@@ -16,7 +16,7 @@ change.client = [
 ]
 END
 #> Warning  DEL001 s.toml:5: users on C1 cannot manage packages in msdb: SSIS on `N1` cannot pass credentials to `SQL Server` (double hop)
-#> Fix      run Management Studio on that node, or connect to an SSIS service on the client computer
+#> Fix      run Management Studio on that node, or connect to an SSIS service on the client computer; through the active node it may work in practice
 
 ## Beside the right server, other servers are allowed, but not a node, the computer itself or an empty name
 configuration c.xml 'server=TCP:sqlv1.contoso.example' server=REPORTS server=192.0.2.10 server=N2 'server=(local)' 'server= '
@@ -61,9 +61,9 @@ change.node = [
 ]
 change.resource = [{ name = 'DWH', type = 'SQL Server', group = 'SQLG', virtual-server-name = 'SQLV2', instance-name = 'DWH' }]
 END
-#> Error    SSIS015 c.xml:3: `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`
+#> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`
 #> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
-#> Error    SSIS015 c.xml:4: `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
+#> Error    SSIS015 c.xml:4: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
 #> Fix      list one folder for each instance, with its network name, then restart the SSIS service
 #> Unknown  the facts needed to check 1 rule fully (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
@@ -81,8 +81,8 @@ findings s.toml --only SSIS002 --show skipped
 ## Outside the cluster, an empty entry and other values leave SSIS with the file that setup installed
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v ^Fix
-#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
-#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
 
 ## A wrong store path beside a right one is only a warning
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'

@@ -78,6 +78,7 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #>
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml
+#> FIX NEEDED  1 problem in estate.toml: service MSSQLSERVER on N2 has the startup type Manual, so replica N2 stays down after a restart (CLU048)
 #> Warning  CLU048 estate.toml:17: service `MSSQLSERVER` on `N2` has the startup type Manual, so replica `N2` stays down after a restart
 #> Fix      set the startup type of the service MSSQLSERVER on N2 to Automatic:
 key_events estate.toml reboot N2
@@ -123,6 +124,7 @@ key_events estate.toml lose Data
 #> 5.5 s role "Sales" moves to N2
 #> 5.5 s the cluster marks "Data" as failed
 #> 6 s role "Sales" has reached its failover threshold
+#> 6 s role "Sales" stays offline: "Data" fails on N2 (the node has no path to the disk)
 
 ## An idle address of an unread network is probably normal
 cat > estate.toml <<'END'

@@ -85,3 +85,4 @@ callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #>          It was not checked whether logins, jobs and other server objects match on all replicas.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
+#>          the primary's log grows while a replica is down; free space was not checked
