@@ -10,7 +10,7 @@ $Sql = @{
 }
 $QuerySeconds = 600        # the views of replicas are slow where there are many databases
 $ConfirmationMinutes = 15  # how long a check of a replica stays valid
-$StuckMinutes = [Math]::Min(5, $WaitMinutes)      # the longest wait for something that makes no progress
+$StuckMinutes = if ($WaitMinutes -lt 5) { $WaitMinutes } else { 5 }    # the longest wait for something that makes no progress
 
 function Invoke-Sql([string]$Server, [string]$Text, [switch]$IsStatement) {
     $builder = New-Object System.Data.SqlClient.SqlConnectionStringBuilder

@@ -1,6 +1,7 @@
 //! How long the logs of a cluster last: as it is, and after the loss of each replica.
 
 use callboard_sim::impact::headroom::HeldLog;
+use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::world::World;
@@ -23,6 +24,20 @@ impl Outlook {
         let mut after_loss = after_each_loss(estate, world, hosts);
         after_loss.retain(|one| !now.contains(one));
         Outlook { now, after_loss }
+    }
+
+    /// Returns the first log that is full within `tolerable-absence` after one of these nodes is lost.
+    pub(crate) fn short_without(&self, estate: &Estate, lost: NodeSet) -> Option<&HeldLog> {
+        let tolerable = estate.assumptions.time(Assumption::TolerableAbsence);
+        let is_lost = |name: &String| {
+            let mut own = estate.replicas.pairs().filter(|(_, one)| one.server_name == *name);
+            own.any(|(id, _)| estate.replica_nodes(id).difference(lost).is_empty())
+        };
+        let is_new = |name: &&String| self.now.iter().all(|held| !held.absent.contains(*name));
+        self.after_loss.iter().find(|held| {
+            held.headroom.as_ref().is_some_and(|one| one.shorter_than(tolerable).next().is_some())
+                && held.absent.iter().filter(is_new).any(is_lost)
+        })
     }
 
     pub(crate) fn most_urgent(&self) -> Option<&HeldLog> {

@@ -21,7 +21,7 @@ use crate::progress::ProgressLine;
 use crate::text::phrases::quote_argument;
 use crate::{answer, cluster_exports, inputs, render};
 
-/// Make an estate from the exports of a real cluster
+/// Turn the exports of a real cluster into an estate: a TOML file that describes it
 ///
 /// It reads any mix of: the file of collect.ps1; the output of Get-Cluster* as text, CSV, JSON or CLIXML;
 /// cluster.exe listings; registry exports; SSIS configuration files; LDIF, setspn, Get-AD* and SharpHound;

@@ -137,7 +137,7 @@ impl EstateReportV1 {
         answer.unknown.extend(collect_unknown_facts(sweep_summary, &parts));
         let data = DataLossRiskV1::from_sweep(swept, is_uncertain, &mut answer);
         let failures = single_failures::list(&checkup.exam, swept, &parts, data.is_uncertain, recoveries);
-        answer.table = recovery_table::draw(&checkup.exam, estate, &failures);
+        answer.table = recovery_table::draw(&checkup.exam, estate, &failures, &outlook);
         let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table);
         let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
         EstateReportV1 {

@@ -2,29 +2,33 @@
 
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
+use callboard_sim::verdict::diagnosis::lost_nodes;
 
 use super::design_limits::describe_condition;
 use super::replay::FailureTimelineV1;
 use crate::analysis::checkup::Exam;
 use crate::analysis::fault_recoveries::KeyStep;
+use crate::analysis::headroom::Outlook;
 use crate::analysis::single_failures::{DataRisk, FailureRow, RecoveryMode};
 use crate::answer::checkup::name_loss;
 use crate::answer::phrases::wording::format_node;
 use crate::json::answer::TableV1;
 use crate::text::count_with_noun;
+use crate::text::headroom::name_absent;
 use crate::text::phrases::{join_list, name_few, quoted_name, rough_duration, whole_duration};
 
 type Row<'a> = FailureRow<'a, FailureTimelineV1>;
 
 /// `estate` is the model of the sweep.
-pub(super) fn draw(exam: &Exam, estate: &Estate, rows: &[Row<'_>]) -> TableV1 {
+pub(super) fn draw(exam: &Exam, estate: &Estate, rows: &[Row<'_>], outlook: &Outlook) -> TableV1 {
     let cells = |row: &Row<'_>| {
         vec![
             describe_failures(exam, estate, row),
             describe_recovery(estate, row.recovery),
-            describe_downtime(row),
+            describe_downtime(row) + &describe_short_log(&exam.estate, row, outlook).unwrap_or_default(),
             describe_data(row.data),
         ]
     };
@@ -83,6 +87,15 @@ fn describe_downtime(row: &Row<'_>) -> String {
         RecoveryMode::Unknown => "unknown".to_owned(),
         _ => "until you act".to_owned(),
     }
+}
+
+/// A failure that heals by itself still stops the writes later, when the log is full.
+fn describe_short_log(estate: &Estate, row: &Row<'_>, outlook: &Outlook) -> Option<String> {
+    let lost = row.losses.iter().fold(NodeSet::EMPTY, |all, fault| all.union(lost_nodes(estate, fault)));
+    let held = outlook.short_without(estate, lost).filter(|_| row.recovery == RecoveryMode::Automatic)?;
+    let headroom = held.headroom.as_ref()?;
+    let whose = if row.losses.len() > 1 { format!(" without {}", name_absent(held)) } else { String::new() };
+    Some(format!("; log full in {}{whose}", headroom.describe_time(headroom.time()?)))
 }
 
 fn describe_data(risk: DataRisk) -> String {

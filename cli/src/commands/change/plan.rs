@@ -42,7 +42,7 @@ use crate::{answer, inputs, render};
 
 const SSIS_HEADING: &str = "With --change ssis, unless the export shows it";
 
-/// Find and rehearse the steps from one estate to another
+/// Plan a fix, rolling patch, DR test or other change
 ///
 /// Each step is simulated with its interruption, its failures and its rollback. `-o plan.json` saves the plan for
 /// `apply` and `gate`. The exit code is 1 if a safety check blocks the plan.

@@ -4,7 +4,7 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use super::{join_with_and, procedure, setting_changes};
+use super::{join_with_and, procedure};
 use crate::json::plan::{ScriptConditionV1, SimulatedPlanStepV1};
 use crate::plan::commands::packages::call_with_folders;
 use crate::plan::planner::Plan;

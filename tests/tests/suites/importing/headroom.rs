@@ -179,7 +179,8 @@ fn the_page_of_a_plan_has_the_time_among_its_risks() {
 fn maxsize_comes_before_the_disk() {
     let limit = "the log of Orders reaches its MAXSIZE of 60 GB";
     let time = "after about 2 h (75 min at the peak rate)";
-    assert!(!capped(20).reports(&[limit], &[time]).contains("L:"));
+    let cells = ["s; log full in about 2 h", "none; log full in about 2 h without N2"];
+    assert!(!capped(20).reports(&[limit], &[time, cells[0], cells[1]]).contains("L:"));
     let plan = capped(20).says("plan @all.json --change patch", &["READY", time, "First raise the MAXSIZE"]);
     assert_eq!(labelled(&plan, &["Warning"]).matches(limit).count(), 1, "{plan}");
 }

@@ -175,10 +175,10 @@ sed -i '/^name = "N2"/a state = "Paused"' e.toml
 callboard what-if e.toml lose N1 | labelled Cause
 
 #> Cause    N1 is down, and no replica of Sales takes over: N2 is paused
-## An Agent that was taken offline is a warning
+## An Agent that was taken offline is a problem
 callboard example second-node -o e.toml > log
 sed -i '/^type = "SQL Server Agent"/a state = "Offline"' e.toml
-callboard report e.toml | labelled Warning
+callboard report e.toml | labelled Verdict Problem
 #>
 
 ## `hop` answers for clustered SSIS in a cluster without SQL Server, whose configuration was not read
