@@ -28,7 +28,7 @@ Open-Week 4 desired
 Assert-Said (Invoke-Job job) '^1 .*CLU: no result.*retire CLU'
 Add-Content job/servers.txt 'retire clu'
 Open-Week 5 desired
-Assert-Said (Invoke-Job job) '^0 .*SAME of 1 cluster'
+Assert-Said (Invoke-Job job) '^0 .*SAME since \S+ of 1 cluster'
 
 # A history without history.txt goes on for the servers that wrote it, and for no others.
 New-Job passed

@@ -67,7 +67,7 @@ callboard explain CLU043
 const PARTS: &str = "
 ## Parts of the collector
 
-A part that fails makes the report UNKNOWN only where it could decide. Otherwise it is listed under `Not checked`.
+A part that fails makes the report UNKNOWN only if its facts could change the verdict. Otherwise it is listed under `Not checked`.
 So is a part that could decide and did not run, because its block was deleted or the collector is older.
 
 | Part | Facts | Could decide |
