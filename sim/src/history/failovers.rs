@@ -272,6 +272,11 @@ impl FailoverLog {
     pub(crate) fn completed_and_pending_failovers(&self, estate: &Estate, world: &World) -> Vec<Failover> {
         let awaited = AvailabilityGroupView::all(estate, world).filter_map(|view| {
             let RecoveryProcedure { replica, action, can_lose_data, .. } = view.recovery_procedure()?;
+            // A replica without a network serves nobody, but a clustered instance elsewhere can still be started.
+            if !view.has_node_left(replica) && view.group.replicas.iter().any(|one| view.has_node_left(*one))
+            {
+                return None;
+            }
             let kind = match action {
                 RecoveryAction::StartRole => return None,
                 RecoveryAction::PlannedFailover => FailoverKind::Planned,

@@ -38,5 +38,6 @@ Stop-ClusterResource SSIS; Rename-Item S:\SSIS Away; Start-ClusterResource SSIS;
 Invoke-Apply 1 'event 272'
 
 Set-Content S:\Packages\New.dtsx ''
-Invoke-Apply 3010 'move all files out' -Undo
-Invoke-Apply 1 'not empty' -Undo -Done
+Invoke-Apply 3010 '(?s)move them out.*New.dtsx' -Undo
+Invoke-Apply 3010 '(?s)move them out.*New.dtsx' -Undo -Done
+Assert-Same (Test-Path S:\Packages\New.dtsx) True

@@ -180,8 +180,7 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
             targets.sort_by_key(|(node, edits)| (!are_near(estate, owner, *node), edits.len()));
             let targets =
                 targets.into_iter().take(MAX_TARGETS).map(|(_, edits)| [edits, policy.clone()].concat());
-            let of_owner = (!lost.contains(owner)).then(|| for_former_owner(estate, role));
-            of_owner.into_iter().chain([policy.clone()]).chain(targets).collect()
+            [policy.clone()].into_iter().chain(targets).collect()
         }
         // These follow from facts, which have corrections of their own.
         (
@@ -194,17 +193,6 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
             | Damage::DataLoss,
         ) => Vec::new(),
     }
-}
-
-/// A failed adapter drives a role from its owner at once. That node is then the one that should take over.
-fn for_former_owner(estate: &Estate, role: GroupId) -> Vec<Fix> {
-    let group = &estate.groups[role];
-    let flaws =
-        group.resources.iter().flat_map(|id| estate.resources[*id].flaws.iter().map(|flaw| (*id, flaw)));
-    flaws
-        .filter(|(_, flaw)| flaw.node == group.owner_node && flaw.kind == FlawKind::AdapterFailed)
-        .map(|(resource, flaw)| Fix::of_flaw(estate, resource, flaw))
-        .collect()
 }
 
 pub(crate) fn for_gaps(estate: &Estate, replica: ReplicaId) -> Vec<Fix> {

@@ -61,7 +61,7 @@ fn summarize(plan: &PlanV1) -> String {
 }
 
 /// Returns the time of a plan that waits for no person, update or copy.
-pub(super) fn fixed_time(plan: &PlanV1) -> Option<Millis> {
+fn fixed_time(plan: &PlanV1) -> Option<Millis> {
     let is_timed = |step: &SimulatedPlanStepV1| step.is_timed() && !step.is_manual();
     plan.steps.iter().all(is_timed).then(|| Millis::seconds(plan.steps.iter().map(|step| step.seconds).sum()))
 }

@@ -138,7 +138,10 @@ fn add_approval(
     answer.add(change.weighing(shown_if(document.steps.len() > 1 && !is_announced)));
     let time = Statement::new(LabelV1::Time, document.describe_total_time());
     let has_time = document.steps.iter().any(|step| !step.is_manual());
-    answer.add(time.weighing(shown_if(has_time && headline::fixed_time(document).is_none())));
+    // The line of the outage names a copy of packages.
+    let waits =
+        document.steps.iter().any(|step| step.is_manual() || !step.is_timed() && !step.copies_packages);
+    answer.add(time.weighing(shown_if(has_time && waits)));
     if !document.phases.is_empty() {
         add_stored(answer, LabelV1::Note, document.other_orders.first());
     }

@@ -2,8 +2,9 @@
 //! `AG-63`).
 
 use super::AvailabilityGroupView;
+use crate::model::availability_group::ReplicaInstance;
 use crate::model::ids::ReplicaId;
-use crate::world::ResourceState;
+use crate::world::{Machine, ResourceState};
 
 /// The manual steps that bring an availability group online with the SQL Server instances that are running
 /// now.
@@ -39,6 +40,19 @@ impl AvailabilityGroupView<'_> {
         (replica != self.primary(), !self.has_all_commits(replica), gets_no_data, lag.is_none(), lag)
     }
 
+    /// Returns whether a node with the data of a replica is on, and has a network.
+    pub(crate) fn has_node_left(self, replica: ReplicaId) -> bool {
+        let mut nodes = self.estate.replica_nodes(replica);
+        // A recovery can add a node to the possible owners.
+        if let ReplicaInstance::Clustered(instance) = self.estate.replicas[replica].instance {
+            nodes = nodes.union(self.estate.resources[instance].checked_on.folders);
+        }
+        nodes.iter().any(|node| {
+            self.world.nodes[node].machine == Machine::On
+                && self.world.links.reaches_outside(&self.estate.cluster, node)
+        })
+    }
+
     /// Returns the manual steps that bring the availability group online; `None` if it is online already, or
     /// if no instance could take it.
     pub fn recovery_procedure(self) -> Option<RecoveryProcedure> {
@@ -58,11 +72,8 @@ impl AvailabilityGroupView<'_> {
         };
         let usable = self.group.replicas.iter().copied().filter(is_usable);
         // Clients can't reach a replica whose network is down, however complete its data is.
-        let is_unreachable = |replica| {
-            let node = self.replica_node(replica);
-            !self.world.links.reaches_outside(&self.estate.cluster, node)
-                || self.world.lacks_client_interface(self.estate, node)
-        };
+        let is_unreachable =
+            |replica| self.world.lacks_client_interface(self.estate, self.replica_node(replica));
         // A GRANT is a smaller price than any loss of data.
         let needs_grant = |replica: ReplicaId| {
             !self.estate.replicas[replica].grants_cluster_permissions(&self.estate.assumptions)

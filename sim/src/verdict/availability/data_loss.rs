@@ -4,12 +4,11 @@ use std::collections::BTreeMap;
 
 use super::effects::{groups_with_data_at_risk, worst_failovers};
 use crate::decisions::availability::AvailabilityGroupView;
-use crate::model::availability_group::{DataLoss, ReplicaInstance};
+use crate::model::availability_group::DataLoss;
 use crate::model::estate::Estate;
-use crate::model::ids::{GroupId, NodeSet, ReplicaId, ResourceId};
+use crate::model::ids::{GroupId, ResourceId};
 use crate::run::Run;
 use crate::verdict::recovery::roles_that_keep_data;
-use crate::world::Machine;
 
 /// Returns the worst data loss of each availability group that failed over in a run, or that is down at its
 /// end. For one that is down, it is the loss of its best recovery if no failed component returns.
@@ -25,7 +24,7 @@ pub fn worst_data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataL
     for view in AvailabilityGroupView::all(estate, &run.last) {
         if !run.last.serving(estate, view.group.resource)
             && !has_complete_survivor(view)
-            && view.group.replicas.iter().any(|one| has_node_left(view, *one))
+            && view.group.replicas.iter().any(|one| view.has_node_left(*one))
         {
             losses.entry(view.group.resource).or_insert(DataLoss::Possible { estimate: None });
         }
@@ -51,25 +50,7 @@ pub fn worst_data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataL
 
 /// Returns whether a replica with all the data has a node left. Without one, no recovery needs to be simulated.
 fn has_complete_survivor(view: AvailabilityGroupView<'_>) -> bool {
-    view.group.replicas.iter().any(|one| view.has_all_commits(*one) && has_node_left(view, *one))
-}
-
-fn has_node_left(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> bool {
-    nodes_with_data(view, replica).iter().any(|node| {
-        view.world.nodes[node].machine == Machine::On
-            && view.world.links.reaches_outside(&view.estate.cluster, node)
-    })
-}
-
-fn nodes_with_data(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> NodeSet {
-    let nodes = view.estate.replica_nodes(replica);
-    match view.estate.replicas[replica].instance {
-        ReplicaInstance::StandAlone(_) => nodes,
-        // A recovery can add a node to the possible owners.
-        ReplicaInstance::Clustered(instance) => {
-            nodes.union(view.estate.resources[instance].checked_on.folders)
-        }
-    }
+    view.group.replicas.iter().any(|one| view.has_all_commits(*one) && view.has_node_left(*one))
 }
 
 /// Returns the role of a group, after that of a failover cluster instance which is its primary and is down.

@@ -6,7 +6,9 @@
 use super::grid::{Grid, is_meant_for};
 use crate::decisions::availability::fitness::Unfitness;
 use crate::impact::readiness::{Listing, Objection, Readiness};
+use crate::impact::services;
 use crate::model::estate::Estate;
+use crate::model::flaw::FlawKind;
 use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use crate::verdict::ResourceFailure;
 use crate::world::reason::Reason;
@@ -59,6 +61,23 @@ pub(super) fn find(estate: &Estate) -> Vec<UnfitTarget> {
             if all.len() == first {
                 all.extend(failure.map(|obstacle| UnfitTarget { role, node, obstacle, objection: None }));
             }
+        }
+    }
+    // A failed adapter drives a role from its owner at once, which then is a target like the others.
+    for role in estate.groups.ids().filter(|role| !services(estate, *role).is_empty()) {
+        let node = grid.world().groups[role].owner;
+        let own = estate
+            .flaws_of(role)
+            .filter(|(_, flaw)| flaw.node == node && flaw.kind == FlawKind::AdapterFailed);
+        for (resource, flaw) in own {
+            let objection = Objection::Flaw(resource, flaw.clone());
+            let obstacle = to_obstacle(estate, objection.clone(), None);
+            all.extend(obstacle.map(|obstacle| UnfitTarget {
+                role,
+                node,
+                obstacle,
+                objection: Some(objection),
+            }));
         }
     }
     all

@@ -60,8 +60,8 @@ callboard sweep export.json --only witness | sed -n '1p; /is [Pp]aused/p'
 callboard plan shipped:ssis-same-role shipped:ssis-before --override test -o plan.json | labelled Change Outage
 callboard apply plan.json | labelled Outage
 #> Change   Change the node N1, the node N2 and the role SQLG (removes SSIS; changes 11 settings)
-#> Outage   SSIS is offline for about 20 s
-#> Outage   SSIS is offline for about 20 s
+#> Outage   SSIS is offline for about 20 s, plus the time to copy the packages
+#> Outage   SSIS is offline for about 20 s, plus the time to copy the packages
 
 ## After the change, `gate` asks for no script
 hash=$(callboard plan shipped:tutorial/before.json --change fix -o plan.json | awk '/^Approve/ { print $2 }')
@@ -179,7 +179,9 @@ callboard what-if e.toml lose N1 | labelled Cause
 callboard example second-node -o e.toml > log
 sed -i '/^type = "SQL Server Agent"/a state = "Offline"' e.toml
 callboard report e.toml | labelled Verdict Problem
-#>
+#> BROKEN NOW  "Second node" has 1 active problem, and 1 more in its configuration
+#> Problem  broken now: "SQL Server Agent" of role Ledger is offline
+#> Problem  Ledger stays offline if SQL1 fails
 
 ## `hop` answers for clustered SSIS in a cluster without SQL Server, whose configuration was not read
 cat > e.toml <<'END'

@@ -275,7 +275,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines
 callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /callboard /p' > next.sh
 . ./next.sh | grep -e '^READY' -e '^WRITTEN'
-#> READY  10 steps, with an outage, takes about 35 s, can be rolled back
+#> READY  10 steps, with an outage, can be rolled back
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 grep -c '"parts"' plan.json
 #> 0

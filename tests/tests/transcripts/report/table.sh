@@ -6,12 +6,14 @@ callboard sweep estate.toml --only hangs | grep '"SQL Server" hangs'
 row "SQL Server"
 #>         "offline_ms": 170500,
 #> "SQL Server" hangs                                   Sales            offline for 2 min 51 s
+#> one of 6 other components fails affects Sales automatic up to about 3 min none Network of N1 Network of N2 SQL Server Cluster service of N1 IP SQLV1
 
 ## A fact that was not read leaves only the rows unknown that it can change
 sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", unknown = ["service"] }, { name = "N3", node-weight = 0 }' \
     '{ name = "Loader", type = "Generic Service", group = "Sales", service-name = "Loader", possible-owners = ["N1", "N2"] }'
 row 'N1 is'; row N3
 #> N1 is lost affects Sales unknown unknown unknown N1
+#> N2, N3 or the witness is lost automatic none unknown N2 N3
 
 ## A node that is down has no row, and neither has a site whose nodes are all down
 sales '{ name = "N1", site = "A" }, { name = "N2", site = "A" }, { name = "N3", site = "Far", state = "Down" }'
@@ -23,6 +25,8 @@ sales '{ name = "N1", service = [{ name = "SqlTelemetry$A" }] }, { name = "N2", 
     '{ name = "Usage", type = "Generic Service", group = "Sales", service-name = "SqlTelemetry$A" }'
 row Data; row Usage
 callboard report estate.toml | labelled Verdict Problem Table | grep -c Usage
+#> disk Data is lost affects Sales manual until you act since last backup Data
+#> Other replays Usage
 #> 0
 
 ## Each page says when and where its facts were read, and a later reading alone is no difference
@@ -61,3 +65,4 @@ grep -o 'Downtime (RTO)">[^<]*' estate.html | head -1
 #> N2 or the witness is lost          automatic  none               none
 #> network "Cluster Network 1" fails  manual     until you act      none
 #> one of 6 other components fails    automatic  up to about 5 min  none
+#> Downtime (RTO)">about 4 min

@@ -57,7 +57,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: 2 installations and restarts; how long that takes is not estimated.
-#> Hash to approve: a385e3371d7ffca0a9d9859ec28bdc62ab464bb2c30bd7d109863e831defd28e
+#> Hash to approve: 5d4aa9b80637f2e7246308688d551532763acf6d67c7ccb9c13c0475e08c970c
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        Afterwards G runs on N2. The plan does not move it back.
 #>
