@@ -217,7 +217,7 @@ impl CallChainDescriber<'_> {
             format!("CredSSP cannot identify {to} with Kerberos, because {reason}")
         } else if Some(hop) < self.outcome.stopped_at_hop {
             format!(
-                "{from} logs on to {to} with NTLM, because {reason}; NTLM credentials cannot be delegated"
+                "{from} logs on to {to} with NTLM, because {reason}; NTLM cannot be delegated"
             )
         } else {
             format!("{from} cannot use Kerberos for {to}, because {reason}")

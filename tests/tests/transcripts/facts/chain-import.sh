@@ -123,7 +123,7 @@ causes shop
 #>       "verdict": "as-user",
 #>       "verdict": "anonymous",
 #>       "causes": [
-#>         "Client Anna logs on to \"Shop\" with NTLM, because no account has the SPN HTTP/shop.contoso.example (assumed); NTLM credentials cannot be delegated.",
+#>         "Client Anna logs on to \"Shop\" with NTLM, because no account has the SPN HTTP/shop.contoso.example (assumed); NTLM cannot be delegated.",
 #>         "The computer account WEB1$ may delegate with \"Kerberos only\", and has no ticket for the user: the user logged on with NTLM."
 #>       ],
 
