@@ -5,6 +5,7 @@ Every answer is checked. Without --program, the release build is made first.
 """
 
 import argparse
+import json
 import os
 import shutil
 import statistics
@@ -45,6 +46,17 @@ class ClusterWithoutLogins(fleet.Cluster):
 
     def objects(self, server: str) -> list[fleet.Row]:
         return [row for row in super().objects(server) if server == self.primary or row[3] not in self.lost]
+
+
+class ClusterWithDisabledLogins(ClusterWithoutLogins):
+    """The secondary has those logins, but they are disabled."""
+
+    def objects(self, server: str) -> list[fleet.Row]:
+        rows = fleet.Cluster.objects(self, server)
+        for row in rows:
+            if server != self.primary and row[3] in self.lost:
+                row[1] = "disabled"
+        return rows
 
 
 class ClusterWithDatabases(fleet.Cluster):
@@ -130,6 +142,16 @@ class Bench:
         fleet.write([ClusterWithoutLogins(count)], self.folder / f"logins{count}", "flat")
         return Call(f"plan logins{count} --change fix", f"READY  {count} steps")
 
+    def disabled_logins(self, count: int) -> dict[str, Call]:
+        name = f"disabled{count}"
+        fleet.write([ClusterWithDisabledLogins(count)], self.folder / name, "flat")
+        plan = f"plan {name} --change fix"
+        ready = f"READY  {count} steps"
+        self.measure(Call(f"{plan} -o {name}.json", ready))
+        approved = json.loads((self.folder / f"{name}.json").read_bytes())["hash"]
+        gate = Call(f"gate {name}.json --current {name} --approved {approved}", "GO  the export matches")
+        return {"plan": Call(plan, ready), "gate": gate}
+
     def space(self, groups: int) -> None:
         calls = []
         for has_space, expected in [(True, "stop after about"), (False, "free space was not checked")]:
@@ -180,6 +202,9 @@ def main() -> None:
                     bench.compare("30 clusters / earlier release", call, earlier, 0.5)
             elif work == "logins":
                 bench.compare("500 logins / 50", bench.logins(500), bench.logins(50), 15)
+                few = bench.disabled_logins(30)
+                for title, call in bench.disabled_logins(300).items():
+                    bench.compare(f"{title}, 300 disabled / 30", call, few[title], 15)
             elif work == "space":
                 bench.space(1)
                 bench.space(10)

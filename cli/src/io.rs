@@ -9,6 +9,7 @@ use callboard_validator::files::Files;
 
 use crate::disk::{CachedInput, DiskFiles};
 use crate::notices::{Notice, NoticeKind, PendingNotices};
+use crate::progress::ProgressClock;
 
 /// All input and output that a command may use, so that tests can substitute it.
 pub struct Io<'a> {
@@ -46,6 +47,9 @@ pub struct Io<'a> {
     /// The notices that wait for the answer. With `None`, each goes to standard error at once.
     #[doc(hidden)]
     pub notices: Option<PendingNotices>,
+    /// The clock of the progress line.
+    #[doc(hidden)]
+    pub progress: ProgressClock,
 }
 
 impl<'a> Io<'a> {
@@ -75,6 +79,7 @@ impl<'a> Io<'a> {
             shown: Arc::default(),
             answer_file: std::env::var_os("CALLBOARD_ANSWER_HTML").map(Into::into),
             notices: None,
+            progress: ProgressClock::default(),
         }
     }
 
@@ -99,6 +104,7 @@ impl<'a> Io<'a> {
             shown: Arc::default(),
             answer_file: None,
             notices: None,
+            progress: ProgressClock::default(),
         }
     }
 

@@ -196,6 +196,12 @@ impl Command {
         done
     }
 
+    /// Returns whether the command waits for a person or a script, so that only its named phases show progress.
+    fn shares_terminal(&self) -> bool {
+        matches!(self, Command::New(_) | Command::Lesson(_) | Command::Serve(_))
+            || matches!(self, Command::Apply(args) if args.starts_script())
+    }
+
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
         match self {
             Command::Example(args) => commands::example::run(args, io),
@@ -249,7 +255,14 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
         }
     };
     let files = if cli.command.handles_output_option() { cli.files.without_output() } else { cli.files };
-    let done = files.run_command(&|io| cli.command.run_with_notices(io), io);
+    let may_be_typed = io.asked.is_some() && arguments.iter().any(|word| word == disk::STANDARD_INPUT);
+    let run_with_progress = |io: &mut Io<'_>| {
+        if !may_be_typed && !cli.command.shares_terminal() {
+            io.progress.await_answer();
+        }
+        cli.command.run_with_notices(io)
+    };
+    let done = files.run_command(&run_with_progress, io);
     done.and_then(|exit| cli.command.finish(io).map(|()| exit)).unwrap_or_else(|error| {
         match error {
             Error::ClosedPipe => Exit::CouldNot,

@@ -146,6 +146,16 @@ pub fn simulate_from_state(
     what_if: &WhatIfSequence,
     choices: &mut impl Choices,
 ) -> Result<WhatIfSequenceOutcome, MissedStartError> {
+    observe_from_state(initial, what_if, choices, |_| {})
+}
+
+/// Like [`simulate_from_state`], and calls `on_state` with every state, including the first and the last.
+pub(crate) fn observe_from_state(
+    initial: InitialState,
+    what_if: &WhatIfSequence,
+    choices: &mut impl Choices,
+    mut on_state: impl FnMut(&World),
+) -> Result<WhatIfSequenceOutcome, MissedStartError> {
     let mut world = initial.into_world_with_script(&what_if.scenario);
     let waits = |line: u16| {
         what_if.turns.iter().any(|turn| turn.start == BatchStartTime::Settled && turn.lines.contains(&line))
@@ -155,6 +165,7 @@ pub fn simulate_from_state(
     let (mut before, mut starts) = (None, Vec::new());
     loop {
         start_ready_batches(what_if, &mut simulation.world, &mut starts)?;
+        on_state(&simulation.world);
         if before.is_none() && is_script_step_next(&simulation.world) {
             before = Some(simulation.world.clone());
         }

@@ -21,6 +21,7 @@ use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
 use crate::analysis::ssis_after_run::taken_over;
+use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::plan::{PlanV1, WarningWeight};
 use crate::text::phrases::{capitalize, quote_argument, quoted_name};
@@ -35,6 +36,8 @@ pub(crate) struct Stated<'a> {
     pub(crate) new_findings: &'a [Finding],
     /// The problems before the first step. Without them, the answer names the first error.
     pub(crate) checkup: Option<&'a Checkup>,
+    /// Those problems in words, if the caller has them already.
+    pub(crate) problems: Option<&'a ProblemsV1>,
 }
 
 pub(crate) fn what_if_answer(
@@ -43,7 +46,7 @@ pub(crate) fn what_if_answer(
     outcome: &WhatIfSequenceOutcome,
     assessment: &Assessment,
     ways_out: &WaysOut,
-    Stated { report, new_findings, checkup }: Stated<'_>,
+    Stated { report, new_findings, checkup, problems }: Stated<'_>,
 ) -> Answer {
     let (scenario, findings) = (&chain.scenario, &report.findings[..]);
     let script = chain.script(&outcome.starts);
@@ -91,7 +94,7 @@ pub(crate) fn what_if_answer(
         let targets = Vec::from_iter(script.iter().map(|step| step.action.target().0));
         let harms =
             RunHarms::new(estate, assessment, &outcome.run.last).acting_on(estate, &targets, &affected_roles);
-        checkup::add_to_run(&mut answer, path, checkup, &harms);
+        checkup::add_to_run(&mut answer, path, checkup, problems, &harms);
     } else {
         // The error that explains the harm of this run outweighs the others.
         older.sort_by_key(|finding| victim_of_finding(estate, finding, effects).is_none());

@@ -164,12 +164,6 @@ pub(crate) fn import_in_memory(files: &[(String, FileNameOrigin)], io: &Io<'_>) 
     Ok(failures::explain(import::import(io.files.as_ref(), files, &options, &|_| Ok(None))?))
 }
 
-/// Imports a path in memory and returns the importer's notes, such as its warnings. They are empty if the
-/// path is not an export of a cluster.
-pub(crate) fn read_import_notes(path: &Path, io: &mut Io<'_>) -> Result<import::Notes, Error> {
-    Ok(import_if_export(path, io)?.map(|(_, imported)| imported.notes).unwrap_or_default())
-}
-
 /// Returns true if the bytes are in a format that `import` recognizes.
 pub(crate) fn is_recognized_export(bytes: &[u8]) -> bool {
     let file = MemoryFiles([(String::new(), bytes.to_vec())].into());

@@ -128,7 +128,10 @@ fn warn_about_unrecognized_input(report: &Report, estate: &Estate, io: &mut Io<'
 
 /// Reads an estate, or the exports of a cluster, into the editable form that change plans work on.
 fn read_editable_estate(path: &Path, io: &mut Io<'_>) -> Result<ClusterDescription, Error> {
-    let name = inputs::resolve_estate(path, io)?;
+    read_description(inputs::resolve_estate(path, io)?, io)
+}
+
+fn read_description(name: String, io: &mut Io<'_>) -> Result<ClusterDescription, Error> {
     read_estate(&name, io)?;
     ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })
 }

@@ -153,7 +153,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         write::check_writable(file, args.force)
             .map_err(|why| Error::Unwritable { name: portable_file_name(file), why })?;
     }
-    let sweep = run_sweep(args, path, &estate, &report, io)?;
+    let mut sweep = run_sweep(args, path, &estate, &report, io)?;
+    sweep.recoveries = sweep_recoveries::find(&sweep.vocabulary, &sweep.availability_groups.downtimes);
     let saved = match &args.counterexample {
         Some(first) => {
             let files: Vec<PathBuf> = (0..sweep.examples.len())
@@ -261,7 +262,8 @@ fn run_sweep(
     let groups = AvailabilityGroupSweep::run(&vocabulary, &settings, &io.stop);
     let chains = CallChainSweep::run(&vocabulary, &settings, &io.stop);
     Ok(SweepResult {
-        recoveries: sweep_recoveries::find(&vocabulary, &groups.downtimes),
+        // Only `sweep` shows these. A report takes its recoveries from its replays.
+        recoveries: groups.downtimes.iter().map(|_| None).collect(),
         what_if_steps: steps_that_break_first_promise(&vocabulary.estate, &found, &examples),
         path,
         classes,

@@ -200,7 +200,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let requested = requested_actions(&verbs, &chain, &outcome);
     let build_answer = |assessment| {
         let ways_out = WaysOut::of_what_if(&chain, &outcome, assessment);
-        let stated = Stated { report: &report, new_findings: &new_findings, checkup: checkup.as_ref() };
+        let stated = Stated {
+            report: &report,
+            new_findings: &new_findings,
+            checkup: checkup.as_ref(),
+            problems: None,
+        };
         let mut answer = what_if_answer(&name, &chain, &outcome, assessment, &ways_out, stated);
         patch_plan.iter().for_each(|plan| add_patch_plan(&mut answer, plan));
         saved.iter().for_each(|(path, passes)| add_saved_scenario(&mut answer, path, *passes));

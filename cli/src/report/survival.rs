@@ -16,6 +16,7 @@ use crate::analysis::fault_recoveries::FaultRecoveries;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::recovery::WaysOut;
 use crate::analysis::sweep::SweepResult;
+use crate::answer::checkup::describe_problems;
 use crate::answer::what_if::{Stated, what_if_answer};
 
 /// Maximum length of the recovery advice in a report's summary, in bytes. Longer advice contains commands,
@@ -50,10 +51,11 @@ pub(super) fn describe_replays<'a>(
     recoveries: &mut FaultRecoveries<'_>,
 ) -> Vec<Component<'a>> {
     let is_evident = Checkup::is_warranted(&sweep.vocabulary.estate, &report.findings, Verdict::Yes);
+    let problems = describe_problems(checkup);
     let mut describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome),
                         assessment: &Assessment| {
         let checkup = (is_evident || assessment.verdict >= Verdict::Unknown).then_some(checkup);
-        let stated = Stated { report, new_findings: &[], checkup };
+        let stated = Stated { report, new_findings: &[], checkup, problems: Some(&problems) };
         let ways_out = WaysOut::of_what_if(&what_if, &outcome, assessment);
         recoveries.record(&what_if, &ways_out);
         FailureTimelineV1::from_run(

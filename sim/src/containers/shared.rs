@@ -19,6 +19,15 @@ const BLOCK_LEN: usize = 16;
 /// are shared, so whole blocks are compared without a branch, which compiles to vector instructions.
 #[inline]
 fn count_shared<T>(these: &[Arc<T>], those: &[Arc<T>]) -> usize {
+    // Up to eight nodes, networks or services are one chunk.
+    match (these, those) {
+        ([], _) => 0,
+        ([one], [other]) => usize::from(Arc::ptr_eq(one, other)),
+        _ => count_shared_by_blocks(these, those),
+    }
+}
+
+fn count_shared_by_blocks<T>(these: &[Arc<T>], those: &[Arc<T>]) -> usize {
     let difference = |(a, b): (&Arc<T>, &Arc<T>)| Arc::as_ptr(a).addr() ^ Arc::as_ptr(b).addr();
     let blocks = these.as_chunks::<BLOCK_LEN>().0.iter().zip(those.as_chunks::<BLOCK_LEN>().0);
     let skipped = BLOCK_LEN
@@ -104,8 +113,9 @@ impl<I: Id, T> CowIdVec<I, T> {
 
     /// Whether the two copy-on-write vectors still share all their data: one is a clone of the other, and
     /// neither was written to since.
+    #[inline]
     pub fn is_same(&self, other: &Self) -> bool {
-        self.changed_since(other).next().is_none()
+        count_shared(&self.chunks, &other.chunks) == self.chunks.len()
     }
 }
 

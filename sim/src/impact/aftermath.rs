@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::overload::{self, Overload};
+use super::retries::RetryRounds;
 use super::risk::Risk;
 use super::roles::{is_needed_by_clients, wrong_configurations};
 use crate::decisions::ssis::{self, EffectiveConfig, MissingInformation};
@@ -63,10 +64,36 @@ impl RunConsequences {
         run: &Run,
         choices: &mut impl Choices,
     ) -> (RunConsequences, Vec<World>) {
-        let mut aftermath = RunConsequences::default();
         if run.given_up {
-            return (aftermath, Vec::new());
+            return (RunConsequences::default(), Vec::new());
         }
+        let mut aftermath = RunConsequences::from_trace(scenario, run);
+        scenario.horizon = run.last.now;
+        let states =
+            aftermath.observe_every_step(initial.into_world_with_script(scenario), scenario, choices);
+        (aftermath, states)
+    }
+
+    /// Returns whether [`Self::from_replay`] can find more than [`Self::from_trace`], or end in another state.
+    pub(crate) fn needs_replay(scenario: &Scenario, run: &Run) -> bool {
+        let estate = &scenario.estate;
+        run.given_up
+            || run.last.queue.next_due() == Some(run.last.now)
+            || !scenario.later.is_empty()
+            || !estate.promises.is_empty()
+            || !estate.intended.is_empty()
+            || overload::has_capacities(estate)
+            || !estate.allows_shortcuts
+    }
+
+    /// Returns the time of the next event if it is a script step or a node boot, before which a replay keeps the state.
+    pub(crate) fn next_turning_point(world: &World) -> Option<SimTime> {
+        let (at, event) = world.queue.peek()?;
+        matches!(event, Event::ScriptStepDue(_) | Event::NodeBooted(_)).then_some(at)
+    }
+
+    pub(crate) fn from_trace(scenario: &Scenario, run: &Run) -> RunConsequences {
+        let mut aftermath = RunConsequences::default();
         for record in &run.trace {
             if let (
                 RecordKind::ResourceStateChanged { resource, to: ResourceState::Online, .. },
@@ -76,10 +103,7 @@ impl RunConsequences {
                 aftermath.owners.entry(scenario.estate.resources[*resource].group).or_default().insert(node);
             }
         }
-        scenario.horizon = run.last.now;
-        let states =
-            aftermath.observe_every_step(initial.into_world_with_script(scenario), scenario, choices);
-        (aftermath, states)
+        aftermath
     }
 
     fn observe_every_step(
@@ -94,7 +118,7 @@ impl RunConsequences {
         let mut unknown = unknown_ssis_configurations(&scenario.estate, &world);
         let (mut states, mut kept_at) = (Vec::new(), None);
         loop {
-            if let Some((at, Event::ScriptStepDue(_) | Event::NodeBooted(_))) = world.queue.peek()
+            if let Some(at) = RunConsequences::next_turning_point(&world)
                 && kept_at.replace(at) != Some(at)
             {
                 states.push(world.clone());
@@ -130,7 +154,7 @@ impl RunConsequences {
             return;
         }
         scenario.horizon = run.last.now + LATE_RECOVERY_WINDOW;
-        let (mut world, mut output) = (run.last.clone(), StepOutput::with_detail(TraceDetailLevel::Nothing));
+        let (mut world, mut output) = (run.last.clone(), StepOutput::with_detail(TraceDetailLevel::Facts));
         world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
         let estate = scenario.estate_version(world.estate);
         let offline: Vec<ResourceId> = run
@@ -143,7 +167,11 @@ impl RunConsequences {
             return;
         }
         let cutoffs = retry_cutoffs(estate, run.last.now);
+        let mut rounds = RetryRounds::default();
         for _ in 0..step_limit(world.resources.len()) {
+            if estate.allows_shortcuts && rounds.are_futile(estate, &world, &output.records) {
+                break;
+            }
             if !step_into(scenario, &mut world, &mut Nominal, &mut output) {
                 break;
             }

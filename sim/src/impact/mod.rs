@@ -14,6 +14,7 @@ mod overload;
 mod packages;
 #[doc(hidden)]
 pub mod readiness;
+mod retries;
 mod risk;
 mod roles;
 #[doc(hidden)]

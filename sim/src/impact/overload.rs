@@ -30,7 +30,7 @@ pub struct Overload {
 /// Lists the nodes whose load currently exceeds their capacity.
 pub fn overloads(estate: &Estate, world: &World) -> Vec<Overload> {
     let nodes = &estate.cluster.nodes;
-    if nodes.iter().all(|node| node.capacity == Units::default()) {
+    if !has_capacities(estate) {
         return Vec::new();
     }
     let mut running: IdVec<NodeId, Vec<ResourceId>> = nodes.iter().map(|_| Vec::new()).collect();
@@ -61,6 +61,10 @@ pub fn overloads_during(scenario: &Scenario) -> Vec<(SimTime, Overload)> {
         update_peak_overloads(&mut peaks, scenario.estate_version(world.estate), &world);
     }
     peaks
+}
+
+pub(super) fn has_capacities(estate: &Estate) -> bool {
+    estate.cluster.nodes.iter().any(|node| node.capacity != Units::default())
 }
 
 pub(super) fn update_peak_overloads(peaks: &mut Vec<(SimTime, Overload)>, estate: &Estate, world: &World) {

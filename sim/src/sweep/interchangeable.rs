@@ -18,7 +18,8 @@ use crate::world::World;
 
 mod availability_groups;
 mod groups;
-pub(crate) mod like_faults;
+#[doc(hidden)]
+pub mod like_faults;
 mod nodes;
 
 #[doc(hidden)]

@@ -42,9 +42,31 @@ impl EvaluatedOutcome {
         suspects: &[GroupId],
         ran_before: bool,
     ) -> Option<EvaluatedOutcome> {
-        let Outcome { what_if, simulated, initial, choices } = outcome;
+        let Outcome { what_if, simulated, initial, choices, .. } = outcome;
         (!ran_before || !simulated.before.working_members().is_empty())
             .then(|| EvaluatedOutcome::from_run(initial, what_if, simulated, choices, suspects, false))
+    }
+
+    /// Like [`Self::of`], but may leave out the random decisions. That spares most runs of one fault their replay.
+    pub(super) fn without_decisions(
+        outcome: &mut Outcome<'_, impl Choices>,
+        suspects: &[GroupId],
+        ran_before: bool,
+    ) -> Option<EvaluatedOutcome> {
+        let Outcome { what_if, simulated, turning_points, .. } = outcome;
+        if what_if.scenario.script.len() != 1
+            || *turning_points != 1
+            || simulated.before.working_members().is_empty()
+            || RunConsequences::needs_replay(&what_if.scenario, &simulated.run)
+        {
+            return EvaluatedOutcome::of(outcome, suspects, ran_before);
+        }
+        let simulated = &*simulated;
+        Some(EvaluatedOutcome::new(what_if, simulated, suspects, |scenario| {
+            scenario.horizon = simulated.run.last.now;
+            let states = vec![simulated.before.clone(), simulated.run.last.clone()];
+            (RunConsequences::from_trace(scenario, &simulated.run), states)
+        }))
     }
 
     /// Evaluates the effects of a run. `choices` must repeat the random choices of that run. With `waits`,
@@ -57,14 +79,28 @@ impl EvaluatedOutcome {
         suspects: &[GroupId],
         waits: bool,
     ) -> EvaluatedOutcome {
-        let script = what_if.script(&simulated.starts);
         let mut choices = Recording::new(BorrowedChoices(choices));
-        let (effects, states) = with_temporary_script(&mut what_if.scenario, script.clone(), |scenario| {
+        let evaluated = EvaluatedOutcome::new(what_if, simulated, suspects, |scenario| {
             let (mut aftermath, states) =
                 RunConsequences::from_replay(initial.clone(), scenario, &simulated.run, &mut choices);
             if waits {
                 aftermath.observe_later_recovery(scenario, &simulated.run);
             }
+            (aftermath, states)
+        });
+        EvaluatedOutcome { random_decisions: choices.decisions, ..evaluated }
+    }
+
+    /// `observe` gets the scenario with the actual times, and returns the consequences and the states between steps.
+    fn new(
+        what_if: &mut WhatIfSequence,
+        simulated: &WhatIfSequenceOutcome,
+        suspects: &[GroupId],
+        observe: impl FnOnce(&mut Scenario) -> (RunConsequences, Vec<World>),
+    ) -> EvaluatedOutcome {
+        let script = what_if.script(&simulated.starts);
+        let (effects, states) = with_temporary_script(&mut what_if.scenario, script.clone(), |scenario| {
+            let (aftermath, states) = observe(scenario);
             (
                 RunEffects::from_run(
                     &CompletedRun { scenario, simulation_result: simulated },
@@ -80,7 +116,7 @@ impl EvaluatedOutcome {
         EvaluatedOutcome {
             harmed_objects: effects.harmed_objects(&what_if.scenario.estate),
             final_owners: simulated.run.last.groups.iter().map(|role| role.owner).collect(),
-            random_decisions: choices.decisions,
+            random_decisions: Vec::new(),
             assumptions,
             effects,
             script,

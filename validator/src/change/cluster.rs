@@ -318,7 +318,7 @@ impl LiveCluster {
     pub(super) fn commit_description(&mut self, mut next: ClusterDescription) -> Result<(), Refusal> {
         self.deferred_logins.apply_to(&mut next);
         let estate = build_model(&next)?;
-        self.deferred_logins = DeferredLogins::default();
+        self.deferred_logins.clear();
         self.deferred_modes.clear();
         (self.description, self.index_by_name) = (Arc::new(next), build_name_index(&estate));
         self.simulate(|simulation| simulation.reconfigure(estate));

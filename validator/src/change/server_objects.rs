@@ -1,15 +1,16 @@
 //! Edits of the tables that name replicas: `[[server-object]]`, `[[direct-client]]` and routing lists.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use callboard_sim::impact::Gap;
+use callboard_sim::impact::fix::Repair;
 use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 use serde_json::Value as Json;
 
 use super::cluster::LiveCluster;
 use super::description::{ClusterDescription, Kind};
-use super::object::{list_items, set_listed, text_or_empty};
+use super::object::{list_items, list_items_mut, set_listed, text_or_empty};
 use super::replicas::{ReplicaOperation, ReplicaTask};
 use super::routing::RoutingList;
 use crate::document::keys::Key;
@@ -59,15 +60,42 @@ fn close_gap(object: &mut Json, gap: &Gap) {
     }
 }
 
-/// The logins that were supplied since the model was built. The engine reads no login, so a series of them
+/// The logins that were supplied, enabled or disabled since the model was built. The engine reads no login, so a series of them
 /// needs only one new model.
 #[derive(Debug, Clone, Default)]
 pub(super) struct DeferredLogins {
     announced: Option<Arc<ReplicaTask>>,
     done: Arc<Vec<Arc<ReplicaTask>>>,
+    /// The identities of the repairs that lie within a series, whether it runs forward or back.
+    inner_repairs: Arc<BTreeSet<String>>,
+    switched: Arc<Vec<Arc<LoginSwitch>>>,
+}
+
+#[derive(Debug)]
+pub(super) struct LoginSwitch {
+    pub(super) server: String,
+    pub(super) login: String,
+    pub(super) is_disabled: bool,
 }
 
 impl DeferredLogins {
+    /// Returns false if the repair is not within a series, and so must be applied now.
+    pub(super) fn defer_repair(&mut self, repair: &Repair, is_repaired: bool) -> bool {
+        let Repair::EnableLogin { server, login } = repair else { return false };
+        let is_inner = self.inner_repairs.contains(&repair.identity());
+        if is_inner {
+            let switch =
+                LoginSwitch { server: server.clone(), login: login.clone(), is_disabled: !is_repaired };
+            Arc::make_mut(&mut self.switched).push(Arc::new(switch));
+        }
+        is_inner
+    }
+
+    pub(super) fn clear(&mut self) {
+        *self =
+            DeferredLogins { inner_repairs: Arc::clone(&self.inner_repairs), ..DeferredLogins::default() };
+    }
+
     /// Returns false if the task was not announced, and so must be applied now.
     pub(super) fn defer(&mut self, task: &ReplicaTask) -> bool {
         let is_same = |announced: &mut Arc<ReplicaTask>| match (&announced.operation, &task.operation) {
@@ -82,6 +110,7 @@ impl DeferredLogins {
     }
 
     pub(super) fn apply_to(&self, description: &mut ClusterDescription) {
+        description.switch_logins(self.switched.iter().map(Arc::as_ref));
         let mut by_group: BTreeMap<&str, Vec<Gap>> = BTreeMap::new();
         for task in self.done.iter() {
             if let ReplicaOperation::Supply(gap) = &task.operation {
@@ -101,9 +130,55 @@ impl LiveCluster {
     pub fn defer_login(&mut self, task: &ReplicaTask) {
         self.deferred_logins.announced = Some(Arc::new(task.clone()));
     }
+
+    /// Announces repairs that will be made in this order, or taken back in the reverse one. Of the logins that the
+    /// same groups need in the same way, only the first and the last get a new model. In between, the model has at
+    /// least one of them disabled, as the cluster has.
+    #[doc(hidden)]
+    pub fn announce_repairs<'a>(&mut self, repairs: impl IntoIterator<Item = &'a Repair>) {
+        let estate = self.estate();
+        if !estate.allows_shortcuts {
+            return;
+        }
+        let mut uses: BTreeMap<String, Vec<_>> = BTreeMap::new();
+        for group in &estate.availability_groups {
+            for one in group.server_objects.iter().filter(|one| one.kind == ServerObjectKind::Login) {
+                let usage = (group.resource, one.is_needed, one.is_need_unknown, &one.differences);
+                uses.entry(folded(&one.name)).or_default().push(usage);
+            }
+        }
+        let mut series: BTreeMap<_, Vec<String>> = BTreeMap::new();
+        for repair in repairs {
+            if let Repair::EnableLogin { server, login } = repair {
+                series.entry((folded(server), uses.get(&folded(login)))).or_default().push(repair.identity());
+            }
+        }
+        let inner = series.into_values().flat_map(|all| all.into_iter().skip(1).rev().skip(1)).collect();
+        self.deferred_logins.inner_repairs = Arc::new(inner);
+    }
 }
 
 impl ClusterDescription {
+    pub(super) fn switch_logins<'a>(&mut self, switches: impl IntoIterator<Item = &'a LoginSwitch>) {
+        let mut by_server: BTreeMap<&str, BTreeMap<String, bool>> = BTreeMap::new();
+        for one in switches {
+            by_server.entry(&one.server).or_default().insert(folded(&one.login), one.is_disabled);
+        }
+        for (server, logins) in by_server {
+            let replicas = self.tables_on_instance(server).into_iter();
+            let groups =
+                BTreeSet::from_iter(replicas.map(|table| folded(text_or_empty(&table[Key::ReplicaGroup]))));
+            for object in list_items_mut(&mut self.table_mut(Kind::Estate, "")[Key::ServerObjects]) {
+                if let Some(is_disabled) = logins.get(&folded(text_or_empty(&object[Key::ServerObjectName])))
+                    && has_name(object, Key::ServerObjectKind, ServerObjectKind::Login.info().name)
+                    && groups.contains(&folded(text_or_empty(&object[Key::ServerObjectGroup])))
+                {
+                    set_listed(&mut object[Key::DisabledOn], server, *is_disabled);
+                }
+            }
+        }
+    }
+
     /// Returns whether the object of a gap has a table, whatever that says.
     pub fn lists_server_object(&self, group: &str, gap: &Gap) -> bool {
         list_items(self.value("", Key::ServerObjects)).iter().any(|object| is_table_of(object, group, gap))

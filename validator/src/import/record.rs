@@ -248,6 +248,11 @@ impl ExportRecord {
 
 /// Keeps only the letters and digits of a text, in lower case.
 pub(super) fn lowercase_alphanumerics(text: &str) -> String {
+    if text.is_ascii() {
+        let mut kept = text.to_ascii_lowercase();
+        kept.retain(|c| c.is_ascii_alphanumeric());
+        return kept;
+    }
     text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 

@@ -146,6 +146,9 @@ mod wording;
 mod wrong_resource_type;
 mod wrong_value;
 
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
 use rule::{Check, Implication, Rule};
 
 use crate::finding::{Finding, Severity};
@@ -298,7 +301,9 @@ pub static RULES: &[&Rule] = &[
 
 /// Finds a rule by its code, such as `CLU001`, ignoring case.
 pub fn by_code(code: &str) -> Option<&'static Rule> {
-    RULES.iter().copied().find(|rule| rule.code.eq_ignore_ascii_case(code))
+    static BY_CODE: LazyLock<BTreeMap<&str, &Rule>> =
+        LazyLock::new(|| RULES.iter().map(|rule| (rule.code, *rule)).collect());
+    BY_CODE.get(code).or_else(|| BY_CODE.get(code.to_ascii_uppercase().as_str())).copied()
 }
 
 /// Finds a rule by its name, such as `double-hop`, ignoring case.

@@ -139,6 +139,19 @@ impl Exam {
     }
 }
 
+/// Returns whether an estate probably has a symptom, without simulating a failure.
+pub(super) fn has_likely_symptom(estate: &Estate, findings: &[Finding]) -> bool {
+    let lacks_partner = |one: &Finding| {
+        one.severity == Severity::Warning
+            && one.implies(Implication::NoFailoverTarget)
+            && role_of_finding(estate, one).is_some_and(|role| {
+                estate.availability_group_in_role(role).is_some() && !is_meant_for_one_node(estate, role)
+            })
+    };
+    findings.iter().any(|one| is_problem(one) || lacks_partner(one))
+        || incomplete_replicas(estate, findings).next().is_some()
+}
+
 /// Returns whether a finding is a problem by itself, whatever the simulation shows.
 fn is_symptom(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool {
     // The rule on quorum counts only the votes of today, so it can repeat a defect.

@@ -22,6 +22,7 @@ mod symptom;
 mod takeover;
 mod unfinished;
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
@@ -92,7 +93,7 @@ pub(crate) enum Reach {
 }
 
 impl Checkup {
-    /// Examines an estate, and searches for cures. `describe` is called only if there is something to cure.
+    /// Examines an estate, and searches for cures. `describe` is called only if there may be something to cure.
     pub(crate) fn new(
         estate: &Estate,
         findings: &[Finding],
@@ -100,24 +101,31 @@ impl Checkup {
         describe: impl FnOnce() -> Option<ClusterDescription>,
         stop: &AtomicBool,
     ) -> Checkup {
-        let exam = Exam::new(estate.clone(), findings.to_vec(), known, stop);
-        let has_repair = exam.diagnosis.defects.iter().any(|defect| repairs::may_be_repaired(estate, defect));
-        let stated = if exam.symptoms.is_empty() && !has_repair { None } else { describe() };
-        let mut checkup =
-            match stated.clone().and_then(|description| Search::new(description, known.is_quick, stop)) {
-                Some(search) => {
-                    let mut checkup = search.run();
+        // The search examines the estate itself, so failures are tried here only if something else needs them.
+        let exam = LazyCell::new(|| Exam::new(estate.clone(), findings.to_vec(), known, stop));
+        let needs_search = || {
+            !exam.symptoms.is_empty()
+                || exam.diagnosis.defects.iter().any(|defect| repairs::may_be_repaired(estate, defect))
+        };
+        let stated =
+            if exam::has_likely_symptom(estate, findings) || needs_search() { describe() } else { None };
+        let search = stated.clone().and_then(|description| Search::new(description, known.is_quick, stop));
+        let stated = stated.filter(|_| search.as_ref().is_some_and(Search::has_symptoms) || needs_search());
+        let mut checkup = match search.filter(|_| stated.is_some()) {
+            Some(search) => {
+                let mut checkup = search.run();
+                if findings.iter().any(|one| one.severity > Severity::Info && checkup.has_lost(one)) {
                     checkup.add_lost_findings(&exam);
-                    checkup
                 }
-                None => {
-                    let joined = problem::join(&exam, Vec::new(), &exam.symptoms);
-                    let problems = joined
-                        .into_iter()
-                        .map(|draft| Problem::new(estate, draft.symptoms, Remedy::NotFound));
-                    Checkup { problems: problems.collect(), exam, fixed: None }
-                }
-            };
+                checkup
+            }
+            None => {
+                let joined = problem::join(&exam, Vec::new(), &exam.symptoms);
+                let problems =
+                    joined.into_iter().map(|draft| Problem::new(estate, draft.symptoms, Remedy::NotFound));
+                Checkup { problems: problems.collect(), exam: Exam::clone(&exam), fixed: None }
+            }
+        };
         if let Some(stated) = &stated {
             checkup.plan_harmless_copies(stated);
         }
@@ -194,12 +202,15 @@ impl Checkup {
     }
 
     /// An error in the spelling of a file is gone once callboard has written that file itself.
+    fn has_lost(&self, finding: &Finding) -> bool {
+        self.exam.findings.iter().all(|one| one.code != finding.code)
+    }
+
     fn add_lost_findings(&mut self, first: &Exam) {
-        let is_lost = |symptom: &&Symptom| {
-            symptom.finding().is_some_and(|lost| self.exam.findings.iter().all(|one| one.code != lost.code))
-        };
-        let lost = first.symptoms.iter().filter(is_lost).cloned();
-        self.problems
-            .extend(lost.map(|symptom| Problem::new(&first.estate, vec![symptom], Remedy::NotFound)));
+        let is_lost = |symptom: &&Symptom| symptom.finding().is_some_and(|one| self.has_lost(one));
+        let lost = Vec::from_iter(first.symptoms.iter().filter(is_lost).cloned());
+        self.problems.extend(
+            lost.into_iter().map(|symptom| Problem::new(&first.estate, vec![symptom], Remedy::NotFound)),
+        );
     }
 }

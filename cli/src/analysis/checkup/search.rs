@@ -49,6 +49,10 @@ impl<'a> Search<'a> {
         Some(Search { current: stated.clone(), stated, cured: Vec::new(), exams_left, is_quick, stop })
     }
 
+    pub(super) fn has_symptoms(&self) -> bool {
+        !self.stated.1.symptoms.is_empty()
+    }
+
     pub(super) fn run(mut self) -> Checkup {
         // One cure can open the way for another, so the search repeats until it finds nothing.
         loop {

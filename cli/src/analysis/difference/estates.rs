@@ -37,7 +37,7 @@ pub(crate) fn compare_ignoring(
     if count > MAX_FAULTS {
         return Err(TooManyFaults(count));
     }
-    let mut pair = EstatePair::new(a, b, ignored);
+    let mut pair = EstatePair::new(a, b, [&faults_a, &faults_b], ignored);
     let mut comparison = Comparison::new("estates");
     let undisturbed = pair.simulate_fault([None, None]);
     for ([case, _], (fault, other)) in common_entries(&faults_a, &faults_b) {

@@ -5,6 +5,7 @@
 //! it is compared by its best outcome.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::availability_group::DataLoss;
@@ -17,8 +18,10 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::run::Run;
 use callboard_sim::second_hop::follow::decide_request;
 use callboard_sim::ssis::{self, EffectiveConfig};
+use callboard_sim::sweep::interchangeable::like_faults::{LikeFault, LikeFaults};
 use callboard_sim::verdict::availability::worst_data_loss;
 use callboard_sim::verdict::trial::{Budget, Coverage, Harm, Pace, Trial};
+use callboard_sim::world::World;
 use callboard_validator::words::names::same_name;
 
 use super::compare::common_entries;
@@ -26,6 +29,9 @@ use super::{EndState, FinalResourceState};
 
 /// Maximum number of simulations per fault, each with other random choices, such as a role's new owner node.
 const MAX_OUTCOMES_PER_FAULT: usize = 512;
+
+/// The faults of an estate by their text, which is also the order in which they are tried.
+type Faults = BTreeMap<String, Option<Action>>;
 
 /// The state at the end of one run, with resources indexed by id.
 #[derive(Clone)]
@@ -88,6 +94,24 @@ impl IndexedEndState {
         let mut end = EndState { clients: clients.collect(), ..EndState::default() };
         self.resources.pairs().for_each(|(id, resource)| resource.add_to_end_state(&mut end, estate, id));
         end
+    }
+
+    fn swapped(&self, estate: &Estate, copy: LikeFault) -> IndexedEndState {
+        let mut end = self.clone();
+        for id in copy.roles.iter().flat_map(|role| &estate.groups[*role].resources) {
+            end.resources[*id] = self.resources[copy.swap(estate, *id)];
+        }
+        end
+    }
+
+    /// Returns whether the other like groups all end the same, so that neither their order nor their lag matters.
+    fn treats_alike(&self, estate: &Estate, copies: &[LikeFault]) -> bool {
+        let [first, _, ..] = copies else { return false };
+        estate.groups[first.roles[0]].resources.iter().all(|id| {
+            let other = self.resources[first.swap(estate, *id)];
+            other.data_loss == self.resources[*id].data_loss
+                && copies.iter().all(|copy| self.resources[copy.swap(estate, *id)] == other)
+        })
     }
 
     /// Merges `other` into this end state, keeping for each resource and client the worse result (if
@@ -166,6 +190,43 @@ impl WorstAndBestStates {
     }
 }
 
+/// Gives a fault of one availability group the result of the same fault in a like group.
+struct LikeResults {
+    faults: Vec<Action>,
+    like: LikeFaults,
+    /// By the position of a fault that need not be simulated: its relation to the model, and the result of that.
+    known: BTreeMap<usize, (LikeFault, Rc<WorstAndBestStates>)>,
+}
+
+impl LikeResults {
+    fn new(trial: &Trial, faults: &Faults) -> LikeResults {
+        let estate = trial.estate();
+        // A client tells its own group from the others.
+        let applies = estate.availability_groups.len() > 1 && estate.clients.is_empty();
+        let faults = Vec::from_iter(faults.values().flatten().filter(|_| applies).cloned());
+        let like = LikeFaults::find(estate, &World::unscripted(&trial.what_if().scenario), &faults);
+        LikeResults { faults, like, known: BTreeMap::new() }
+    }
+
+    fn after(&mut self, trial: &mut Trial, fault: Option<&Action>) -> Rc<WorstAndBestStates> {
+        let position = self.faults.iter().position(|one| Some(one) == fault);
+        if let Some((copy, model)) = position.and_then(|at| self.known.remove(&at)) {
+            let [worst, best] = [&model.worst, &model.best].map(|end| end.swapped(trial.estate(), copy));
+            return Rc::new(WorstAndBestStates {
+                worst,
+                best,
+                covers_all_outcomes: model.covers_all_outcomes,
+            });
+        }
+        let found = Rc::new(WorstAndBestStates::after(trial, fault));
+        let copies = position.map_or(&[][..], |at| self.like.copies_of(at));
+        if [&found.worst, &found.best].iter().all(|end| end.treats_alike(trial.estate(), copies)) {
+            self.known.extend(copies.iter().map(|copy| (copy.position, (*copy, Rc::clone(&found)))));
+        }
+        found
+    }
+}
+
 /// The final states of two compared estates after the same fault, reduced to the resources that differ.
 pub(super) struct DifferingEndStates {
     pub(super) end_states: [EndState; 2],
@@ -176,13 +237,14 @@ pub(super) struct DifferingEndStates {
 /// Two estates, with their resources and nodes matched by name.
 pub(super) struct EstatePair {
     pub(super) trials: [Trial; 2],
+    like_results: [LikeResults; 2],
     matched_resources: Vec<(ResourceId, ResourceId)>,
     /// Maps each node of the first estate to the node of the same name in the second.
     matched_nodes: IdVec<NodeId, Option<NodeId>>,
 }
 
 impl EstatePair {
-    pub(super) fn new(a: Estate, b: Estate, left_out: &[String]) -> EstatePair {
+    pub(super) fn new(a: Estate, b: Estate, faults: [&Faults; 2], left_out: &[String]) -> EstatePair {
         let [of_a, of_b] = [&a, &b].map(|estate| {
             let kept = estate.resources.pairs().filter(|(_, resource)| !left_out.contains(&resource.name));
             kept.map(|(id, resource)| (resource.name.clone(), id)).collect::<BTreeMap<_, _>>()
@@ -192,17 +254,20 @@ impl EstatePair {
             .nodes
             .iter()
             .map(|node| b.cluster.nodes.find(|other| same_name(&node.name, &other.name)));
+        let matched_nodes = nodes.collect();
+        let trials = [a, b].map(Trial::new);
         EstatePair {
             matched_resources: common_entries(&of_a, &of_b).map(|(_, (a, b))| (*a, *b)).collect(),
-            matched_nodes: nodes.collect(),
-            trials: [a, b].map(Trial::new),
+            matched_nodes,
+            like_results: [0, 1].map(|side| LikeResults::new(&trials[side], faults[side])),
+            trials,
         }
     }
 
     /// Simulates the same fault in both estates. `faults` has one action per estate, because their ids
     /// differ.
     pub(super) fn simulate_fault(&mut self, faults: [Option<&Action>; 2]) -> DifferingEndStates {
-        let [a, b] = [0, 1].map(|side| WorstAndBestStates::after(&mut self.trials[side], faults[side]));
+        let [a, b] = [0, 1].map(|side| self.like_results[side].after(&mut self.trials[side], faults[side]));
         let [mut of_a, mut of_b] = [EndState::default(), EndState::default()];
         for &(in_a, in_b) in &self.matched_resources {
             let [worst, best] = [(&a.worst, &b.worst), (&a.best, &b.best)]

@@ -5,12 +5,19 @@ use super::{MAX_LISTED, describe_problem, describe_problems, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
 use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
-use crate::json::checkup::{ProblemV1, RemedyV1};
+use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
 
-pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, harms: &RunHarms) {
+/// `described` is the result of [`describe_problems`], if the caller keeps it for several runs.
+pub(crate) fn add_to_run(
+    answer: &mut Answer,
+    path: &str,
+    checkup: &Checkup,
+    described: Option<&ProblemsV1>,
+    harms: &RunHarms,
+) {
     if checkup.problems.is_empty() {
         return;
     }
@@ -66,7 +73,7 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
             format!("report {}", quote_argument(path)),
         );
     }
-    answer.problems = Some(describe_problems(checkup));
+    answer.problems = Some(described.cloned().unwrap_or_else(|| describe_problems(checkup)));
 }
 
 /// Takes back what the run alone says about these harms, where the problem has a deeper cause or a tried fix.

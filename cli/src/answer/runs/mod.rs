@@ -182,7 +182,7 @@ fn describe_run_with_fixes(outcome: &Outcome, impact: &ScenarioImpact, ways_out:
         && let Some(problems) = faulty.check_up()
     {
         let harms = RunHarms::new(estate, &impact.assessment, &impact.outcome.run.last);
-        checkup::add_to_run(&mut answer, &faulty.path, &problems, &harms);
+        checkup::add_to_run(&mut answer, &faulty.path, &problems, None, &harms);
     }
     answer
 }

@@ -9,7 +9,7 @@ use super::retest::{RunState, state_scenarios};
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
-use crate::commands::read_editable_estate;
+use crate::commands::read_description;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -22,6 +22,7 @@ use crate::plan::harms;
 use crate::plan::planner::unseen_work::UnseenWork;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
+use crate::progress::ProgressLine;
 use crate::scenarios::guard;
 use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::{cluster_exports, inputs};
@@ -95,6 +96,7 @@ pub(super) fn plan_file_error(name: &str, defect: PlanFileError) -> Error {
 
 impl LoadedPlan {
     pub(crate) fn load(path: &Path, io: &mut Io<'_>) -> Result<LoadedPlan, Error> {
+        let _progress = ProgressLine::start("rehearsing", io);
         io.cache_standard_input();
         let (name, file) = read_plan_file(path, io)?;
         let file = file.map_err(|defect| plan_file_error(&name, defect))?;
@@ -205,10 +207,14 @@ impl LoadedPlan {
     }
 
     fn check_export(&self, export: &Path, io: &mut Io<'_>) -> Result<Result<Progress, Refusal>, Error> {
+        let _progress = ProgressLine::start("checking the export", io);
         let mut pending_restarts = Vec::new();
-        for path in inputs::expand_path_arguments(&[export.to_owned()]) {
-            let notes = cluster_exports::read_import_notes(&path, io)?;
-            pending_restarts.extend(notes.nodes_awaiting_restart);
+        let paths = inputs::expand_path_arguments(&[export.to_owned()]);
+        let mut last_import = None;
+        for path in &paths {
+            last_import = cluster_exports::import_if_export(path, io)?;
+            let Some(notes) = last_import.as_ref().map(|(_, imported)| &imported.notes) else { continue };
+            pending_restarts.extend(notes.nodes_awaiting_restart.iter().cloned());
             if let Some(doubt) = notes.doubts.first() {
                 let statements = [
                     Statement::verbatim(LabelV1::Problem, format!("{}: {}", doubt.place, doubt.text)),
@@ -220,8 +226,12 @@ impl LoadedPlan {
                 )));
             }
         }
-        let (export, start) =
-            (read_editable_estate(export, io)?, self.rehearsed_plan.initial_cluster.description());
+        let name = match last_import.filter(|_| paths.len() == 1) {
+            Some((name, imported)) => cluster_exports::mount_with_warnings(&name, imported, io)?,
+            None => inputs::resolve_estate(export, io)?,
+        };
+        let export = read_description(name, io)?;
+        let start = self.rehearsed_plan.initial_cluster.description();
         if let Some((found, planned)) = cluster_identity_mismatch(&export, start) {
             let clause = format!("the export is from the cluster {found}, but the plan is for {planned}");
             return Ok(Err(Refusal::stale(clause, [])));

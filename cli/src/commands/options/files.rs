@@ -1,5 +1,6 @@
 //! The global options: where the result is written, and which files may be read.
 
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
@@ -18,6 +19,7 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::library::BuiltInOverlayReader;
+use crate::progress::ProgressClock;
 
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Files")]
@@ -67,9 +69,15 @@ impl FileOptions {
             output_file: output.and_then(|path| path.canonicalize().ok()),
         };
         let mut result = Vec::new();
+        let bom = if self.bom { "\u{feff}" } else { "" };
+        let first: &mut dyn Write = if file.is_some() { &mut result } else { &mut *io.out };
+        write!(first, "{bom}")?;
+        let progress = ProgressClock::start(io);
+        let mut out = progress.beside_answer(io.out);
+        let mut err = progress.beside_messages(io.err);
         let mut command_io = Io {
-            out: if file.is_some() { &mut result } else { io.out },
-            err: io.err,
+            out: if file.is_some() { &mut result } else { &mut out },
+            err: &mut err,
             files: Box::new(BuiltInOverlayReader(Box::new(files))),
             colour: io.colour && file.is_none(),
             watched: io.watched,
@@ -82,13 +90,13 @@ impl FileOptions {
             shown: Arc::clone(&io.shown),
             answer_file: None,
             notices: None,
+            progress: progress.clone(),
             windows: self.windows_server.or(io.windows),
             asked: io.asked.as_mut().filter(|_| file.is_none()).map(|input| Box::new(input) as _),
         };
-        let bom = if self.bom { "\u{feff}" } else { "" };
-        write!(command_io.out, "{bom}")?;
         let done = command(&mut command_io);
         drop(command_io);
+        progress.stop();
         // If the command failed without output, an existing result file is kept.
         if let Some(file) =
             file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > bom.len())

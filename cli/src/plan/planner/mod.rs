@@ -160,7 +160,10 @@ pub(crate) fn build_plan(
             }
             let desired = LiveCluster::new(desired, ClusterDescription::default())?;
             let mut differences = Differences::between(&start, &desired, renames)?;
-            if !makes_repairs {
+            if *makes_repairs {
+                let repairs = differences.repairs();
+                differences.current.announce_repairs(&repairs);
+            } else {
                 differences.leave_repairs_to_operator();
             }
             if *copies_packages {

@@ -14,20 +14,20 @@ use crate::world::World;
 
 /// Faults go by their position in the list that they came from.
 #[derive(Debug, Default)]
-pub(crate) struct LikeFaults {
+pub struct LikeFaults {
     copies_by_model: BTreeMap<usize, Vec<LikeFault>>,
     copies: BTreeSet<usize>,
 }
 
 /// A fault that does what its model does, with the two roles swapped.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct LikeFault {
-    pub(crate) position: usize,
-    pub(crate) roles: [GroupId; 2],
+pub struct LikeFault {
+    pub position: usize,
+    pub roles: [GroupId; 2],
 }
 
 impl LikeFaults {
-    pub(crate) fn find<'a>(
+    pub fn find<'a>(
         estate: &Estate,
         world: &World,
         faults: impl IntoIterator<Item = &'a Action>,
@@ -64,7 +64,7 @@ impl LikeFaults {
         self.copies.contains(&position)
     }
 
-    pub(crate) fn copies_of(&self, model: usize) -> &[LikeFault] {
+    pub fn copies_of(&self, model: usize) -> &[LikeFault] {
         self.copies_by_model.get(&model).map_or(&[], Vec::as_slice)
     }
 }
@@ -82,7 +82,7 @@ impl LikeFault {
     }
 
     /// Returns the counterpart of a resource of either role in the other one. Any other resource stays.
-    pub(crate) fn swap(self, estate: &Estate, resource: ResourceId) -> ResourceId {
+    pub fn swap(self, estate: &Estate, resource: ResourceId) -> ResourceId {
         let [model, copy] = self.roles.map(|role| &estate.groups[role].resources);
         let mut pairs = model.iter().zip(copy).chain(copy.iter().zip(model));
         pairs.find(|(own, _)| **own == resource).map_or(resource, |(_, other)| *other)

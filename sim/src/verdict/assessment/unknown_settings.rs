@@ -10,7 +10,9 @@ use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::evaluated::EvaluatedOutcome;
 use crate::verdict::trial::{Budget, Trial};
 use crate::verdict::unread::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
-use crate::verdict::unread::variants::idle::without_idle_values;
+use crate::verdict::unread::variants::idle::{
+    concerns_only_quorum, is_quorum_untouched, without_idle_values,
+};
 use crate::verdict::unread::variants::{UnknownSettingVariant, list_setting_variants};
 use crate::verdict::unread::{SettingInfluence, affects_membership, unknown_settings_with_replica_states};
 
@@ -45,10 +47,18 @@ impl OutcomeComparison<'_> {
             .rolling_upgrade
             .as_ref()
             .is_some_and(|one| one.waits_for_synchronization);
-        // A rolling upgrade that waits for the replicas does not depend on their present state.
-        let relevant = |variant: UnknownSettingVariant| match waits {
-            true => variant.without_key(SYNCHRONIZATION_STATE_KEY),
-            false => Some(variant),
+        // A further failure can put quorum at stake, even if this one does not.
+        let skips_quorum = !(self.should_try_further_failures() && self.can_verdict_be_yes())
+            && is_quorum_untouched(&what_if.scenario, self.reported_run);
+        let relevant = |variant: UnknownSettingVariant| {
+            if skips_quorum && concerns_only_quorum(estate, &variant) {
+                None
+            } else if waits {
+                // A rolling upgrade that waits for the replicas does not depend on their present state.
+                variant.without_key(SYNCHRONIZATION_STATE_KEY)
+            } else {
+                Some(variant)
+            }
         };
         let singles =
             without_idle_values(&what_if.scenario, list_setting_variants(estate, varied_nodes, targets), &[]);
@@ -139,8 +149,11 @@ impl OutcomeComparison<'_> {
         let mut trials = Vec::new();
         // The random choices of the varied estate count too, but the budget allows only one run per node.
         let max_runs = what_if.scenario.estate.cluster.nodes.len().min(MAX_NODES_WITH_VARIED_SETTINGS);
-        let _ = Trial::of(&mut what_if)
-            .each_outcome(Budget::of(max_runs), |mut outcome| trials.extend(self.evaluate(&mut outcome)));
+        let suspects = self.options.roles_with_doubtful_failover;
+        let ran_before = !self.reported_run.before.working_members().is_empty();
+        let _ = Trial::of(&mut what_if).each_outcome(Budget::of(max_runs), |mut outcome| {
+            trials.extend(EvaluatedOutcome::without_decisions(&mut outcome, suspects, ran_before));
+        });
         (what_if, trials)
     }
 

@@ -17,6 +17,7 @@ use crate::chain::{
     self, BatchStartTime, InitialState, SETTLE_TIMEOUT, ScriptStepBatch, WhatIfSequence,
     WhatIfSequenceOutcome,
 };
+use crate::impact::RunConsequences;
 use crate::model::estate::Estate;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
@@ -65,6 +66,8 @@ pub struct Outcome<'a, C = OutcomeChoices> {
     pub(super) initial: &'a InitialState,
     /// The random choices, as they were before the run, to repeat it.
     pub(super) choices: C,
+    /// The number of script steps and node boots in the run.
+    pub(super) turning_points: usize,
 }
 
 impl Trial {
@@ -122,8 +125,12 @@ impl<W: BorrowMut<WhatIfSequence>> Trial<W> {
     /// Simulates one outcome; `None` if an action misses its stated time.
     pub fn simulate<C: Choices + Clone>(&mut self, choices: &mut C) -> Option<Outcome<'_, C>> {
         let (what_if, unused) = (self.what_if.borrow_mut(), choices.clone());
-        let simulated = chain::simulate_from_state(self.initial.clone(), what_if, choices).ok()?;
-        Some(Outcome { what_if, simulated, initial: &self.initial, choices: unused })
+        let mut turning_points = 0;
+        let simulated = chain::observe_from_state(self.initial.clone(), what_if, choices, |world| {
+            turning_points += usize::from(RunConsequences::next_turning_point(world).is_some());
+        })
+        .ok()?;
+        Some(Outcome { what_if, simulated, initial: &self.initial, choices: unused, turning_points })
     }
 
     /// Simulates the random outcomes that `budget` allows, the typical one first.

@@ -109,6 +109,59 @@ fn the_shortcuts_change_nothing_with_any_odd_group() {
 }
 
 #[test]
+fn the_shortcuts_hide_no_late_recovery_and_no_doubt_about_quorum() {
+    // G1 has nowhere to go, or spends its failover threshold on a partner that cannot take over.
+    for oddity in [1, 6] {
+        for fault in ["service-kill G1", "service-hang G1", "node-power-off N1"] {
+            assert_shortcuts_change_nothing(&estate(2, &[(1, oddity)]), "what-if", fault);
+        }
+    }
+    let without_majority = estate(2, &[]).replace("{ name = 'N2' }", "{ name = 'N2', state = 'Down' }");
+    assert_shortcuts_change_nothing(&without_majority, "what-if", "dll-hang G1");
+}
+
+#[test]
+fn a_series_of_disabled_logins_is_planned_as_each_would_be_alone() {
+    let mut text = estate(2, &[]);
+    for number in 0..8 {
+        let group = 1 + number % 2;
+        writeln!(
+            text,
+            "[[server-object]]\nname = 'app{number}'\nkind = 'login'\navailability-group = 'G{group}'
+             disabled-on = ['N2']"
+        )
+        .unwrap();
+    }
+    assert_shortcuts_change_nothing(&text, "plan", "--change fix");
+    let change = Change::between(&text, "");
+    let checklist = change.run("plan @current.toml --change fix --format checklist").out;
+    assert_eq!(
+        checklist.matches("runs on N2, move it back to N1 before this step").count(),
+        8,
+        "{checklist}"
+    );
+}
+
+#[test]
+fn a_series_of_moves_hides_no_clash_of_drive_letters() {
+    for last_letter in ['P', 'E'] {
+        let mut text =
+            "windows-server = '2022'\nnode = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]\n"
+                .to_owned();
+        for (number, letter) in ('E'..'P').chain([last_letter]).enumerate() {
+            let owner = 1 + number % 2;
+            writeln!(
+                text,
+                "[[group]]\nname = 'R{number}'\nowner-node = 'N{owner}'
+                 [[resource]]\nname = 'D{number}'\ntype = 'Physical Disk'\ngroup = 'R{number}'\nvolumes = ['{letter}:']"
+            )
+            .unwrap();
+        }
+        assert_shortcuts_change_nothing(&text, "plan", "--change dr-test --to N3");
+    }
+}
+
+#[test]
 fn only_nodes_that_differ_in_nothing_are_identical() {
     for (keys, expected) in
         [("", true), (", node-weight = 0", false), (", state = 'Paused'", false), (", site = 'Far'", false)]

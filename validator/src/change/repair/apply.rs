@@ -4,13 +4,12 @@ use callboard_sim::model::availability_group::SystemPermission;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::replica_health::LoginFault;
 use callboard_sim::model::scenario::Action;
-use callboard_sim::model::server_object::ServerObjectKind;
 use serde_json::{Value as Json, json};
 
 use super::{Repair, SUSPENDED_BY_USER};
-use crate::change::object::{list_items, list_items_mut, set_listed, text_or_empty};
-use crate::change::{ClusterDescription, Key, Kind, LiveCluster, Refusal, Setting, Value};
-use crate::words::names::same_name;
+use crate::change::object::{list_items, set_listed, text_or_empty};
+use crate::change::server_objects::LoginSwitch;
+use crate::change::{ClusterDescription, Key, LiveCluster, Refusal, Setting, Value};
 
 impl ClusterDescription {
     /// `estate` is a model with the same replicas and primaries.
@@ -29,7 +28,13 @@ impl ClusterDescription {
             // No export reads the rights in a tempdb folder.
             Repair::GrantFolder { .. } => {}
             Repair::StartService { node, service } => next.service_table(node, service)[Key::Stopped] = flag,
-            Repair::EnableLogin { server, login } => next.set_login_disabled(server, login, is_faulty),
+            Repair::EnableLogin { server, login } => {
+                next.switch_logins([&LoginSwitch {
+                    server: server.clone(),
+                    login: login.clone(),
+                    is_disabled: is_faulty,
+                }]);
+            }
             Repair::GrantSystem { server, missing, login } => {
                 let granted =
                     SystemPermission::NAMED.iter().filter(|(_, one)| !(is_faulty && missing.contains(one)));
@@ -61,21 +66,6 @@ impl ClusterDescription {
         next
     }
 
-    fn set_login_disabled(&mut self, server: &str, login: &str, is_disabled: bool) {
-        let replicas = self.tables_on_instance(server).into_iter();
-        let groups =
-            Vec::from_iter(replicas.map(|table| text_or_empty(&table[Key::ReplicaGroup]).to_owned()));
-        for object in list_items_mut(&mut self.table_mut(Kind::Estate, "")[Key::ServerObjects]) {
-            let has = |key: Key, name: &str| same_name(text_or_empty(&object[key]), name);
-            if has(Key::ServerObjectName, login)
-                && has(Key::ServerObjectKind, ServerObjectKind::Login.info().name)
-                && groups.iter().any(|group| has(Key::ServerObjectGroup, group))
-            {
-                set_listed(&mut object[Key::DisabledOn], server, is_disabled);
-            }
-        }
-    }
-
     fn set_suspended(&mut self, group: &str, server: &str, databases: &[String], is_suspended: bool) {
         let mut suspended = self.replica_table(group, server)[Key::SuspendedDatabases].clone();
         databases.iter().for_each(|name| set_listed(&mut suspended, name, is_suspended));
@@ -96,6 +86,9 @@ impl LiveCluster {
         }
         if !repair.is_in_sql_server() {
             self.require_powered_on(repair.place())?;
+        }
+        if self.deferred_logins.defer_repair(repair, is_repaired) {
+            return Ok(());
         }
         let before = self.snapshot();
         let estate = self.estate();

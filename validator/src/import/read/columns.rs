@@ -1,8 +1,9 @@
 //! The columns of SQL Server's views: the form of their values, and their order in callboard's query.
 
-use std::net::IpAddr;
+use crate::import::record::normalize_property_name;
 
 use crate::import::record::{is_guid, lowercase_alphanumerics};
+use std::net::IpAddr;
 
 /// The values that a column can have, besides NULL.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -56,6 +57,7 @@ const FORMS: [(Form, &str); 16] = [
 #[derive(Clone)]
 pub(super) struct Column {
     pub(super) name: String,
+    pub(super) normalized_name: String,
     pub(super) form: Form,
 }
 
@@ -63,7 +65,11 @@ impl Column {
     pub(super) fn named(name: &str) -> Column {
         let is_listed = |names: &str| names.split(' ').any(|known| known.eq_ignore_ascii_case(name));
         let form = FORMS.iter().find(|(_, names)| is_listed(names)).map_or(Form::Word, |(form, _)| *form);
-        Column { name: name.to_owned(), form }
+        Column { name: name.to_owned(), normalized_name: normalize_property_name(name), form }
+    }
+
+    pub(super) fn unnamed(form: Form) -> Column {
+        Column { name: String::new(), normalized_name: String::new(), form }
     }
 }
 

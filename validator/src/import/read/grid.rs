@@ -13,6 +13,9 @@ pub(super) struct ScreenLine(Vec<char>);
 
 impl ScreenLine {
     pub(super) fn new(line: &str) -> ScreenLine {
+        if line.is_ascii() {
+            return ScreenLine(line.bytes().map(char::from).collect());
+        }
         let halves = |c: char| std::iter::once(c).chain((c.width() == Some(2)).then_some(WIDE_CHAR_FILLER));
         ScreenLine(line.chars().flat_map(halves).collect())
     }
@@ -29,7 +32,10 @@ impl ScreenLine {
 
     pub(super) fn text_in_span(&self, span: Range<usize>) -> String {
         let chars = &self.0[span.start.min(self.0.len())..span.end.min(self.0.len())];
-        chars.iter().filter(|c| **c != WIDE_CHAR_FILLER).collect::<String>().trim().to_owned()
+        // Most of a cell of sqlcmd is padding.
+        let start = chars.iter().position(|c| *c != ' ').unwrap_or_default();
+        let end = chars.iter().rposition(|c| *c != ' ').map_or(start, |last| last + 1);
+        chars[start..end].iter().filter(|c| **c != WIDE_CHAR_FILLER).collect::<String>().trim().to_owned()
     }
 
     /// Splits the line into cells at the column borders. Returns `None` if a word lies across one.

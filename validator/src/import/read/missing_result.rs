@@ -17,7 +17,8 @@ pub(super) fn begins_message(text: &str) -> bool {
     ["weekly.ps1:", "Sqlcmd:", "Invoke-Sqlcmd :", "Invoke-Sqlcmd:"]
         .iter()
         .any(|start| text.starts_with(start))
-        || text.split(", ").take(3).filter(|part| is_numbered(part)).count() == 3
+        || text.contains(',')
+            && text.split(", ").take(3).filter(|part| is_numbered(part)).count() == 3
             && text.matches(", ").count() > 2
 }
 

@@ -37,11 +37,14 @@ const ZERO_WIDTH_JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
 
 /// Removes HTML and forum markup and invisible characters from pasted text, without changing line numbers.
 pub(super) fn strip_markup(text: &str) -> String {
-    let mut text: String = text
-        .chars()
-        .filter(|c| !is_invisible(*c) || ZERO_WIDTH_JOINERS.contains(c))
-        .map(|c| if is_unusual_blank(c) { ' ' } else { c })
-        .collect();
+    let mut text: String = if text.is_ascii() {
+        text.to_owned()
+    } else {
+        text.chars()
+            .filter(|c| !is_invisible(*c) || ZERO_WIDTH_JOINERS.contains(c))
+            .map(|c| if is_unusual_blank(c) { ' ' } else { c })
+            .collect()
+    };
     for (markup, replacement) in MARKUP_REPLACEMENTS {
         if text.contains(markup) {
             text = text.replace(markup, replacement);

@@ -14,7 +14,7 @@ use super::missing_result;
 use super::prose::is_sentence;
 use super::table::is_underline;
 use crate::import::hosts::host_of_server_name;
-use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue};
+use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, RecordProperty};
 use crate::import::views::View;
 use crate::words::names::same_name;
 
@@ -129,7 +129,7 @@ impl Table {
             // Between blanks, the words of the added headings cannot be told from each other.
             let added_columns = if separator == b' ' { added.len().min(1) } else { added.len() };
             let columns: Vec<Column> = (0..added_columns)
-                .map(|_| Column { name: String::new(), form: Form::Name })
+                .map(|_| Column::unnamed(Form::Name))
                 .chain(names.iter().map(|name| Column::named(name.trim())))
                 .collect();
             Some(Table {
@@ -144,7 +144,7 @@ impl Table {
     }
 
     fn with_registered_server(mut self) -> Table {
-        self.columns.insert(0, Column { name: String::new(), form: Form::Word });
+        self.columns.insert(0, Column::unnamed(Form::Word));
         self.required += 1;
         self
     }
@@ -231,7 +231,12 @@ impl Table {
             record.registered_server = Some(server.clone());
         }
         for (column, value) in self.columns.iter().zip(values).filter(|(column, _)| !column.name.is_empty()) {
-            record.push_property(&column.name, value, line.number);
+            record.properties.push(RecordProperty {
+                name: column.name.clone(),
+                normalized_name: column.normalized_name.clone(),
+                value,
+                line: line.number,
+            });
         }
         Some(record)
     }
@@ -310,7 +315,9 @@ fn split_cells(text: &str, separator: u8) -> Option<Vec<String>> {
 }
 
 fn is_dashes(text: &str) -> bool {
-    is_underline(&text.replace([',', ';', '|', ':'], " ")) && text.contains('-')
+    !text.contains(char::is_alphanumeric)
+        && text.contains('-')
+        && is_underline(&text.replace([',', ';', '|', ':'], " "))
 }
 
 fn is_empty_row(text: &str) -> bool {

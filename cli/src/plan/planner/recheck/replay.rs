@@ -27,6 +27,10 @@ impl Replay {
         if series::allows_shortcuts(&start) {
             start.defer_modes();
         }
+        let changes = approved.iter().flat_map(|one| &one.step.changes);
+        start.announce_repairs(changes.filter_map(|change| {
+            if let Setting::Repair(repair) = &change.setting { Some(&**repair) } else { None }
+        }));
         let mut steps: Vec<PlanStep> = Vec::new();
         let mut blocked = None;
         for (at, SimulatedStep { step, .. }) in approved.iter().enumerate() {

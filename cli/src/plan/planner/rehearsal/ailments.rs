@@ -49,7 +49,10 @@ impl Ailment {
     /// Returns whether another result of [`examine`] says nothing beyond this one.
     pub(super) fn covers(&self, other: &Ailment) -> bool {
         if let (Ailment::Objection(own, _), Ailment::Objection(other, _)) = (self, other) {
-            return own.covers(other) || is_refused_connection(own) && is_refused_connection(other);
+            // Equal lists of logins are the usual case, and far cheaper to compare.
+            return own == other
+                || own.covers(other)
+                || is_refused_connection(own) && is_refused_connection(other);
         }
         matches!(
             (self, other),

@@ -269,7 +269,7 @@ fn test_promises_against_faults(
 }
 
 /// Returns the roles whose state decides whether one of the estate's promises holds.
-fn roles_covered_by_promise(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
+pub(super) fn roles_covered_by_promise(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
     let mut roles: BTreeSet<GroupId> = estate.core_group().into_iter().collect();
     for condition in &promise.conditions {
         match condition {

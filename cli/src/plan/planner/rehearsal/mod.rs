@@ -10,6 +10,7 @@ pub(crate) mod failures;
 mod like_steps;
 pub(super) mod moves;
 pub(crate) mod placement;
+mod plain_moves;
 pub(crate) mod side_effects;
 pub(crate) mod targets;
 pub(crate) mod versions;
@@ -74,7 +75,13 @@ impl Rehearsal {
         let (renames, others) = steps.split_at(differences.renames.len());
         let periods: Vec<_> = moves::periods(steps).skip(renames.len()).collect();
         let (early, late) = periods.split_at(periods.len() / 2);
-        let inner = if start.defers_modes() { inner_steps(steps) } else { Vec::new() };
+        let inner = if start.defers_modes() {
+            inner_steps(steps)
+        } else if renames.is_empty() {
+            plain_moves::inner_steps(steps)
+        } else {
+            Vec::new()
+        };
         // Each half has consecutive states, because one is cheap to validate after the one before.
         let first_half = |checker: &mut Checker<'a>| {
             let for_steps = if others.is_empty() { Skipped } else { SingleFaults(None) };

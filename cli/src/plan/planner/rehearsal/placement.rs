@@ -210,6 +210,10 @@ impl Displacement<'_> {
         if !concerned.iter().any(is_away) {
             return;
         }
+        if steps[0].is_undo {
+            // Each login that a rollback disables is a hazard of its own, so each needs its model.
+            self.cluster.announce_repairs([]);
+        }
         self.bring(&concerned);
         for (step, found) in
             steps.iter().zip(hazards).filter(|(step, _)| bearing_of(**step) == Bearing::Simulated)

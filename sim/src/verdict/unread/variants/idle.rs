@@ -3,7 +3,12 @@
 
 use super::combinations::MAX_COMBINATIONS;
 use super::{UnknownSettingValue, UnknownSettingVariant, VariedKey};
+use crate::chain::WhatIfSequenceOutcome;
+use crate::history::record::RecordKind;
+use crate::impact::is_needed_by_clients;
 use crate::model::estate::Estate;
+use crate::model::fault_class::FaultClass;
+use crate::model::ids::ResourceId;
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Action, Scenario};
@@ -44,6 +49,44 @@ fn is_idle(scenario: &Scenario, key: &VariedKey) -> bool {
         }
         _ => false,
     }
+}
+
+/// Returns whether only resources of availability groups fail in a run, while the nodes have a majority even without
+/// the witness, and no role can notice where the core group is.
+pub(in crate::verdict) fn is_quorum_untouched(
+    scenario: &Scenario,
+    simulated: &WhatIfSequenceOutcome,
+) -> bool {
+    let estate = &scenario.estate;
+    let is_core = |resource: ResourceId| estate.core_group() == Some(estate.resources[resource].group);
+    let is_fault_of_role = |action: &Action| {
+        FaultClass::of(action).is_some()
+            && matches!(action.target().0, Object::Resource(one) if !is_core(one))
+    };
+    estate.allows_shortcuts
+        && scenario.script.iter().all(|step| is_fault_of_role(&step.action))
+        && !estate.cluster.disk_only
+        && simulated.before.working_members() == estate.cluster.all_nodes()
+        && simulated.before.votes.nodes.len() > 1
+        && !simulated
+            .run
+            .trace
+            .iter()
+            .any(|record| matches!(record.what, RecordKind::NodeStateChanged { .. }))
+        && !estate.resources.ids().any(|one| is_core(one) && is_needed_by_clients(estate, one))
+        && estate.affinity_rules.is_empty()
+        && estate.groups.iter().all(|role| role.set.is_none())
+        && has_no_choice_of_owner(estate)
+}
+
+/// Returns whether a variant changes nothing but dynamic quorum and the owner of the core group.
+pub(in crate::verdict) fn concerns_only_quorum(estate: &Estate, variant: &UnknownSettingVariant) -> bool {
+    let core = estate.core_group().map(Object::Group);
+    variant.varied_keys.iter().all(|key| {
+        key.value == UnknownSettingValue::DynamicQuorumOff
+            || matches!(key.value, UnknownSettingValue::OwnerNode(_))
+                && key.settings.iter().all(|fact| Some(fact.of) == core)
+    })
 }
 
 /// Anti-affinity that is not enforced only orders the targets, and a group with one partner has one target.

@@ -228,8 +228,10 @@ impl UnknownSettingVariant {
 
     /// Sets the alternative values in an estate, for the settings that are unknown there.
     pub(in crate::verdict) fn apply(&self, estate: &mut Estate) {
+        let is_varied =
+            |fact: &UnknownFact| self.varied_keys.iter().any(|one| one.settings[0].key == fact.key);
         let unread: BTreeSet<UnknownFact> =
-            unknown_settings_with_replica_states(estate).into_iter().collect();
+            unknown_settings_with_replica_states(estate).into_iter().filter(is_varied).collect();
         for VariedKey { settings, value } in &self.varied_keys {
             for fact in settings.iter().filter(|fact| unread.contains(*fact)) {
                 match fact.of {
