@@ -66,7 +66,10 @@ pub(crate) fn write_atomically(files: &[PendingWrite]) -> Result<(), WriteError>
             Err(mut why) => {
                 for (file, written) in done.into_iter().rev() {
                     if let Err(rollback_error) = written.roll_back(file) {
-                        why += &format!("; `{}` stays changed: {rollback_error}", file.path.display());
+                        why += &format!(
+                            "; `{}` stays changed: {rollback_error}",
+                            portable_file_name(&file.path)
+                        );
                     }
                 }
                 return Err(write_error(file, why));
@@ -192,13 +195,24 @@ fn check_replaceable(path: &Path, is_user_named: bool) -> Result<PathBuf, String
         return Err("it is read-only".to_owned());
     }
     OpenOptions::new().write(true).open(&target).map_err(failed)?;
-    #[cfg(unix)]
-    if std::os::unix::fs::MetadataExt::nlink(&metadata) > 1 {
+    #[cfg(any(unix, windows))]
+    if hard_link_count(&target).is_some_and(|count| count > 1) {
         return Err(
             "it has more than one name (hard links), and only one of them would be changed".to_owned()
         );
     }
     Ok(target)
+}
+
+#[cfg(unix)]
+fn hard_link_count(path: &Path) -> Option<u64> {
+    Some(std::os::unix::fs::MetadataExt::nlink(&fs::metadata(path).ok()?))
+}
+
+#[cfg(windows)]
+fn hard_link_count(path: &Path) -> Option<u32> {
+    let file = winsafe::File::open(path.to_str()?, winsafe::FileAccess::ExistingReadOnly).ok()?;
+    Some(file.hfile().GetFileInformationByHandle().ok()?.nNumberOfLinks)
 }
 
 fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
