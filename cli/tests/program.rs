@@ -1,6 +1,5 @@
 //! Tests that need the program as a separate process, such as signal handling.
 
-#![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::process::{Child, Command, Output, Stdio};
@@ -59,6 +58,7 @@ fn ended_before_first_run(output: &Output) -> bool {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs signals and /proc")]
 fn long_commands_print_partial_results_when_interrupted() {
     let pair = "tests/oracle/two_node_coverage.toml";
     for (signal, arguments) in ["-INT", "-TERM", "-HUP"].into_iter().zip([
@@ -79,6 +79,7 @@ fn long_commands_print_partial_results_when_interrupted() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs signals and /proc")]
 fn a_very_long_run_can_be_interrupted_and_its_trace_is_truncated() {
     let estate = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(

@@ -1,6 +1,5 @@
 //! Tests that run the program in a temporary folder, together with git and patch.
 
-#![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::process::Command;
@@ -32,6 +31,7 @@ fn assert_script_succeeds(script: &str) {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn the_patch_does_what_write_does_from_any_folder_and_with_any_line_endings() {
     assert_script_succeeds(
         r#"
@@ -54,6 +54,7 @@ fn the_patch_does_what_write_does_from_any_folder_and_with_any_line_endings() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn output_file_never_overwrites_an_input_file() {
     assert_script_succeeds(
         r#"
@@ -75,6 +76,7 @@ fn output_file_never_overwrites_an_input_file() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn a_result_is_printed_when_its_file_changed_meanwhile() {
     assert_script_succeeds(
         r#"
@@ -85,6 +87,7 @@ fn a_result_is_printed_when_its_file_changed_meanwhile() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn file_names_resolve_as_users_expect() {
     assert_script_succeeds(
         r#"
@@ -102,6 +105,7 @@ fn file_names_resolve_as_users_expect() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn confined_builds_read_only_their_folder_and_report_repository_paths() {
     assert_script_succeeds(
         r#"
@@ -117,6 +121,7 @@ fn confined_builds_read_only_their_folder_and_report_repository_paths() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn where_no_thread_can_be_started_the_result_is_the_same() {
     assert_script_succeeds(
         r#"
@@ -134,6 +139,7 @@ fn where_no_thread_can_be_started_the_result_is_the_same() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn exports_and_states_are_never_replaced_and_the_gate_rejects_ambiguous_exports() {
     assert_script_succeeds(
         r#"
@@ -154,6 +160,7 @@ fn exports_and_states_are_never_replaced_and_the_gate_rejects_ambiguous_exports(
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn nothing_is_written_through_a_link_out_of_the_confined_folder() {
     assert_script_succeeds(
         r#"
@@ -166,6 +173,7 @@ fn nothing_is_written_through_a_link_out_of_the_confined_folder() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn a_damaged_export_is_not_quoted_and_a_partial_one_does_not_reassure() {
     assert_script_succeeds(
         r#"
@@ -178,6 +186,7 @@ fn a_damaged_export_is_not_quoted_and_a_partial_one_does_not_reassure() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "it needs bash and the GNU tools")]
 fn a_report_is_named_after_its_estate_and_replaces_only_a_page_of_its_own() {
     assert_script_succeeds(
         r#"

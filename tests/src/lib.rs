@@ -22,6 +22,7 @@ pub mod layouts;
 pub mod manual;
 pub mod pages;
 pub mod peers;
+pub mod platform;
 pub mod powershell;
 pub mod readers;
 pub mod rounds;
@@ -44,7 +45,9 @@ use callboard_validator::files::Files;
 
 /// The folder of the workspace.
 pub fn workspace() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the crate lies in the workspace").to_owned()
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the crate lies in the workspace");
+    // In a Windows program that was built on Linux, the path has no drive letter yet.
+    std::path::absolute(folder).expect("the path is not empty")
 }
 
 /// What a call of the program printed, and how it ended.

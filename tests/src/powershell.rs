@@ -37,6 +37,10 @@ fn quiet(program: &Path) -> Command {
 fn find() -> Result<PathBuf, &'static str> {
     let succeeds = |command: &mut Command| command.output().is_ok_and(|output| output.status.success());
     let starts = |program: &PathBuf| succeeds(quiet(program).args(["-Command", "exit 0"]));
+    // The packed one is a program for Linux.
+    if !cfg!(target_os = "linux") {
+        return Some("pwsh".into()).filter(starts).ok_or("pwsh is not on PATH");
+    }
     let folder = workspace().join("target/tmp");
     let unpacked = folder.join("pwsh/pwsh");
     if let Some(program) = ["pwsh".into(), unpacked.clone()].into_iter().find(starts) {

@@ -17,3 +17,8 @@ pub fn skip(what: &str, why: &str) {
         list.and_then(|mut list| list.write_all(line.as_bytes())).expect("the list of skips is writable");
     }
 }
+
+/// Like [`skip`], for the test that is running.
+pub fn skip_test(why: &str) {
+    skip(std::thread::current().name().unwrap_or("a test"), why);
+}

@@ -35,6 +35,22 @@ fn every_suite_is_part_of_the_program() {
     }
 }
 
+/// The test runner reports an ignored test with its reason, but says nothing of one that was not compiled.
+#[test]
+fn no_test_is_left_out_on_any_system() {
+    for folder in ["cli/tests", "tests/tests"] {
+        for file in callboard::disk::files_below(&callboard_tests::workspace().join(folder), &["rs"]) {
+            let text = std::fs::read_to_string(&file).expect("a source file");
+            let lines = Vec::from_iter(text.lines());
+            for attributes in lines.split(|line| !line.starts_with('#')) {
+                let has = |start: &str| attributes.iter().any(|line| line.starts_with(start));
+                let is_left_out = has("#![cfg(") || has("#[cfg(") && has("#[test]");
+                assert!(!is_left_out, "{}: use `cfg_attr` with `ignore` and a reason", file.display());
+            }
+        }
+    }
+}
+
 /// The program's allocator, so that the laws spend their time where the program does.
 #[cfg(unix)]
 #[global_allocator]

@@ -5,12 +5,16 @@ use std::process::Command;
 
 use callboard_tests::changes::Change;
 use callboard_tests::powershell;
+use callboard_tests::skips::skip_test;
 use serde_json::{Value, json};
 
 /// A PowerShell in the folder of a change, whose cluster is `current.toml`.
 pub(crate) fn session(change: &Change) -> Option<Command> {
-    let mut command =
-        powershell::or_skip(std::thread::current().name().unwrap_or("a script")).filter(|_| cfg!(unix))?;
+    if cfg!(windows) {
+        skip_test("the PowerShell module of `serve` does not run on Windows");
+        return None;
+    }
+    let mut command = powershell::command().inspect_err(|why| skip_test(why)).ok()?;
     assert_eq!(change.run("serve --module @modules").code, 0);
     let program = command.get_program().to_owned();
     command.env("PWSH", program).current_dir(change.0.path()).env_remove("COMPUTERNAME").envs([

@@ -134,7 +134,10 @@ fn compare_assumes_what_a_layout_lacks_and_ends_with_a_plan_that_is_ready() {
         "{out}"
     );
     let command = out.lines().find_map(|line| Some(line.split_once("callboard plan ")?.1)).unwrap();
-    assert!(!titles(&plan(&change, command)).is_empty());
+    // The path is quoted if the temporary folder has a space or a tilde in its name, as on Windows.
+    let path = callboard::disk::portable_file_name(&change.0.path().join("current.toml"));
+    let command = command.replace(&format!("'{path}'"), "@current.toml");
+    assert!(!titles(&plan(&change, &command)).is_empty());
 }
 
 #[test]

@@ -5,10 +5,9 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use callboard_tests::changes::Change;
-use callboard_tests::skips::skip;
+use callboard_tests::platform::python_or_skip;
 use callboard_tests::{program, workspace};
 use callboard_validator::import::REPLICA_QUERY;
 use serde_json::Value;
@@ -22,13 +21,9 @@ const QUERY_PARTS: [&str; 8] =
     ["replica", "sql_cluster", "member", "subnet", "listener", "instance", "server", "fact"];
 
 fn assert_rows_hold(step: usize) {
-    if !Command::new("python3").args(["-c", "import tomllib"]).output().is_ok_and(|ran| ran.status.success())
-    {
-        return skip("the values of real servers", "they need Python 3.11");
-    }
+    let Some(mut python) = python_or_skip() else { return };
     let script = workspace().join("tests/values/check.py");
-    let ran =
-        Command::new("python3").arg(script).args([program(), "--every", &step.to_string()]).output().unwrap();
+    let ran = python.arg(script).args([program(), "--every", &step.to_string()]).output().unwrap();
     assert!(ran.status.success(), "{}", String::from_utf8_lossy(&[ran.stdout, ran.stderr].concat()));
 }
 

@@ -67,13 +67,16 @@ fn json_stays_json_whatever_the_names() {
     assert_eq!(answer["answer"]["roles"][0]["role"], r#"a "b" \c"#);
 }
 
-#[cfg(unix)]
 #[test]
+#[cfg_attr(not(unix), ignore = "it needs the permissions of Unix")]
 fn only_its_owner_can_read_the_private_list() {
-    use std::os::unix::fs::MetadataExt;
-    let folder = Folder::new();
-    folder.redact("shipped:k2d", &[]);
-    assert_eq!(fs::metadata(folder.path("copy.private.json")).unwrap().mode() & 0o777, 0o600);
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::MetadataExt;
+        let folder = Folder::new();
+        folder.redact("shipped:k2d", &[]);
+        assert_eq!(fs::metadata(folder.path("copy.private.json")).unwrap().mode() & 0o777, 0o600);
+    }
 }
 
 #[test]

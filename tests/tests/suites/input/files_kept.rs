@@ -6,6 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use callboard::disk::DiskFiles;
+use callboard_tests::platform::symlink;
 use callboard_tests::{Said, callboard, callboard_on, workspace};
 use callboard_validator::files::Files;
 use tempfile::TempDir;
@@ -61,40 +62,42 @@ fn a_change_leaves_nothing_beside_the_files() {
     assert_eq!(names(folder.path()), before);
 }
 
-#[cfg(unix)]
 #[test]
+#[cfg_attr(not(unix), ignore = "symbolic links need a privilege on Windows")]
 fn a_link_stays_and_the_file_behind_it_is_changed() {
     let folder = estate();
     let (link, file) = (folder.path().join("k2.toml"), folder.path().join("k2/real.toml"));
     fs::rename(&link, &file).unwrap();
-    std::os::unix::fs::symlink("k2/real.toml", &link).unwrap();
+    symlink("k2/real.toml", &link).unwrap();
     let said = correct(&link);
     assert!(said.out.contains("changed "), "{}", said.err);
     assert_eq!(fs::read_link(&link).unwrap(), Path::new("k2/real.toml"));
     assert!(is_corrected(&file));
 }
 
-#[cfg(unix)]
 #[test]
+#[cfg_attr(not(unix), ignore = "it needs the permissions of Unix")]
 fn a_file_keeps_its_owner_and_its_permissions() {
-    use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
 
-    let folder = estate();
-    let file = folder.path().join("k2.toml");
-    // Only root can give a file away. For others this is about the permissions.
-    let _ = chown(&file, Some(12345), Some(23456));
-    fs::set_permissions(&file, PermissionsExt::from_mode(0o664)).unwrap();
-    let about = |file: &Path| {
-        let about = fs::metadata(file).unwrap();
-        (about.uid(), about.gid(), about.mode())
-    };
-    let before = about(&file);
-    let said = correct(&file);
-    assert!(is_corrected(&file), "{}", said.err);
-    assert_eq!(about(&file), before);
+        let folder = estate();
+        let file = folder.path().join("k2.toml");
+        // Only root can give a file away. For others this is about the permissions.
+        let _ = chown(&file, Some(12345), Some(23456));
+        fs::set_permissions(&file, PermissionsExt::from_mode(0o664)).unwrap();
+        let about = |file: &Path| {
+            let about = fs::metadata(file).unwrap();
+            (about.uid(), about.gid(), about.mode())
+        };
+        let before = about(&file);
+        let said = correct(&file);
+        assert!(is_corrected(&file), "{}", said.err);
+        assert_eq!(about(&file), before);
+    }
 }
 
-#[cfg(unix)]
 #[test]
 fn a_new_file_has_the_permissions_of_any_new_file() {
     let folder = tempfile::tempdir().unwrap();
@@ -120,21 +123,19 @@ fn a_read_only_file_is_not_changed_and_neither_are_the_others() {
 }
 
 /// The system decides who may write to the file that the user names: an administrator may, as with an editor.
-#[cfg(unix)]
 #[test]
 fn a_read_only_file_that_is_named_is_changed_by_who_may_write_to_it() {
-    use std::os::unix::fs::PermissionsExt;
-
     let folder = estate();
     let file = folder.path().join("k2.toml");
-    fs::set_permissions(&file, PermissionsExt::from_mode(0o444)).unwrap();
+    let mut permissions = fs::metadata(&file).unwrap().permissions();
+    permissions.set_readonly(true);
+    fs::set_permissions(&file, permissions.clone()).unwrap();
     let may_write = fs::OpenOptions::new().write(true).open(&file).is_ok();
     let said = correct(&file);
     assert_eq!(is_corrected(&file), may_write, "{}", said.err);
-    assert_eq!(fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o444);
+    assert_eq!(fs::metadata(&file).unwrap().permissions(), permissions);
 }
 
-#[cfg(unix)]
 #[test]
 fn a_file_with_two_names_does_not_become_two_files() {
     let folder = estate();
@@ -146,15 +147,15 @@ fn a_file_with_two_names_does_not_become_two_files() {
     assert!(!is_corrected(&file));
 }
 
-#[cfg(unix)]
 #[test]
+#[cfg_attr(not(unix), ignore = "symbolic links need a privilege on Windows")]
 fn what_somebody_has_beside_the_file_is_left_alone() {
     let folder = estate();
     let file = folder.path().join("k2.toml");
     let precious = folder.path().join("precious.txt");
     fs::write(&precious, "precious").unwrap();
     for name in ["k2.toml.callboard-new", ".k2.toml.AbCdEfGh.callboard-new"] {
-        std::os::unix::fs::symlink(&precious, folder.path().join(name)).unwrap();
+        symlink(&precious, folder.path().join(name)).unwrap();
     }
     let before = names(folder.path());
     correct(&file);

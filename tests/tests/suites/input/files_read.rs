@@ -1,13 +1,11 @@
 //! Nothing that an estate names or a folder holds stops callboard: it is a file, or it is reported.
 
-#![cfg(unix)]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::fs;
-use std::os::unix::fs::symlink;
-use std::os::unix::net::UnixListener;
 use std::path::Path;
 
+use callboard_tests::platform::symlink;
 use callboard_tests::{Said, callboard, workspace};
 use tempfile::TempDir;
 
@@ -33,10 +31,12 @@ fn pipe(path: &Path) {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "it needs mkfifo")]
 fn what_an_estate_names_must_be_a_regular_file() {
     let folder = tempfile::tempdir().unwrap();
     pipe(&folder.path().join("pipe"));
-    let _socket = UnixListener::bind(folder.path().join("socket")).unwrap();
+    #[cfg(unix)]
+    let _socket = std::os::unix::net::UnixListener::bind(folder.path().join("socket")).unwrap();
     let estate = folder.path().join("e.toml");
     for (name, why) in [
         ("pipe", "it is not a regular file"),
@@ -66,6 +66,7 @@ fn standard_input_is_meant_only_on_the_command_line() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "it needs mkfifo")]
 fn a_bad_entry_of_a_folder_is_reported_and_the_rest_is_checked() {
     let folder = estate();
     pipe(&folder.path().join("k2/waits.reg"));
@@ -82,6 +83,7 @@ fn a_bad_entry_of_a_folder_is_reported_and_the_rest_is_checked() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "symbolic links need a privilege on Windows")]
 fn a_link_to_nowhere_is_passed_over() {
     let folder = estate();
     symlink("me@host.1234:1700000000", folder.path().join(".#k2.toml")).unwrap();
@@ -90,6 +92,7 @@ fn a_link_to_nowhere_is_passed_over() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "it needs mkfifo")]
 fn a_suite_goes_on_after_an_entry_that_cannot_be_read() {
     let folder = estate();
     let scenario = "title = \"N1 is lost\"\nestate = \"k2.toml\"\n[[script]]\nat = \"1s\"\ndo = \"node-power-off\"\ntarget = \"N1\"\n";

@@ -6,7 +6,6 @@
 //!
 //! Commands that a page shows without their output run afterwards, and must not end in an error.
 
-#![cfg(unix)]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::cmp::Reverse;
@@ -155,12 +154,14 @@ fn failures_of_other_commands(page: &str, folder: &TempDir) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "it needs sh")]
 fn a_wrong_command_in_the_prose_is_noticed() {
     let page = "`callboard report x --fix`, `callboard what-if prod lose N9`, `callboard report mine`\n```sh\ncallboard run shipped:nope\n```";
     assert_eq!(failures_of_other_commands(page, &working_folder(page)).len(), 3);
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "it needs sh")]
 fn every_command_prints_what_its_page_shows() {
     let (mut differences, mut total) = (String::new(), 0);
     for name in all_pages().into_iter().chain(["README.md", "scenarios/README.md"].map(str::to_owned)) {

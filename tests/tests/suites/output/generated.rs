@@ -148,11 +148,13 @@ fn the_generator_makes_each_kind_of_estate_and_most_can_be_simulated() {
 }
 
 /// `ESTATES=FIRST..END` chooses other seeds. The files of a call that fails are kept.
-#[cfg(unix)]
 #[test]
 #[ignore = "long: .ci/full"]
 fn thousands_of_estates_get_their_report_plan_and_script_in_time() {
     const CPU_SECONDS: u32 = 5;
+    if cfg!(windows) {
+        return callboard_tests::skips::skip_test("it needs sh");
+    }
     let seeds = std::env::var("ESTATES").unwrap_or_else(|_| "0..2000".to_owned());
     let (first, end) = seeds.split_once("..").expect("ESTATES is FIRST..END");
     let folder = tempfile::tempdir().unwrap();

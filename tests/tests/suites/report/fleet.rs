@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 use std::time::Duration;
 
+use callboard_tests::platform::{python_or_skip, symlink};
 use callboard_tests::{fresh, program, skips, workspace};
 use serde_json::Value;
 
@@ -17,11 +18,7 @@ struct Folder(tempfile::TempDir);
 
 impl Folder {
     fn new() -> Option<Folder> {
-        if !Command::new("python3").arg("--version").output().is_ok_and(|done| done.status.success()) {
-            skips::skip("the report of many clusters", "it needs python3");
-            return None;
-        }
-        Some(Folder(tempfile::tempdir().unwrap()))
+        python_or_skip().map(|_| Folder(tempfile::tempdir().unwrap()))
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -30,7 +27,7 @@ impl Folder {
 
     /// Returns the truth that the generator prints.
     fn generate(&self, line: &str) -> Value {
-        let mut command = Command::new("python3");
+        let mut command = python_or_skip().unwrap();
         command
             .arg(workspace().join("benches/fleet.py"))
             .args(line.split(' '))
@@ -247,15 +244,17 @@ fn estates_are_never_stale_and_a_shared_witness_is_named() {
     assert_eq!(Vec::from_iter(rows), [["B", "UNKNOWN"], ["SQL9.txt", "UNKNOWN"], ["A", "NOTHING TO FIX"]]);
 }
 
-#[cfg(unix)]
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_weekly_job_with_sqlcmd_fails_only_for_what_is_new() {
+    if cfg!(windows) {
+        return skips::skip_test("symbolic links need a privilege on Windows");
+    }
     let Some(folder) = Folder::new() else { return };
     let Some(mut shell) = callboard_tests::powershell::or_skip("the weekly job") else { return };
     fs::copy(callboard_tests::powershell::file("weekly-with-sqlcmd.ps1"), folder.path("weekly.ps1")).unwrap();
     fs::write(folder.path("servers.txt"), "SQL01A\r\nSQL01B \r\n\r\nSQL02A\r\nSQL02B\r\n").unwrap();
-    std::os::unix::fs::symlink(program(), folder.path("callboard.exe")).unwrap();
+    symlink(program(), folder.path("callboard.exe")).unwrap();
     folder.generate("2 servers1 --layout flat");
     folder.generate("2 servers2 --layout flat --week 2");
     let script = r#"
@@ -294,7 +293,7 @@ fn results_count_in_archives_and_as_out_or_log_and_other_types_are_named() {
     folder.generate("3 all --week 2 --layout flat");
     let date = fs::metadata(folder.path("all/SQL02A.txt")).unwrap().modified().unwrap();
     let packed = ["SQL02A.txt", "SQL02B.txt", "SQL03A.txt", "SQL03B.txt"];
-    let mut zip = Command::new("python3");
+    let mut zip = python_or_skip().unwrap();
     zip.args(["-m", "zipfile", "-c", "some.zip"]).args(packed).current_dir(folder.path("all"));
     assert!(zip.status().unwrap().success());
     fs::File::options().write(true).open(folder.path("all/some.zip")).unwrap().set_modified(date).unwrap();
@@ -349,7 +348,7 @@ fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
 
 #[test]
 fn the_group_of_a_replica_is_found_under_its_usual_aliases_and_is_never_its_node() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder(tempfile::tempdir().unwrap());
     for (alias, count) in [("group_name", 2), ("AG_Name", 2), ("AvailabilityGroupName", 2), ("whatever", 0)] {
         let rows = format!(
             "{alias},replica_server_name,node_name,availability_mode_desc,failover_mode_desc,role_desc\n\
