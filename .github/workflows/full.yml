@@ -9,8 +9,15 @@ jobs:
   full:
     runs-on: ubuntu-latest
     # The domain controller and the builds for Windows and the browser need Debian's packages, and root.
-    container: rust:1-bookworm
+    container:
+      image: rust:1-bookworm
+      # Otherwise the domain controller gets no network namespace, and its part is skipped.
+      options: --privileged
     timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [library, long, trips, laws, collector, wine, page]
     steps:
       - uses: actions/checkout@v4
       - run: >-
@@ -22,7 +29,9 @@ jobs:
           curl -fsSL -o /tmp/microsoft.deb https://packages.microsoft.com/config/debian/12/packages-microsoft-prod.deb
           dpkg -i /tmp/microsoft.deb
           apt-get update && apt-get install -y powershell
-          pwsh -NoProfile -Command 'Install-Module Pester -MinimumVersion 5.0 -MaximumVersion 5.99 -Force'
+          pwsh -NoProfile -Command 'Install-Module Pester -MinimumVersion 5.0 -MaximumVersion 5.99 -Scope AllUsers -Force'
       - run: rustup target add wasm32-wasip1
+        if: matrix.part == 'page'
       - run: npm ci --prefix tests/browser --ignore-scripts && npm ci --prefix cli/page --ignore-scripts
-      - run: .ci/full
+      # Firefox refuses to run as root in a home folder that belongs to another user.
+      - run: HOME=/root .ci/full ${{ matrix.part }}

@@ -8,17 +8,26 @@ permissions:
 jobs:
   linux:
     runs-on: ubuntu-latest
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v4
         with:
           # The public interface is compared with a released commit.
           fetch-depth: 0
-      - run: cargo install --locked cargo-semver-checks --version 0.51.0
       # A newer clippy has new lints, and each is an error.
       - run: rustup toolchain install 1.95.0 --profile default && rustup default 1.95.0
+      - run: cargo +stable install --locked cargo-semver-checks --version 0.51.0
       - run: .ci/run
+        if: ${{ !cancelled() }}
   windows:
     runs-on: windows-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - run: cargo test --locked --no-fail-fast
+  windows-powershell:
+    runs-on: windows-latest
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
       - run: cargo build --locked
@@ -29,10 +38,9 @@ jobs:
         if: ${{ !cancelled() }}
         shell: powershell
         run: .\.ci\run-collectors.ps1 -Program .\target\debug\callboard.exe
-      - run: cargo test --locked --workspace --no-fail-fast
-        if: ${{ !cancelled() }}
   cluster:
     runs-on: windows-2022
+    timeout-minutes: 90
     # The clustering feature may ask for a restart, which a hosted runner cannot make.
     continue-on-error: true
     defaults:
@@ -41,8 +49,9 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: cargo build --locked
+      # SQL Server comes first, because its setup refuses to run while a restart is pending. 3010 asks for one.
+      - run: choco install sql-server-express --yes --no-progress; if ($LASTEXITCODE -eq 3010) { exit 0 }
       - run: Install-WindowsFeature -Name Failover-Clustering -IncludeManagementTools
-      - run: choco install sql-server-express --yes --no-progress
       - name: Run the scripts on a cluster of one node
         run: powershell.exe -NoProfile -File .\.ci\real-cluster.ps1 -Program .\target\debug\callboard.exe -Folder target\cluster
       - uses: actions/upload-artifact@v4
@@ -52,6 +61,7 @@ jobs:
           path: target/cluster
   sql-server:
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     # The image of 2017 has crashed on hosted runners (microsoft/mssql-docker, issue 925).
     continue-on-error: ${{ matrix.tag == '2017-latest' }}
     strategy:
