@@ -1,0 +1,33 @@
+# shellcheck shell=bash
+# Shared by the scripts that build Windows programs and run them under Wine. The checks for tools need .ci/lib.sh.
+
+# Rust's usual Windows target needs Server 2016. This one has no ready-made standard library, so that is built too,
+# by the compiler whose sources Debian ships. With a folder of its own, the two compilers don't rebuild each other's work.
+windows_target=x86_64-win7-windows-gnu
+windows_cargo() {
+    PATH=/usr/bin:/bin RUSTC_BOOTSTRAP=1 cargo "$1" --locked --target "$windows_target" --target-dir target/windows "${@:2}"
+}
+
+missing() { skip_script "$1 is missing. Install the packages in docs/contributing/release.md"; }
+
+require_wine() {
+    local tool
+    for tool in wine x86_64-w64-mingw32-gcc; do
+        here "$tool" || missing "$tool"
+    done
+}
+
+require_windows_compiler() {
+    local part
+    for part in /usr/bin/cargo /usr/lib/rustlib/src/rust/library; do
+        [ -e "$part" ] || missing "$part"
+    done
+}
+
+# Sets `work` to a folder with a new installation of Wine, which is removed when the script ends.
+start_wine() {
+    work=$(mktemp -d)
+    export WINEPREFIX=$work/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml,winemenubuilder.exe=' LC_ALL=C.UTF-8
+    trap 'wineserver --wait; rm -rf "$work"' EXIT
+    wine wineboot --init >/dev/null 2>&1
+}
