@@ -1,9 +1,8 @@
 //! The columns of SQL Server's views: the form of their values, and their order in callboard's query.
 
-use crate::import::record::normalize_property_name;
-
-use crate::import::record::{is_guid, lowercase_alphanumerics};
 use std::net::IpAddr;
+
+use crate::import::record::{is_guid, lowercase_alphanumerics, normalize_property_name};
 
 /// The values that a column can have, besides NULL.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
