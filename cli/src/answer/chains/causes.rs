@@ -216,9 +216,7 @@ impl CallChainDescriber<'_> {
         if self.outcome.hops[hop].protocol == HopProtocol::CredSsp {
             format!("CredSSP cannot identify {to} with Kerberos, because {reason}")
         } else if Some(hop) < self.outcome.stopped_at_hop {
-            format!(
-                "{from} logs on to {to} with NTLM, because {reason}; NTLM cannot be delegated"
-            )
+            format!("{from} logs on to {to} with NTLM, because {reason}; NTLM cannot be delegated")
         } else {
             format!("{from} cannot use Kerberos for {to}, because {reason}")
         }
