@@ -6,7 +6,8 @@ use std::mem::discriminant;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::stall::Stall;
-use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::verdict::diagnosis::{Damage, Defect};
+use callboard_validator::words::names::same_name;
 
 use super::{Fix, Problem, Remedy, Symptom};
 
@@ -61,4 +62,22 @@ pub(super) fn mark_shared_fixes(problems: &mut [Problem], estate: &Estate) {
             None => firsts.push(at),
         }
     }
+    for at in 0..problems.len() {
+        if let Some(cause) = problems.iter().position(|one| misconfigures(estate, one, &problems[at])) {
+            [at, cause].into_iter().for_each(|one| problems[one].shared_fix = Some(at));
+        }
+    }
+}
+
+/// Returns whether a mistake is why a service runs with the wrong configuration now.
+fn misconfigures(estate: &Estate, mistake: &Problem, broken: &Problem) -> bool {
+    let Symptom::Defect(Defect::WrongConfiguration(service, _)) = *broken.lead() else { return false };
+    let is_wrong_start = |one: &Symptom| matches!(one, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::WrongConfiguration(own, ..) if own == service));
+    let owner = &estate.cluster.nodes[estate.groups[estate.resources[service].group].owner_node].name;
+    let mut causes = mistake.symptoms.iter().flat_map(|one| one.causes(estate));
+    mistake.shared_fix.or(broken.shared_fix).is_none()
+        && mistake.symptoms.iter().any(is_wrong_start)
+        && mistake.fixes().iter().all(|fix| broken.fixes().contains(fix))
+        && mistake.fixes().is_empty() == broken.fixes().is_empty()
+        && causes.any(|cause| cause.server.is_empty() || same_name(&cause.server, owner))
 }

@@ -1,13 +1,17 @@
 //! The problems as answers show them: one entry for all groups that have the same, and for all that one fix ends.
 
-use super::{fold_problems, join_problem};
-use crate::analysis::checkup::{Checkup, Problem};
+use callboard_sim::verdict::diagnosis::Defect;
+
+use super::{fold_problems, join_problem, statements};
+use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::json::checkup::{FoldedProblemsV1, ProblemV1};
 
 #[derive(Debug)]
 struct Entry {
     is_broken_now: bool,
     shared_fix: Option<usize>,
+    /// Whether only the problem that shares its fix knows the wrong setting.
+    lacks_cause: bool,
     words: ProblemV1,
 }
 
@@ -24,6 +28,7 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
     let to_entry = |one: &Problem, words| Entry {
         is_broken_now: one.is_broken_now(),
         shared_fix: one.shared_fix,
+        lacks_cause: matches!(one.lead(), Symptom::Defect(Defect::WrongConfiguration(..))),
         words,
     };
     let mut entries: Vec<Entry> = Vec::new();
@@ -32,6 +37,7 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
             .iter_mut()
             .find(|known| entry.shared_fix.is_some() && known.shared_fix == entry.shared_fix)
         {
+            Some(known) if known.lacks_cause => explain(&mut known.words, entry.words),
             Some(known) => absorb(&mut known.words, entry.words),
             None => entries.push(entry),
         }
@@ -41,6 +47,17 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
     let [broken_now, mistakes] =
         [lists.0, lists.1].map(|list| Vec::from_iter(list.into_iter().map(|one| one.words)));
     is_shorter.then_some(FoldedProblemsV1 { broken_now, mistakes })
+}
+
+/// Gives a wrong configuration the cause and the fix of the mistake behind it.
+fn explain(broken: &mut ProblemV1, mut mistake: ProblemV1) {
+    // The service reads its configuration only when it starts. The advice of some rules says so itself.
+    if !mistake.fix.iter().any(|step| step.contains("then restart")) {
+        mistake.fix.push("restart SSIS".to_owned());
+    }
+    *broken = ProblemV1 { summary: std::mem::take(&mut broken.summary), ..mistake };
+    broken.text = join_problem(broken);
+    broken.advice = statements::fix(broken).to_sentence();
 }
 
 fn absorb(first: &mut ProblemV1, other: ProblemV1) {

@@ -76,3 +76,21 @@ callboard what-if e.toml lose N2 | labelled Recover
 #>          1 correct the cause of the suspension, which the error log of N3 gives (not simulated)
 #>          2 resume data movement of Sales to N3; run on N3:
 #>              ALTER DATABASE [Cards] SET HADR RESUME; ALTER DATABASE [Orders] SET HADR RESUME
+
+## A wrong SSIS file is one problem with one fix, although it does harm both now and after a failover
+cp -R "$PROJECT/scenarios/estates/k2" "$PROJECT/scenarios/estates/k2.toml" .
+sed -i 's/<ServerName>SQLV1</<ServerName>.</' k2/MsDtsSrvr.ini.xml
+callboard report k2.toml | labelled Verdict Problem Cause Fix
+callboard validate k2.toml | grep -c 'then restart'
+sed -i 's/<\/DtsServiceConfiguration>//' k2/MsDtsSrvr.ini.xml
+callboard report k2.toml | labelled Verdict Problem Cause Fix
+#> BROKEN NOW  K2 has 1 active problem
+#> Problem      broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
+#> Cause        ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)
+#> Fix          set ServerName to SQLV1, then restart the SSIS resource
+#>              with this fix, SQLG is back within about 50 s of a failure (simulated)
+#> 1
+#> BROKEN NOW  K2 has 1 active problem
+#> Problem      broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
+#> Cause        "<DtsServiceConfiguration>" is not closed (SSIS021)
+#> Fix          write "</DtsServiceConfiguration>"; `callboard plan --change ssis --ssis same-role` has the steps; then restart SSIS (not simulated)
