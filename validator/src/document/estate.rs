@@ -68,6 +68,7 @@ pub struct EstateDocument {
     /// Affinity rules, 2022 and later: which roles run together or apart.
     pub affinity_rule: Vec<Located<AffinityRuleDocument>>,
     /// The cluster resources, such as disks, addresses and services.
+    #[serde(deserialize_with = "crate::syntax::exact_list::deserialize")]
     pub resource: Vec<Located<ResourceDocument>>,
     /// Registry checkpoints: keys that the cluster restores on the next owner node.
     pub checkpoint: Vec<Located<CheckpointDocument>>,

@@ -1,6 +1,7 @@
 //! Parses TOML and JSON into a tree with source locations, merges such trees, and deserializes them.
 
 pub mod decode;
+pub(crate) mod exact_list;
 mod fast_path;
 pub mod field;
 pub mod json;
