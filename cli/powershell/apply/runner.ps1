@@ -474,7 +474,7 @@ function Format-Plain([string]$Line) {
 function Format-Command($Change, $Command, $Work) {
     if ($Change.IsSecret) { return 'The command is not shown, because it may hold a password.' }
     if (-not $Command) { return $Work.Task }
-    "$Command".Trim() -replace '(?s)^(Set-TextFile .*? -Lines ).*', '$1(see the plan)' -replace '^Request-\w+ -Task', 'By hand:'
+    "$Command".Trim() -replace '(?s)^(Set-Text\w+ .*? -Lines ).*', '$1(see the plan)' -replace '^Request-\w+ -Task', 'By hand:'
 }
 
 function Say([string]$Line, [switch]$NoLog) {
