@@ -5,8 +5,6 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::io::Io;
-
 const DELAY_BEFORE_FIRST_DRAW: Duration = Duration::from_secs(2);
 const REDRAW_INTERVAL: Duration = Duration::from_millis(250);
 const ANSI_CLEAR_LINE: &str = "\r\x1b[2K";
@@ -56,8 +54,8 @@ fn terminal() -> impl Write {
 
 impl ProgressClock {
     /// Starts the clock. Does nothing unless standard error is a terminal.
-    pub(crate) fn start(io: &Io<'_>) -> ProgressClock {
-        if !io.watched {
+    pub(crate) fn start(is_terminal: bool) -> ProgressClock {
+        if !is_terminal {
             return ProgressClock::default();
         }
         let screen = Arc::default();
@@ -129,12 +127,12 @@ pub(crate) struct ProgressLine {
 }
 
 impl ProgressLine {
-    pub(crate) fn start(work: &'static str, io: &Io<'_>) -> ProgressLine {
-        let depth = io.progress.update(|screen| {
+    pub(crate) fn start(work: &'static str, clock: &ProgressClock) -> ProgressLine {
+        let depth = clock.update(|screen| {
             screen.phases.push(Phase { work, done_and_total: None });
             screen.phases.len() - 1
         });
-        ProgressLine { clock: io.progress.clone(), depth: depth.unwrap_or_default() }
+        ProgressLine { clock: clock.clone(), depth: depth.unwrap_or_default() }
     }
 
     /// Reports that `done` of `total` items are finished.
@@ -172,11 +170,9 @@ mod tests {
     #[test]
     fn progress_appears_after_one_delay_for_all_phases() {
         let clock = ProgressClock(Some(Arc::default()));
-        let (mut out, mut err) = (Vec::new(), Vec::new());
-        let io = Io { progress: clock.clone(), ..Io::captured(&mut out, &mut err) };
         clock.await_answer();
         assert_eq!(shown_at(&clock, 1_999), "");
-        let phase = ProgressLine::start("runs", &io);
+        let phase = ProgressLine::start("runs", &clock);
         phase.set_position(1, 9);
         assert_eq!(shown_at(&clock, 2_000), "|runs: 1 of 9, 2 s|");
         drop(phase);

@@ -54,7 +54,7 @@ pub(crate) struct SortedExports {
 
 /// Reads the exports at a path, and groups them by cluster. Each ends up in exactly one group.
 pub(crate) fn find_clusters(root: &Path, threads: usize, io: &Io<'_>) -> SortedExports {
-    let _progress = ProgressLine::start("reading the files", io);
+    let _progress = ProgressLine::start("reading the files", &io.progress);
     let files = io.files.as_ref();
     let names = list_possible_export_files(root);
     let parts =

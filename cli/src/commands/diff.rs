@@ -92,7 +92,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                         .map(|one| input_a.resources[one].name.clone()),
                 );
                 changed = settings::differences(io.files.as_ref(), &a, &b);
-                let _progress = ProgressLine::start("trying each fault", io);
+                let _progress = ProgressLine::start("trying each fault", &io.progress);
                 let moved = AfterFailover::of(&input_a, &input_b);
                 let earlier = moved.as_ref().map_or(&*input_a, |moved| &moved.estate);
                 // A what-if leaves out the rules that need a run, whose findings `report` counts.

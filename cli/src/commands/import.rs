@@ -124,7 +124,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             })
             .clone()
     };
-    let progress = ProgressLine::start("importing", io);
+    let progress = ProgressLine::start("importing", &io.progress);
     let imported = import(
         io.files.as_ref(),
         &names,

@@ -85,7 +85,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             (resolver.resolve(name, io)?, Placement::new())
         });
     }
-    let (progress, all) = (ProgressLine::start("simulating scenarios", io), names.len() as u64);
+    let (progress, all) = (ProgressLine::start("simulating scenarios", &io.progress), names.len() as u64);
     let options = RunOptions { seed: args.seed, fail_on: args.fail_on.into() };
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();

@@ -233,7 +233,7 @@ fn run_sweep(
     let settings = search_settings(args, estate);
     let (vocabulary, idle_paths) = injectable_faults(estate, &classes, &settings, &path)?;
     io.stop_when_interrupted();
-    let _progress = ProgressLine::start("trying faults (Ctrl-C shows the result so far)", io);
+    let _progress = ProgressLine::start("trying faults (Ctrl-C shows the result so far)", &io.progress);
     let found = explore(&vocabulary, &settings, &io.stop);
     let varied = match args.assumptions {
         true if path == STANDARD_INPUT => {

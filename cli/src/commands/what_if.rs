@@ -162,7 +162,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             end_time_option("--horizon", args.horizon.as_deref()),
             io,
         )?;
-    let progress = ProgressLine::start("simulating", io);
+    let progress = ProgressLine::start("simulating", &io.progress);
     let outcome = simulate_actions(&chain, &verbs, args.seed)?;
     let is_needed =
         args.format != WhatIfFormat::Lines || !args.fail_on.is_empty() || args.save_scenario.is_some();

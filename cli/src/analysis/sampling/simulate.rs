@@ -119,7 +119,7 @@ fn run_worker_pool<S: RunAccumulator>(
         threads: options.threads.map_or_else(cores, |threads| threads.min(THREADS_PER_CORE * cores())),
         may_end: options.precision.is_some(),
     };
-    let progress = ProgressLine::start("simulating runs", io);
+    let progress = ProgressLine::start("simulating runs", &io.progress);
     let Range { start, end } = options.lives;
     let result = pool.run(&request, |simulated| progress.set_position(simulated - start, end - start));
     Ok(PoolResult { cache_bytes: cache.0.load(Ordering::Relaxed), ..result })

@@ -249,7 +249,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if !args.scenarios.is_empty() {
         origin.scenarios = guard::embed(&args.scenarios, io)?;
     }
-    let progress = ProgressLine::start("rehearsing", io);
+    let progress = ProgressLine::start("rehearsing", &io.progress);
     let plan = guard::build_guarded_plan(&origin)?;
     let mut document = PlanV1::from_plan(&plan, origin, PLAN_WORDING);
     let estate_name =
@@ -385,7 +385,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let name = inputs::resolve_estate(&args.current, io)?;
     let (estate, report) = read_estate(&name, io)?;
     let current = ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })?;
-    let _progress = ProgressLine::start("looking for fixes", io);
+    let _progress = ProgressLine::start("looking for fixes", &io.progress);
     let checkup =
         Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
     let desired = checkup.fixed.as_ref().unwrap_or(&current);

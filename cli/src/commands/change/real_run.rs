@@ -98,7 +98,7 @@ impl RealRun<'_> {
         if self.options.undo {
             return Ok(Check { remarks: Vec::new(), decision: Decision::Go });
         }
-        let progress = ProgressLine::start("collecting today's cluster", io);
+        let progress = ProgressLine::start("collecting today's cluster", &io.progress);
         let collected = collect(self.folder, self.options);
         drop(progress);
         let checked = collected.and_then(|export| {

@@ -96,7 +96,7 @@ pub(super) fn plan_file_error(name: &str, defect: PlanFileError) -> Error {
 
 impl LoadedPlan {
     pub(crate) fn load(path: &Path, io: &mut Io<'_>) -> Result<LoadedPlan, Error> {
-        let _progress = ProgressLine::start("rehearsing", io);
+        let _progress = ProgressLine::start("rehearsing", &io.progress);
         io.cache_standard_input();
         let (name, file) = read_plan_file(path, io)?;
         let file = file.map_err(|defect| plan_file_error(&name, defect))?;
@@ -207,7 +207,7 @@ impl LoadedPlan {
     }
 
     fn check_export(&self, export: &Path, io: &mut Io<'_>) -> Result<Result<Progress, Refusal>, Error> {
-        let _progress = ProgressLine::start("checking the export", io);
+        let _progress = ProgressLine::start("checking the export", &io.progress);
         let mut pending_restarts = Vec::new();
         let paths = inputs::expand_path_arguments(&[export.to_owned()]);
         let mut last_import = None;

@@ -72,7 +72,7 @@ impl FileOptions {
         let bom = if self.bom { "\u{feff}" } else { "" };
         let first: &mut dyn Write = if file.is_some() { &mut result } else { &mut *io.out };
         write!(first, "{bom}")?;
-        let progress = ProgressClock::start(io);
+        let progress = ProgressClock::start(io.watched);
         let mut out = progress.beside_answer(io.out);
         let mut err = progress.beside_messages(io.err);
         let mut command_io = Io {

@@ -86,7 +86,7 @@ pub(super) fn examine_all(
 }
 
 fn examine_side_by_side(targets: &[Target], threads: usize, io: &Io<'_>) -> BTreeMap<usize, Outcome> {
-    let progress = ProgressLine::start("checking clusters", io);
+    let progress = ProgressLine::start("checking clusters", &io.progress);
     let Io { windows, colour, .. } = *io;
     let work = |target: &Target, files: &dyn Files| {
         let mut messages = Vec::new();
@@ -188,7 +188,7 @@ fn report_on(name: String, threads: usize, io: &mut Io<'_>) -> Result<(Row, Full
         return Ok((report.to_row(&estate), FullReport::Calls(Box::new(report))));
     }
     let examined = sweep::sweep_with_defaults(name, &estate, report, None, Some(threads), io)?;
-    let _progress = ProgressLine::start("simulating the replays", io);
+    let _progress = ProgressLine::start("simulating the replays", &io.progress);
     let describe = || ClusterDescription::read(io.files.as_ref(), &examined.fault_sweep_result.path);
     let mut report = EstateReportV1::from_analysis(&examined, describe, &io.stop);
     Ok((std::mem::take(&mut report.row), FullReport::Cluster(Box::new(report))))

@@ -72,7 +72,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let rules = args.selection.rules()?;
     io.cache_standard_input();
     let targets = ValidationTargets::from_paths(&inputs::expand_path_arguments(&args.paths), io)?;
-    let progress = ProgressLine::start("checking files", io);
+    let progress = ProgressLine::start("checking files", &io.progress);
     let (names, mut reports, all_read) = check_targets(&targets, args.today, io.files.as_ref())?;
     drop(progress);
     for (name, report) in names.iter().zip(&mut reports) {
