@@ -272,11 +272,15 @@ impl FailoverLog {
     pub(crate) fn completed_and_pending_failovers(&self, estate: &Estate, world: &World) -> Vec<Failover> {
         let awaited = AvailabilityGroupView::all(estate, world).filter_map(|view| {
             let RecoveryProcedure { replica, action, can_lose_data, .. } = view.recovery_procedure()?;
-            // A replica without a network serves nobody, but a clustered instance elsewhere can still be started.
-            if !view.has_node_left(replica) && view.group.replicas.iter().any(|one| view.has_node_left(*one))
-            {
-                return None;
-            }
+            // A complete replica without a network saves nothing. A clustered instance elsewhere can still be started.
+            let left = view.group.replicas.iter().copied().filter(|one| view.has_node_left(*one));
+            let best = left.min_by_key(|one| !view.has_all_commits(*one));
+            let (replica, action, can_lose_data) = match best {
+                Some(other) if !can_lose_data && !view.has_all_commits(other) => {
+                    (other, RecoveryAction::ForcedFailover, true)
+                }
+                Some(_) | None => (replica, action, can_lose_data),
+            };
             let kind = match action {
                 RecoveryAction::StartRole => return None,
                 RecoveryAction::PlannedFailover => FailoverKind::Planned,
