@@ -317,5 +317,6 @@ fn a_complete_replica_without_a_network_saves_no_data() {
     let page = folder.path().join("page.html");
     let report = callboard_tests::callboard(&["report", results, "-v", "-o", page.to_str().unwrap()]).out;
     let row = report.lines().find(|line| line.starts_with("network \"192.0.2.0/24\" fails"));
-    assert!(row.is_some_and(|row| row.ends_with("possible")), "{report}");
+    // The lag of the other replica, and the time until the primary loses quorum.
+    assert!(row.is_some_and(|row| row.ends_with("about 25 s")), "{report}");
 }
