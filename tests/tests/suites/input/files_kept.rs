@@ -130,7 +130,8 @@ fn a_read_only_file_that_is_named_is_changed_by_who_may_write_to_it() {
     let mut permissions = fs::metadata(&file).unwrap().permissions();
     permissions.set_readonly(true);
     fs::set_permissions(&file, permissions.clone()).unwrap();
-    let may_write = fs::OpenOptions::new().write(true).open(&file).is_ok();
+    // Windows lets nobody replace a read-only file, although Wine lets root open it.
+    let may_write = cfg!(unix) && fs::OpenOptions::new().write(true).open(&file).is_ok();
     let said = correct(&file);
     assert_eq!(is_corrected(&file), may_write, "{}", said.err);
     assert_eq!(fs::metadata(&file).unwrap().permissions(), permissions);
