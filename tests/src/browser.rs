@@ -15,7 +15,7 @@ pub fn run(script: &str, pages: &[(&str, String)]) {
         assert!(std::env::var_os("CALLBOARD_NEEDS_BROWSER").is_none(), "{why}");
         return skip(&format!("tests/browser/{script}"), why);
     }
-    let folder = tempfile::tempdir().expect("a temporary folder");
+    let folder = crate::scratch::folder();
     for (name, page) in pages {
         std::fs::write(folder.path().join(name), page).expect("the folder is writable");
     }

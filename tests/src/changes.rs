@@ -61,7 +61,7 @@ fn lay_over(base: &mut Table, patch: Table) {
 impl Change {
     /// Of two texts.
     pub fn between(current: &str, desired: &str) -> Change {
-        let change = Change(TempDir::new().expect("there is room for a folder"));
+        let change = Change(crate::scratch::folder());
         change.write("current.toml", current);
         change.write("desired.toml", desired);
         change

@@ -27,6 +27,7 @@ pub mod powershell;
 pub mod readers;
 pub mod rounds;
 pub mod schemas;
+pub mod scratch;
 pub mod skips;
 pub mod small_clusters;
 pub mod sql_estates;

@@ -43,7 +43,7 @@ fn replayed(prelude: &str, case: &[&str]) -> String {
 }
 
 fn output_of(script: &str) -> String {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let folder = folder.path().canonicalize().unwrap();
     let output = Command::new("sh")
         .args(["-c", &format!("exec 2>&1\n{PRELUDE}{script}")])

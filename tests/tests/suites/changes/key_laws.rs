@@ -439,7 +439,7 @@ fn import_reads_each_property_under_its_name_in_windows() {
         .flat_map(|part| part.as_array_mut().unwrap())
         .for_each(|one| one.as_object_mut().unwrap().retain(|_, value| !value.is_null()));
     let text = collected.to_string().replacen('{', r#"{"schema":"collected/1","#, 1);
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let [export, into] = ["collected.json", "out"].map(|name| folder.path().join(name).display().to_string());
     std::fs::write(&export, text).unwrap();
     let said = callboard_tests::callboard(&["import", &export, "--output", &into]);

@@ -174,7 +174,7 @@ fn variants(snippet: &Snippet) -> Vec<Value> {
 /// What the checker finds, or why it cannot run here.
 fn check(snippets: &[Snippet]) -> Result<Vec<Value>, &'static str> {
     let checker = powershell::file("checker/check-commands.ps1");
-    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
 
     let input = scratch.path().join("snippets.json");
     fs::write(&input, snippets.iter().flat_map(variants).collect::<Value>().to_string()).unwrap();

@@ -172,7 +172,7 @@ fn find_errors(script: PathBuf, texts: &[String]) -> Option<Vec<String>> {
         skip("printed_sql", "run .ci/tsql-parser first");
         return None;
     }
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let input = folder.path().join("texts.json");
     fs::write(&input, json!(texts).to_string()).unwrap();
     let output = shell.arg("-File").args([script, parser, input]).output().unwrap();

@@ -28,7 +28,7 @@ call = [
 #[ignore = "it starts PowerShell; .ci/run runs it"]
 fn slow_the_script_reads_a_client_and_two_servers_and_no_secret() {
     let Some(mut shell) = powershell::or_skip("collect-chain.ps1") else { return };
-    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let path = |name: &str| scratch.path().join(name).to_str().unwrap().to_owned();
     fs::write(path("my.toml"), CHAIN).unwrap();
     fs::create_dir(path("files")).unwrap();

@@ -7,7 +7,7 @@ use callboard_tests::{callboard, powershell};
 
 #[test]
 fn both_layouts_of_new_cluster_have_a_plan_and_only_one_a_double_hop() {
-    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     for (layout, has_double_hop) in [("same-role", false), ("own-role", true)] {
         let path =
             |end: &str| scratch.path().join(format!("{layout}{end}.toml")).to_str().unwrap().to_owned();
@@ -65,7 +65,7 @@ fn no_letter_passes_the_lesson() {
 
 #[test]
 fn setups_own_empty_folder_is_reached_on_each_node() {
-    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let file = scratch.path().join("copy.toml");
     let shipped = callboard(&["example", "ssis-not-clustered", "-o", "-"]).out;
     let named = shipped.replace("[[client]]", "[[client]]\nconnects-to = \"SQLV1\"");
@@ -89,7 +89,7 @@ fn a_service_outside_the_cluster_does_not_move() {
 
 #[test]
 fn an_error_in_a_shipped_file_says_how_to_copy_it() {
-    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let file = scratch.path().join("copy.toml");
     let estate = callboard(&["example", "ssis-same-role", "-o", "-"]).out;
     std::fs::write(&file, estate.replace("SQLV1", "SALES")).unwrap();

@@ -390,7 +390,7 @@ fn every_command_takes_an_export_or_a_folder_of_them() {
 
 #[test]
 fn a_configuration_file_among_exports_is_checked_whether_or_not_they_make_a_cluster() {
-    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     fs::write(scratch.path().join("nodes.csv"), "Name,Id,NodeWeight\nN1,1,1\nN2,2,1\n").unwrap();
     fs::write(scratch.path().join("MsDtsSrvr.ini.xml"), "<DtsServiceConfiguration><TopLevelFolders>")
         .unwrap();
@@ -407,7 +407,7 @@ fn the_collector_only_reads_and_reports_what_it_cannot() {
     let Some(mut shell) = powershell::or_skip("collect.Tests.ps1") else { return };
     let script = "$run = Invoke-Pester $env:SUITE -PassThru; exit [int]($run.Result -ne 'Passed' -or $run.PassedCount -lt 50)";
     let suite = powershell::file("collector/collect.Tests.ps1");
-    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let collector = scratch.path().join("collect.ps1");
     fs::write(&collector, callboard_validator::import::EXPORT_SCRIPT_TEXT).unwrap();
     let output =
@@ -422,7 +422,7 @@ fn the_collector_only_reads_and_reports_what_it_cannot() {
 )]
 fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     let Some(mut shell) = powershell::or_skip("collect.ps1") else { return };
-    let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let path = |name: &str| scratch.path().join(name).to_str().unwrap().to_owned();
     assert_eq!(callboard(&["import", "--collector", "-o", &path("collect.ps1")]).code, 0);
     let script = "$ProgressPreference = 'SilentlyContinue'; . $env:STAND_INS; Start-Alma ALMA2; & \"$env:HERE/collect.ps1\" -Folder $env:HERE";

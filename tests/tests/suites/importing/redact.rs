@@ -16,7 +16,7 @@ struct Folder(TempDir);
 
 impl Folder {
     fn new() -> Folder {
-        Folder(TempDir::new().unwrap())
+        Folder(callboard_tests::scratch::folder())
     }
 
     fn path(&self, name: &str) -> String {

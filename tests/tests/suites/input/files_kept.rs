@@ -13,7 +13,7 @@ use tempfile::TempDir;
 
 /// An estate for which callboard suggests changes to two files: `k2.toml` and `k2/n2.reg`.
 fn estate() -> TempDir {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let estates = workspace().join("scenarios/estates");
     fs::create_dir(folder.path().join("k2")).unwrap();
     for (from, to) in [
@@ -100,7 +100,7 @@ fn a_file_keeps_its_owner_and_its_permissions() {
 
 #[test]
 fn a_new_file_has_the_permissions_of_any_new_file() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let [ours, other] = ["report.json", "other"].map(|name| folder.path().join(name));
     fs::write(&other, "").unwrap();
     callboard(&["validate", "shipped:k2", "--output", ours.to_str().unwrap()]);
@@ -266,7 +266,7 @@ fn sweep(folder: &TempDir, options: &[&str]) -> Said {
 
 #[test]
 fn where_a_result_goes_is_looked_at_before_the_work() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     fs::write(folder.path().join("found.toml"), "mine").unwrap();
     let said = sweep(&folder, &[]);
     assert_eq!((said.code, said.out.as_str()), (2, ""));
@@ -276,7 +276,7 @@ fn where_a_result_goes_is_looked_at_before_the_work() {
 
 #[test]
 fn a_result_is_printed_when_its_file_cannot_be_written() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     fs::write(folder.path().join("found-2.toml"), "mine").unwrap();
     let said = sweep(&folder, &[]);
     assert_eq!(said.code, 2);

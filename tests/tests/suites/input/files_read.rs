@@ -11,7 +11,7 @@ use tempfile::TempDir;
 
 /// The shipped estate K2 in a folder of its own.
 fn estate() -> TempDir {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let estates = workspace().join("scenarios/estates");
     fs::create_dir(folder.path().join("k2")).unwrap();
     for name in ["k2.toml", "k2/n1.reg", "k2/n2.reg", "k2/MsDtsSrvr.ini.xml", "k2/shipped-default.ini.xml"] {
@@ -33,7 +33,7 @@ fn pipe(path: &Path) {
 #[test]
 #[cfg_attr(not(unix), ignore = "it needs mkfifo")]
 fn what_an_estate_names_must_be_a_regular_file() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     pipe(&folder.path().join("pipe"));
     #[cfg(unix)]
     let _socket = std::os::unix::net::UnixListener::bind(folder.path().join("socket")).unwrap();

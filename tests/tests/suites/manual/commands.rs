@@ -57,7 +57,7 @@ fn refreshed<'a>(shown: &[&'a str], output: &[&'a str]) -> Vec<&'a str> {
 
 /// Creates the working folder for the commands of a page.
 fn working_folder(page: &str) -> TempDir {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     for block in &Manual::parse(page).blocks {
         let Some(path) = block.file().map(|name| folder.path().join(name)) else { continue };
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();

@@ -92,7 +92,7 @@ fn every_listed_example_can_be_copied_and_read() {
     assert!(!callboard(&["example"]).out.contains("m4w"));
     let list = callboard(&["example", "--all"]).out;
     let names = list.lines().filter_map(|line| line.trim_start().split_once("  ")).map(|(name, _)| name);
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let copies = names.map(|name| {
         let file = if name.ends_with(".json") { name.replace('/', "-") } else { format!("{name}.toml") };
         let copy = folder.path().join(file).display().to_string();

@@ -157,7 +157,7 @@ impl Folder {
     }
 
     pub(super) fn told(&self, more: &[&str]) -> String {
-        let root = tempfile::tempdir().unwrap();
+        let root = callboard_tests::scratch::folder();
         let texts = self.texts.iter().map(|(name, lines)| {
             let mut lines = lines.clone();
             lines.sort_by_key(|(second, _)| *second);

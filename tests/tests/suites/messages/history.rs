@@ -308,7 +308,7 @@ proptest! {
 fn each_rehearsal_ends_as_its_incident_did() {
     let mut pair = Pair::new(&["Sales"], (0, 0));
     EVENTS.into_iter().for_each(|event| pair.play(event, 7_200));
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     for (name, text) in pair.named_files(&[0, 1]) {
         let path = folder.path().join(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();

@@ -16,7 +16,7 @@ const OUT_OF_MEMORY: &str = "2026-03-10 09:00:00.00 spid60      Error: 701, Seve
 const FAILOVER: &str = "2026-03-09 08:30:03.00 spid30s     The state of the local availability replica in availability group 'Depot' has changed from 'PRIMARY_PENDING' to 'PRIMARY_NORMAL'.\n";
 
 fn explain(question: &[&str], log: &str) -> Value {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let path = folder.path().join("ERRORLOG");
     std::fs::write(&path, log).unwrap();
     callboard(&[&["explain", "--format", "json", path.to_str().unwrap()], question].concat())

@@ -18,7 +18,7 @@ fn explain(arguments: &[&str]) -> String {
 }
 
 pub(super) fn ask_with(text: &str, estate: &str) -> Value {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let path = folder.path().join("estate.toml");
     std::fs::write(&path, estate).unwrap();
     ask(&[text, path.to_str().unwrap()])

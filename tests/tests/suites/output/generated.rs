@@ -78,7 +78,7 @@ fn assert_whole(said: &Said, format: &str, call: &[&str]) {
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn each_command_makes_each_of_its_formats() {
     const ESTATES: u64 = 36;
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let mut wanted = BTreeSet::from(["the change script".to_owned()]);
     let mut made = BTreeSet::new();
     for seed in 0..ESTATES {
@@ -124,7 +124,7 @@ fn each_command_makes_each_of_its_formats() {
 
 #[test]
 fn the_generator_makes_each_kind_of_estate_and_most_can_be_simulated() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let all: Vec<Files> = (0..100).map(|seed| Files::write(folder.path(), seed)).collect();
     let is_usable =
         |files: &&Files| callboard(&["what-if", &files.current, "pause", "N1", "--format=lines"]).code == 0;
@@ -157,7 +157,7 @@ fn thousands_of_estates_get_their_report_plan_and_script_in_time() {
     }
     let seeds = std::env::var("ESTATES").unwrap_or_else(|_| "0..2000".to_owned());
     let (first, end) = seeds.split_once("..").expect("ESTATES is FIRST..END");
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let mut failures = Vec::new();
     for seed in first.parse().unwrap()..end.parse().unwrap() {
         let files = Files::write(folder.path(), seed);

@@ -38,7 +38,7 @@ const QUESTIONS: &[&str] = &[
 ];
 
 fn ask(question: &str, more: &[&str], width: Option<usize>) -> String {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let folder_name = portable_file_name(folder.path());
     let words: Vec<String> = question.split(' ').map(|word| word.replace("OUT", &folder_name)).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).chain(more.iter().copied()).collect();

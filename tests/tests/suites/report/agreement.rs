@@ -39,7 +39,7 @@ fn an_availability_group_in_two_sites_agrees() {
 
 #[test]
 fn a_partial_export_agrees() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let path = folder.path().display().to_string();
     callboard(&[&["import", "-o", &path], &PARTIAL_EXPORT[..]].concat());
     assert_agrees(&format!("{path}/estate.toml"));

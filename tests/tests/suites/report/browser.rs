@@ -68,7 +68,7 @@ fn clicks_and_keys_work_without_a_request_or_a_script_error() {
 #[test]
 #[ignore = "axe-core takes seconds for each page; .ci/run runs it"]
 fn slow_every_page_is_accessible_and_prints() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let pages = [
         ("report.html", page(&[CONTOSO])),
         ("unknown.html", page(&PARTIAL_EXPORT)),

@@ -8,7 +8,7 @@ use super::plan;
 
 #[test]
 fn a_named_file_is_replaced_only_if_it_is_a_page_or_a_report() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let path = |name: &str| folder.path().join(name).display().to_string();
     let write = |name: &str| callboard(&["report", "shipped:m2", "-o", &path(name)]);
     fs::write(path("old.html"), "<p>mine").unwrap();

@@ -18,7 +18,7 @@ struct Folder(tempfile::TempDir);
 
 impl Folder {
     fn new() -> Option<Folder> {
-        python_or_skip().map(|_| Folder(tempfile::tempdir().unwrap()))
+        python_or_skip().map(|_| Folder(callboard_tests::scratch::folder()))
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -215,7 +215,7 @@ fn namesakes_differ_by_their_nodes_and_one_more_login_is_new() {
 
 #[test]
 fn estates_are_never_stale_and_a_shared_witness_is_named() {
-    let folder = Folder(tempfile::tempdir().unwrap());
+    let folder = Folder(callboard_tests::scratch::folder());
     fs::create_dir(folder.path("all")).unwrap();
     for (name, host) in [("A", "fs1"), ("B", "FS1.corp.example")] {
         let estate = format!(
@@ -348,7 +348,7 @@ fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
 
 #[test]
 fn the_group_of_a_replica_is_found_under_its_usual_aliases_and_is_never_its_node() {
-    let folder = Folder(tempfile::tempdir().unwrap());
+    let folder = Folder(callboard_tests::scratch::folder());
     for (alias, count) in [("group_name", 2), ("AG_Name", 2), ("AvailabilityGroupName", 2), ("whatever", 0)] {
         let rows = format!(
             "{alias},replica_server_name,node_name,availability_mode_desc,failover_mode_desc,role_desc\n\

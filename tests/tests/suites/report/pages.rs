@@ -139,7 +139,7 @@ fn chains_are_drawn_with_the_verdict_of_hop() {
 
 #[test]
 fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let path = plan(&folder, &["shipped:k2-before", "shipped:k2"]);
     let stored: serde_json::Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
     let mut answer = json(&["report", &path])["plan"]["answer"].take();
@@ -171,7 +171,7 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
 
 #[test]
 fn the_page_of_a_plan_without_a_failover_has_its_statements() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let desired = folder.path().join("desired.toml");
     let estate = callboard_tests::fresh::read("scenarios/estates/replica-pair.toml");
     std::fs::write(&desired, estate.replace(r#"["Sales"]"#, r#"["Sales", "Stock"]"#)).unwrap();
@@ -181,7 +181,7 @@ fn the_page_of_a_plan_without_a_failover_has_its_statements() {
 
 #[test]
 fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_report() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let page = page(&[&plan(&folder, &["shipped:contoso", "--change", "fix"])]);
     let shown = text(between(&page, "<main>", "</main>"));
     let parts =
@@ -194,7 +194,7 @@ fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_rep
 
 #[test]
 fn a_closed_gate_offers_no_hash() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let desired = folder.path().join("desired.toml");
     let estate = callboard_tests::fresh::read("scenarios/estates/k2.toml")
         .replace("= \"k2/", "= \"shipped:estates/k2/");
@@ -224,7 +224,7 @@ fn the_page_of_a_what_if_has_its_answer_and_its_exit_code() {
 
 #[test]
 fn an_answer_without_a_page_is_drawn_from_its_parts() {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let file = folder.path().join("answer.html");
     let mut program = std::process::Command::new(callboard_tests::program());
     program.args(["validate", "shipped:contoso"]).env("CALLBOARD_ANSWER_HTML", &file).output().unwrap();

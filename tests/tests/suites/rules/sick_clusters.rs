@@ -13,7 +13,7 @@ Name,State,OwnerGroup,ResourceType\nDisk,Online,Sales,Physical Disk\nWitness,Onl
 Name,State,Metric,Role\nPublic,Up,70000,3\n";
 
 fn on_folder(command: &str, files: &[(&str, &str)], options: &[&str]) -> Said {
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     for (name, text) in files {
         let path = folder.path().join(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();

@@ -313,7 +313,7 @@ fn a_complete_replica_without_a_network_saves_no_data() {
     let answer = callboard_tests::callboard(&["what-if", results, "lose", "192.0.2.0/24"]).out;
     assert!(answer.contains("force a failover of \"Sales EU\" to N3"), "{answer}");
     assert!(!answer.contains("loses no committed data"), "{answer}");
-    let folder = tempfile::tempdir().unwrap();
+    let folder = callboard_tests::scratch::folder();
     let page = folder.path().join("page.html");
     let report = callboard_tests::callboard(&["report", results, "-v", "-o", page.to_str().unwrap()]).out;
     let row = report.lines().find(|line| line.starts_with("network \"192.0.2.0/24\" fails"));
