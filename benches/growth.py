@@ -145,12 +145,11 @@ class Bench:
     def disabled_logins(self, count: int) -> dict[str, Call]:
         name = f"disabled{count}"
         fleet.write([ClusterWithDisabledLogins(count)], self.folder / name, "flat")
-        plan = f"plan {name} --change fix"
-        ready = f"READY  {count} steps"
-        self.measure(Call(f"{plan} -o {name}.json", ready))
+        plan = Call(f"plan {name} --change fix -o {name}.json", f"READY  {count} steps")
+        self.measure(plan)
         approved = json.loads((self.folder / f"{name}.json").read_bytes())["hash"]
         gate = Call(f"gate {name}.json --current {name} --approved {approved}", "GO  the export matches")
-        return {"plan": Call(plan, ready), "gate": gate}
+        return {"plan": plan, "gate": gate}
 
     def space(self, groups: int) -> None:
         calls = []

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use callboard_validator::change::{ClusterDescription, Refusal, Setting};
 use callboard_validator::check::{self, ScenarioReferences};
@@ -50,7 +51,7 @@ pub(crate) fn embed(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Vec<EmbeddedSc
 }
 
 /// Builds a plan from its inputs, with the results of its scenarios among its safety checks.
-pub(crate) fn build_guarded_plan(origin: &PlanInputsV1) -> Result<Plan, Refusal> {
+pub(crate) fn build_guarded_plan(origin: &PlanInputsV1) -> Result<Arc<Plan>, Refusal> {
     let mut plan = origin.rebuild_plan()?;
     if !origin.scenarios.is_empty() {
         let end = plan.safety_gate.allows_plan_to_run(true).then(|| plan.final_cluster.snapshot());
@@ -61,7 +62,7 @@ pub(crate) fn build_guarded_plan(origin: &PlanInputsV1) -> Result<Plan, Refusal>
             plan.safety_gate.scenarios.iter_mut().for_each(deny_cure_by_restart);
         }
     }
-    Ok(plan)
+    Ok(Arc::new(plan))
 }
 
 /// A simulated move starts a failed service again, because the simulation does not know why it has failed.

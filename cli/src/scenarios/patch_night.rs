@@ -1,5 +1,7 @@
 //! Gives a `patch` of all nodes the verdict of its plan, in `what-if` and in a scenario.
 
+use std::sync::Arc;
+
 use callboard_sim::verdict::{Assessment, SettingInfluence, Verdict};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
@@ -30,5 +32,5 @@ pub(crate) fn plan_patch(files: &dyn Files, name: &str, assessment: &mut Assessm
         assessment.verdict = Verdict::No;
     }
     let origin = PlanInputsV1::for_patch_night(&current);
-    Some(PlanV1::from_plan(&plan, origin, PLAN_WORDING))
+    Some(PlanV1::from_plan(&Arc::new(plan), origin, PLAN_WORDING))
 }

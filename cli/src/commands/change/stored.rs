@@ -1,6 +1,7 @@
 //! Loads a stored plan for `apply` and `gate`, and decides whether it may run and from which step.
 
 use std::path::Path;
+use std::sync::Arc;
 
 use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::files::FileNameOrigin;
@@ -34,7 +35,7 @@ pub(super) const PASSWORD_PLACEHOLDER: &str = "not shown";
 pub(crate) struct LoadedPlan {
     pub(crate) file_name: String,
     stored_plan: StoredPlan,
-    pub(crate) rehearsed_plan: Plan,
+    pub(crate) rehearsed_plan: Arc<Plan>,
     /// The change plan's JSON as this version of callboard generates it, but with the hash from the saved
     /// file.
     pub(crate) regenerated_json: PlanV1,

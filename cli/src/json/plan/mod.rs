@@ -16,7 +16,8 @@ use crate::text::line::Line;
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
 pub(crate) use self::safeguards::{
-    GuardedMove, MoveKind, MoveTarget, PlacementHazard, Safeguards, StepSafeguards, TargetCheck,
+    GuardedMove, LazySafeguards, MoveKind, MoveTarget, PlacementHazard, PlanSafeguards, Safeguards,
+    StepSafeguards, TargetCheck,
 };
 pub(crate) use self::scenario::{Baseline, EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
@@ -95,9 +96,8 @@ pub(crate) struct PlanV1 {
     /// The names of the settings of the nodes that were paused or down, and may be up when the plan runs.
     #[serde(skip)]
     pub(crate) may_be_up: Vec<String>,
-    /// The places to which a step, a rollback or a person may take a role.
     #[serde(skip)]
-    pub(crate) targets: Vec<MoveTarget>,
+    pub(crate) safeguards: LazySafeguards,
     /// The steps that people are shown as one.
     #[serde(skip)]
     pub(crate) folds: Vec<Fold>,

@@ -1,8 +1,26 @@
 //! What the script and the checklist check about moves and about the placement of roles. It changes nothing, so it
 //! is no part of the stored plan or of its hash.
 
-use super::PowerShellCall;
+use std::cell::LazyCell;
+
+use super::{PowerShellCall, SimulatedPlanStepV1};
 use crate::text::line::Line;
+
+/// Finding the safeguards takes two more rehearsals for each node, so it waits until somebody reads them.
+pub(crate) type LazySafeguards = LazyCell<PlanSafeguards, Box<dyn FnOnce() -> PlanSafeguards + Send>>;
+
+pub(crate) struct PlanSafeguards {
+    /// The places to which a step, a rollback or a person may take a role.
+    pub(crate) targets: Vec<MoveTarget>,
+    /// One for each step, in the order of the plan.
+    pub(crate) steps: Vec<StepSafeguards>,
+}
+
+impl PlanSafeguards {
+    pub(crate) fn of(&self, step: &SimulatedPlanStepV1) -> &StepSafeguards {
+        &self.steps[step.id - 1]
+    }
+}
 
 /// A role on a node, with what it needs there.
 pub(crate) struct MoveTarget {
@@ -26,7 +44,6 @@ pub(crate) struct TargetCheck {
 }
 
 /// The safeguards of a step, or of its rollback. A target is given by its position in the plan's list.
-#[derive(Default)]
 pub(crate) struct Safeguards {
     pub(crate) moves: Vec<GuardedMove>,
     pub(crate) hazards: Vec<PlacementHazard>,
@@ -58,7 +75,6 @@ pub(crate) struct PlacementHazard {
     pub(crate) is_vital: bool,
 }
 
-#[derive(Default)]
 pub(crate) struct StepSafeguards {
     pub(crate) forward: Safeguards,
     pub(crate) undo: Safeguards,

@@ -4,7 +4,7 @@ use callboard_sim::model::time::Millis;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{PowerShellCall, ScriptConditionV1, SqlActionV1, StepSafeguards};
+use super::{PowerShellCall, ScriptConditionV1, SqlActionV1};
 use crate::text::line::Line;
 
 /// One step of a change plan: a group of changes that must be made together.
@@ -85,8 +85,6 @@ pub(crate) struct SimulatedPlanStepV1 {
     /// The postconditions of the step, in addition to the new values of its changes.
     #[schemars(default)]
     pub(crate) results: Vec<ScriptConditionV1>,
-    #[serde(skip)]
-    pub(crate) safeguards: StepSafeguards,
     pub(crate) changes: Vec<PlanChangeV1>,
 }
 

@@ -18,7 +18,7 @@ pub(super) fn check_lines(plan: &PlanV1, safeguards: &Safeguards, is_undo: bool)
 }
 
 fn hazard_line(plan: &PlanV1, hazard: &PlacementHazard, is_undo: bool) -> Line {
-    let home = &plan.targets[hazard.home];
+    let home = &plan.safeguards.targets[hazard.home];
     let place = hazard
         .node
         .as_ref()
@@ -41,7 +41,7 @@ fn move_lines(plan: &PlanV1, one: &GuardedMove, is_way_back: bool) -> Vec<Line> 
         ];
     }
     let mut lines = Vec::new();
-    for target in one.targets.iter().map(|at| &plan.targets[*at]) {
+    for target in one.targets.iter().map(|at| &plan.safeguards.targets[*at]) {
         let place = match &one.kind {
             MoveKind::Direct => None,
             MoveKind::Drain(node) => Some(node),
@@ -58,10 +58,11 @@ fn move_lines(plan: &PlanV1, one: &GuardedMove, is_way_back: bool) -> Vec<Line> 
 }
 
 pub(super) fn shared_lines(plan: &PlanV1) -> Vec<String> {
-    let both = plan.steps.iter().flat_map(|step| [&step.safeguards.forward, &step.safeguards.undo]);
+    let both = plan.safeguards.steps.iter().flat_map(|step| [&step.forward, &step.undo]);
     let large = both.flat_map(|one| &one.moves).filter(|one| one.targets.len() > MAX_TARGETS_IN_STEP);
-    let targets =
-        BTreeSet::from_iter(large.flat_map(|one| &one.targets)).into_iter().map(|at| &plan.targets[*at]);
+    let targets = BTreeSet::from_iter(large.flat_map(|one| &one.targets))
+        .into_iter()
+        .map(|at| &plan.safeguards.targets[*at]);
     plan.groups.fold(targets.flat_map(|target| {
         target.checks.iter().map(|check| check.by_hand.between(&format!("For {}: ", target.role), ""))
     }))
@@ -70,18 +71,19 @@ pub(super) fn shared_lines(plan: &PlanV1) -> Vec<String> {
 /// Returns the checks of the failback of a DR test, which must pass before the test starts.
 pub(super) fn way_home_lines(plan: &PlanV1) -> Vec<String> {
     let steps = plan.steps.iter().filter(|step| step.is_on_way_back);
-    let lines =
-        steps.flat_map(|step| &step.safeguards.forward.moves).flat_map(|one| move_lines(plan, one, true));
+    let lines = steps
+        .flat_map(|step| &plan.safeguards.of(step).forward.moves)
+        .flat_map(|one| move_lines(plan, one, true));
     plan.groups.fold(lines.map(|line| line.between("For the failback: ", "")))
 }
 
 /// Says which roles must move back before a rollback, and how.
 pub(super) fn rollback_lines(plan: &PlanV1) -> Vec<String> {
-    let hazards = plan.steps.iter().flat_map(|step| &step.safeguards.undo.hazards);
+    let hazards = plan.safeguards.steps.iter().flat_map(|step| &step.undo.hazards);
     let homes = BTreeSet::from_iter(hazards.filter(|hazard| hazard.is_vital).map(|hazard| hazard.home));
     let notice = "After a failover, the rollback can do harm, which its steps below name. In that case -Undo changes \
                   nothing until the role is moved back.";
-    let commands = homes.iter().map(|at| plan.targets[*at].command.between("To move back: ", ""));
+    let commands = homes.iter().map(|at| plan.safeguards.targets[*at].command.between("To move back: ", ""));
     let notice = (!homes.is_empty()).then(|| notice.to_owned());
     notice.into_iter().chain(plan.groups.fold(commands)).collect()
 }

@@ -35,7 +35,7 @@ pub(super) fn forward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
         lines.extend(no_way_back.map(|why| format!("- **There is no rollback:** {}.", escape_markdown(why))));
         lines.extend(boxes(shown.sentences(|step| conditions("Before: ", &step.requires))));
         lines.extend(boxes(
-            shown.sentences(|step| safeguards::check_lines(plan, &step.safeguards.forward, false)),
+            shown.sentences(|step| safeguards::check_lines(plan, &plan.safeguards.of(step).forward, false)),
         ));
         lines.extend(actions.iter().flat_map(instructions));
         lines.extend(boxes(shown.sentences(|step| conditions("After: ", &step.results))));
@@ -57,7 +57,7 @@ pub(super) fn backward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
             vec![format!("### Roll back {noun} {}: {}", shown.number(), escape_markdown(rollback))];
         lines.extend(boxes(shown.sentences(|step| conditions("Before: ", &step.undo_requires))));
         lines.extend(boxes(
-            shown.sentences(|step| safeguards::check_lines(plan, &step.safeguards.undo, true)),
+            shown.sentences(|step| safeguards::check_lines(plan, &plan.safeguards.of(step).undo, true)),
         ));
         lines.extend(rollback_actions.iter().flat_map(instructions));
         lines.join("\n")

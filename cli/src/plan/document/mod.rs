@@ -26,6 +26,7 @@ mod values;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::resource::ResourceKind;
@@ -61,7 +62,7 @@ fn setting_changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
 
 impl PlanV1 {
     /// Builds the JSON plan. Its hashes are empty until [`PlanV1::compute_hashes`] is called.
-    pub(crate) fn from_plan(plan: &Plan, origin: PlanInputsV1, wording: Wording) -> PlanV1 {
+    pub(crate) fn from_plan(plan: &Arc<Plan>, origin: PlanInputsV1, wording: Wording) -> PlanV1 {
         let objectives = Objectives::of(plan, wording);
         let cluster =
             |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
@@ -69,7 +70,6 @@ impl PlanV1 {
         packages::add_checks(&mut steps, plan);
         let sql = sql::sql_to_json(plan, &steps);
         let reads_sql = sql.as_ref().is_some_and(|sql| !sql.instances.is_empty());
-        let targets = safeguards::add_to(&mut steps, plan, reads_sql);
         let gate = &plan.safety_gate;
         let mut warnings = match &plan.kind {
             PlanKind::DrTest(test) => dr_test::exclusions(plan, test),
@@ -117,7 +117,7 @@ impl PlanV1 {
                 .collect(),
             needs: facts::preconditions(plan, &origin),
             sql,
-            targets,
+            safeguards: safeguards::on_demand(Arc::clone(plan), reads_sql),
             purpose: purpose::describe(plan, &origin),
             read_on: (readings(plan.initial_cluster.estate()).map(|one| one.time).min())
                 .map(|time| time.strftime("%Y-%m-%d").to_string()),

@@ -1,12 +1,13 @@
 //! Gives each step the checks of its targets and the hazards of other placements, and words them.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use callboard_validator::change::{LiveCluster, Setting};
 
 use super::setting_changes;
 use crate::json::plan::{
-    GuardedMove, MoveTarget, PlacementHazard, PlanV1, Safeguards, SimulatedPlanStepV1, StepSafeguards,
+    GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, PlanV1, Safeguards, StepSafeguards,
 };
 use crate::plan::commands::targets::describe_target;
 use crate::plan::planner::rehearsal::ailments::Ailment;
@@ -18,8 +19,11 @@ use crate::plan::planner::step::Lifecycle;
 use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::takeover::describe_objection;
 
-/// Fills in the safeguards of the steps, and returns the targets that they refer to.
-pub(super) fn add_to(steps: &mut [SimulatedPlanStepV1], plan: &Plan, reads_sql: bool) -> Vec<MoveTarget> {
+pub(super) fn on_demand(plan: Arc<Plan>, reads_sql: bool) -> LazySafeguards {
+    LazySafeguards::new(Box::new(move || find(&plan, reads_sql)))
+}
+
+fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
     let mut targets = Targets { plan, all: Vec::new(), by_place: BTreeMap::new() };
     let [forward, undo] = [false, true].map(|is_undo| {
         let mut directed = Vec::from_iter(plan.steps.iter().map(|one| {
@@ -33,16 +37,17 @@ pub(super) fn add_to(steps: &mut [SimulatedPlanStepV1], plan: &Plan, reads_sql: 
         Vec::from_iter(directed.into_iter().zip(hazards).map(|(step, found)| targets.guard(step, &found)))
     });
     let both = forward.into_iter().zip(undo.into_iter().rev());
-    for ((json, rehearsed), (forward, undo)) in steps.iter_mut().zip(&plan.steps).zip(both) {
-        json.safeguards = StepSafeguards {
-            forward,
-            undo,
-            stands_alone: stands_alone(&rehearsed.step),
-            keeps_targets: keeps_targets(&rehearsed.step),
-        };
-    }
+    let steps = plan.steps.iter().zip(both).map(|(rehearsed, (forward, undo))| StepSafeguards {
+        forward,
+        undo,
+        stands_alone: stands_alone(&rehearsed.step),
+        keeps_targets: keeps_targets(&rehearsed.step),
+    });
     targets.add_new_roles();
-    targets.all.iter().map(|target| describe_target(target, reads_sql)).collect()
+    PlanSafeguards {
+        targets: targets.all.iter().map(|target| describe_target(target, reads_sql)).collect(),
+        steps: steps.collect(),
+    }
 }
 
 /// The targets of a plan, each listed once.
@@ -149,7 +154,7 @@ impl PlanV1 {
                 "DNS, Kerberos, load balancers and expired TLS certificates: only a client sees them fail."
             }
         };
-        let has_moves = self.steps.iter().any(|step| !step.safeguards.forward.moves.is_empty());
+        let has_moves = self.safeguards.steps.iter().any(|step| !step.forward.moves.is_empty());
         blind_spots().into_iter().filter(|_| has_moves).map(|why| describe(why).to_owned()).collect()
     }
 }

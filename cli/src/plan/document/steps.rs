@@ -11,7 +11,6 @@ use super::rollback::{self, Rollback};
 use super::{Objectives, facts, join_with_and, procedure, reasons, seconds_rounded_up, sources, values};
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
-    StepSafeguards,
 };
 use crate::plan::commands::guide::Guide;
 use crate::plan::commands::{self, SettingTransition, by_hand, sql};
@@ -167,7 +166,6 @@ fn step_to_json(
             .into_iter()
             .chain(conditions.postconditions.iter().map(|one| facts::result_to_json(one, plan, origin)))
             .collect(),
-        safeguards: StepSafeguards::default(),
         changes,
     }
 }

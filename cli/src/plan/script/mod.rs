@@ -130,7 +130,7 @@ fn optional_parts(plan: &PlanV1, data: &str) -> Vec<&'static str> {
         plan.steps.iter().flat_map(|step| &step.changes).any(is_resumable).then_some(RESUME_FUNCTIONS),
     );
     parts.extend(is_fix.then_some(FIX_FUNCTIONS));
-    parts.extend((!plan.targets.is_empty()).then_some(SAFEGUARD_FUNCTIONS));
+    parts.extend((!plan.safeguards.targets.is_empty()).then_some(SAFEGUARD_FUNCTIONS));
     for &part in OPTIONAL_FUNCTIONS {
         if is_called(part, data) || parts.iter().any(|caller| is_called(part, caller)) {
             parts.push(part);
@@ -209,7 +209,7 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
         lines.push(format!("    MayBeUp   = {}", list_literal(&plan.may_be_up)));
     }
     lines.extend(plan.sql.iter().flat_map(sql_to_powershell));
-    lines.extend(safeguards::targets_to_powershell(&plan.targets));
+    lines.extend(safeguards::targets_to_powershell(&plan.safeguards.targets));
     let undo_proofs = (!plan.undo_proofs.is_empty()).then_some(("UndoProofs", &plan.undo_proofs));
     for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)].into_iter().chain(undo_proofs) {
         lines.push(format!("    {key:9} = @("));
@@ -282,14 +282,14 @@ fn condition_to_powershell(fact: &ScriptConditionV1) -> String {
 
 fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> {
     let is_dr_test = plan.origin.dr_test.is_some();
-    let is_guarded = !plan.targets.is_empty();
+    let is_guarded = !plan.safeguards.targets.is_empty();
     let is_fix = plan.origin.problems.is_some();
-    let stands_alone = (is_guarded || is_fix) && step.safeguards.stands_alone;
+    let stands_alone = (is_guarded || is_fix) && plan.safeguards.of(step).stands_alone;
     let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
     let flags = [
         ("ByPerson", step.is_manual() || step.open_ended || step.copies_packages),
         ("StandsAlone", stands_alone),
-        ("ChangesTargets", is_guarded && !step.safeguards.keeps_targets),
+        ("ChangesTargets", is_guarded && !plan.safeguards.of(step).keeps_targets),
         ("NoReturn", step.point_of_no_return),
         ("IsMove", is_dr_test && step.changes.iter().any(|one| one.read.reads_owner_node())),
         (
@@ -320,7 +320,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> 
             lines.push("        )".to_owned());
         }
     }
-    lines.extend(safeguards::step_entries(&step.safeguards));
+    lines.extend(safeguards::step_entries(plan.safeguards.of(step)));
     let prints_undo = stands_alone || is_fix;
     lines.push("        Changes = @(".to_owned());
     lines.extend(step.changes.iter().map(|change| change_to_powershell(change, prints_undo)));
