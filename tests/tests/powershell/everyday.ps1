@@ -38,7 +38,7 @@ function Test-AddNode {
     Test-RoundTrip $Setup -Then {
         # The undo evicts no node to which SQL Server has moved since.
         $null = Move-ClusterGroup Aufträge -Node K3
-        $null = Invoke-Apply 3 'Roles on K3' -Undo
+        $null = Invoke-Apply 3 'runs on K3, which matters for the rollback of step 1' -Undo
         $null = Move-ClusterGroup Aufträge -Node K1
     }
     Assert-Same (Get-ClusterNode) 'K1 K2'
