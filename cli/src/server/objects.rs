@@ -107,12 +107,12 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
             );
         }
     }
-    for (id, one) in estate.groups.pairs().filter(|(id, _)| !is_role_of_shared_volume(cluster, *id)) {
+    for (id, one) in estate.groups.pairs().filter(|(id, _)| estate.shared_volume_of_role(*id).is_none()) {
         add("ClusterGroup", named(Kind::Role, &one.name, role_object(cluster, id)));
     }
     for (id, one) in estate.resources.pairs() {
         let mut object = named(Kind::Resource, &one.name, resource_object(cluster, id));
-        if is_role_of_shared_volume(cluster, one.group) {
+        if estate.shared_volume_of_role(one.group).is_some() {
             object["Folders"] = json!(cluster.description().text_values(&one.name, Key::Volumes));
             add("ClusterSharedVolume", object);
         } else {
@@ -139,15 +139,6 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
         }
     }
     objects
-}
-
-/// Windows hides the role of a Cluster Shared Volume, and does not list the volume as a resource.
-fn is_role_of_shared_volume(cluster: &LiveCluster, role: GroupId) -> bool {
-    let estate = cluster.estate();
-    let role = &estate.groups[role];
-    !role.core
-        && !role.is_available_storage
-        && matches!(role.resources[..], [disk] if cluster.description().is_shared_volume(&estate.resources[disk].name))
 }
 
 /// An estate can have one network for all addresses. Returns the subnet of a node that none of them fits, for

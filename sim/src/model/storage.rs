@@ -1,7 +1,8 @@
 //! Volumes, files and package stores.
 
 use super::client::Rights;
-use super::ids::{FileId, IdVec, NodeId, PackageId, ResourceId, ServiceId, StoreId};
+use super::estate::Estate;
+use super::ids::{FileId, GroupId, IdVec, NodeId, PackageId, ResourceId, ServiceId, StoreId};
 
 /// The local disk, clustered disk or share that holds a file or folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -22,6 +23,20 @@ pub struct DatabaseDisks {
     pub shared_volumes: Vec<(ResourceId, ResourceId)>,
     /// The disks in the role of an instance that hold no database, and on which nothing depends.
     pub unneeded: Vec<ResourceId>,
+    /// Every Cluster Shared Volume, whether or not it holds databases.
+    pub all_shared_volumes: Vec<ResourceId>,
+}
+
+impl Estate {
+    /// Returns the Cluster Shared Volume that a role stands for. Windows hides such a role, and does not list the
+    /// volume as a resource.
+    #[doc(hidden)]
+    pub fn shared_volume_of_role(&self, role: GroupId) -> Option<ResourceId> {
+        let role = &self.groups[role];
+        let [disk] = role.resources[..] else { return None };
+        let is_shared = self.database_disks.all_shared_volumes.contains(&disk);
+        (is_shared && !role.core && !role.is_available_storage).then_some(disk)
+    }
 }
 
 /// An SSIS configuration file that exists at the start or that the script creates.

@@ -15,6 +15,8 @@ impl Lowering<'_, '_> {
                 .extend(self.survey.shared_volumes_of(sql).map(|volume| (ids[sql], ids[volume])));
             disks.unneeded.extend(self.survey.unneeded_disks(sql).into_iter().map(|disk| ids[disk]));
         }
+        disks.all_shared_volumes.extend(self.survey.all_shared_volumes().map(|volume| ids[volume]));
+        disks.all_shared_volumes.sort_unstable();
         disks.shared_volumes.sort_unstable();
         disks.shared_volumes.dedup();
         disks.unneeded.sort_unstable();

@@ -19,14 +19,15 @@ impl Survey {
 
     /// Returns the names of the disks that are Cluster Shared Volumes.
     pub(crate) fn shared_volume_names(&self) -> Vec<String> {
+        self.all_shared_volumes().map(|disk| self.resources[disk].name.value.clone()).collect()
+    }
+
+    pub(crate) fn all_shared_volumes(&self) -> impl Iterator<Item = usize> {
         let is_shared = |resource: &usize| {
             let volumes = &self.document.resource[*resource].value.volumes;
             volumes.iter().any(|volume| self.path_kind(&volume.value) == PathKind::ClusterStorage)
         };
-        (0..self.resources.len())
-            .filter(is_shared)
-            .map(|disk| self.resources[disk].name.value.clone())
-            .collect()
+        (0..self.resources.len()).filter(is_shared)
     }
 
     /// Returns the data disks of a role, except those that are meant to stay offline.

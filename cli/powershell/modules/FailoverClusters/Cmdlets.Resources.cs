@@ -20,10 +20,12 @@ public class StartClusterResourceCommand : ResourceCmdlet
     [Parameter] public int Wait { get; set; }
     protected override void Run()
     {
-        Session.Ask("start-resource", new { name = Target.Name, wait = Limit(Wait) });
-        if (Limit(Wait) == ToTheEnd ? Target.State != ClusterResourceState.Online : Target.State == ClusterResourceState.Failed)
-            throw new Refusal($"The resource '{Target.Name}' did not come online: it is {Target.State}. Get-WinEvent -LogName System says why.");
-        WriteObject(Target);
+        ClusterObject target = Input is ClusterSharedVolume volume ? volume : Target;
+        Session.Ask("start-resource", new { name = target.ObjectName, wait = Limit(Wait) });
+        var state = target is ClusterSharedVolume started ? started.State : Target.State;
+        if (Limit(Wait) == ToTheEnd ? state != ClusterResourceState.Online : state == ClusterResourceState.Failed)
+            throw new Refusal($"The resource '{target.ObjectName}' did not come online: it is {state}. Get-WinEvent -LogName System says why.");
+        WriteObject(target);
     }
 }
 

@@ -120,3 +120,17 @@ fn a_state_file_belongs_to_one_estate_and_nothing_else_is_written_to() {
     }
     assert_eq!(change.read("desired.toml"), estate);
 }
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_shared_volume_comes_online_without_a_role() {
+    let estate = include_str!("../../fixtures/shared-volume.toml")
+        .replace("group = 'Volume1'", "group = 'Volume1'\nstate = 'Offline'");
+    holds(
+        &Change::between(&estate, ""),
+        r"
+        Open-Cluster
+        Assert-Same ((Get-ClusterSharedVolume).State, ((Get-ClusterGroup).Name -contains 'Volume1')) 'Offline False'
+        Assert-Same (Get-ClusterSharedVolume -Name 'Volume1' | Start-ClusterResource).State Online",
+    );
+}

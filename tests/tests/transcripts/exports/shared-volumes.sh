@@ -56,3 +56,8 @@ collected ', "shared_volumes": []'
 #> volumes = ['C:\ClusterStorage\VMs']
 #> IMPORTED, WITH GAPS  a cluster: 1 node and 1 resource
 #> IMPORTED, WITH GAPS  a cluster: 1 node
+## A recovery names the volume, because Windows hides its role
+take tests/tests/fixtures/shared-volume.toml
+for step in lose offline; do callboard what-if shared-volume.toml $step Volume1 | grep -o "[A-Za-z]*-Cluster.*Volume1.*"; done
+#> Get-ClusterSharedVolume -Name 'Volume1' | Start-ClusterResource
+#> Get-ClusterSharedVolume -Name 'Volume1' | Start-ClusterResource

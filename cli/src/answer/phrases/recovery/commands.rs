@@ -7,7 +7,7 @@
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::stall::Stall;
@@ -200,17 +200,23 @@ fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
             Some((name(node), format!("Start-Service -Name {}", literal(&service))))
         }
         Action::OnlineGroup(role) => {
-            on_owner(role, format!("Start-ClusterGroup -Name {}", literal(&estate.groups[role].name)))
+            let usual = format!("Start-ClusterGroup -Name {}", literal(&estate.groups[role].name));
+            on_owner(role, for_shared_volume(estate, role, "Start-ClusterResource").unwrap_or(usual))
         }
         Action::OnlineResource(one) => {
-            let resource = &estate.resources[one];
-            on_owner(resource.group, format!("Start-ClusterResource -Name {}", literal(&resource.name)))
+            let role = estate.resources[one].group;
+            let usual = format!("Start-ClusterResource -Name {}", literal(&estate.resources[one].name));
+            on_owner(role, for_shared_volume(estate, role, "Start-ClusterResource").unwrap_or(usual))
         }
         Action::Move { group: role, to } => match availability_group_of_role(estate, role).zip(to) {
             Some((group, to)) => Some((name(to), tsql::failover_statement(group_name(group)))),
             None => {
                 let to = to.map(|to| format!(" -Node {}", literal(&name(to)))).unwrap_or_default();
-                on_owner(role, format!("Move-ClusterGroup -Name {}{to}", literal(&estate.groups[role].name)))
+                let usual = format!("Move-ClusterGroup -Name {}", literal(&estate.groups[role].name));
+                on_owner(
+                    role,
+                    for_shared_volume(estate, role, "Move-ClusterSharedVolume").unwrap_or(usual) + &to,
+                )
             }
         },
         Action::Failover { availability_group: group, to, allow_data_loss } => {
@@ -235,6 +241,12 @@ fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
         }
         _ => None,
     }
+}
+
+/// Pipes the Cluster Shared Volume of a role to a cmdlet; `None` for any other role.
+fn for_shared_volume(estate: &Estate, role: GroupId, cmdlet: &str) -> Option<String> {
+    let volume = &estate.resources[estate.shared_volume_of_role(role)?];
+    Some(format!("Get-ClusterSharedVolume -Name {} | {cmdlet}", literal(&volume.name)))
 }
 
 fn replica_on(estate: &Estate, world: &World, group: ResourceId, node: NodeId) -> Option<ReplicaId> {
