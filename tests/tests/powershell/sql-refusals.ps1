@@ -8,7 +8,7 @@ function Get-Mode([string] $Replica) {
 # An instance that stays stopped after its update: the next node is not touched, however often the script is run.
 foreach ($node in 'N3', 'N2', 'N1') {
     Open-Faulty "$node=stays-stopped"
-    foreach ($run in 1, 2) { Assert-End (Invoke-Trip -RunSql) 1 "(?s)^STOPPED.*Update and restart $node.*SQL Server is not running" }
+    foreach ($run in 1, 2) { Assert-End (Invoke-Trip -RunSql) 1 "(?s)^STOPPED.*Install KB5050001 on $node and restart.*SQL Server is not running" }
     Assert-Same (Get-ClusterNode | Where-Object State -ne Up).Name $node
     Invoke-Command $node { Start-Service MSSQLSERVER }
     Assert-End (Invoke-Trip -RunSql) 0 '^DONE'
