@@ -41,9 +41,15 @@ pub(crate) fn sort_naturally(items: &mut [impl AsRef<str>]) {
 
 /// Returns the key by which [`sort_naturally`] sorts.
 pub(crate) fn natural_key(text: &str) -> Vec<u8> {
-    let runs = text.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
-    let padding = |run: &[u8]| if run[0].is_ascii_digit() { 20_usize.saturating_sub(run.len()) } else { 0 };
-    runs.flat_map(|run| std::iter::repeat_n(b'0', padding(run)).chain(run.iter().copied())).collect()
+    const DIGITS: usize = 20;
+    let mut key = Vec::with_capacity(text.len() + DIGITS);
+    for run in text.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit()) {
+        if run[0].is_ascii_digit() {
+            key.resize(key.len() + DIGITS.saturating_sub(run.len()), b'0');
+        }
+        key.extend_from_slice(run);
+    }
+    key
 }
 
 fn join_at_most(limit: usize, mut items: Vec<String>, conjunction: &str) -> String {

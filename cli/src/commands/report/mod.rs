@@ -287,10 +287,14 @@ fn default_html_path(input: &Path) -> PathBuf {
 /// Prepares the HTML report's file before any work is done. An existing file is replaced only if it is an
 /// earlier report, or an HTML file that the user named.
 pub(super) fn prepare_html_file(path: &Path, is_named: bool, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
+    #[derive(serde::Deserialize)]
+    struct Versioned {
+        schema: String,
+    }
     let (file, name) = (prepare_output_file(path, io)?, portable_file_name(path));
     let is_report = |old: &[u8]| {
         html::is_generated_by_callboard(old)
-            || serde_json::from_slice::<serde_json::Value>(old).is_ok_and(|json| json["schema"] == "report/1")
+            || serde_json::from_slice::<Versioned>(old).is_ok_and(|json| json.schema == "report/1")
     };
     match file.expected_old_content.as_deref() {
         Some(old @ [_, ..])
