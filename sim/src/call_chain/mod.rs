@@ -61,4 +61,4 @@ pub use repair::CallChainFix;
 pub use route::{CallRoute, RouteLeg, all_routes};
 pub use side_effects::ChainRepair;
 pub use symptom::{ReportedError, Symptom};
-pub use trace::{ErrorTrace, TracedCause};
+pub use trace::{ErrorTrace, TracedCause, UnguessedChain};

@@ -36,6 +36,30 @@ pub struct ErrorTrace {
     pub best_outcome: CallChainOutcome,
     /// The other values of defaults that give the message, likeliest first.
     pub causes: Vec<TracedCause>,
+    /// The chain with computer accounts, if the simulated causes hold only for accounts that were guessed.
+    #[doc(hidden)]
+    pub without_guesses: Option<Box<UnguessedChain>>,
+}
+
+/// A chain without the accounts that were guessed from an SPN. It works, or gives the message for other reasons.
+#[derive(Debug, Clone)]
+#[doc(hidden)]
+pub struct UnguessedChain {
+    pub route: CallRoute,
+    pub outcome: CallChainOutcome,
+    /// The call that gives the message; `None` if the chain works.
+    pub hop: Option<usize>,
+}
+
+impl UnguessedChain {
+    fn of(error: &ReportedError, answer: &ChainAnswer, mode: KdcMode) -> Option<Box<UnguessedChain>> {
+        let route = without_guessed_accounts(&answer.route)?;
+        let outcome = follow_calls(&route, &answer.role_placement, mode);
+        let hop = error.hop_in(&route, &outcome);
+        let is_plausible = hop.is_some() || outcome.verdict == ChainVerdict::AsUser;
+        let differs = outcome.failure_causes != answer.outcome.failure_causes;
+        (is_plausible && differs).then(|| Box::new(UnguessedChain { route, outcome, hop }))
+    }
 }
 
 /// A value of a fact with which a chain gives a message.
@@ -144,7 +168,8 @@ pub(super) fn locate(
             end_with_error(start, hop, error.symptom, is_only_chain && hops.len() == 1),
         )
     };
-    Some(ErrorTrace { hops, simulated_at, outcome, best_outcome, causes: Vec::new() })
+    let without_guesses = simulated_at.and_then(|_| UnguessedChain::of(error, answer, mode));
+    Some(ErrorTrace { hops, simulated_at, outcome, best_outcome, causes: Vec::new(), without_guesses })
 }
 
 fn end_with_error(

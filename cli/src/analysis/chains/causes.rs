@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use callboard_sim::call_chain::{
     CallChainFix, ChainAnswer, ChainFault, ErrorTrace, FailureCause, NoKerberosReason, Odds, ReportedError,
-    Symptom, TracedCause, Variant,
+    Symptom, TracedCause, UnguessedChain, Variant,
 };
 use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::model::call::{Authentication, CalledService};
@@ -37,6 +37,8 @@ pub(crate) enum Evidence<'a> {
     },
     /// The chain gives the message with another value of a default.
     OtherValue { variant: &'a Variant, earlier_ntlm_hop: Option<usize>, fix: Option<&'a CallChainFix> },
+    /// The chain gives the message if its services do not run under the accounts that were guessed from SPNs.
+    OtherAccount { chain: &'a UnguessedChain, cause: FailureCause, owner: FactOwner, fact: ChainFact },
     /// The directory has SPNs for another port or name than the assumed one, so the assumption may be what is wrong.
     OtherAddress { owner: FactOwner, fact: ChainFact },
     /// The call fits a known cause that cannot be simulated.
@@ -58,9 +60,9 @@ impl<'a> RankedCause<'a> {
 
     pub(crate) fn id(&self) -> &'static str {
         match &self.evidence {
-            Evidence::Simulated { fact, .. } | Evidence::OtherAddress { fact, .. } => {
-                Key::of_fact(*fact).name()
-            }
+            Evidence::Simulated { fact, .. }
+            | Evidence::OtherAccount { fact, .. }
+            | Evidence::OtherAddress { fact, .. } => Key::of_fact(*fact).name(),
             Evidence::OtherValue { variant, .. } => Key::of_fact(variant.fact).name(),
             Evidence::Row { row, .. } => row.id,
             Evidence::Message { id, .. } => id,
@@ -73,16 +75,19 @@ impl<'a> RankedCause<'a> {
             Evidence::Simulated { is_stated, .. } => *is_stated,
             // The missing SPN gives the message only with a second fault.
             Evidence::Row { row, finding, .. } => finding.is_proved() && row.id != MISSING_SPN.id,
-            Evidence::OtherValue { .. } | Evidence::OtherAddress { .. } | Evidence::Message { .. } => false,
+            Evidence::OtherValue { .. }
+            | Evidence::OtherAccount { .. }
+            | Evidence::OtherAddress { .. }
+            | Evidence::Message { .. } => false,
         }
     }
 
     /// Returns the fact that the cause is about, if it is about one.
     pub(super) fn fact(&self) -> Option<(FactOwner, ChainFact)> {
         match &self.evidence {
-            Evidence::Simulated { owner, fact, .. } | Evidence::OtherAddress { owner, fact } => {
-                Some((owner.clone(), *fact))
-            }
+            Evidence::Simulated { owner, fact, .. }
+            | Evidence::OtherAccount { owner, fact, .. }
+            | Evidence::OtherAddress { owner, fact } => Some((owner.clone(), *fact)),
             Evidence::OtherValue { variant, .. } => Some((variant.owner.clone(), variant.fact)),
             Evidence::Row { row, call, .. } => row.fact(call),
             Evidence::Message { .. } => None,
@@ -128,6 +133,7 @@ pub(crate) fn rank_causes<'a>(
     let is_certain = trace.simulated_at.is_some()
         && trace.best_outcome == answer.outcome
         && trace.causes.is_empty()
+        && trace.without_guesses.is_none()
         && found.iter().all(|cause| matches!(cause.evidence, Evidence::Simulated { is_stated: true, .. }));
     let calls = reached_calls(error, answer, trace);
     found.extend(proved_rows(&calls, trace));
@@ -139,6 +145,7 @@ pub(crate) fn rank_causes<'a>(
                 .flat_map(|call| fitting_rows(*call, trace)),
         );
         found.extend(trace.causes.iter().map(from_other_value));
+        found.extend(trace.without_guesses.iter().flat_map(|chain| from_other_account(answer, chain)));
     }
     if let Some(hop) = answer.outcome.unexplained_ntlm_hop() {
         add_reasons_for_ntlm(
@@ -271,6 +278,17 @@ fn from_other_value(TracedCause { variant, hop, fix }: &TracedCause) -> RankedCa
         odds: variant.odds,
         evidence: Evidence::OtherValue { variant, earlier_ntlm_hop, fix },
     }
+}
+
+fn from_other_account<'a>(answer: &'a ChainAnswer, chain: &'a UnguessedChain) -> Vec<RankedCause<'a>> {
+    let tried =
+        SimulatedChain { call_route: &chain.route, outcome: &chain.outcome, ..SimulatedChain::of(answer) };
+    let rank = |cause: &FailureCause| {
+        let (owner, fact) = tried.fact_behind(cause)?;
+        let evidence = Evidence::OtherAccount { chain, cause: cause.clone(), owner, fact };
+        Some(RankedCause { hop: chain.hop?, odds: Odds::Common, evidence })
+    };
+    chain.outcome.failure_causes.iter().filter_map(rank).collect()
 }
 
 impl<'a> SimulatedChain<'a> {

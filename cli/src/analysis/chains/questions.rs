@@ -74,7 +74,10 @@ fn questions_about_causes(
     let is_settled = match &first.evidence {
         Evidence::Message { .. } => true,
         Evidence::Row { call, .. } => first.is_proved() || call.is_sql_login_overridden(),
-        Evidence::Simulated { .. } | Evidence::OtherValue { .. } | Evidence::OtherAddress { .. } => false,
+        Evidence::Simulated { .. }
+        | Evidence::OtherValue { .. }
+        | Evidence::OtherAccount { .. }
+        | Evidence::OtherAddress { .. } => false,
     };
     if is_settled {
         return Vec::new();
@@ -110,7 +113,10 @@ fn casts_doubt(cause: &RankedCause<'_>) -> bool {
     match &cause.evidence {
         Evidence::OtherAddress { .. } => true,
         Evidence::OtherValue { variant, .. } => variant.fact == ChainFact::CredentialGuard,
-        Evidence::Simulated { .. } | Evidence::Row { .. } | Evidence::Message { .. } => false,
+        Evidence::Simulated { .. }
+        | Evidence::OtherAccount { .. }
+        | Evidence::Row { .. }
+        | Evidence::Message { .. } => false,
     }
 }
 
@@ -138,6 +144,9 @@ fn bears_on(question: ChainQuestion, route: &CallRoute, cause: &RankedCause<'_>)
                 *earlier_ntlm_hop == Some(0) && route.legs[0].call.observed_authentication.is_none();
             source_of(route, &variant.owner, variant.fact) == Some(question)
                 || shows_in_protocol && question == ChainQuestion::Protocol
+        }
+        Evidence::OtherAccount { owner, fact, .. } => {
+            !route.states(owner, *fact) && source_of(route, owner, *fact) == Some(question)
         }
         Evidence::OtherAddress { owner, fact } => source_of(route, owner, *fact) == Some(question),
         Evidence::Row { row, call, .. } => {

@@ -79,6 +79,7 @@ fn the_likeliest_cause_comes_first_and_a_stated_one_stands_alone() {
             Evidence::Simulated { fact, is_stated: true, .. } => ("stated", Key::of_fact(*fact).name()),
             Evidence::Simulated { fact, .. } => ("assumed", Key::of_fact(*fact).name()),
             Evidence::OtherValue { variant, .. } => ("other value", Key::of_fact(variant.fact).name()),
+            Evidence::OtherAccount { fact, .. } => ("other account", Key::of_fact(*fact).name()),
             Evidence::OtherAddress { fact, .. } => ("other address", Key::of_fact(*fact).name()),
             Evidence::Row { row, .. } => ("row", row.id),
             Evidence::Message { entry, .. } => ("message", entry.id),

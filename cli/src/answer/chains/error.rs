@@ -52,6 +52,12 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
             }
             cause
         }
+        Evidence::OtherAccount { chain: other, cause, owner, fact } => {
+            let tried = CallChainDescriber { call_route: &other.route, outcome: &other.outcome, ..chain };
+            let text = tried.describe_cause(cause).text
+                + "; that matters if the service uses its computer's account";
+            tried.cause_from_fact(owner, *fact, ranked, text)
+        }
         Evidence::OtherAddress { owner, fact } => {
             let text = format!(
                 "the SPNs in the directory suggest another port or name, but callboard assumes that {}",
