@@ -81,9 +81,13 @@ pub(super) fn role_members(_: Viewer<'_>) -> Table {
 
 /// Returns the days until the certificate of the endpoint expires, if it has one.
 fn certificate_days(viewer: Viewer<'_>) -> Option<i64> {
-    Some(match viewer.locals().find_map(|local| local.stated(Key::EndpointCertificate).as_str())? {
-        "expired" => -1,
-        "expiring" => 10,
+    // Endpoints must authenticate in the same way, so the partners of a replica with a certificate have one too.
+    let mut replicas =
+        viewer.locals().flat_map(|local| viewer.state.members_of(viewer.cluster, local.group()));
+    replicas.find_map(|one| one.stated(Key::EndpointCertificate).as_str())?;
+    Some(match viewer.locals().find_map(|local| local.stated(Key::EndpointCertificate).as_str()) {
+        Some("expired") => -1,
+        Some("expiring") => 10,
         _ => 300,
     })
 }
