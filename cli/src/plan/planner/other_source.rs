@@ -1,6 +1,7 @@
 //! Compares a plan with an export of another kind. SQL Server's views show only a part of a cluster, and none of
 //! the names of its networks, its witness and the resources of its listeners.
 
+use callboard_sim::decisions::placement::possible_owners;
 use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::{folded, same_name};
@@ -37,6 +38,19 @@ pub(super) fn cannot_show(cluster: &LiveCluster, other: &LiveCluster, kind: Kind
         Kind::Resource => other.resource(name).is_ok_and(|id| !is_shown(id)),
         Kind::Estate | Kind::Cluster | Kind::Quorum | Kind::Node => false,
     }
+}
+
+/// The query shows the nodes of a clustered instance, but not which of its resources limits them. Returns whether
+/// it agrees with another source on the nodes for the role of a resource.
+pub(super) fn agree_on_nodes_of_instance(both: [&LiveCluster; 2], resource: &str) -> bool {
+    let [one, other] = both.map(|cluster| {
+        let estate = cluster.estate();
+        let role = estate.resources[cluster.resource(resource).ok()?].group;
+        let nodes = possible_owners(estate, role).iter().map(|node| estate.cluster.nodes[node].name.clone());
+        estate.availability_group_in_role(role).is_none().then(|| Value::Set(nodes.collect()))
+    });
+    is_from_query(both[0]) != is_from_query(both[1])
+        && one.zip(other).is_some_and(|(one, other)| one.is_equivalent_to(&other))
 }
 
 /// Says what only the plan knows, if its export showed more than this one.

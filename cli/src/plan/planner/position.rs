@@ -11,7 +11,7 @@ use callboard_validator::words::names::same_name;
 
 use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
 use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
-use super::other_source::{cannot_show, is_from_query};
+use super::other_source::{agree_on_nodes_of_instance, cannot_show, is_from_query};
 use super::rehearsal::conditions::{StepCondition, roles_owned_by};
 use super::repaired::{RepairJudge, SettingMismatch};
 use super::step::owning_object;
@@ -229,6 +229,9 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
             && !cannot_show(export, planned_state, kind, name)
             && !cannot_show(planned_state, export, kind, name)
             && match setting {
+                Setting::PossibleOwners(_) if agree_on_nodes_of_instance([planned_state, export], name) => {
+                    false
+                }
                 // A typed estate need not list what Setup installs, and no earlier export has.
                 Setting::File(_, path)
                     if is_made_by_setup(path)

@@ -247,8 +247,16 @@ impl<'a> RepairJudge<'a> {
             run_until_stable(&mut cluster);
             let changes =
                 compare(&observe(&cluster, &cluster.snapshot(), self.export).faults, &self.today().faults);
+            // A fault of a clustered instance counts for each of its nodes, and so for a new possible owner.
+            let has_only_spread = |new: &CauseId| {
+                let mut known = changes.iter().filter(|one| one.state == State::Same);
+                matches!(setting, Setting::PossibleOwners(_))
+                    && known.any(|one| one.id.clone().on("") == new.clone().on(""))
+            };
             changes.iter().any(|one| one.state == State::Fixed && self.gone().contains(&one.id))
-                && !changes.iter().any(|one| one.state == State::New && one.later >= Some(Weight::Problem))
+                && !changes.iter().any(|one| {
+                    one.state == State::New && one.later >= Some(Weight::Problem) && !has_only_spread(&one.id)
+                })
         };
         let is_repair = *trials.entry(setting.identity()).or_insert_with(|| may_try && fixes_fault());
         if is_repair { Meaning::Repair } else { Meaning::Drift }

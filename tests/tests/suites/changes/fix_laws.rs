@@ -160,3 +160,10 @@ fn no_refusal_asks_for_a_fault_to_be_put_back() {
         );
     }
 }
+
+#[test]
+fn another_possible_owner_is_a_repair_although_the_instance_takes_its_fault_there() {
+    let faults = ["possible owners", "no CONNECT", "no private key"];
+    let (code, said) = Catalogue::of(GroupOnInstance).gate("fix", &faults, &faults[1..]);
+    assert_eq!(code, 0, "{said}");
+}
