@@ -137,6 +137,16 @@ fn print_health(computer: &Value, hidden: &Value) -> String {
     format!("\ncomputer: {}\nchannel: {status}\nclock: +{offset}.0s", computer.as_str().unwrap())
 }
 
+fn print_tickets(truth: &CallRoute, hidden: &Value) -> String {
+    if hidden["id"] == "no-tgt" {
+        return "klist: No credentials cache found (filename: /tmp/krb5cc_1000)\n".to_owned();
+    }
+    let flags = if truth.client.credentials.asks_forwardable { "FIA" } else { "IA" };
+    format!(
+        "Default principal: anna@CONTOSO.EXAMPLE\n01/01/26 krbtgt/CONTOSO.EXAMPLE@CONTOSO.EXAMPLE\n Flags: {flags}\n"
+    )
+}
+
 /// Returns the causes before the first answer, and after each.
 fn converse(file: &Value, truth: &CallRoute, message: &str, hidden: &Value) -> Vec<Vec<Value>> {
     let causes = |chain: &Value| chain["error"]["causes"].as_array().cloned().unwrap_or_default();
@@ -162,14 +172,11 @@ pub(super) fn answer_all(
         let id = chain["next_question"]["id"].as_str().unwrap();
         let health = || print_health(&chain["next_question"]["run_on"], hidden);
         answers.push(match id {
-_ if block == "klist -f" => {
-let flags = if truth.client.credentials.asks_forwardable { "FIA" } else { "IA" };
-format!("Default principal: anna@CONTOSO.EXAMPLE\n01/01/26 krbtgt/CONTOSO.EXAMPLE@CONTOSO.EXAMPLE\n Flags: {flags}\n")
-}
-"directory" => output(id, &print_directory(truth, block).join("\n")),
-"protocol" => output(id, &(print_client(truth, block).join("\n") + &health())),
-_ => output(id, &(print_server(truth, block).join("\n") + &health())),
-});
+            _ if block == "klist -f" => print_tickets(truth, hidden),
+            "directory" => output(id, &print_directory(truth, block).join("\n")),
+            "protocol" => output(id, &(print_client(truth, block).join("\n") + &health())),
+            _ => output(id, &(print_server(truth, block).join("\n") + &health())),
+        });
     }
 }
 

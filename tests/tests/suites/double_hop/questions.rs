@@ -207,17 +207,14 @@ fn an_account_that_is_guessed_from_an_unused_spn_hides_no_cause() {
     let file = estate(
         &json!({ "chain": [{ "kind": "reverse-proxy", "authentication": "ntlm" }, { "kind": "aspnet-core" }] }),
     );
-    for (list, expected) in
-        [("", "ms-ds-allowed-to-delegate-to"), ("msds-allowedtodelegateto:HTTP/C2.contoso.example", "no-tgt")]
-    {
-        let directory = format!(
-            "domain: contoso.example\nsearched: HTTP/C1\naccount: anna\nuseraccountcontrol:512\n\
-             account: svc1\nuseraccountcontrol:524800\nserviceprincipalname:HTTP/C1.contoso.example\n\
-             account: C2$\nuseraccountcontrol:4096\nserviceprincipalname:HOST/C2.contoso.example\n\
-             account: C1$\nuseraccountcontrol:16781312\nserviceprincipalname:HOST/C1.contoso.example\n{list}"
-        );
-        let message = "Incorrect Kerberos constrained delegation configuration.";
-        let chain = after_answers(&file, message, &[output("directory", &directory)]);
-        assert!(ids(&chain).contains(&expected), "{:?}", ids(&chain));
-    }
+    let directory = "domain: contoso.example\nsearched: HTTP/C1\naccount: anna\nuseraccountcontrol:512\n\
+        account: svc1\nuseraccountcontrol:524800\nserviceprincipalname:HTTP/C1.contoso.example\n\
+        account: C2$\nuseraccountcontrol:4096\nserviceprincipalname:HOST/C2.contoso.example\n\
+        account: C1$\nuseraccountcontrol:16781312\nserviceprincipalname:HOST/C1.contoso.example";
+    let message = "Incorrect Kerberos constrained delegation configuration.";
+    let chain = after_answers(&file, message, &[output("directory", directory)]);
+    let causes = chain["error"]["causes"].as_array().unwrap();
+    let is_empty_list =
+        |cause: &Value| cause["id"] == "ms-ds-allowed-to-delegate-to" && cause["name"] == "C1$";
+    assert!(causes.iter().any(is_empty_list), "{:?}", ids(&chain));
 }
