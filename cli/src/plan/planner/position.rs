@@ -6,7 +6,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_validator::change::ssis::stores::is_made_by_setup;
-use callboard_validator::change::{Key, LiveCluster, Setting, Value, Witness};
+use callboard_validator::change::{Key, LiveCluster, Setting, SqlOption, Value, Witness};
 use callboard_validator::words::names::same_name;
 
 use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
@@ -17,6 +17,7 @@ use super::repaired::{RepairJudge, SettingMismatch};
 use super::step::owning_object;
 use super::unseen_work::leaves_no_trace;
 use super::{Plan, open_work};
+use crate::analysis::checkup::Checkup;
 
 /// The point of a plan that is closest to an export.
 pub(crate) struct Position<'a> {
@@ -207,6 +208,17 @@ fn find_setting_mismatch(
         .then(|| SettingMismatch::new(setting.clone(), expected, found))
 }
 
+/// Whether an option of a group has left the default with which it was rehearsed, in a cluster that is too large
+/// for the examination that would show its harm.
+fn is_unexamined_option(planned_state: &LiveCluster, export: &LiveCluster, setting: &Setting) -> bool {
+    let Some(option) = setting.key().and_then(SqlOption::of) else { return false };
+    let default = option.value(&serde_json::Value::Null);
+    default.is_some()
+        && !Checkup::is_affordable(export.estate())
+        && planned_state.is_known(setting)
+        && matches!(export.read(setting), Value::Other(found) if option.value(&found) != default)
+}
+
 /// Finds the settings that no step changes, but whose value on the real cluster differs from the planned
 /// state. Only settings that both estates specify are compared.
 fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
@@ -223,7 +235,8 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
         let (kind, name) = owning_object(setting);
         !planned.contains(&setting.identity())
             && !replicas::is_derived_from_replicas(setting, [planned_state, export])
-            && is_specified_in_estate(planned_state, setting)
+            && (is_specified_in_estate(planned_state, setting)
+                || is_unexamined_option(planned_state, export, setting))
             && is_specified_in_estate(export, setting)
             && !is_hidden_state(planned_state, export, setting)
             && !cannot_show(export, planned_state, kind, name)

@@ -162,7 +162,7 @@ fn assert_named_in_large_cluster(faults: &[Fault]) {
 #[ignore = "slow: in .ci/run"]
 fn slow_gate_names_problems_of_a_large_cluster() {
     let mut faults = Fault::of(&[Layout::Group]);
-    faults.retain(|one| ["database-suspect", "lockout"].contains(&one.name.as_str()));
+    faults.retain(|one| ["database-suspect", "lockout", "required secondaries"].contains(&one.name.as_str()));
     assert_named_in_large_cluster(&faults);
 }
 
