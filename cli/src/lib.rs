@@ -23,6 +23,7 @@
 
 use std::borrow::Cow;
 use std::ffi::OsString;
+use std::sync::LazyLock;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
@@ -241,16 +242,17 @@ pub fn files() -> impl Files {
 
 /// Runs the program with these command-line arguments, the first of which is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
-    let program = make_values_case_insensitive(Cli::command());
+    static PROGRAM: LazyLock<clap::Command> = LazyLock::new(|| make_values_case_insensitive(Cli::command()));
+    let program = &*PROGRAM;
     let arguments = quotes::split_after_folder(arguments.into_iter().collect());
     let mut arguments: Vec<OsString> =
-        arguments.into_iter().map(|argument| dashes::repair_dashes(argument, &program)).collect();
+        arguments.into_iter().map(|argument| dashes::repair_dashes(argument, program)).collect();
     hints::translate_requests(&mut arguments);
-    let cli = match parse(&program, &arguments) {
+    let cli = match parse(program, &arguments) {
         Ok(cli) => cli,
         Err(mut usage) => {
-            hints::suggest_command(&mut usage, &program, &arguments);
-            hints::suggest_option(&mut usage, &program, &arguments);
+            hints::suggest_command(&mut usage, program, &arguments);
+            hints::suggest_option(&mut usage, program, &arguments);
             return print_usage(&usage, &arguments, io);
         }
     };

@@ -182,6 +182,17 @@ pub(crate) fn import_as_virtual_estate(path: &Path, io: &mut Io<'_>) -> Result<O
     mount_with_warnings(&name, imported, io).map(Some)
 }
 
+/// Returns the estate of an export that this command has imported already.
+pub(crate) fn find_virtual_estate(path: &Path, io: &Io<'_>) -> Option<String> {
+    let name = virtual_estate_name(&portable_file_name(path));
+    let is_on_disk = path_from_portable_name(&name).exists();
+    (!is_on_disk && io.files.open(&name, FileNameOrigin::Named).is_ok()).then_some(name)
+}
+
+fn virtual_estate_name(export: &str) -> String {
+    format!("{}/{IMPORTED_ESTATE_SUFFIX}", export.trim_end_matches('/'))
+}
+
 /// Like [`add_estate_to_file_reader`], but passes on the first warnings of the import.
 pub(crate) fn mount_with_warnings(name: &str, imported: Imported, io: &mut Io<'_>) -> Result<String, Error> {
     let (estate, notes) = add_estate_to_file_reader(name, imported, io)?;
@@ -221,7 +232,7 @@ pub(crate) fn add_estate_to_file_reader(
     for assumption in &imported.notes.assumptions {
         io.notify(NoticeKind::Assumption, assumption)?;
     }
-    let name = format!("{}/{IMPORTED_ESTATE_SUFFIX}", name.trim_end_matches('/'));
+    let name = virtual_estate_name(name);
     let mounted_name =
         |file: String| if file == ESTATE_FILE_NAME { name.clone() } else { resolve(&name, &file) };
     let files =

@@ -50,7 +50,8 @@ pub(crate) fn canonical_path(name: &str) -> PathBuf {
 fn find_file_ignoring_case(folder: &Path, name: &OsStr) -> Option<PathBuf> {
     let folded = |name: &OsStr| name.to_string_lossy().to_lowercase();
     let names = fs::read_dir(Path::new(".").join(folder)).ok()?.flatten().map(|entry| entry.file_name());
-    let mut alike = names.filter(|other| folded(other) == folded(name));
+    let wanted = folded(name);
+    let mut alike = names.filter(|other| folded(other) == wanted);
     alike.next().filter(|_| alike.next().is_none()).map(|name| folder.join(name))
 }
 

@@ -119,6 +119,8 @@ fn open_export_or_folder(name: &str, io: &mut Io<'_>) -> Result<Option<String>, 
     });
     if !is_allowed {
         Ok(None)
+    } else if let Some(estate) = cluster_exports::find_virtual_estate(path, io) {
+        Ok(Some(estate))
     } else if path.is_dir() {
         // The folder's estate file may be a link that leads elsewhere.
         Ok(Some(inputs::resolve_estate(path, io)?)

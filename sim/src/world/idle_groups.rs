@@ -204,8 +204,12 @@ impl IdleGroups {
         for at in world.replication.availability_groups.take_writes(&mut self.readers.groups) {
             self.wake_if_changed(estate, world, at);
         }
+        let mut last = None;
         for replica in world.replication.replicas.take_writes(&mut self.readers.replicas) {
-            if let Some(at) = position(&estate.replicas[ReplicaId::from_index(replica)].availability_group) {
+            let group = estate.replicas[ReplicaId::from_index(replica)].availability_group;
+            if last.replace(group) != Some(group)
+                && let Some(at) = position(&group)
+            {
                 self.wake_if_changed(estate, world, at);
             }
         }

@@ -541,6 +541,7 @@ impl World {
 
     /// Whether clients can really use a resource: it is online, its process responds and its node is up,
     /// whatever the cluster has detected so far.
+    #[inline]
     pub fn serving(&self, estate: &Estate, resource: ResourceId) -> bool {
         !self.resources[resource].faults.is_commit_blocked && self.answers_clients(estate, resource)
     }
@@ -553,13 +554,16 @@ impl World {
 
     #[inline]
     fn answers_clients(&self, estate: &Estate, resource: ResourceId) -> bool {
+        self.resources[resource].state == ResourceState::Online && self.answers_if_online(estate, resource)
+    }
+
+    fn answers_if_online(&self, estate: &Estate, resource: ResourceId) -> bool {
         let group = &self.groups[estate.resources[resource].group];
         let node = &self.nodes[group.owner];
         let member = matches!(node.cluster, ClusterService::Member | ClusterService::Stopping(_));
         let unmonitored = group.unmonitored && node.machine == Machine::On && !group.stopped_unseen;
         let is_address = matches!(estate.resources[resource].kind, ResourceKind::IpAddress { .. });
-        self.resources[resource].state == ResourceState::Online
-            && !self.resources[resource].broken
+        !self.resources[resource].broken
             && !estate.resources[resource].unreachable_on.contains(group.owner)
             && !self.is_hung(estate, resource)
             && !self.lacks_path(estate, resource)

@@ -270,15 +270,24 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
         }
     }
 
-    fn deserialize_struct<V: Visitor<'de>>(
+    fn deserialize_tuple_struct<V: Visitor<'de>>(
         self,
         name: &'static str,
+        _len: usize,
+        visitor: V,
+    ) -> Result<V::Value, DecodeError> {
+        match name {
+            LOCATED_TYPE_NAME => visitor.visit_map(LocatedFields::new(self.tree.place, self)),
+            _ => self.deserialize_seq(visitor),
+        }
+    }
+
+    fn deserialize_struct<V: Visitor<'de>>(
+        self,
+        _name: &'static str,
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, DecodeError> {
-        if name == LOCATED_TYPE_NAME {
-            return visitor.visit_map(LocatedFields::new(self.tree.place, self));
-        }
         self.error_context().report_on_error(visitor.visit_map(self.into_table_entries(fields)))
     }
 
@@ -326,7 +335,7 @@ impl<'de> Deserializer<'de> for TreeDeserializer<'_> {
 
     serde::forward_to_deserialize_any! {
         i8 i16 i32 i128 u8 u64 u128 f32 f64 char str string bytes byte_buf
-        unit unit_struct tuple tuple_struct enum ignored_any
+        unit unit_struct tuple enum ignored_any
     }
 }
 
@@ -397,10 +406,10 @@ impl<'de> Deserializer<'de> for KeyDeserializer {
         visitor.visit_string(self.0.value)
     }
 
-    fn deserialize_struct<V: Visitor<'de>>(
+    fn deserialize_tuple_struct<V: Visitor<'de>>(
         self,
         _: &'static str,
-        _: &'static [&'static str],
+        _: usize,
         visitor: V,
     ) -> Result<V::Value, DecodeError> {
         visitor.visit_map(LocatedFields::new(self.0.place, StringDeserializer::new(self.0.value)))
@@ -408,7 +417,7 @@ impl<'de> Deserializer<'de> for KeyDeserializer {
 
     serde::forward_to_deserialize_any! {
         bool i8 i16 i32 i64 i128 u8 u16 u32 u64 u128 f32 f64 char str string bytes byte_buf option newtype_struct
-        unit unit_struct seq tuple tuple_struct map enum identifier ignored_any
+        unit unit_struct seq tuple struct map enum identifier ignored_any
     }
 }
 

@@ -87,9 +87,10 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Located<T> {
                 Ok(Located::new(value, Place::from_parts(source, start, end)))
             }
         }
-        deserializer.deserialize_struct(
+        // If it came through `deserialize_struct`, the visitor of every struct would be compiled for it too.
+        deserializer.deserialize_tuple_struct(
             LOCATED_TYPE_NAME,
-            LOCATED_FIELDS,
+            LOCATED_FIELDS.len(),
             LocatedVisitor(std::marker::PhantomData),
         )
     }

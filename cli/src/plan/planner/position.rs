@@ -80,8 +80,8 @@ fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> 
         let all = planned
             .iter()
             .zip(&found)
-            .filter(|(setting, _)| !is_hidden_state(point, export, setting))
-            .filter_map(|(setting, found)| find_setting_mismatch(point, setting, found.clone()));
+            .filter_map(|(setting, found)| find_setting_mismatch(point, setting, found.clone()))
+            .filter(|mismatch| !is_hidden_state(point, export, &mismatch.setting));
         let mut differences = Vec::from_iter(all.chain(find_replica_drift(point, export)));
         let repairs = judge.drop_repairs(point, &mut differences);
         ((differences.len(), repairs), done, point, differences)

@@ -65,7 +65,7 @@ impl fmt::Display for Citation<'_> {
 
 /// Finds the table row whose first field is `key`, and returns its other fields.
 fn find_table_row(table: &'static str, key: &str) -> Option<impl Iterator<Item = &'static str> + use<>> {
-    table.lines().find_map(|line| {
+    table.lines().filter(|line| line.starts_with(key)).find_map(|line| {
         let mut fields = line.split(" | ");
         (fields.next() == Some(key)).then_some(fields)
     })

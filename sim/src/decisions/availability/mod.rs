@@ -37,6 +37,7 @@ impl<'a> AvailabilityGroupView<'a> {
     }
 
     /// Returns the primary replica, or the most recent primary while the availability group is not online.
+    #[inline]
     pub fn primary(self) -> ReplicaId {
         // The world has the groups in the order of the estate, so the position in one spares a search in the other.
         let offset = std::ptr::from_ref(self.group)
@@ -45,8 +46,14 @@ impl<'a> AvailabilityGroupView<'a> {
         let states = &self.world.replication.availability_groups;
         match states.get_at(offset / size_of::<AvailabilityGroup>(), self.group.resource) {
             Some(state) => state.primary,
-            None => self.world.availability_group(self.group.resource).primary,
+            None => self.search_primary(),
         }
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn search_primary(self) -> ReplicaId {
+        self.world.availability_group(self.group.resource).primary
     }
 
     /// Returns the replicas other than the primary, in the order in which they were added.
@@ -56,11 +63,13 @@ impl<'a> AvailabilityGroupView<'a> {
     }
 
     /// Returns the node that owns the availability group's role.
+    #[inline]
     pub fn owner_node(self) -> NodeId {
         self.world.owner_of(self.estate, self.group.resource)
     }
 
     /// Returns the node of a replica. For a failover cluster instance, that is its active node (`ag:AG-91`).
+    #[inline]
     pub fn replica_node(self, replica: ReplicaId) -> NodeId {
         match self.estate.replicas[replica].instance {
             ReplicaInstance::StandAlone(service) => self.estate.services[service].node,
@@ -87,6 +96,7 @@ impl<'a> AvailabilityGroupView<'a> {
     }
 
     /// Returns whether the process of a replica's SQL Server instance is running.
+    #[inline]
     pub fn is_instance_running(self, replica: ReplicaId) -> bool {
         match self.estate.replicas[replica].instance {
             ReplicaInstance::StandAlone(service) => self.world.services[service].is_some(),
@@ -194,9 +204,10 @@ impl<'a> AvailabilityGroupView<'a> {
             let state = self.world.replica(*replica);
             state.is_failover_ready && state.session == ReplicaSessionState::Connected
         };
-        self.world.resources[self.group.resource].state == ResourceState::Online
-            && self.secondaries().filter(confirms).count()
-                < usize::from(self.group.required_synchronized_secondaries)
+        let required = usize::from(self.group.required_synchronized_secondaries);
+        required > 0
+            && self.world.resources[self.group.resource].state == ResourceState::Online
+            && self.secondaries().filter(confirms).count() < required
     }
 
     /// Returns whether the primary replica's node has the quorum to change the cluster database (`ag:AG-06`).

@@ -101,10 +101,13 @@ pub(crate) fn request_return_to_primary(cx: &mut StepContext<'_>, role: GroupId)
 
 fn update_primary_availability(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let is_available = availability_group_view(cx, group).is_primary_available();
-    let state = cx.world.availability_group_mut(group.resource);
-    state.is_move_to_primary_pending =
-        is_available && (state.is_move_to_primary_pending || !state.primary_was_available);
-    state.primary_was_available = is_available;
+    let state = cx.world.availability_group(group.resource);
+    let is_pending = is_available && (state.is_move_to_primary_pending || !state.primary_was_available);
+    if is_pending != state.is_move_to_primary_pending || is_available != state.primary_was_available {
+        let state = cx.world.availability_group_mut(group.resource);
+        state.is_move_to_primary_pending = is_pending;
+        state.primary_was_available = is_available;
+    }
 }
 
 /// Moves the offline role of an availability group to its primary replica as soon as that is back, without

@@ -21,12 +21,14 @@ pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGrou
         (availability_group_view(cx, group).primary(), availability_group_view(cx, group).owner_node());
     let is_active = availability_group_view(cx, group).has_active_primary() && !cx.world.nodes[owner].cut_off;
     for replica in group.replicas.iter().copied() {
-        if !availability_group_view(cx, group).is_instance_running(replica) {
+        // Even a write of the same value makes `IdleGroups` compare the group again.
+        let was_stopped = cx.world.replica(replica).stopped_since_last_session;
+        if !was_stopped && !availability_group_view(cx, group).is_instance_running(replica) {
             cx.world.replica_mut(replica).stopped_since_last_session = true;
         }
         match (replica == primary, is_active) {
-            (true, true) => cx.world.replica_mut(replica).stopped_since_last_session = false,
-            (true, false) => {}
+            (true, true) if was_stopped => cx.world.replica_mut(replica).stopped_since_last_session = false,
+            (true, _) => {}
             (false, true) => {
                 update_session(cx, group, replica);
                 waits_for_quorum |= update_failover_readiness(cx, group, replica);
@@ -80,16 +82,22 @@ pub(super) fn cancel_session_timers(cx: &mut StepContext<'_>, replica: ReplicaId
     }
 }
 
+/// Puts a session into a state that has no timer.
+fn settle_session(cx: &mut StepContext<'_>, replica: ReplicaId, session: ReplicaSessionState) {
+    if cx.world.replica(replica).session != session {
+        cancel_session_timers(cx, replica);
+        cx.world.replica_mut(replica).session = session;
+    }
+}
+
 fn connect_session(cx: &mut StepContext<'_>, replica: ReplicaId) {
-    cancel_session_timers(cx, replica);
-    cx.world.replica_mut(replica).session = ReplicaSessionState::Connected;
+    settle_session(cx, replica, ReplicaSessionState::Connected);
 }
 
 /// Ends a secondary replica's session with the primary. The secondary catches up as soon as it reaches the
 /// primary again.
 pub(crate) fn disconnect_session(cx: &mut StepContext<'_>, replica: ReplicaId) {
-    cancel_session_timers(cx, replica);
-    cx.world.replica_mut(replica).session = ReplicaSessionState::Disconnected;
+    settle_session(cx, replica, ReplicaSessionState::Disconnected);
 }
 
 fn begin_catch_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
