@@ -6,9 +6,20 @@ use proptest::test_runner::Config;
 /// the first of the same cases.
 pub const QUICK_SHARE: u32 = 4;
 
-/// `count` cases with the feature `thorough`, and else a share of them.
+/// `count` with the feature `thorough`, and else a share of it.
+pub fn share_of(count: u32) -> u32 {
+    if cfg!(feature = "thorough") { count } else { count.div_ceil(QUICK_SHARE) }
+}
+
+/// All generated cases with the feature `thorough`, and else every seventh. The step is a prime, so that a product of
+/// short lists still has each of their values.
+pub fn thinned<I: Iterator>(all: I) -> std::iter::StepBy<I> {
+    all.step_by(if cfg!(feature = "thorough") { 1 } else { 7 })
+}
+
+/// As many cases as [`share_of`] says.
 pub fn cases(count: u32) -> Config {
-    all_cases(if cfg!(feature = "thorough") { count } else { count.div_ceil(QUICK_SHARE) })
+    all_cases(share_of(count))
 }
 
 /// `count` cases, for a test that checks how many of them were of use, or as many as `PROPTEST_CASES` says.

@@ -100,11 +100,16 @@ function Add-Finding([string] $rule, $extent, [string] $message) {
 
 # --- Reading a call -------------------------------------------------------------------------------------------------------------
 
-$wanted = ''
-$isWanted = { $args[0].GetType().Name -eq $script:wanted }
+# A walk calls PowerShell for each node, which is slow, so each tree is walked once.
+$nodesByTree = @{}
 function Find-Ast($ast, [string] $type) {
-    $script:wanted = $type
-    if ($ast) { $ast.FindAll($isWanted, $true) }
+    if (-not $ast) { return }
+    $byType = $nodesByTree[$ast]
+    if (-not $byType) {
+        $byType = $nodesByTree[$ast] = @{}
+        foreach ($node in $ast.FindAll({ $true }, $true)) { $byType[$node.GetType().Name] += @($node) }
+    }
+    foreach ($node in $byType[$type]) { $node }
 }
 
 # The text of a value that stands there as it is; nothing if it is computed.
@@ -141,9 +146,9 @@ function Read-Call($ast) {
             continue
         }
         $typed = $element.ParameterName
-        $found = @($spec.Parameters | Where-Object { $_.Name -eq $typed })
-        if (-not $found) { $found = @($spec.Parameters | Where-Object { $_.Aliases -contains $typed }) }
-        if (-not $found) { $found = @($spec.Parameters | Where-Object { $_.Name -like "$typed*" }) }
+        $found = @($spec.Parameters.Where({ $_.Name -eq $typed }))
+        if (-not $found) { $found = @($spec.Parameters.Where({ $_.Aliases -contains $typed })) }
+        if (-not $found) { $found = @($spec.Parameters.Where({ $_.Name -like "$typed*" })) }
         $value = $element.Argument
         $next = if ($i + 1 -lt $ast.CommandElements.Count) { $ast.CommandElements[$i + 1] }
         $hasNext = $next -and $next.GetType().Name -ne 'CommandParameterAst'
@@ -161,7 +166,7 @@ function Read-Call($ast) {
     }
     $places = @($spec.Parameters | Where-Object { $_.Position -ge 0 -and -not $call.Values.ContainsKey($_.Name) } |
         Group-Object Position | Sort-Object { [int]$_.Name })
-    $taken = @($spec.Parameters | Where-Object { $_.Position -ge 0 -and $call.Values.ContainsKey($_.Name) }).Count
+    $taken = @($spec.Parameters.Where({ $_.Position -ge 0 -and $call.Values.ContainsKey($_.Name) })).Count
     if ($loose.Count + $taken -gt $spec.Positional) {
         Add-Finding 'stray-argument' $loose[-1].Extent "$name takes no further value here: put a name with blanks into quotes"
     }

@@ -239,11 +239,14 @@ fn no_check_rebuilds_a_secure_channel() {
 
 #[test]
 fn every_block_says_where_it_runs_and_is_printed_whole() {
-    for Snippet { id, caption, text } in blocks() {
-        assert!(caption.contains("in Windows PowerShell as administrator on "), "{id}: {caption}");
-        let printed = callboard(&["explain", &id]).out;
-        assert!(text.lines().all(|line| printed.contains(&format!("{line}\n"))), "{printed}");
-        let verbose = callboard(&["explain", &id, "-v"]).out;
+    for page in blocks().chunk_by(|one, next| one.id == next.id) {
+        let id = &page[0].id;
+        let printed = callboard(&["explain", id]).out;
+        for Snippet { caption, text, .. } in page {
+            assert!(caption.contains("in Windows PowerShell as administrator on "), "{id}: {caption}");
+            assert!(text.lines().all(|line| printed.contains(&format!("{line}\n"))), "{printed}");
+        }
+        let verbose = callboard(&["explain", id, "-v"]).out;
         assert!(verbose.contains("'Tonight''s"), "{id} does not say how to write an apostrophe");
     }
 }

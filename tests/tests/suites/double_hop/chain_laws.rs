@@ -11,6 +11,7 @@ use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::service_type::SERVICE_TYPES;
 use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_sim::sweep::coupling::RoleCoupling;
+use callboard_tests::cases::thinned;
 use callboard_tests::chains::{ESTATE, ask, chains, edited, estate, rule_cases, text};
 use callboard_tests::{Overlay, callboard_on, drawn};
 use callboard_validator::{check, redact};
@@ -290,7 +291,7 @@ fn the_order_of_tables_and_a_redaction_change_no_result() {
 
 #[test]
 fn a_change_to_the_domain_is_answered_like_the_estate_that_has_it() {
-    for estate in estates().step_by(3) {
+    for estate in thinned(estates().step_by(3)) {
         let said = ask(
             "hop",
             &estate,

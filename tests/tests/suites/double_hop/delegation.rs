@@ -12,6 +12,7 @@ use callboard_sim::delegation::played::{HopTrace, IdentityAtTarget};
 use callboard_sim::delegation::refusal::{KrbError, Refusal};
 use callboard_sim::delegation::rules::{self, DelegationRuleCoverage, RULES};
 use callboard_sim::delegation::step::StepKind;
+use callboard_tests::cases::thinned;
 use callboard_tests::delegation::{List, Placement, Setting, User};
 
 fn played(setting: &Setting, mode: KdcMode) -> HopTrace {
@@ -53,7 +54,7 @@ fn never(_: &Setting, _: KdcMode) -> bool {
 #[test]
 fn every_combination_ends_and_every_step_cites_a_rule() {
     let mut cited = std::collections::BTreeSet::new();
-    for (position, setting) in Setting::all().enumerate() {
+    for (position, setting) in thinned(Setting::all().enumerate()) {
         assert_eq!(setting.position(), position);
         let (directory, hop) = setting.build();
         for mode in KdcMode::ALL {
@@ -178,7 +179,7 @@ fn d_25_registering_the_front_spn_hurts_only_users_who_bring_a_ticket_that_is_no
 
 #[test]
 fn d_30_a_missing_name_is_told_before_a_missing_right() {
-    for setting in Setting::all().filter(|setting| setting.back_spn == Placement::Missing) {
+    for setting in thinned(Setting::all()).filter(|setting| setting.back_spn == Placement::Missing) {
         for mode in KdcMode::ALL {
             let played = played(&setting, mode);
             let Some(step) = played.step(StepKind::S4u2Proxy) else { continue };
@@ -191,7 +192,7 @@ fn d_30_a_missing_name_is_told_before_a_missing_right() {
 /// The checks of S4U2Proxy, read a second time: which status tells of which.
 #[test]
 fn d_20_to_d_23_windows_says_which_check_refused() {
-    for setting in Setting::all().filter(|setting| setting.back_spn == Placement::Right) {
+    for setting in thinned(Setting::all()).filter(|setting| setting.back_spn == Placement::Right) {
         let played = played(&setting, KdcMode::Windows);
         let Some(step) = played.step(StepKind::S4u2Proxy) else { continue };
         let by_resource = setting.resource_based && setting.may_act == List::Right;
@@ -219,7 +220,7 @@ fn evidence(played: &HopTrace) -> bool {
 #[test]
 fn d_15_d_16_when_the_ticket_to_oneself_is_forwardable() {
     let mut seen = 0;
-    for setting in Setting::all() {
+    for setting in thinned(Setting::all()) {
         for mode in KdcMode::ALL {
             let played = played(&setting, mode);
             let Some(ticket) = played.step(StepKind::S4u2Self).and_then(|step| step.ticket()) else {

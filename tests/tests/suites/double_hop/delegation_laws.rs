@@ -12,6 +12,7 @@ use callboard_sim::delegation::play::simulate_hop;
 use callboard_sim::delegation::played::{HopTrace, IdentityAtTarget};
 use callboard_sim::delegation::rules::{self, DelegationRuleCoverage};
 use callboard_sim::delegation::step::StepKind;
+use callboard_tests::cases::thinned;
 use callboard_tests::delegation::{BOOLS, List, Placement, Setting, User};
 
 const USER: &str = "alice";
@@ -91,7 +92,7 @@ fn there_are_some_hundred_thousand_and_both_answers_are_frequent() {
 #[test]
 fn every_step_and_every_refusal_cites_a_rule_that_decides() {
     let mut cited = std::collections::BTreeSet::new();
-    for (case, _) in CASES.iter() {
+    for (case, _) in thinned(CASES.iter()) {
         let played = case.played();
         assert_eq!(played.is_ok(), matches!(played.arrival, IdentityAtTarget::As(_)), "{case:?}");
         for step in &played.steps {

@@ -68,7 +68,7 @@ fn assert_true(diagnosis: &LogDiagnosis, day: &Day, logs: &[Log]) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 96, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(callboard_tests::cases::cases(96))]
 
     #[test]
     fn the_history_has_each_change_once_or_says_what_is_open(day in days(), logs in folders()) {

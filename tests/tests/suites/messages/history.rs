@@ -273,7 +273,7 @@ impl std::fmt::Debug for Pair {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(callboard_tests::cases::cases(48))]
 
     #[test]
     fn the_logs_of_both_servers_give_every_change(pair in pairs()) {

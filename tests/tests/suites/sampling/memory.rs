@@ -7,6 +7,7 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::sample::sampled_estate::SampledEstate;
 use callboard_sim::sample::simulated_run::RunSimulator;
 use callboard_sim::sample::watch::Availability;
+use callboard_tests::cases::share_of;
 use callboard_tests::{Overlay, workspace};
 use callboard_validator::check;
 
@@ -29,11 +30,11 @@ fn watches(estate: &Estate) -> Vec<Availability> {
     vec![Availability::Every(all), Availability::Quorum, Availability::Nodes]
 }
 
-fn assert_same(name: &str, estate: &Estate, days: u64, lives: u64) {
+fn assert_same(name: &str, estate: &Estate, days: u64, lives: u32) {
     for watch in watches(estate) {
         let study = SampledEstate::of(estate, watch.clone(), Millis::hours(24 * days)).unwrap();
         let (mut remembered, mut played) = (RunSimulator::of(&study), RunSimulator::uncached(&study));
-        for number in 0..lives {
+        for number in 0..u64::from(share_of(lives)) {
             assert_eq!(
                 remembered.simulate(5, number),
                 played.simulate(5, number),

@@ -387,7 +387,7 @@ fn rank(answer: &Value) -> usize {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 32, ..ProptestConfig::default() })]
+    #![proptest_config(callboard_tests::cases::cases(32))]
 
     #[test]
     fn reading_less_never_improves_a_verdict(group in groups(), steps in prop::sample::select(&STEPS[..])) {

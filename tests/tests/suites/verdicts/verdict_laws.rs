@@ -354,7 +354,7 @@ fn an_assumption_counts_in_every_spelling_that_is_accepted() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(callboard_tests::cases::cases(48))]
 
     #[test]
     fn reading_less_never_improves_a_verdict(
