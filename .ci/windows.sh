@@ -1,11 +1,16 @@
 # shellcheck shell=bash
 # Shared by the scripts that build Windows programs and run them under Wine. The checks for tools need .ci/lib.sh.
 
-# Rust's usual Windows target needs Server 2016. This one has no ready-made standard library, so that is built too,
-# by the compiler whose sources Debian ships. With a folder of its own, the two compilers don't rebuild each other's work.
+has_rust_sources() { [ -d "$(rustc --print sysroot 2>/dev/null)/lib/rustlib/src/rust/library" ]; }
+
+# Rust's usual Windows target needs Server 2016. This one has no ready-made standard library, so that is built too.
+# Without rustup's `rust-src`, that takes Debian's compiler, which is slower. With a folder of its own, the two compilers
+# don't rebuild each other's work.
 windows_target=x86_64-win7-windows-gnu
 windows_cargo() {
-    PATH=/usr/bin:/bin RUSTC_BOOTSTRAP=1 cargo "$1" --locked --target "$windows_target" --target-dir target/windows "${@:2}"
+    local path=$PATH
+    has_rust_sources || path=/usr/bin:/bin
+    PATH=$path RUSTC_BOOTSTRAP=1 cargo "$1" --locked --target "$windows_target" --target-dir target/windows "${@:2}"
 }
 
 missing() { skip_script "$1 is missing. Install the packages in docs/contributing/release.md"; }
@@ -18,6 +23,7 @@ require_wine() {
 }
 
 require_windows_compiler() {
+    has_rust_sources && return
     local part
     for part in /usr/bin/cargo /usr/lib/rustlib/src/rust/library; do
         [ -e "$part" ] || missing "$part"
