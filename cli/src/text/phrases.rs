@@ -4,10 +4,18 @@ use callboard_sim::model::time::Millis;
 
 use super::printable;
 
+const MAX_QUOTED_CHARS: usize = 60;
+
 /// Quotes, escapes and truncates a name from a user's file, so that it cannot be mistaken for callboard's own
 /// text.
 pub(crate) fn quoted_name(name: &str) -> String {
-    format!("\"{}\"", truncate_chars(&printable(name).replace('"', "'"), 60))
+    format!("\"{}\"", truncate_chars(&printable(name).replace('"', "'"), MAX_QUOTED_CHARS))
+}
+
+/// Like [`quoted_name`], but a long path loses its start, because its end tells it from its neighbors.
+pub(crate) fn quoted_path(path: &str) -> String {
+    let reverse = |text: &str| String::from_iter(text.chars().rev());
+    quoted_name(&reverse(&truncate_chars(&reverse(&printable(path)), MAX_QUOTED_CHARS)))
 }
 
 /// Formats a computer name, with quotes only if it is not a single plain word.

@@ -2,7 +2,7 @@
 
 use callboard_validator::change::Repair;
 
-use super::phrases::{display_host, join_list, quoted_name};
+use super::phrases::{display_host, join_list, quoted_name, quoted_path};
 
 pub(crate) struct RepairWords {
     /// The repair, as an imperative clause.
@@ -30,7 +30,7 @@ impl RepairWords {
         };
         match repair {
             Repair::CreateFolder { path, .. } | Repair::GrantFolder { path, .. } => addition(
-                format!("create the folder {} on {place} for SQL Server", quoted_name(path)),
+                format!("create the folder {} on {place} for SQL Server", quoted_path(path)),
                 "delete it if it is empty",
                 NO_DRIVE,
             ),

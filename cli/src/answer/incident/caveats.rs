@@ -6,7 +6,7 @@ use callboard_validator::logs::{ClockDoubt, ClockShift, LogDiagnosis, LogSummary
 
 use super::{LogFiles, clock};
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, join_list, quoted_name};
+use crate::text::phrases::{display_host, join_list, quoted_name, quoted_path};
 
 /// A file in a folder that was not read.
 pub(crate) struct SkippedFile {
@@ -30,7 +30,7 @@ pub(super) struct Caveats {
 pub(super) fn name_files(indexes: &[usize], files: &LogFiles) -> String {
     let first = match files[indexes[0]].0.as_str() {
         "" | "-" => "this text".to_owned(),
-        name => quoted_name(name),
+        name => quoted_path(name),
     };
     match indexes.iter().filter(|index| **index != indexes[0]).count() {
         0 => first,

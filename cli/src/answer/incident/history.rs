@@ -7,7 +7,7 @@ use callboard_validator::logs::{
 
 use super::{LogFiles, clock, log_location, outage};
 use crate::json::incident::ChangeV1;
-use crate::text::phrases::{display_duration, display_host, join_list, quoted_name};
+use crate::text::phrases::{display_duration, display_host, join_list, quoted_name, quoted_path};
 
 const WHY_NO_START: &str = "why the role did not come online there";
 const WHY_NO_TAKEOVER: &str =
@@ -120,7 +120,7 @@ fn describe_host(host: Option<&Host>, files: &LogFiles) -> String {
     match host {
         Some(Host::Named(name)) => display_host(name),
         Some(Host::WriterOf(index)) if files.len() > 1 => {
-            format!("the server of {}", quoted_name(&files[*index].0))
+            format!("the server of {}", quoted_path(&files[*index].0))
         }
         Some(Host::WriterOf(_)) => "this server".to_owned(),
         None => "another server".to_owned(),

@@ -8,7 +8,9 @@ use crate::answer::checkup::{describe_problems, fix_command};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::incident::{IncidentV1, SimulatedChangeV1};
 use crate::json::parts::{CommandV1, StepV1};
-use crate::text::phrases::{display_duration, display_host, join_list, quote_argument, quoted_name};
+use crate::text::phrases::{
+    display_duration, display_host, join_list, quote_argument, quoted_name, quoted_path,
+};
 
 /// The days between an incident and an export after which the cluster may well have been changed.
 const MAX_DAYS_APART: i64 = 7;
@@ -137,7 +139,7 @@ fn describe(replay: &Replay, change: &Change, path: &str) -> SimulatedChangeV1 {
 }
 
 fn describe_skip(skip: &Skip, change: &Change, path: &str) -> SimulatedChangeV1 {
-    let path = quoted_name(path);
+    let path = quoted_path(path);
     let why = match skip {
         Skip::NoSuchRole => format!("{path} has no such role"),
         Skip::NoSuchNode(node) => format!("{path} has no node {}", display_host(node)),
@@ -159,7 +161,7 @@ fn describe_skip(skip: &Skip, change: &Change, path: &str) -> SimulatedChangeV1 
 
 /// Returns the notes on the replay as a whole.
 pub(super) fn remarks(incidents: &[Incident], replays: &Replays) -> Vec<String> {
-    let path = quoted_name(&replays.path);
+    let path = quoted_path(&replays.path);
     if let Some(why) = &replays.refusal {
         return vec![format!("nothing was simulated on {path}: {why}")];
     }

@@ -8,7 +8,7 @@ use callboard_sim::model::verb::{
 };
 
 use super::wording::{self, format_nodes};
-use crate::text::phrases::{display_host, join_list, quoted_name};
+use crate::text::phrases::{display_host, join_list, quoted_name, quoted_path};
 
 /// Describes one action as a clause, such as "you drain N2".
 pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {
@@ -103,7 +103,7 @@ fn phrase_of(estate: &Estate, action: &Action) -> Phrase {
         Action::FileEdit { file, content } => Order(format!(
             "{} {}",
             if content.is_some() { "change" } else { "delete" },
-            quoted_name(&estate.files[*file].path)
+            quoted_path(&estate.files[*file].path)
         )),
 
         Action::PackageRun { package, .. } => {

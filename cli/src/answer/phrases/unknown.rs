@@ -21,7 +21,7 @@ use crate::answer::model::Topic;
 use crate::answer::model::fetch::{self, Source};
 use crate::answer::{Answer, Statement, Unknown, Weight};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{join_list, quoted_name};
+use crate::text::phrases::{join_list, quoted_name, quoted_path};
 
 const MAX_NAMED_PROPERTIES: usize = 3;
 
@@ -48,7 +48,7 @@ pub(crate) fn describe_unknown_configuration(
     let settings = Source::of_export(ExportSource::SsisSettings);
     let (lacking, key, source) = match gap {
         MissingInformation::File(file) => {
-            (format!("file {}", quoted_name(&estate.files[file].path)), "`file`", settings)
+            (format!("file {}", quoted_path(&estate.files[file].path)), "`file`", settings)
         }
         MissingInformation::Registry(node) => {
             let node = format_node(estate, node);

@@ -181,6 +181,8 @@ fn only_a_login_that_took_time_is_a_known_error() {
 
 #[test]
 fn a_file_without_records_is_named_and_proves_nothing() {
-    let told = Folder::default().add("N1", 0, Xel("queries", "rpc_completed", "duration:1")).told(&[]);
-    assert!(told.starts_with("UNKNOWN") && told.contains("queries_0_1.xel"), "{told}");
+    for folder in ["N1", "a folder with a name that is too long to be quoted in an answer"] {
+        let told = Folder::default().add(folder, 0, Xel("queries", "rpc_completed", "duration:1")).told(&[]);
+        assert!(told.starts_with("UNKNOWN") && told.contains("queries_0_1.xel"), "{told}");
+    }
 }

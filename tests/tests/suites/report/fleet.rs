@@ -295,7 +295,7 @@ fn results_count_in_archives_and_as_out_or_log_and_other_types_are_named() {
     let packed = ["SQL02A.txt", "SQL02B.txt", "SQL03A.txt", "SQL03B.txt"];
     let mut zip = python_or_skip().unwrap();
     zip.args(["-m", "zipfile", "-c", "some.zip"]).args(packed).current_dir(folder.path("all"));
-    assert!(zip.status().unwrap().success());
+    assert!(zip.output().unwrap().status.success());
     fs::File::options().write(true).open(folder.path("all/some.zip")).unwrap().set_modified(date).unwrap();
     for name in packed {
         fs::rename(folder.path(&format!("all/{name}")), folder.path(&format!("all/{name}.bak"))).unwrap();
