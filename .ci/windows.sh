@@ -34,6 +34,18 @@ require_windows_compiler() {
 start_wine() {
     work=$(mktemp -d)
     export WINEPREFIX=$work/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml,winemenubuilder.exe=' LC_ALL=C.UTF-8
-    trap 'wineserver --wait; rm -rf "$work"' EXIT
-    wine wineboot --init >/dev/null 2>&1
+    trap 'stop_wine; rm -rf "$work"' EXIT
+    mkdir "$WINEPREFIX"
+    boot_wine
+}
+
+# By default the server ends with its last program, and a program that starts at that moment fails.
+boot_wine() {
+    # Wine's services keep the output of the first program open, so that must not be a pipe.
+    { wineserver --persistent && wine cmd /c exit; } </dev/null >/dev/null 2>&1
+}
+
+stop_wine() {
+    wineserver --kill || true
+    wineserver --wait
 }
