@@ -15,6 +15,7 @@ function Invoke-Command {
         [Parameter(ParameterSetName = 'There')] [switch] $HideComputerName
     )
     if ($PSCmdlet.ParameterSetName -eq 'Here') { return Microsoft.PowerShell.Core\Invoke-Command @PSBoundParameters }
+    if (-not $PSBoundParameters.ContainsKey('ErrorAction')) { $ErrorActionPreference = $PSCmdlet.GetVariableValue('ErrorActionPreference') }
     if ($FilePath) { $ScriptBlock = [scriptblock]::Create((Get-Content -Raw -LiteralPath $FilePath -ErrorAction Stop)) }
     if (-not $ScriptBlock) { throw 'Invoke-Command needs -ScriptBlock or -FilePath.' }
     $block = Get-RemoteBlock $ScriptBlock $PSCmdlet
@@ -49,6 +50,7 @@ function Get-RemoteBlock([scriptblock] $Block, $Caller) {
     # As on another computer, it has of the caller's variables only those with $using:.
     $scope = [psmoduleinfo]::new($true)
     $scope.SessionState.PSVariable.Set('WhatIfPreference', $false)
+    $scope.SessionState.PSVariable.Set('ErrorActionPreference', 'Continue')
     $text = $Block.Ast.Extent.Text
     $usings = @($Block.Ast.FindAll({ $args[0] -is [Management.Automation.Language.UsingExpressionAst] }, $true))
     [array]::Reverse($usings)
