@@ -1,6 +1,7 @@
 //! CLU085: a log should wait for replication only if something reads it.
 
 use callboard_sim::model::replica_health::ReplicaCheck;
+use callboard_sim::model::version::SqlVersion;
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -36,14 +37,24 @@ fn check_waits(survey: &Survey, findings: &mut Findings<'_>) {
             stated.held_logs.is_empty()
                 || stated.held_logs.iter().any(|held| same_name(&held.value, &read.value))
         });
-        if are_readers_known && !may_be_read {
-            let name = &survey.resources[group].name.value;
-            let message = format!(
-                "a log in `{name}` waits for REPLICATION, but its database is neither published nor captured, so it keeps growing"
-            );
-            findings.report(name, wait.place, message).help(
-                "find it by log_reuse_wait_desc in sys.databases, and remove what is left of its replication",
-            );
+        if !are_readers_known || may_be_read {
+            continue;
         }
+
+        let name = &survey.resources[group].name.value;
+        let mut message = format!(
+            "a log in `{name}` waits for REPLICATION, but its database is neither published nor captured, \
+             so it keeps growing"
+        );
+        let mut remedy = "and remove what is left of its replication";
+        // Mirroring to Fabric waits under the same name, and the query does not read it.
+        if survey.replica_release(primary) >= Some(SqlVersion::Sql2025) {
+            message += " unless it is mirrored to Microsoft Fabric";
+            remedy =
+                "and remove what is left of its replication only if is_data_lake_replication_enabled is 0";
+        }
+        findings
+            .report(name, wait.place, message)
+            .help(format!("find it by log_reuse_wait_desc in sys.databases, {remedy}"));
     }
 }

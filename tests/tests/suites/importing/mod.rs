@@ -15,6 +15,7 @@ mod headroom;
 mod import;
 mod import_laws;
 mod import_replicas;
+mod lived_in;
 mod measured_faults;
 mod redact;
 mod redact_laws;

@@ -30,11 +30,13 @@ fn draw(seed: u64) -> Change {
     let objects: Vec<String> = (0..=below(5))
         .map(|number| {
             let (kind, differences) = KINDS[below(KINDS.len())];
+            // No view shows who uses the other kinds.
+            let is_needed = below(3) > 0 && ["login", "job"].contains(&kind);
+            let difference = differences[below(differences.len())];
             format!(
-                "{{ kind = '{kind}', name = 'thing{number}', availability-group = 'Orders', needed = {}, {} = {} }}",
-                // No view shows who uses the other kinds.
-                u8::from(below(3) > 0 && ["login", "job"].contains(&kind)),
-                differences[below(differences.len())],
+                "{{ kind = '{kind}', name = 'thing{number}', availability-group = 'Orders', needed = {}, {difference} = {} }}",
+                // A SID that no user has is not imported as a difference.
+                u8::from(is_needed || (kind, difference) == ("login", "differs-on")),
                 ["['N2']", "['N3']", "['N2', 'N3']"][below(3)]
             )
         })
@@ -163,6 +165,83 @@ fn a_login_counts_by_the_way_in_that_it_gives() {
         let said = answer(&change, "read", "failover N1");
         assert!(said["verdict"].as_str().unwrap().starts_with(verdict), "{on_primary}, {on_partner}: {said}");
         assert!(differences(&change.read("read/estate.toml")).iter().all(|[.., on]| on == "N2"));
+    }
+}
+
+const READABLE: &str = "allow-connections = 'ALL'";
+
+/// Imports a group whose instances have further rows, and says how its estate lists the object `app`. N1 is the
+/// primary, N2 its synchronous partner, and N3 is asynchronous. `None` leaves the result of an instance out.
+fn import_app(keys_of_secondaries: &str, rows: [Option<&str>; 3]) -> String {
+    let compared = "compared = ['login', 'job', 'linked-server', 'credential', 'database']";
+    let keys = format!("{compared}, {keys_of_secondaries}");
+    let change = between(&[&with_keys([compared, &keys, &keys])], &[]);
+    let mut files = String::new();
+    for (server, rows) in SERVERS.into_iter().zip(rows) {
+        let Some(rows) = rows else { continue };
+        change.write(&format!("{server}.txt"), &with_facts(run_query(&change, server, "", 0), server, rows));
+        files += &format!("@{server}.txt ");
+    }
+    assert_eq!(change.run(&format!("import {files}-o @read")).code, 0);
+
+    let text = change.read("read/estate.toml");
+    let estate: Value = toml::from_str(&text).unwrap();
+    let need = match &estate["server-object"][0] {
+        Value::Null => return "not listed".to_owned(),
+        object if object["needed"] == false => "not needed",
+        object if object["unknown"].is_array() => "unknown",
+        _ => "needed",
+    };
+    let places = differences(&text).into_iter().map(|[_, _, difference, on]| format!("{difference} {on}"));
+    format!("{need}: {}", Vec::from_iter(places).join(", "))
+}
+
+/// Returns a row about the login `app`, whose SID ends in a number.
+fn row_of_app(fact_and_state: &str, sid: u8) -> String {
+    format!("{fact_and_state}|0x{sid:032}|app\n")
+}
+
+#[test]
+fn a_login_that_only_reporting_replicas_have_is_not_needed() {
+    let user = row_of_app("HAS_USER|@", 7);
+    let [enabled, disabled, connected] =
+        ["HAS_LOGIN|enabled", "HAS_LOGIN|disabled", "HAS_SESSION|@"].map(|fact| row_of_app(fact, 7) + &user);
+    let [missing, enabled, disabled, connected] =
+        [&user, &enabled, &disabled, &connected].map(|rows| Some(&rows[..]));
+
+    for (keys, rows, expected) in [
+        (READABLE, [missing, missing, enabled], "not needed: missing-on N1, missing-on N2"),
+        (READABLE, [disabled, disabled, enabled], "not needed: disabled-on N1, disabled-on N2"),
+        // The lockout after a failover from N2.
+        (READABLE, [missing, enabled, enabled], "needed: missing-on N1"),
+        (READABLE, [missing, enabled, missing], "needed: missing-on N1, missing-on N3"),
+        (READABLE, [missing, None, enabled], "unknown: missing-on N1"),
+        (READABLE, [connected, missing, enabled], "needed: missing-on N1, missing-on N2"),
+        ("allow-connections = 'NO'", [missing, missing, enabled], "needed: missing-on N1, missing-on N2"),
+    ] {
+        assert_eq!(import_app(keys, rows), expected, "{keys}: {rows:?}");
+    }
+}
+
+#[test]
+fn a_different_sid_counts_only_if_a_user_or_an_owner_may_have_it() {
+    let [login, other] = [7, 8].map(|sid| row_of_app("HAS_LOGIN|enabled", sid));
+    let admin = row_of_app("HAS_ADMIN_SESSION|@", 7);
+    let closed = "HAS_CLOSED_DATABASE|@|-|Sales\n";
+
+    for (everywhere, on_partner, expected) in [
+        (String::new(), &other[..], "not listed"),
+        (admin.clone(), &other, "not listed"),
+        (admin.clone(), "", "needed: missing-on N2"),
+        (admin.clone(), &other.replace("enabled", "disabled"), "needed: disabled-on N2"),
+        (admin.clone() + closed, &other, "not needed: differs-on N2"),
+        (closed.to_owned(), &other, "unknown: differs-on N2"),
+        (row_of_app("HAS_USER|@", 7), &other, "needed: differs-on N2"),
+        (row_of_app("HAS_USER|@", 8) + &admin, &other, "needed: differs-on N1, differs-on N3"),
+        (row_of_app("HAS_USER|@", 7).replace("app", "dbo"), &other, "not needed: differs-on N2"),
+    ] {
+        let rows = [&login, on_partner, &login].map(|own| format!("{own}{everywhere}"));
+        assert_eq!(import_app(READABLE, rows.each_ref().map(|own| Some(&own[..]))), expected, "{rows:?}");
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 
 use super::Group;
-use super::evidence::{Evidence, Need};
+use super::evidence::{Evidence, Need, SidUse};
 use super::fact::{InstanceFact, Subject};
 use super::listing::Completeness;
 use super::part::Part;
@@ -136,10 +136,28 @@ impl<'a> Comparison<'a> {
         {
             return None;
         }
+
         // The right SID is the one that a user has. Without one, the primary decides.
         let needs = copies.iter().flatten().map(|copy| (self.evidence.need_of(self.kind, copy), *copy));
-        let (need, right) =
-            needs.rev().max_by_key(|(need, copy)| (*need == Need::Needed, !copy.is_detail_partial))?;
+        let (need, right) = needs.rev().max_by_key(|(need, copy)| {
+            let is_needed = *need == Need::Needed;
+            (is_needed, !copy.is_detail_partial, is_needed && self.evidence.is_mapped(copy))
+        })?;
+        let need = need.min(self.highest_possible_need(sides, &copies));
+
+        let sid_use = match self.kind {
+            ServerObjectKind::Login => {
+                self.evidence.use_of_sids(&Vec::from_iter(copies.iter().flatten().copied()))
+            }
+            _ => SidUse::Relevant,
+        };
+        let is_enabled_everywhere = copies.iter().all(|copy| copy.is_some_and(|copy| !copy.is_disabled()));
+        let (need, compares_details) = match sid_use {
+            SidUse::Relevant => (need, true),
+            SidUse::NotNeededForAccess if is_enabled_everywhere => (Need::Unused, true),
+            SidUse::NotNeededForAccess | SidUse::Unused => (need, false),
+        };
+
         let is_undisputed_somewhere =
             sides.iter().zip(&copies).any(|(side, copy)| copy.is_some() && !is_disputed(side));
         let mut wrong = Vec::new();
@@ -148,7 +166,9 @@ impl<'a> Comparison<'a> {
             match copy {
                 None if side.shows_absence => wrong.push((side, Difference::Missing)),
                 None => {}
-                Some(copy) if copy.has_other_detail(right) => wrong.push((side, Difference::Differs)),
+                Some(copy) if compares_details && copy.has_other_detail(right) => {
+                    wrong.push((side, Difference::Differs))
+                }
                 Some(copy) if copy.is_disabled() => wrong.push((side, Difference::Disabled)),
                 Some(_) if is_disputed(side) && is_undisputed_somewhere => {
                     wrong.push((side, Difference::Missing));
@@ -156,6 +176,7 @@ impl<'a> Comparison<'a> {
                 Some(_) => sound.push(side),
             }
         }
+
         let is_reliable = |side: &Side<'a>| !side.is_outdated && !is_disputed(side);
         let is_proven =
             sound.iter().any(|side| is_reliable(side)) && wrong.iter().any(|(side, _)| is_reliable(side));
@@ -178,6 +199,34 @@ impl<'a> Comparison<'a> {
                 .map(|(side, difference)| (side.replica.to_owned(), difference))
                 .collect(),
         })
+    }
+
+    /// Limits the need for an object that is enabled only on reporting replicas.
+    ///
+    /// For example, `powerbi` has a user in the database, but a login only on the readable asynchronous replica N3.
+    /// Nobody uses that login on N1 or N2, so the group does not need it. If the synchronous partner N2 had it too,
+    /// the last failover may have locked it out. If N2 was not read, that stays unknown.
+    fn highest_possible_need(&self, sides: &[Side<'a>], copies: &[Option<&InstanceFact>]) -> Need {
+        // A session outlives its login. A Windows account can also come in through a group.
+        let was_in_use = copies.iter().flatten().any(|copy| {
+            self.evidence.is_connected_to_production(copy)
+                && (copy.is_disabled() || !is_windows_name(&copy.name))
+        });
+        if was_in_use {
+            return Need::Needed;
+        }
+
+        let production = self.group.replicas.iter().filter(|replica| !replica.is_for_reporting);
+        let needs = production.map(|replica| {
+            match sides.iter().zip(copies).find(|(side, _)| side.replica == replica.name) {
+                Some((_, Some(copy))) if !copy.is_disabled() => Need::Needed,
+                Some((side, copy)) if !side.is_outdated && (side.shows_absence || copy.is_some()) => {
+                    Need::Unused
+                }
+                Some(_) | None => Need::Unknown,
+            }
+        });
+        needs.max().unwrap_or(Need::Needed)
     }
 
     /// Returns whether each instance is meant to have its own.

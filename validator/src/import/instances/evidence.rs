@@ -10,7 +10,7 @@ use super::merge::Instance;
 use super::part::Part;
 use super::permissions::SYSADMIN_SID;
 use super::side::is_windows_name;
-use crate::words::names::folded;
+use crate::words::names::{folded, same_name};
 
 /// The user of a database's owner, who is often an administrator that once created it.
 const OWNER: &str = "dbo";
@@ -23,7 +23,24 @@ pub(super) enum Need {
     Needed,
 }
 
+/// How much it matters that a login has the same SID on all replicas.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum SidUse {
+    /// No database user and no database owner has any of the SIDs.
+    Unused,
+    /// A user that was not read may have one, but the login is a sysadmin, and enters each database as dbo.
+    NotNeededForAccess,
+    /// Access may depend on the SID.
+    Relevant,
+}
+
 pub(super) struct Evidence<'a> {
+    /// The folded SIDs of the users and owners of the group's databases.
+    mapped_sids: BTreeSet<String>,
+    /// The folded SIDs of the connected members of sysadmin.
+    admin_sids: BTreeSet<String>,
+    /// The folded SIDs that have a session on a replica other than a reporting replica.
+    production_sessions: BTreeSet<String>,
     /// The folded SIDs that have a user or a session in a database of the group.
     sids: BTreeSet<String>,
     /// The same rows by their folded names, for logins whose SID was not read.
@@ -55,6 +72,23 @@ fn admin_groups(instance: &Instance) -> BTreeSet<String> {
         .map(|row| folded(&row.detail))
         .filter(|sid| admins.contains(sid))
         .collect()
+}
+
+fn sids_of<'a>(rows: impl Iterator<Item = &'a InstanceFact>) -> BTreeSet<String> {
+    rows.map(|row| folded(&row.detail)).collect()
+}
+
+fn database_owners<'a>(group: &Group<'a>) -> impl Iterator<Item = &'a InstanceFact> {
+    let owners = group.instances().flat_map(|instance| instance.rows(Subject::Owner));
+    owners.filter(|owner| group.databases.iter().any(|database| same_name(database, &owner.name)))
+}
+
+fn production_sessions<'a>(group: &Group<'a>) -> impl Iterator<Item = &'a InstanceFact> {
+    let replicas = group.replicas.iter().filter(|replica| !replica.is_for_reporting);
+    replicas
+        .filter_map(|replica| replica.instance)
+        .flat_map(|instance| instance.rows(Subject::Session).chain(instance.rows(Subject::AdminSession)))
+        .filter(|session| group.has_id(&session.state))
 }
 
 impl<'a> Evidence<'a> {
@@ -100,6 +134,9 @@ impl<'a> Evidence<'a> {
         let jobs = group.instances().flat_map(|one| one.rows(Subject::Object(ServerObjectKind::Job)));
         let mut with_jobs = group.instances().filter(|one| one.complete(Part::JOBS).is_some());
         Evidence {
+            mapped_sids: sids_of(rows(Subject::User).chain(database_owners(group))),
+            admin_sids: sids_of(rows(Subject::AdminSession)),
+            production_sessions: sids_of(production_sessions(group)),
             sids: used.iter().filter(|row| !row.is_detail_partial).map(|row| folded(&row.detail)).collect(),
             users: used.into_iter().map(|row| (folded(&row.name), row)).collect(),
             jobs: jobs.filter(|job| group.has_id(&job.detail)).map(|job| folded(&job.name)).collect(),
@@ -115,6 +152,37 @@ impl<'a> Evidence<'a> {
     pub(super) fn has_orphaned_user(&self, login: &InstanceFact) -> bool {
         !login.is_detail_partial
             && self.orphaned_users.get(&folded(&login.name)).is_some_and(|user| user.has_other_detail(login))
+    }
+
+    /// Returns whether a user or the owner of a database has the SID of a login.
+    pub(super) fn is_mapped(&self, login: &InstanceFact) -> bool {
+        self.mapped_sids.contains(&folded(&login.detail))
+    }
+
+    /// Returns whether a login is connected to a replica other than a reporting replica.
+    pub(super) fn is_connected_to_production(&self, login: &InstanceFact) -> bool {
+        self.production_sessions.contains(&folded(&login.detail))
+    }
+
+    /// Decides whether the copies of one login on several replicas need the same SID.
+    pub(super) fn use_of_sids(&self, copies: &[&InstanceFact]) -> SidUse {
+        // Windows accounts log on by SID, and SQL logins by name.
+        let logs_on_by_sid = |login: &InstanceFact| {
+            is_windows_name(&login.name) && self.need_of(ServerObjectKind::Login, login) != Need::Unused
+        };
+
+        if copies
+            .iter()
+            .any(|login| login.is_detail_partial || self.is_mapped(login) || logs_on_by_sid(login))
+        {
+            SidUse::Relevant
+        } else if self.has_all_users {
+            SidUse::Unused
+        } else if copies.iter().any(|login| self.admin_sids.contains(&folded(&login.detail))) {
+            SidUse::NotNeededForAccess
+        } else {
+            SidUse::Relevant
+        }
     }
 
     /// Returns whether the group uses this very object.

@@ -27,6 +27,7 @@ mod stored;
 mod truncation;
 mod visit;
 
+use callboard_sim::model::availability_group::AvailabilityMode;
 use callboard_sim::model::server_object::ServerObjectKind;
 
 use self::fact::InstanceFact;
@@ -35,7 +36,7 @@ use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
 use super::origin::Ages;
 use super::record::{ExportRecord, ObjectKind, ParsedExport};
-use super::replicas::{GROUP_ID_PROPERTY, PRIMARY_REPLICA_PROPERTY};
+use super::replicas::{GROUP_ID_PROPERTY, PRIMARY_REPLICA_PROPERTY, REPLICA_MODE_PROPERTIES, parse_keyword};
 use crate::words::names::{folded, same_name};
 
 pub(super) use self::access::find_denials;
@@ -99,7 +100,16 @@ struct Group<'a> {
 struct Replica<'a> {
     name: String,
     is_primary: bool,
+    /// Whether the replica is a readable asynchronous secondary, which often has logins and jobs of its own.
+    is_for_reporting: bool,
     instance: Option<&'a Instance>,
+}
+
+fn is_readable_and_asynchronous(replica: &InventoryObject) -> bool {
+    let [availability, _] = REPLICA_MODE_PROPERTIES;
+    let mode = replica.text_fact(availability).and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED));
+    let is_readable = replica.text_fact("allow-connections").is_some_and(|allowed| !same_name(allowed, "NO"));
+    is_readable && matches!(mode, Some((_, AvailabilityMode::AsynchronousCommit)))
 }
 
 impl<'a> Group<'a> {
@@ -113,6 +123,8 @@ impl<'a> Group<'a> {
         let replica = |replica: &InventoryObject| Replica {
             name: replica.name().to_owned(),
             is_primary: primary.is_some_and(|primary| same_name(primary, replica.name())),
+            is_for_reporting: primary.is_some_and(|primary| !same_name(primary, replica.name()))
+                && is_readable_and_asynchronous(replica),
             instance: instances.get(&folded(replica.name())),
         };
         let mut replicas: Vec<_> =
