@@ -6,7 +6,10 @@ function Read-Resource([string]$Name, [string[]]$Planned) {
     Find-Resource $Name | ForEach-Object { $type = $_.ResourceType.Name; Select-Planned $Planned "$type in $(Get-RoleName $_.OwnerGroup)", "$type in $($_.OwnerGroup.Name)" }
 }
 
-function Read-Name([string]$Kind, [string[]]$Names) { Join-Sorted @($Names | ForEach-Object { (& "Find-$Kind" $_).Name } | Select-Object -Unique) }
+function Read-Name([string]$Kind, [string[]]$Names) {
+    $find = @{ Role = 'Find-Role'; Network = 'Find-Network'; Resource = 'Find-Resource' }[$Kind]
+    Join-Sorted @($Names | ForEach-Object { (& $find $_).Name } | Select-Object -Unique)
+}
 
 function Read-NodeRole([string]$Node, [string[]]$Except) {
     # Without the core role and Available Storage, which move by themselves.

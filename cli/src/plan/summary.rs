@@ -4,9 +4,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::document::folds::ShownStep;
-use crate::json::plan::{PlanChangeV1, PlanV1, SettingChangeV1, SqlActionV1, SqlFactV1};
+use crate::json::plan::{PlanChangeV1, PlanV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, SqlFactV1};
 use crate::text::line::Line;
-use crate::text::phrases::to_sentence;
+use crate::text::phrases::{join_list, to_sentence};
 
 /// The end of Microsoft's SSIS procedure, which a plan of `--change ssis` states with its own names.
 const SSIS_FOLLOW_UPS: [&str; 2] = [
@@ -20,6 +20,8 @@ pub(crate) struct ChangeSummary<'a> {
     pub(crate) downtime: Vec<String>,
     pub(crate) duration: String,
     pub(crate) rollback: Vec<String>,
+    /// The warning not to stop after the steps that leave errors which a later step clears.
+    pub(crate) unsafe_stops: Option<String>,
     pub(crate) rights: Vec<String>,
     /// The work that no step does.
     pub(crate) follow_ups: Vec<String>,
@@ -73,11 +75,39 @@ impl<'a> ChangeSummary<'a> {
             downtime,
             duration: to_sentence(&plan.describe_total_time()),
             rollback: plan.way_back_lines(),
+            unsafe_stops: describe_unsafe_stops(plan),
             rights: describe_rights(plan),
             follow_ups,
             steps: plan.shown_steps().into_iter().map(StepSummary::of).collect(),
         }
     }
+}
+
+/// Lists the problems after a step that are still there at the end of the plan.
+pub(crate) fn lasting_problems<'a>(
+    plan: &'a PlanV1,
+    step: &'a SimulatedPlanStepV1,
+) -> impl Iterator<Item = &'a String> {
+    step.checks.iter().filter(|problem| plan.steps.last().is_some_and(|last| last.checks.contains(problem)))
+}
+
+/// Says between which steps the cluster has problems that a later step clears; `None` if it never has.
+fn describe_unsafe_stops(plan: &PlanV1) -> Option<String> {
+    let is_unfinished =
+        |step: &&SimulatedPlanStepV1| lasting_problems(plan, step).count() < step.checks.len();
+    let unfinished = Vec::from_iter(plan.steps.iter().filter(is_unfinished).map(|step| step.id));
+    if unfinished.is_empty() {
+        return None;
+    }
+
+    let spans = unfinished
+        .chunk_by(|step, next| step + 1 == *next)
+        .map(|span| format!("between steps {} and {}", span[0], span[span.len() - 1] + 1));
+    let state =
+        if plan.sets_up_ssis { "SSIS is only half set up" } else { "the cluster is worse off than before" };
+    let can_roll_back = plan.steps.iter().all(|step| step.undo_obstacle().is_none());
+    let way_out = if can_roll_back { ": finish or roll back" } else { "" };
+    Some(format!("Do not stop {}, where {state}{way_out}.", join_list(spans, "or")))
 }
 
 fn describe_rights(plan: &PlanV1) -> Vec<String> {

@@ -19,7 +19,7 @@ use crate::json::plan::{
 };
 use crate::plan::planner::Plan;
 use crate::plan::script::script_checksum;
-use crate::plan::summary::{Action, ChangeSummary, StepSummary, changed_values};
+use crate::plan::summary::{Action, ChangeSummary, StepSummary, changed_values, lasting_problems};
 use crate::text::line::{GROUP, Line};
 
 /// The report of a change plan whose steps have been simulated.
@@ -188,7 +188,7 @@ impl PlanReportV1 {
             source: SourceV1::of(plan.initial_cluster.estate()),
             data_loss: document.groups.fold(answer.data_loss.iter().map(describe_data_loss)),
             answer,
-            shown_steps: summary.steps.into_iter().map(PlanStepV1::shown).collect(),
+            shown_steps: summary.steps.into_iter().map(|step| PlanStepV1::shown(document, step)).collect(),
             hash: has_script.then(|| document.hash.clone()),
             script_sha256: has_script.then(|| script_checksum(document)),
             purpose: summary.purpose.to_vec(),
@@ -199,7 +199,7 @@ impl PlanReportV1 {
             harms: warnings(document, |one| one.weight == WarningWeight::Harm).collect(),
             time: summary.duration,
             protection: document.groups.fold(answer::plan::protection::protection_lines(plan)),
-            risks: describe_risks(document),
+            risks: describe_risks(document, summary.unsafe_stops),
             warnings: warnings(document, |one| one.lasts && one.weight != WarningWeight::Harm)
                 .chain(older_errors)
                 .collect(),
@@ -235,19 +235,14 @@ fn describe_data_loss(failover: &DataLossV1) -> Line {
     Line::sentence(&failover.role, format!("The failover of {GROUP} to {} {effect}.", failover.to))
 }
 
-fn describe_risks(document: &PlanV1) -> Vec<String> {
+fn describe_risks(document: &PlanV1, unsafe_stops: Option<String>) -> Vec<String> {
     let accepted = document
         .safety_override_notice()
         .into_iter()
         .chain(document.gate.objections.iter().filter(|_| document.gate.open).cloned());
     let passing = warnings(document, |one| !one.lasts && one.weight != WarningWeight::Harm);
     let mut risks: Vec<String> = accepted.chain(passing).chain(document.held_log.clone()).collect();
-    let unfinished = document.steps_where(|step| step.id < document.steps.len() && !step.checks.is_empty());
-    risks.extend(unfinished.map(|steps| {
-        format!(
-            "After {steps} the cluster is worse off than before. Do not stop there: continue or roll back."
-        )
-    }));
+    risks.extend(unsafe_stops);
     risks.extend(document.unsimulated_steps_sentence());
     risks.push(
         "A command or a node can fail during a step. Each step below says what happens then.".to_owned(),
@@ -256,7 +251,8 @@ fn describe_risks(document: &PlanV1) -> Vec<String> {
 }
 
 impl PlanStepV1 {
-    fn shown(StepSummary { shown, actions, rollback, rollback_actions }: StepSummary<'_>) -> PlanStepV1 {
+    fn shown(plan: &PlanV1, summary: StepSummary<'_>) -> PlanStepV1 {
+        let StepSummary { shown, actions, rollback, rollback_actions } = summary;
         let mut step = PlanStepV1 {
             number: shown.number(),
             title: shown.title().to_owned(),
@@ -266,6 +262,7 @@ impl PlanStepV1 {
             waits_after: shown
                 .sentences(|step| step.results.iter().filter_map(|one| one.lines.ask.clone()).collect()),
             failures: shown.failures(),
+            checks: lasting_problems(plan, shown.first()).cloned().collect(),
             changes: changed_values(shown),
             undo: rollback,
             actions,

@@ -17,8 +17,8 @@ use crate::plan::script::{self, render_ansible_task, render_script};
 
 pub(super) const CHANGE_SCRIPT_FILE: &str = "apply.ps1";
 
-/// Writes the files, and returns notes about those that made room. A `plan_file` that is younger than a finished
-/// DR test starts a new one.
+/// Writes the files, and returns notes about them and about those that made room. A `plan_file` that is younger than a
+/// finished DR test starts a new one.
 pub(super) fn write_script(
     stored: &LoadedPlan,
     folder: &Path,
@@ -30,6 +30,11 @@ pub(super) fn write_script(
     let old_script = read(&inputs::confined_output_path(folder, CHANGE_SCRIPT_FILE, io)?);
     let is_of_other_release = script::plan_hash_in(&old_script).is_some()
         && matches!(verify::compare(old_script.as_bytes(), &script), Err(Mismatch::OtherRelease(_)));
+    let size_note = script::outgrows_configuration_manager(plan, &script).then(|| {
+        let note = "the script is too long for Configuration Manager, which takes 50,000 characters";
+        Statement::new(LabelV1::Note, note)
+    });
+
     let files = [
         (CHANGE_SCRIPT_FILE, script),
         ("checklist.md", render_checklist(plan)),
@@ -50,6 +55,7 @@ pub(super) fn write_script(
     }
     let files = files.map(|(name, text)| (name.to_owned(), text.into_bytes()));
     write_files_to_folder(folder, files.into(), check_existing_file_matches, io)?;
+    kept.extend(size_note);
     Ok(kept)
 }
 

@@ -6,7 +6,7 @@ mod steps;
 use std::collections::BTreeSet;
 
 use super::script::{RELEASE, script_checksum};
-use super::summary::ChangeSummary;
+use super::summary::{ChangeSummary, lasting_problems};
 use crate::json::plan::{PlanV1, PlanWarningV1, ScriptConditionV1};
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
 use crate::text::phrases::sort_naturally;
@@ -68,7 +68,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     let duration = format!("Duration: {}", summary.duration);
     let facts = bullet_list("", [summary.purpose, &summary.downtime[..], &[duration]].concat());
     section("The change", format!("{}\n\n{facts}", steps::table(&summary)));
-    section("Risks", bullet_list("", risk_lines(plan)));
+    section("Risks", bullet_list("", risk_lines(plan, &summary)));
     section("Scenarios", bullet_list("", plan.scenario_lines()));
     let way_back = summary
         .rollback
@@ -222,7 +222,7 @@ fn test_record(plan: &PlanV1) -> String {
     lines.join("\n")
 }
 
-fn risk_lines(plan: &PlanV1) -> Vec<String> {
+fn risk_lines(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String> {
     let accepted = plan
         .safety_override_notice()
         .into_iter()
@@ -231,12 +231,13 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
     let warnings = plan.warnings_by_weight().into_iter().map(PlanWarningV1::to_line).chain(older);
     let warnings = plan.groups.fold(warnings).into_iter().map(|line| line.replace('`', "\""));
     let step_checks =
-        plan.steps.iter().flat_map(|step| step.checks.iter().map(move |check| (step.id, check)));
+        plan.steps.iter().flat_map(|step| lasting_problems(plan, step).map(move |check| (step.id, check)));
     let mut seen = BTreeSet::new();
     let step_checks = step_checks.filter(|(_, check)| seen.insert(*check));
     let step_checks = step_checks.map(|(id, check)| format!("After step {id}: {}", check.replace('`', "\"")));
     let mut lines: Vec<String> =
         accepted.chain(warnings).chain(plan.held_log.clone()).chain(step_checks).collect();
+    lines.extend(summary.unsafe_stops.clone());
     if lines.is_empty() && plan.steps.iter().all(|step| step.simulated) {
         lines.push("The rehearsal raised no warnings.".to_owned());
     }

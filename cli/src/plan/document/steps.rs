@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, Setting, Value};
 use callboard_validator::finding::Severity;
+use callboard_validator::rule::RuleEffect;
 
 use super::folds::name_setting;
 use super::rollback::{self, Rollback};
@@ -174,7 +175,14 @@ fn step_to_json(
 fn describe_problems_after_step(checks: &Checks, objectives: &Objectives) -> Vec<String> {
     let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
     errors
-        .map(|finding| format!("Error {}: {}.", finding.code, finding.message))
+        .map(|finding| {
+            // The message of such a rule speaks of the end of a script, and a later step may start the resource.
+            if finding.effect() == RuleEffect::Offline {
+                format!("Error {}: `{}` is not online.", finding.code, finding.object)
+            } else {
+                format!("Error {}: {}.", finding.code, finding.message)
+            }
+        })
         .chain(
             checks
                 .broken_promises

@@ -56,6 +56,7 @@ impl Header {
             "WARNINGS",
             plan.groups.fold(plan.warnings_by_weight().into_iter().map(|one| one.to_line())),
         );
+        header.prose("PAUSING", &summary.unsafe_stops);
         header.prose("BEFORE", &plan.preparations);
         let rest = if detail == Detail::Commands { "" } else { "; the commands are in the plan below" };
         header.prose("CHANGES", [count_with_noun(plan.steps.len(), "step") + rest]);
@@ -69,8 +70,8 @@ impl Header {
         let source =
             plan.read_on.as_ref().map(|day| format!(", from the export of {day}")).unwrap_or_default();
         header.prose("PLAN", [format!("{}{source}, by callboard {RELEASE}", plan.hash)]);
-        let review = "Read to END OF THE PLAN. Each section below it is the same in every script of this release that has \
-                      it. They were tested only on a mock cluster.";
+        let review = "Read to END OF THE PLAN. The rest is callboard's standard code, which has never run on a \
+                      real cluster.";
         header.prose("REVIEW", [review]);
         header.lines.push("#>".to_owned());
         header.lines

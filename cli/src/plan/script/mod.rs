@@ -2,11 +2,13 @@
 
 mod header;
 mod safeguards;
+mod unused;
 pub(crate) mod verify;
 
 use std::collections::BTreeSet;
 
 use self::header::Detail;
+use self::unused::UsedFunctions;
 use super::commands::SET_SHARE_WITNESS_COMMAND;
 use super::commands::sql::read_call;
 use super::summary::ChangeSummary;
@@ -36,7 +38,7 @@ const RESUME_FUNCTIONS: &str = include_str!("../../../powershell/apply/resume.ps
 const FIX_FUNCTIONS: &str = include_str!("../../../powershell/apply/repairs.ps1");
 const SAFEGUARD_FUNCTIONS: &str = include_str!("../../../powershell/apply/safeguards.ps1");
 const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.ps1");
-/// Groups of functions that the runner does not call. Each may call those that follow it.
+/// Groups of functions that any plan may call. A script has a group only if it calls one of its functions.
 const OPTIONAL_FUNCTIONS: &[&str] = &[
     include_str!("../../../powershell/apply/package-copy.ps1"),
     include_str!("../../../powershell/apply/package-folders.ps1"),
@@ -68,14 +70,26 @@ const ANSIBLE_TASK: &str = include_str!("../../../powershell/apply/ansible.yml")
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
     let summary = ChangeSummary::of(plan);
-    let full = render_with(plan, &summary, Detail::Commands);
+    let body = render_body(plan, &summary);
+    let with_header = |detail| -> String {
+        let header = header::render(plan, &summary, detail);
+        // Notepad on Windows Server 2016 needs CRLF line endings.
+        header.lines().chain(body.lines()).flat_map(|line| [line, "\r\n"]).collect()
+    };
+
+    let full = with_header(Detail::Commands);
     // The header repeats the plan, which must not be the reason why a script is too long.
     if (SIZE_LIMIT..2 * SIZE_LIMIT).contains(&full.len()) {
-        let mut shorter =
-            [Detail::Values, Detail::Titles].into_iter().map(|one| render_with(plan, &summary, one));
+        let mut shorter = [Detail::Values, Detail::Titles].into_iter().map(with_header);
         return shorter.find(|script| script.len() < SIZE_LIMIT).unwrap_or(full);
     }
     full
+}
+
+/// Returns whether only its size keeps a script from running in Configuration Manager. A plan with T-SQL or
+/// confirmations cannot run there at any size.
+pub(crate) fn outgrows_configuration_manager(plan: &PlanV1, script: &str) -> bool {
+    script.len() >= SIZE_LIMIT && !has_work(plan)
 }
 
 /// Returns the SHA-256 of the unsigned script.
@@ -83,20 +97,26 @@ pub(crate) fn script_checksum(plan: &PlanV1) -> String {
     sha256(render_script(plan).as_bytes())
 }
 
-fn render_with(plan: &PlanV1, summary: &ChangeSummary<'_>, detail: Detail) -> String {
-    let mut lines = vec![header::render(plan, summary, detail), "\n#Requires -Version 4.0".to_owned()];
+/// Renders everything below the header: the plan, and the functions that it needs.
+fn render_body(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
     let data = plan_to_powershell(plan, summary).join("\n");
-    for line in RUNNER.lines() {
+    let mut parts = parts_for_kind_of(plan);
+    let templates =
+        [&[RUNNER, POSITION_FUNCTIONS, SETTING_FUNCTIONS], &parts[..], OPTIONAL_FUNCTIONS].concat();
+    let used = UsedFunctions::find(&data, &templates);
+    parts.extend(OPTIONAL_FUNCTIONS.iter().filter(|part| used.has_any_of(part)));
+
+    let mut lines = vec!["\n#Requires -Version 4.0".to_owned()];
+    for line in used.prune(RUNNER).lines() {
         match line {
             "#PLAN#" => lines.push(data.clone()),
-            "#OPTIONAL#" => lines.extend(optional_parts(plan, &data).into_iter().map(str::to_owned)),
-            "#POSITION#" => lines.push(POSITION_FUNCTIONS.to_owned()),
-            "#SETTINGS#" => lines.push(SETTING_FUNCTIONS.to_owned()),
+            "#OPTIONAL#" => lines.extend(parts.iter().map(|part| used.prune(part))),
+            "#POSITION#" => lines.push(used.prune(POSITION_FUNCTIONS)),
+            "#SETTINGS#" => lines.push(used.prune(SETTING_FUNCTIONS)),
             _ => lines.push(line.to_owned()),
         }
     }
-    // Notepad on Windows Server 2016 needs CRLF line endings.
-    lines.join("\n").lines().flat_map(|line| [line, "\r\n"]).collect()
+    lines.join("\n")
 }
 
 /// Returns the hash of the plan that a script was written for.
@@ -118,8 +138,8 @@ pub(crate) fn test_end_in(progress: &str) -> Option<&str> {
     progress.lines().find_map(|line| line.strip_prefix("finished="))
 }
 
-/// Returns the parts of the script that a plan needs beside the runner. `data` is that plan in PowerShell.
-fn optional_parts(plan: &PlanV1, data: &str) -> Vec<&'static str> {
+/// Returns the parts of the script that the runner calls for this kind of plan.
+fn parts_for_kind_of(plan: &PlanV1) -> Vec<&'static str> {
     let is_fix = plan.origin.problems.is_some();
     let mut parts = Vec::from_iter(has_progress_file(plan).then_some(PROGRESS_FUNCTIONS));
     if has_work(plan) {
@@ -131,19 +151,7 @@ fn optional_parts(plan: &PlanV1, data: &str) -> Vec<&'static str> {
     );
     parts.extend(is_fix.then_some(FIX_FUNCTIONS));
     parts.extend((!plan.safeguards.targets.is_empty()).then_some(SAFEGUARD_FUNCTIONS));
-    for &part in OPTIONAL_FUNCTIONS {
-        if is_called(part, data) || parts.iter().any(|caller| is_called(part, caller)) {
-            parts.push(part);
-        }
-    }
     parts
-}
-
-/// Returns true if some code names one of the functions that a part of the script defines.
-fn is_called(part: &str, code: &str) -> bool {
-    let definitions =
-        part.lines().filter_map(|line| line.strip_prefix("function ").or(line.strip_prefix("filter ")));
-    definitions.filter_map(|line| line.split(['(', ' ']).next()).any(|name| code.contains(name))
 }
 
 fn has_progress_file(plan: &PlanV1) -> bool {
@@ -199,6 +207,9 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     ));
     lines.push(format!("    NotOn     = {}", list_literal(&plan.not_on)));
     lines.extend(has_work(plan).then(|| "    HasWork   = $true".to_owned()));
+    let guards = || plan.safeguards.steps.iter().flat_map(|step| [&step.forward, &step.undo]);
+    lines.extend(guards().any(|one| !one.moves.is_empty()).then(|| "    HasMoves  = $true".to_owned()));
+    lines.extend(guards().any(|one| !one.hazards.is_empty()).then(|| "    HasHazards = $true".to_owned()));
     let is_dr_test = plan.origin.dr_test.is_some();
     lines.extend(is_dr_test.then(|| "    IsDrTest  = $true".to_owned()));
     if plan.origin.problems.is_some() {
@@ -462,14 +473,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_part_calls_one_that_the_script_may_lack() {
-        let fixed = [RUNNER, POSITION_FUNCTIONS, SETTING_FUNCTIONS];
-        for (at, part) in OPTIONAL_FUNCTIONS.iter().enumerate() {
-            let mut others = fixed.iter().chain(&OPTIONAL_FUNCTIONS[at + 1..]);
-            assert!(!others.any(|caller| is_called(part, caller)), "{part}");
-        }
-        for part in WORK_FUNCTIONS {
-            assert!(!is_called(part, FIX_FUNCTIONS) && !is_called(part, PROGRESS_FUNCTIONS), "{part}");
+    fn a_fix_without_sql_calls_no_function_for_sql_or_manual_work() {
+        for caller in [FIX_FUNCTIONS, PROGRESS_FUNCTIONS] {
+            let used = UsedFunctions::find(caller, &WORK_FUNCTIONS);
+            assert!(!WORK_FUNCTIONS.iter().any(|part| used.has_any_of(part)), "{caller}");
         }
     }
 }

@@ -270,13 +270,20 @@ fn no_name_of_the_reference_is_code() {
 }
 
 #[test]
-fn the_runner_is_the_same_in_every_script_and_names_are_legible() {
+fn a_function_is_the_same_in_every_script_and_names_are_legible() {
     let witness = r"resource = [{ name = 'File Share Witness', share-path = '\\WIT2\share$' }]";
     let role = r#"group = [{ name = "Ops' role" }]"#;
     let scripts = [Change::of("two-subnets", "", witness), Change::of("m2", "", role), clustering_ssis()]
         .map(|change| change.handed_over("").read("apply.ps1"));
     let runners = scripts.each_ref().map(|script| script.split_once("# THE RUNNER").unwrap().1);
-    assert!(runners.iter().all(|runner| *runner == runners[0] && runner.is_ascii()));
+    let mut functions = std::collections::BTreeMap::new();
+    for function in runners.iter().flat_map(|runner| runner.split("\nfunction ").skip(1)) {
+        let mut lines = function.lines();
+        let signature = lines.next().unwrap();
+        let body = Vec::from_iter(lines.take_while(|line| line.starts_with(' ')));
+        assert_eq!(*functions.entry(signature).or_insert(body.clone()), body);
+    }
+    assert!(functions.len() > 20 && runners.iter().all(|runner| runner.is_ascii()));
     assert!(scripts[0].contains(r"-Path '\\WIT2\share$'") && scripts[1].contains("-Name 'Ops'' role'"));
     // The limit of Configuration Manager, which runs only plans that need no other node.
     assert!(scripts[..2].iter().all(|script| script.len() < 50_000));

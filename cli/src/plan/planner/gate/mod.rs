@@ -68,6 +68,17 @@ fn is_plan_blocking_finding(finding: &Finding) -> bool {
     blocks_change_plan(finding) && finding.acknowledged.is_none() && !is_runtime_state_rule(finding.code)
 }
 
+/// Returns whether a resource stays online on its node throughout a step, and so keeps the configuration that it has
+/// loaded. A step that only creates the shared package folder must not get the blame for an old local configuration.
+fn keeps_running(step: &PlanStep, resource: &str) -> bool {
+    let before = step.cluster_before();
+    let role = before.description().role_of(resource);
+
+    before.read(&Setting::State(resource.to_owned())) == Value::ONLINE
+        && before.owner(role) == step.cluster_after().owner(role)
+        && step.changes.iter().all(|change| change.to != Value::ONLINE)
+}
+
 impl SafetyGate {
     pub(super) fn evaluate(differences: &Differences, order: &Order, rehearsal: &Rehearsal) -> SafetyGate {
         let (start, steps, end) = (&differences.current, &order.steps[..], &rehearsal.end);
@@ -193,8 +204,9 @@ impl SafetyGate {
             .zip(steps)
             .filter(|(_, one)| !matches!(one.last_change().setting, Setting::ObjectName { .. }))
         {
-            let new =
-                wrong(one.cluster_after()).into_iter().filter(|(resource, _)| known.insert(resource.clone()));
+            let new = wrong(one.cluster_after())
+                .into_iter()
+                .filter(|(resource, _)| !keeps_running(one, resource) && known.insert(resource.clone()));
             self.overridable_blockers.extend(
                 new.map(|(resource, node)| OverridableBlocker::WrongConfiguration { step, resource, node }),
             );
