@@ -7,6 +7,8 @@
 #
 # The script reaches the other nodes only after a logon with a password: use --ask-become-pass, or set ansible_become_password.
 #
+# Ansible may warn that it could not write to the event log, because the script is too long for one event. The task still works.
+#
 # Variables:
 #   callboard_run_sql: true   also runs the T-SQL (-RunSql). Without it, the task fails and lists the statements for you.
 #   callboard_done: true      confirms the manual step that the last run asked for (-Done). Set it for one run only.

@@ -2,7 +2,7 @@
 //! prints.
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
 
 use crate::disk::portable_file_name;
 use crate::error::Error;
@@ -13,6 +13,8 @@ use crate::text::phrases::truncate_chars;
 use crate::text::printable;
 
 const MODULE_PATH: &str = "PSModulePath";
+/// The error id and the words with which `-File` refuses a trusted script under AppLocker or WDAC.
+const LANGUAGE_MODE_ERRORS: [&str; 2] = ["DotSourceNotSupported", "different language mode"];
 
 #[derive(Debug, Clone, clap::Args)]
 #[command(next_help_heading = "With --backend powershell")]
@@ -98,21 +100,41 @@ pub(super) fn run_change_script(
         .rev()
         .find_map(|line| serde_json::from_str::<ApplyResultV1>(line).ok())
         .or_else(|| serde_json::from_str(&printed).ok());
-    Ok(result.filter(|result| result.schema == "apply/1" && result.plan == plan.hash).unwrap_or_else(|| {
-        let mut lines = vec![
-            format!(
-                "PowerShell ended ({}) without a result for this plan, so it is unknown what was changed.",
-                output.status
-            ),
-            "Run the same command with --what-if: it shows how far the plan has come.".to_owned(),
-        ];
-        lines.extend(
-            truncate_chars(String::from_utf8_lossy(&output.stderr).trim(), 1_000).lines().map(str::to_owned),
-        );
-        let mut unknown = ApplyResultV1::without_changes(plan, &[], 1, &lines);
-        unknown.changed = !switches.what_if;
-        unknown
-    }))
+    let own = result.filter(|result| result.schema == "apply/1" && result.plan == plan.hash);
+    Ok(own.unwrap_or_else(|| explain_missing_result(script, plan, switches, &output)))
+}
+
+/// Builds the result of a run in which the script printed none.
+fn explain_missing_result(
+    script: &Path,
+    plan: &PlanV1,
+    switches: &ScriptOptions,
+    output: &Output,
+) -> ApplyResultV1 {
+    let errors = String::from_utf8_lossy(&output.stderr);
+    let advice = if LANGUAGE_MODE_ERRORS.iter().any(|sign| errors.contains(sign)) {
+        let call = Vec::from_iter([r".\apply.ps1"].into_iter().chain(switches.script_switches()));
+        format!(
+            "Under AppLocker or WDAC, callboard cannot start `{}`. Run it directly in Windows PowerShell: {}",
+            portable_file_name(script),
+            call.join(" ")
+        )
+    } else {
+        "Run the same command with --what-if: it shows how far the plan has come.".to_owned()
+    };
+
+    let status = output.status;
+    let mut lines = vec![
+        format!(
+            "PowerShell ended ({status}) without a result for this plan, so it is unknown what was changed."
+        ),
+        advice,
+    ];
+    lines.extend(truncate_chars(errors.trim(), 1_000).lines().map(str::to_owned));
+
+    let mut unknown = ApplyResultV1::without_changes(plan, &[], 1, &lines);
+    unknown.changed = !switches.what_if;
+    unknown
 }
 
 /// Returns the module path for Windows PowerShell, without the folders of PowerShell 7. From those it would

@@ -115,6 +115,11 @@ impl RealRun<'_> {
         let has_scenarios = !self.stored.regenerated_json.scenarios.is_empty();
         let scenarios = if has_scenarios { ", and the plan's scenarios did not run on it" } else { "" };
         let mut remarks = vec![format!("Warning: {why}, so today's cluster was not checked{scenarios}.")];
+        remarks.push(
+            "To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file \
+             with --current."
+                .to_owned(),
+        );
         remarks.extend(self.stored.describe_new_risks().iter().map(Statement::to_sentence));
         let decision = match self.stored.check_runnable(None, io)? {
             Err(refusal) if !self.has_begun(None, io)? => Decision::Refuse(refusal),
