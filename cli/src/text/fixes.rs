@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::Gap;
-use callboard_sim::impact::fix::{Concern, Fix, Need, Repair, Safety};
+use callboard_sim::impact::fix::{Concern, Fix, Need, Repair, Safety, UpgradingFailover};
 use callboard_sim::impact::shared_objects::{Gaps, other_users};
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
@@ -53,6 +53,36 @@ pub(crate) fn describe(estate: &Estate, fix: &Fix) -> String {
 /// Returns the clauses for some fixes. Those that do the same to several resources share one.
 pub(crate) fn describe_all(names: &dyn Names, fixes: &[Fix]) -> Vec<String> {
     distinct(fixes.iter().map(|fix| describe_among(names, fix, fixes)))
+}
+
+/// Returns the clauses for fixes on a cluster that still runs: first the precautions, and then the fixes.
+pub(crate) fn describe_with_precautions(names: &dyn Names, fixes: &[Fix]) -> Vec<String> {
+    [precautions(names, fixes), describe_all(names, fixes)].concat()
+}
+
+/// Returns the steps that keep some fixes from opening automatic failover to a newer major version.
+pub(crate) fn precautions(names: &dyn Names, fixes: &[Fix]) -> Vec<String> {
+    let estate = names.estate();
+    // A precaution would only take these back.
+    let chooses_target = |fix: &Fix| {
+        matches!(fix, Fix::Automatic(_) | Fix::AllowOwner(..) | Fix::Repair(Repair::ResumeNode { .. }))
+    };
+    let describe = |UpgradingFailover { role, node, replica }| {
+        let step = match replica {
+            Some(replica) => format!("set {} to manual failover", name_replica(names, replica)),
+            None => {
+                format!(
+                    "take {} off the possible owners of SQL Server in {}",
+                    node_name(estate, node),
+                    names.role_name(role)
+                )
+            }
+        };
+        format!("{step}, because it has a newer major version")
+    };
+
+    let opened = fixes.iter().filter(|fix| !chooses_target(fix)).flat_map(|fix| fix.opened_upgrades(estate));
+    distinct(opened.map(describe))
 }
 
 fn distinct(clauses: impl Iterator<Item = String>) -> Vec<String> {
@@ -137,7 +167,7 @@ fn describe_repair(names: &dyn Names, repair: &Repair, safety: Safety) -> String
         (_, Safety::Decision(Concern::RestartPending)) => {
             format!("restart {place}, which has a restart pending, and then resume it")
         }
-        (_, Safety::Irreversible(_)) => {
+        (Repair::ResumeNode { .. }, Safety::Irreversible(_)) => {
             format!("keep {place} paused until the upgrade is to go on, and then resume it")
         }
         (Repair::ResumeDatabases { .. }, _) if names.stands_for_many() => {

@@ -395,15 +395,22 @@ impl Estate {
     /// it upgrades them, which cannot be reversed (`ag:AG-101`).
     #[doc(hidden)]
     pub fn would_upgrade_databases(&self, node: NodeId) -> bool {
-        let mut flaws = self.resources.iter().flat_map(|resource| &resource.flaws);
-        flaws.any(|flaw| flaw.node == node && flaw.kind == FlawKind::NewerVersion)
-            || self.availability_groups.iter().any(|group| {
-                let owner = self.groups[self.resources[group.resource].group].owner_node;
-                let own =
-                    self.replica_able_to_run_on(group, node).and_then(|id| self.release_of_replica(id, node));
-                own.zip(self.release_of_replica(group.initial_primary, owner))
-                    .is_some_and(|(own, old)| own > old)
-            })
+        self.groups.ids().any(|role| self.newer_nodes(role).contains(node))
+    }
+
+    /// Returns the nodes on which a newer major version of SQL Server would open the databases of a role.
+    pub(crate) fn newer_nodes(&self, role: GroupId) -> NodeSet {
+        let flaws = self.groups[role].resources.iter().flat_map(|id| &self.resources[*id].flaws);
+        let of_instance: NodeSet =
+            flaws.filter(|flaw| flaw.kind == FlawKind::NewerVersion).map(|flaw| flaw.node).collect();
+        let Some(group) = self.availability_group_in_role(role) else { return of_instance };
+
+        let current = self.release_of_replica(group.initial_primary, self.groups[role].owner_node);
+        let is_newer = |node: &NodeId| {
+            let replica = self.replica_able_to_run_on(group, *node);
+            current.is_some() && replica.and_then(|id| self.release_of_replica(id, *node)) > current
+        };
+        of_instance.union(self.cluster.nodes.ids().filter(is_newer).collect())
     }
 
     pub(crate) fn release_of_replica(&self, replica: ReplicaId, node: NodeId) -> Option<SqlVersion> {

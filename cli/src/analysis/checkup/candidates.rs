@@ -13,6 +13,7 @@ use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, UnfitTarget, lost_nodes};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_validator::change::Key;
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::RuleEffect;
 use callboard_validator::suggestion::{Edit, EstateEdit, EstateValue};
@@ -127,11 +128,25 @@ fn suggestion(estate: &Estate, finding: &Finding) -> Option<Fix> {
             causes: finding.stated_causes.clone(),
             is_for_client: finding.subject == Subject::Client,
             is_for_one_role: matches!(finding.subject, Subject::Role | Subject::Resource),
+            lets_fail_over: finding
+                .suggestion
+                .iter()
+                .any(allows_failover)
+                .then(|| role_of_finding(estate, finding))
+                .flatten(),
             advice: describe_suggestion(finding),
         }))
     };
     (!finding.suggestion.is_empty())
         .then(|| suggested_start_type(estate, finding).unwrap_or_else(edit_of_file))
+}
+
+/// Returns whether an edit lets the failure of a resource move its role.
+fn allows_failover(edit: &Edit) -> bool {
+    const RESTART_AND_FAIL_OVER: EstateValue = EstateValue::Number(2);
+    let Edit::Estate(EstateEdit::Set { key, value, .. }) = edit else { return false };
+    *key == Key::FailureConditionLevel.name()
+        || *key == Key::RestartAction.name() && *value == RESTART_AND_FAIL_OVER
 }
 
 /// A start type is the same fix whether a rule or a failure shows the need for it.

@@ -164,7 +164,7 @@ fn of_quorum(estate: &Estate) -> Vec<WrongSetting> {
         .all_nodes()
         .difference(voters)
         .iter()
-        .filter(|node| Fix::Vote(*node).is_routine(estate))
+        .filter(|node| Fix::Vote(*node).concern(estate).is_none())
         .collect();
     let all = [
         (WrongSetting::DiskOnly, cluster.disk_only),

@@ -64,6 +64,8 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
         problem.command = Some("Get-ClusterLog -TimeSpan 60".to_owned());
     } else if let Defect::NodePaused(node) = defect {
         remedies::describe_fixes(estate, &[Fix::resume_node(estate, *node)], problem);
+    } else if let Defect::WitnessOffline(witness) = defect {
+        problem.fix.splice(..0, fixes::precautions(estate, &[Fix::BringOnline(*witness)]));
     }
 }
 
@@ -71,6 +73,7 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
 fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut ProblemV1) {
     let (mut clauses, mut steps) = (Vec::new(), Vec::new());
     if let Defect::ReplicaWithoutData(id) = *defect {
+        steps = stalls::precautions(estate, id);
         for stall in estate.stalls(id) {
             let cause = stalls::describe(estate, id, stall, estate.is_own());
             // The summary has the databases that were not joined.

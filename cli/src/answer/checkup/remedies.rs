@@ -78,7 +78,7 @@ pub(super) fn describe_fixes(estate: &Naming<'_>, all: &[Fix], described: &mut P
         matches!(fix, Fix::Repair(_) | Fix::StartType(..) | Fix::Supply(_))
             && !matches!(fix, Fix::Repair(Repair::ResumeDatabases { .. }))
     };
-    described.fix = fixes::describe_all(estate, all);
+    described.fix = fixes::describe_with_precautions(estate, all);
     described.price = fixes::side_effects(estate, all);
     described.command =
         if estate.is_own() || all.iter().all(is_of_instance) { only_command(estate, all) } else { None };

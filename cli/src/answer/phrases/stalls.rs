@@ -36,7 +36,7 @@ pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_d
         },
         Stall::InstanceStopped => Cause {
             clause: format!("SQL Server is stopped on {server}"),
-            fix: format!("look in the error log of {server} for why it stopped, and start it"),
+            fix: format!("look in the error log of {server} for why it stopped, and start it and its Agent"),
         },
         Stall::UnfitEndpoint(host, fault) => unfit_endpoint(&estate.replicas[host], fault),
         Stall::NoPrimary => Cause {
@@ -81,11 +81,19 @@ pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_d
 pub(super) fn advise(estate: &Estate, id: ReplicaId) -> Option<Statement> {
     let mut stalls = estate.stalls(id);
     stalls.retain(|stall| *stall != Stall::ServerDown);
-    let steps = Vec::from_iter(stalls.iter().map(|stall| describe(estate, id, *stall, true).fix));
+    let mut steps = precautions(estate, id);
+    steps.extend(stalls.iter().map(|stall| describe(estate, id, *stall, true).fix));
     let fixes: Option<Vec<Fix>> = stalls.iter().map(|stall| Fix::of_stall(estate, id, *stall)).collect();
     let command = fixes.and_then(|fixes| only_command(estate, &fixes)).map(CommandV1::on_server);
     (!steps.is_empty())
         .then(|| Statement::to_do(steps.join("; then ")).with_commands(command).advising(steps))
+}
+
+/// Returns the steps to take before a replica gets data again, so that no automatic failover upgrades its databases.
+pub(crate) fn precautions(names: &dyn fixes::Names, id: ReplicaId) -> Vec<String> {
+    let estate = names.estate();
+    let repairs = estate.stalls(id).into_iter().filter_map(|stall| Fix::of_stall(estate, id, stall));
+    fixes::precautions(names, &Vec::from_iter(repairs))
 }
 
 pub(crate) fn list_databases(names: &[String]) -> String {

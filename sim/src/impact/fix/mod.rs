@@ -5,9 +5,11 @@
 
 mod repair;
 mod safety;
+mod upgrades;
 
 pub use self::repair::{Repair, SUSPENDED_BY_USER, has_running_node};
 pub use self::safety::{Concern, Safety, are_near, is_primary};
+pub use self::upgrades::UpgradingFailover;
 use super::cause::CauseId;
 use super::objection::Objection;
 use crate::decisions::availability::fitness::Unfitness;
@@ -62,6 +64,8 @@ pub struct Suggestion {
     pub causes: Vec<CauseId>,
     pub is_for_client: bool,
     pub is_for_one_role: bool,
+    /// The role that the edit lets fail over after a failure of one of its resources.
+    pub lets_fail_over: Option<GroupId>,
     /// The advice of the rule.
     pub advice: String,
 }

@@ -187,13 +187,14 @@ impl Repair {
         )
     }
 
-    /// Returns whether the node that it is made on runs.
+    /// Returns whether the node that it is made on runs, and for T-SQL the instance too.
     pub fn is_reachable(&self, estate: &Estate) -> bool {
         if self.is_in_sql_server() {
-            estate
-                .replicas
-                .pairs()
-                .any(|(id, one)| same_name(&one.server_name, self.place()) && has_running_node(estate, id))
+            estate.replicas.pairs().any(|(id, one)| {
+                same_name(&one.server_name, self.place())
+                    && has_running_node(estate, id)
+                    && !one.health.is_instance_stopped
+            })
         } else {
             estate.cluster.nodes.iter().any(|node| node.starts_up && same_name(&node.name, self.place()))
         }

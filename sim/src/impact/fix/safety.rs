@@ -1,12 +1,13 @@
 //! Decides whether a fix may be made without asking anybody.
 
+#![deny(clippy::wildcard_enum_match_arm, reason = "a new fix must say who may make it")]
+
 use super::{Fix, Repair};
 use crate::impact::cause::same_name;
 use crate::model::estate::Estate;
 use crate::model::flaw::{Flaw, FlawKind};
 use crate::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
 use crate::model::platform::Platform;
-use crate::model::resource::ResourceKind;
 use crate::model::service::{ServiceKind, StartType};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -35,8 +36,8 @@ pub enum Concern {
 
 impl Fix {
     pub fn safety(&self, estate: &Estate) -> Safety {
-        match self.opened_nodes(estate).iter().find(|node| estate.would_upgrade_databases(*node)) {
-            Some(node) => Safety::Irreversible(node),
+        match self.opened_upgrades(estate).first() {
+            Some(failover) => Safety::Irreversible(failover.node),
             None => self.concern(estate).map_or(Safety::Routine, Safety::Decision),
         }
     }
@@ -45,33 +46,15 @@ impl Fix {
         self.safety(estate) == Safety::Routine
     }
 
-    /// Returns the nodes to which SQL Server can fail over by itself afterwards. A rolling upgrade closes them on purpose.
-    fn opened_nodes(&self, estate: &Estate) -> NodeSet {
-        let has_databases = |one: &ResourceId| {
-            let resource = &estate.resources[*one];
-            resource.is_availability_group() || matches!(resource.kind, ResourceKind::SqlServer { .. })
-        };
-        match self {
-            Fix::Repair(Repair::ResumeNode { node }) => {
-                estate.cluster.nodes.find(|one| one.name == *node).into_iter().collect()
-            }
-            Fix::AllowOwner(resource, node)
-                if estate.groups[estate.resources[*resource].group].resources.iter().any(has_databases) =>
-            {
-                NodeSet::of(*node)
-            }
-            Fix::Automatic(replica) => {
-                secondaries_of(estate, *replica, |one| estate.replicas[one].modes.is_automatic())
-            }
-            _ => NodeSet::EMPTY,
-        }
-    }
-
-    fn concern(&self, estate: &Estate) -> Option<Concern> {
+    /// Returns why a person must decide on this fix, apart from any upgrade that it would open.
+    pub fn concern(&self, estate: &Estate) -> Option<Concern> {
         let nodes = &estate.cluster.nodes;
         let is_remote_from_role = |resource: ResourceId, node| {
             !are_near(estate, estate.groups[estate.resources[resource].group].owner_node, node)
         };
+        // A person starts a stopped instance. Until then it takes no T-SQL, and its Agent cannot run.
+        let is_stopped = |replica: ReplicaId| estate.replicas[replica].health.is_instance_stopped;
+
         match self {
             Fix::AllowOwner(resource, node) => (estate.resources[*resource].is_disk()
                 && is_remote_from_role(*resource, *node))
@@ -96,7 +79,13 @@ impl Fix {
                 .any(|one| one.name == *node && one.has_restart_pending)
                 .then_some(Concern::RestartPending),
             Fix::Repair(repair) => (!repair.is_reachable(estate)).then_some(Concern::ManualWork),
-            Fix::RemoveFlaw(_, flaw) => (!is_fixed_by_settings(estate, flaw)).then_some(Concern::ManualWork),
+            Fix::RemoveFlaw(resource, flaw) => {
+                let group = estate.availability_group(*resource);
+                let replica = group.and_then(|group| estate.replica_able_to_run_on(group, flaw.node));
+                (!is_fixed_by_settings(estate, flaw) || replica.is_some_and(is_stopped))
+                    .then_some(Concern::ManualWork)
+            }
+            Fix::Supply(replica) => is_stopped(*replica).then_some(Concern::ManualWork),
             Fix::Suggestion(suggestion) => suggestion.is_for_client.then_some(Concern::ManualWork),
             Fix::Install(..) | Fix::Provide(_) => Some(Concern::ManualWork),
             Fix::Replace(_) | Fix::RequiredSecondaries(..) | Fix::RelaxAntiAffinity => {
@@ -109,7 +98,6 @@ impl Fix {
             | Fix::AutoStart(_)
             | Fix::DynamicQuorum
             | Fix::NodeAndDiskMajority
-            | Fix::Supply(_)
             | Fix::BringOnline(_) => None,
         }
     }

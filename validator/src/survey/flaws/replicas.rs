@@ -8,10 +8,18 @@ use super::instances::has_start_type;
 use super::{FlawSearch, Placement};
 use crate::document::estate::ServiceDocument;
 use crate::document::replica::ReplicaDocument;
+use crate::survey::Survey;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 
 fn takes_log_backups(replica: &ReplicaDocument) -> bool {
     replica.log_backups.value().is_some_and(|databases| !databases.is_empty())
+}
+
+impl Survey {
+    /// Returns whether the database engine of a replica is stopped on a node that runs.
+    pub(crate) fn is_instance_stopped(&self, replica: &ReplicaFacts) -> bool {
+        self.engine_of(replica).and_then(|engine| engine.stopped.value()).is_some_and(|flag| flag.0)
+    }
 }
 
 impl<'a> FlawSearch<'a> {
@@ -79,7 +87,10 @@ impl<'a> FlawSearch<'a> {
                 self.add(at, FlawKind::AgentDisabled, name.value, name.place);
             }
         } else if let Some(stopped) = agent.stopped.located().filter(|flag| flag.value.0) {
-            self.add(at, FlawKind::AgentStopped, name.value, stopped.place);
+            // Agent stops together with its instance, which is then the one fault.
+            if !self.survey.is_instance_stopped(replica) {
+                self.add(at, FlawKind::AgentStopped, name.value, stopped.place);
+            }
         } else if has_start_type(agent, "Manual")
             && agents.flatten().any(|other| has_start_type(other, "Automatic"))
         {

@@ -5,8 +5,10 @@ use std::collections::BTreeSet;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{GroupId, ReplicaId};
 use callboard_sim::model::server_object::Cost;
+use callboard_sim::model::service::agent_service_name;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
@@ -25,6 +27,7 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     for defect in &exam.diagnosis.defects {
         all.extend(behind_defect(exam, defect));
     }
+    all.extend(estate.replicas.ids().filter_map(|id| behind_stopped_instance(estate, id)));
     let errors = || exam.findings.iter().filter(|one| one.severity == Severity::Error);
     let hidden = errors().filter_map(|one| by_code(one.code)).flat_map(|rule| rule.hides);
     all.extend(hidden.copied().map(CauseKind::Rule).map(CauseId::new));
@@ -56,6 +59,14 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
         }
     }
     all
+}
+
+/// Returns the stopped Agent of a replica whose instance is stopped, since nothing shows whether Agent would run.
+fn behind_stopped_instance(estate: &Estate, id: ReplicaId) -> Option<CauseId> {
+    let (node, instance) = estate.stand_alone_instance(id)?;
+    let node = &estate.cluster.nodes[node].name;
+    let is_stopped = estate.replicas[id].health.is_instance_stopped;
+    is_stopped.then(|| CauseId::from_flaw(FlawKind::AgentStopped, "", node, &agent_service_name(instance)))
 }
 
 /// These are known, but do their harm only once a service runs.
