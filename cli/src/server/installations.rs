@@ -2,7 +2,7 @@
 //! certificates and tempdb folders.
 
 use callboard_sim::model::ids::NodeId;
-use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_sim::model::service::{engine_service_name, instance_of_engine_service};
 use callboard_validator::change::{Key, Kind, LiveCluster, Repair};
 use callboard_validator::words::names::{folded, same_name};
@@ -24,6 +24,11 @@ pub(super) fn texts(list: &Json) -> impl Iterator<Item = &str> {
     list.as_array().into_iter().flatten().filter_map(Json::as_str)
 }
 
+/// Returns whether a clustered instance is installed on a node. During an upgrade, that node may be no possible owner.
+fn is_installed(cluster: &LiveCluster, instance: &Resource, node: NodeId) -> bool {
+    instance.possible_owners.contains(node) || cluster.clustered_instances_on(node).contains(&instance.group)
+}
+
 /// One instance on one node.
 #[derive(Clone, Copy)]
 pub(super) struct Installation<'a> {
@@ -40,8 +45,9 @@ impl<'a> Installation<'a> {
             estate.services_on(node).filter_map(|id| instance_of_engine_service(&estate.services[id].name));
         let mut all: Vec<_> = instances.map(|instance| Installation { cluster, node, instance }).collect();
         // The service of a clustered instance is implied by its resource.
-        for resource in estate.resources.iter().filter(|one| one.possible_owners.contains(node)) {
+        for resource in estate.resources.iter() {
             if let ResourceKind::SqlServer { instance_name, .. } = &resource.kind
+                && is_installed(cluster, resource, node)
                 && all.iter().all(|known| !same_name(known.instance, instance_name))
             {
                 all.push(Installation { cluster, node, instance: instance_name });
@@ -72,7 +78,7 @@ impl<'a> Installation<'a> {
         self.cluster.estate().resources.iter().find_map(|resource| match &resource.kind {
             ResourceKind::SqlServer { instance_name, .. }
                 if same_name(instance_name, self.instance)
-                    && resource.possible_owners.contains(self.node) =>
+                    && is_installed(self.cluster, resource, self.node) =>
             {
                 Some(resource.name.as_str())
             }

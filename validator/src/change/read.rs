@@ -245,7 +245,7 @@ impl LiveCluster {
         number.try_into().ok().map(Value::Number)
     }
 
-    fn installed_service_table(&self, node: &str, service: &str) -> &Json {
+    pub(super) fn installed_service_table(&self, node: &str, service: &str) -> &Json {
         list_items(&self.description.get(Kind::Node, node)[Key::Services])
             .iter()
             .find(|installed| same_name(text_or_empty(&installed[Key::InstalledService]), service))

@@ -9,6 +9,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::scenario::Action;
+use callboard_sim::model::service::engine_service_name;
 use callboard_sim::model::states::NodeState;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
@@ -16,10 +17,11 @@ use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
 use super::description::{ClusterDescription, Kind};
-use super::object::{list_items, text_or_empty};
+use super::object::{list_items, set_listed, text_or_empty};
 use super::setting::{Setting, Value};
 use crate::document::keys::Key;
 use crate::words::names::{same_name, short_computer_name};
+use crate::words::releases::parse_sql_release;
 
 /// The time for which Setup stops an instance in the simulation. It only has to outlast the timeouts that
 /// notice the stop: nobody knows the real time beforehand.
@@ -101,6 +103,28 @@ impl ClusterDescription {
             }
         }
         self
+    }
+
+    /// Gives a node the version and services of a clustered instance as another cluster has them, and lists the node
+    /// as a possible owner. The model still bars it for as long as its version differs.
+    #[doc(hidden)]
+    pub fn copy_installation(&mut self, from: &LiveCluster, role: GroupId, id: NodeId) {
+        let estate = from.estate();
+        let node = &estate.cluster.nodes[id].name;
+        self.set_value(node, Key::NodeSqlServer, unless_default(estate.sql_release_on(id), None));
+
+        for resource in estate.groups[role].resources.iter().map(|one| &estate.resources[*one].name) {
+            if !self.text_values(resource, Key::PossibleOwners).is_empty() {
+                set_listed(&mut self.table_mut(Kind::Resource, resource)[Key::PossibleOwners], node, true);
+            }
+        }
+
+        for service in list_items(from.description.value(node, Key::Services)) {
+            let own = self.service_table(node, text_or_empty(&service[Key::InstalledService]));
+            if own[Key::StartType].is_null() {
+                own.clone_from(service);
+            }
+        }
     }
 
     /// Whether every resource of a role lists the node as a possible owner, or lists none.
@@ -293,10 +317,40 @@ impl LiveCluster {
         self.simulate(|simulation| simulation.wait(SETUP_TIME));
         releases.cluster.nodes[node].sql_server = Some(release);
         self.commit_releases(&releases)?;
+        self.update_builds(node, release)?;
         moves.iter().try_for_each(|action| match action {
             Action::OfflineGroup(role) => self.start_action(&Action::OnlineGroup(*role)),
             _ => Ok(()),
         })
+    }
+
+    /// Replaces the stated builds of the clustered instances on an upgraded node. Setup is assumed to install the same
+    /// build on every node; until a node shows that build, only its major version is known.
+    fn update_builds(&mut self, node: NodeId, release: SqlVersion) -> Result<(), Refusal> {
+        let estate = self.estate();
+        let host = &estate.cluster.nodes[node].name;
+        let roles = self.clustered_instances_on(node);
+        let number = release.ssis_names().number;
+        let minor = if release == SqlVersion::Sql2008R2 { 50 } else { 0 };
+        let unknown_build = format!("{}.{minor}.0.0", number.strip_suffix('0').unwrap_or(number));
+
+        let mut updated = None;
+        for resource in estate.resources.iter().filter(|one| roles.contains(&one.group)) {
+            let ResourceKind::SqlServer { instance_name, .. } = &resource.kind else { continue };
+            let service = engine_service_name(instance_name);
+            let build_on =
+                |node: &str| self.installed_service_table(node, &service)[Key::ServiceBuild].as_str();
+            if build_on(host).is_none() {
+                continue;
+            }
+
+            let mut builds = estate.cluster.nodes.iter().filter_map(|other| build_on(&other.name));
+            let build =
+                builds.find(|build| parse_sql_release(build) == Some(release)).unwrap_or(&unknown_build);
+            let next = updated.get_or_insert_with(|| self.snapshot());
+            next.service_table(host, &service)[Key::ServiceBuild] = json!(build);
+        }
+        updated.map_or(Ok(()), |next| self.commit_description(next))
     }
 
     /// Runs Setup's own commands, for which nodes of every release are possible owners.

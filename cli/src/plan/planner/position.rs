@@ -12,6 +12,7 @@ use callboard_validator::words::names::same_name;
 use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
 use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
 use super::other_source::{agree_on_nodes_of_instance, cannot_show, is_from_query};
+use super::recheck::setup_progress::{is_hidden_release, is_hidden_service};
 use super::rehearsal::conditions::{StepCondition, roles_owned_by};
 use super::repaired::{RepairJudge, SettingMismatch};
 use super::step::owning_object;
@@ -168,7 +169,9 @@ pub(super) fn shows_setting(export: &LiveCluster, setting: &Setting) -> bool {
     match setting {
         Setting::Folder(..) => export.read(setting) != Value::None,
         Setting::File(..) | Setting::Rights { .. } => is_specified_in_estate(export, setting),
-        Setting::Release(_) | Setting::Adapter(_) => export.is_known(setting),
+        Setting::Release(_) | Setting::Adapter(_) => {
+            export.is_known(setting) && !is_hidden_release(export, setting)
+        }
         // An export contains only some of the manually changed keys.
         Setting::Other { .. } => is_specified_in_estate(export, setting) || !export.is_known(setting),
         // No setting of an export holds these. The script checks them itself.
@@ -239,6 +242,7 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
                 || is_unexamined_option(planned_state, export, setting))
             && is_specified_in_estate(export, setting)
             && !is_hidden_state(planned_state, export, setting)
+            && !is_hidden_service(planned_state, export, setting)
             && !cannot_show(export, planned_state, kind, name)
             && !cannot_show(planned_state, export, kind, name)
             && match setting {

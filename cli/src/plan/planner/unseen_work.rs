@@ -64,7 +64,7 @@ fn is_unseen(setting: &Setting, export: &LiveCluster, reader: &WorkReader<'_>) -
         Setting::ReplicaTaskDone(task) => {
             !matches!(task.operation, ReplicaOperation::Synchronize(_)) && export.estate().replicas.is_empty()
         }
-        Setting::Release(_) | Setting::Adapter(_) => !export.is_known(setting),
+        Setting::Release(_) | Setting::Adapter(_) => !shows_setting(export, setting),
         _ => leaves_no_trace(setting),
     }
 }

@@ -212,6 +212,7 @@ impl EstateBuilder<'_> {
         let resources = inventory.objects_of_kind(ObjectKind::Resource).into_iter();
         let instances: Vec<_> =
             resources.filter_map(|resource| ClusteredInstance::of(inventory, resource)).collect();
+        self.barred_nodes = self.find_barred_nodes(&instances);
         let mut nodes = inventory.objects_of_kind(ObjectKind::Node);
         let has_dcom_access = nodes.iter().any(|node| node.has_fact("dcom-access"));
         let used_addresses = self.addresses_of_resources();
@@ -251,6 +252,7 @@ impl EstateBuilder<'_> {
             let release = node.text_fact("BuildNumber").and_then(releases::parse_windows_release);
             let newer = release.filter(|own| self.windows.and_then(WindowsVersion::rolls_to) == Some(*own));
             section.set_text("windows-server", newer.map(WindowsVersion::name));
+            section.set_text("sql-server", self.barred_release(node.name()).map(|own| own.ssis_names().name));
             section.set_text("subnet", self.node_subnet(node).as_deref());
             section.set_text("site", self.node_site(node));
             section.set_text("registry", self.write_registry_export(node).as_deref());

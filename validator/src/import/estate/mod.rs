@@ -10,6 +10,7 @@ mod section;
 mod server_objects;
 mod services;
 mod shared_volumes;
+mod upgrades;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,6 +58,7 @@ struct EstateBuilder<'a> {
     /// The releases at the top of the estate, which nodes and replicas state only if theirs differ.
     windows: Option<WindowsVersion>,
     sql_server: Option<SqlVersion>,
+    barred_nodes: Vec<upgrades::BarredNode>,
     toml_sections: Vec<EstateSection>,
     output_files: BTreeMap<String, Vec<u8>>,
 }
@@ -70,6 +72,7 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
         availability_groups: replicas,
         windows: None,
         sql_server: None,
+        barred_nodes: Vec::new(),
         toml_sections: Vec::new(),
         output_files: BTreeMap::new(),
     };
@@ -197,6 +200,7 @@ pub(super) fn generate_directory_estate(
         availability_groups: Vec::new(),
         windows: None,
         sql_server: None,
+        barred_nodes: Vec::new(),
         toml_sections: Vec::new(),
         output_files: BTreeMap::new(),
     };

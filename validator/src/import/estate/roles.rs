@@ -187,10 +187,14 @@ impl<'a> EstateBuilder<'a> {
             section.set_value("persistent-state", FactValue::Number(1));
         }
         let nodes = inventory.objects_of_kind(ObjectKind::Node);
+        let with_barred = self.owners_with_barred_nodes(resource);
+        let owners = with_barred.as_deref().or(resource.list_fact("possible-owners"));
         if inventory.listed_object_kinds.contains(&ObjectKind::Node)
-            && resource.list_fact("possible-owners").is_some_and(|owners| owners.len() == nodes.len())
+            && owners.is_some_and(|owners| owners.len() == nodes.len())
         {
             section.set_value("possible-owners", FactValue::LeftOut);
+        } else if let Some(owners) = with_barred {
+            section.set_value("possible-owners", FactValue::List(owners));
         }
         match resource_type_of(resource) {
             Some(ResourceType::PhysicalDisk) => self.add_volumes(resource, &mut section),

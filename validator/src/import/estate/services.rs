@@ -1,5 +1,7 @@
 //! Writes the services of a node, and what they show of the failover cluster instances.
 
+use callboard_sim::model::version::SqlVersion;
+
 use super::EstateBuilder;
 use super::roles::instance_service_names;
 use super::section::EstateSection;
@@ -9,6 +11,7 @@ use crate::import::record::ObjectKind;
 use crate::survey::paths::{self, PathKind, Volumes};
 use crate::words::accounts::same_account;
 use crate::words::names::{folded, same_name};
+use crate::words::releases::parse_sql_release;
 use crate::words::resource_types::ResourceType;
 
 const FOLDER_KEYS: [(&str, &str); 3] = [
@@ -16,6 +19,11 @@ const FOLDER_KEYS: [(&str, &str); 3] = [
     ("TempdbFolders", "tempdb-folders"),
     ("DataFolders", "data-folders"),
 ];
+
+fn is_possible_owner(resource: &InventoryObject, node: &str) -> bool {
+    let owners = resource.list_fact("possible-owners").unwrap_or_default();
+    owners.is_empty() || owners.iter().any(|owner| same_name(owner, node))
+}
 
 /// A failover cluster instance, with the names of its engine and Agent services.
 pub(super) struct ClusteredInstance<'a> {
@@ -30,8 +38,36 @@ impl<'a> ClusteredInstance<'a> {
     }
 
     fn may_run_on(&self, node: &str) -> bool {
-        let owners = self.resource.list_fact("possible-owners").unwrap_or_default();
-        owners.is_empty() || owners.iter().any(|owner| same_name(owner, node))
+        is_possible_owner(self.resource, node)
+    }
+
+    pub(super) fn role(&self) -> Option<&'a str> {
+        self.resource.text_fact("group")
+    }
+
+    /// Returns the version of this instance on a node, if the exports show its build there.
+    pub(super) fn release_on(&self, node: &str) -> Option<SqlVersion> {
+        let engine = self.inventory.get(ObjectKind::Service, &[node, &self.services[0]])?;
+        parse_sql_release(engine.text_fact("product-version")?).filter(|_| !self.has_namesake_on(node))
+    }
+
+    pub(super) fn running_release(&self) -> Option<SqlVersion> {
+        let role = self.inventory.get(ObjectKind::Group, &[self.role()?])?;
+        self.release_on(role.text_fact("owner-node")?)
+    }
+
+    /// Returns whether a node has another major version than the running instance, and is no possible owner of the
+    /// instance or of its network name.
+    pub(super) fn is_kept_off_for_its_version(&self, node: &str) -> bool {
+        let is_barring_name = |resource: &InventoryObject| {
+            resource.text_fact("type") == Some(ResourceType::NetworkName.name())
+                && resource.text_fact("group") == self.role()
+                && !is_possible_owner(resource, node)
+        };
+        let resources = || self.inventory.objects_of_kind(ObjectKind::Resource).into_iter();
+
+        self.release_on(node).zip(self.running_release()).is_some_and(|(own, running)| own != running)
+            && (!self.may_run_on(node) || resources().any(is_barring_name))
     }
 
     /// Returns whether another node has a stand-alone instance whose services have the same names.
@@ -111,7 +147,11 @@ impl EstateBuilder<'_> {
                 .find(|one| one.services.iter().any(|own| same_name(own, name)))
                 .filter(|one| !one.has_namesake_on(node))
             {
-                if !instance.may_run_on(node) || !instance.is_worth_listing(name) {
+                // These two say why a node that is no possible owner must not simply become one.
+                let is_unfit = service.text_fact("start-type") == Some("Disabled")
+                    || instance.is_kept_off_for_its_version(node);
+                let is_listed = is_unfit || instance.may_run_on(node) && instance.is_worth_listing(name);
+                if !is_listed {
                     continue;
                 }
                 // The resource has that account, and a plan changes it there.

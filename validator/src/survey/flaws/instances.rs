@@ -136,10 +136,13 @@ impl<'a> FlawSearch<'a> {
                 self.flaws.checked_starts.push(at);
             }
             // A rolling upgrade keeps the nodes of the other version off the possible owners of the instance or its name.
-            let is_kept_off = survey.resources_in(role).map(|one| &survey.resources[one]).any(|one| {
-                matches!(one.kind, ResourceType::SqlServer | ResourceType::NetworkName)
-                    && !one.owners.contains(&node)
-            });
+            let release_on = |node: usize| survey.nodes[node].sql_server.or(survey.sql);
+            let releases = release_on(node).zip(self.owner_of(role).and_then(release_on));
+            let is_kept_off = releases.is_some_and(|(own, running)| own != running)
+                || survey.resources_in(role).map(|one| &survey.resources[one]).any(|one| {
+                    matches!(one.kind, ResourceType::SqlServer | ResourceType::NetworkName)
+                        && !one.owners.contains(&node)
+                });
             if let Some((on_owner, owner)) = on_owner.zip(self.owner_of(role)).filter(|_| !is_kept_off) {
                 let first = self.flaws.found.len();
                 self.check_build(at, &service.product_version, &on_owner.product_version);

@@ -4,6 +4,7 @@ pub(crate) mod faults;
 mod novelty;
 mod partners;
 mod replay;
+pub(super) mod setup_progress;
 
 use std::collections::BTreeSet;
 
@@ -158,8 +159,9 @@ fn causes_of(UnreadyTarget { cluster, met, .. }: &UnreadyTarget) -> Vec<CauseId>
 fn complete(export: &LiveCluster, planned: &LiveCluster) -> LiveCluster {
     let earlier = planned.snapshot();
     let is_unread = |kind, name: &str| super::other_source::cannot_show(export, planned, kind, name);
-    let with_settings =
-        export.description().with_objects_from(&earlier, is_unread).with_unread_settings_from(&earlier);
+    let with_settings = setup_progress::complete(planned, export)
+        .with_objects_from(&earlier, is_unread)
+        .with_unread_settings_from(&earlier);
     let candidates =
         [with_settings.with_annotations_from(&earlier), with_settings, export.description().clone()];
     let mut valid =

@@ -1,7 +1,7 @@
 //! A step as it runs forward or back, and the roles that it moves then.
 
 use callboard_sim::decisions::placement::possible_owners;
-use callboard_validator::change::{LiveCluster, Refusal, Setting, Value};
+use callboard_validator::change::{LiveCluster, Refusal, Setting, Software, Value};
 use callboard_validator::words::names::same_name;
 
 use super::conditions::{StepCondition, StepConditions, moves_roles_away};
@@ -65,6 +65,9 @@ impl<'a> DirectedStep<'a> {
             let target = Target::of(self.start(), role, &to.to_string())?;
             return Some(Move { kind: MoveKind::Direct, targets: vec![target] });
         }
+        if let Setting::Release(Software::SqlServer { node, instance: None }) = &change.setting {
+            return self.move_by_setup(node);
+        }
         if let Setting::State(resource) = &change.setting {
             return (*to == Value::OFFLINE).then(|| self.restart_of(resource, goal))?;
         }
@@ -75,6 +78,26 @@ impl<'a> DirectedStep<'a> {
         })?;
         let targets = Vec::from_iter(roles.iter().flat_map(|role| self.targets_of_drain(role, drained)));
         (!targets.is_empty()).then(|| Move { kind: MoveKind::Drain(drained.clone()), targets })
+    }
+
+    /// Returns the move that SQL Server Setup makes on its own when it upgrades a node. Setup may pick any node that
+    /// has the new version already.
+    fn move_by_setup(self, upgraded: &str) -> Option<Move> {
+        let cluster = self.start();
+        let estate = cluster.estate();
+        let mut targets = Vec::new();
+        for id in cluster.clustered_instances_on(cluster.node(upgraded).ok()?) {
+            let role = &estate.groups[id].name;
+            let new_owner = self.end().owner(role).filter(|new| cluster.owner(role) != Some(*new));
+            let Some(Ok(new_owner)) = new_owner.map(|name| cluster.node(name)) else { continue };
+
+            let candidates = estate.cluster.nodes.pairs().filter(|(node, _)| {
+                estate.sql_release_on(*node) == estate.sql_release_on(new_owner)
+                    && cluster.clustered_instances_on(*node).contains(&id)
+            });
+            targets.extend(candidates.filter_map(|(_, node)| Target::of(cluster, role, &node.name)));
+        }
+        (!targets.is_empty()).then_some(Move { kind: MoveKind::Direct, targets })
     }
 
     /// Returns the restart of a clustered instance, if that goes offline with the resource and comes back later.
