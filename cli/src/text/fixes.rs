@@ -10,6 +10,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::platform::Platform;
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::finding::Finding;
 use callboard_validator::suggestion::{Edit, EstateEdit};
@@ -194,6 +195,9 @@ fn describe_provision(names: &dyn Names, need: Need) -> String {
             format!("give {holder} an address in the subnet of {}", node_name(estate, node))
         }
         Need::Routing => format!("use {}", estate.cluster.platform.ways_to_reach_a_role()),
+        Need::SecondOwner(role) if is_half_upgraded(estate, role) => {
+            "run SQL Server Setup on the remaining nodes, which restores the possible owners".to_owned()
+        }
         // A node must never get two replicas of one group (CLU047).
         Need::SecondOwner(role) if hosts_replica(role) => {
             format!("add a node to {} that has no other replica of its groups", names.role_name(role))
@@ -218,6 +222,15 @@ fn describe_provision(names: &dyn Names, need: Need) -> String {
             names.resource_name(resource)
         ),
     }
+}
+
+/// Returns whether a role has a clustered instance, and some node has another version of SQL Server than its owner.
+fn is_half_upgraded(estate: &Estate, role: GroupId) -> bool {
+    let group = &estate.groups[role];
+    let running = estate.sql_release_on(group.owner_node);
+
+    group.resources.iter().any(|id| matches!(estate.resources[*id].kind, ResourceKind::SqlServer { .. }))
+        && estate.cluster.nodes.ids().any(|node| estate.sql_release_on(node) != running)
 }
 
 /// Words the automatic fix of a finding.

@@ -104,12 +104,20 @@ fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> 
             Position { done, cluster: point, mismatches: differences }
         },
     );
-    let first = nearest.next().expect("a plan has an end");
-    if matches!(fewest, Some((0, _))) && !first.mismatches.is_empty() {
-        nearest.find(|one| one.mismatches.is_empty()).unwrap_or(first)
-    } else {
-        first
+    let mut best = nearest.next().expect("a plan has an end");
+    // The possible owners show how far Setup has come, and no refusal may ask to put an upgraded node back on them.
+    let has_other_owners = |position: &Position<'_>| {
+        position.mismatches.iter().any(|one| matches!(one.setting, Setting::PossibleOwners(_)))
+    };
+    while matches!(fewest, Some((0, _)))
+        && !best.mismatches.is_empty()
+        && let Some(next) = nearest.next()
+    {
+        if next.mismatches.is_empty() || has_other_owners(&best) && !has_other_owners(&next) {
+            best = next;
+        }
     }
+    best
 }
 
 pub(super) fn has_modes_of(planned_state: &LiveCluster, export: &LiveCluster) -> bool {

@@ -167,3 +167,86 @@ fn another_possible_owner_is_a_repair_although_the_instance_takes_its_fault_ther
     let (code, said) = Catalogue::of(GroupOnInstance).gate("fix", &faults, &faults[1..]);
     assert_eq!(code, 0, "{said}");
 }
+
+/// Returns the patch that gives N2 a newer major version of SQL Server, and leaves it a target of automatic failover.
+fn upgrade_of_n2(layout: Layout) -> &'static str {
+    match layout {
+        Layout::Group => "replica = [{ name = 'N2', sql-server = '2022', product-version = '16.0.4135.4' }]",
+        TwoGroups => "node = [{ name = 'N2', sql-server = '2022' }]",
+        Layout::Instance | GroupOnInstance => {
+            "node = [{ name = 'N2', service = [{ name = 'MSSQLSERVER', product-version = '16.0.4135.4' }] }]"
+        }
+    }
+}
+
+fn fails_over_to_n2(change: &Change, file: &str, role: &str) -> bool {
+    let said = change.run(&format!("what-if @{file} lose N1 --format json"));
+    let json: Json = serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{}", said.err));
+    let mut roles = json["answer"]["roles"].as_array().unwrap().iter();
+    roles.any(|one| one["role"] == role && one["node"] == "N2" && one["needs_person"] == false)
+}
+
+/// Asserts that no fix plan removes one of these faults where it keeps a role from failing over to an upgraded N2.
+/// Returns the number of faults that do keep it from there.
+fn assert_upgraded_node_stays_closed(faults: &[Fault]) -> usize {
+    let mut closing_faults = 0;
+    for fault in faults {
+        let patches = [upgrade_of_n2(fault.layout), &fault.patch];
+        let change = Change::between(&callboard_tests::faults::cluster(&[fault], &patches), "");
+        if fails_over_to_n2(&change, "current.toml", fault.layout.role()) {
+            continue;
+        }
+        closing_faults += 1;
+
+        let (said, plan) = change.plan("--change fix");
+        if said.code == 0 && !titles(&plan).is_empty() {
+            for (name, text) in plan["origin"]["desired"].as_object().unwrap() {
+                std::fs::create_dir_all(change.0.path().join(name).parent().unwrap()).unwrap();
+                change.write(name, text.as_str().unwrap());
+            }
+            let is_open = fails_over_to_n2(&change, "estate.toml", fault.layout.role());
+            assert!(!is_open, "{} in {:?}: {}", fault.name, fault.layout, said.out);
+        }
+    }
+    closing_faults
+}
+
+#[test]
+fn a_fix_plan_does_not_resume_or_reconnect_an_upgraded_automatic_partner() {
+    let mut faults = Fault::of(&[TwoGroups]);
+    faults.retain(|fault| ["suspended by a user", "stopped endpoint"].contains(&fault.name.as_str()));
+    assert_eq!(assert_upgraded_node_stays_closed(&faults), 2);
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_no_fix_plan_opens_automatic_failover_to_an_upgraded_node() {
+    let faults = Fault::of(&[Layout::THREE_NODES, Layout::COLLECTABLE].concat());
+    assert!(assert_upgraded_node_stays_closed(&faults) > 20);
+}
+
+#[test]
+fn an_upgraded_replica_is_resumed_once_it_has_manual_failover() {
+    let layout = Catalogue::of(TwoGroups);
+    let mut faults = vec![upgrade_of_n2(TwoGroups), "suspended by a user"];
+    let (said, _) = layout.cluster(&faults).plan("--change fix -v");
+    assert!(said.out.contains("to manual failover, because it has a newer major version"), "{}", said.out);
+
+    faults.push("replica = [{ name = 'Sales/N2', failover-mode = 'MANUAL' }]");
+    let (said, plan) = layout.cluster(&faults).plan("--change fix");
+    assert!(matches!(titles(&plan)[..], [only] if only.starts_with("Resume data movement")), "{}", said.out);
+}
+
+#[test]
+fn a_fix_plan_has_no_step_for_the_agent_or_the_logins_of_a_stopped_instance() {
+    for agent in ["stopped = true", "start-type = 'Disabled'"] {
+        let services =
+            format!("{{ name = 'MSSQLSERVER', stopped = true }}, {{ name = 'SQLSERVERAGENT', {agent} }}");
+        let stopped = format!("node = [{{ name = 'N2', service = [{services}] }}]");
+        let primaries = "group = [{ name = 'Stock', owner-node = 'N1' }]";
+
+        let (said, plan) =
+            Catalogue::of(TwoGroups).cluster(&[primaries, &stopped, "disabled login"]).plan("--change fix");
+        assert!(titles(&plan).is_empty(), "{agent}: {}", said.out);
+    }
+}

@@ -197,3 +197,35 @@ fn the_header_of_the_collector_names_all_that_it_reads() {
         "name these in the headers of collect.ps1 and weekly.ps1, in docs/security.md, and above: {missing:?}"
     );
 }
+
+#[test]
+fn each_document_of_the_ssis_plan_says_once_between_which_steps_not_to_stop() {
+    let change = callboard_tests::changes::clustering_ssis().handed_over("");
+    assert_eq!(change.run("report @plan.json -o @page.html").code, 0);
+    for name in ["apply.ps1", "checklist.md", "page.html"] {
+        let text = change.read(name);
+        assert!(text.contains("Do not stop between steps 1 and "), "{name}");
+        assert!(!text.contains("no step brings it online"), "{name}");
+    }
+    assert!(!change.read("checklist.md").contains("Error SSIS"));
+}
+
+#[test]
+fn an_ssis_resource_that_still_has_its_local_configuration_needs_no_override() {
+    let estate = "tests/tests/fixtures/half-clustered-ssis/cluster.toml";
+    for layout in ["same-role", "not-clustered"] {
+        let said = callboard_tests::callboard(&["plan", estate, "--change", "ssis", "--ssis", layout]);
+        assert!(said.out.starts_with("READY"), "{layout}: {}", said.out);
+    }
+}
+
+#[test]
+fn apply_says_when_a_script_without_sql_is_too_long_for_configuration_manager() {
+    let small = Change::of("m2", "", "group = [{ name = 'Ops' }]");
+    for (change, is_too_long) in [(small, false), (callboard_tests::changes::clustering_ssis(), true)] {
+        change.plan("");
+        let said = change.run("apply @plan.json --backend script -o @out");
+        assert_eq!(change.read("out/apply.ps1").len() >= 50_000, is_too_long);
+        assert_eq!(said.out.contains("Configuration Manager"), is_too_long, "{}", said.out);
+    }
+}

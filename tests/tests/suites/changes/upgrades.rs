@@ -208,3 +208,12 @@ fn a_recovery_prefers_a_secondary_that_still_gets_data() {
     let failovers = steps.filter(|step| step["command"].to_string().contains("FAILOVER"));
     assert_eq!(failovers.map(|step| &step["server"]).collect::<Vec<_>>(), ["N3"], "{answer}");
 }
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_gate_and_the_script_check_the_upgraded_node_before_setup_moves_the_role() {
+    let change = Change::between(include_str!("../../fixtures/instance-to-upgrade.toml"), "");
+    let scripts =
+        [include_str!("../../powershell/round-trip.ps1"), include_str!("../../powershell/upgrade-trip.ps1")];
+    crate::changes::serve::holds(&change, &scripts.concat());
+}

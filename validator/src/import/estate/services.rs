@@ -70,6 +70,12 @@ impl<'a> ClusteredInstance<'a> {
             && (!self.may_run_on(node) || resources().any(is_barring_name))
     }
 
+    fn is_disabled_on(&self, node: &str) -> bool {
+        let mut services =
+            self.services.iter().filter_map(|name| self.inventory.get(ObjectKind::Service, &[node, name]));
+        services.any(|service| service.text_fact("start-type") == Some("Disabled"))
+    }
+
     /// Returns whether another node has a stand-alone instance whose services have the same names.
     fn has_namesake_on(&self, node: &str) -> bool {
         let engine = self.inventory.get(ObjectKind::Service, &[node, &self.services[0]]);
@@ -148,8 +154,7 @@ impl EstateBuilder<'_> {
                 .filter(|one| !one.has_namesake_on(node))
             {
                 // These two say why a node that is no possible owner must not simply become one.
-                let is_unfit = service.text_fact("start-type") == Some("Disabled")
-                    || instance.is_kept_off_for_its_version(node);
+                let is_unfit = instance.is_disabled_on(node) || instance.is_kept_off_for_its_version(node);
                 let is_listed = is_unfit || instance.may_run_on(node) && instance.is_worth_listing(name);
                 if !is_listed {
                     continue;

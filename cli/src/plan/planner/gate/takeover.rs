@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::{Gravity, MetObjection, Occasion, meaning_of_flaw};
-use callboard_validator::change::LiveCluster;
+use callboard_sim::model::ids::{GroupId, NodeId};
+use callboard_sim::model::version::SqlVersion;
+use callboard_validator::change::{LiveCluster, Setting, Software};
 
 use super::SafetyGate;
 use super::reasons::{OverridableBlocker, PlanUncertainty, PlanWarning, UnreadyTarget};
@@ -36,7 +38,8 @@ fn find_objections(step: &PlanStep) -> Vec<MetObjection> {
     let mut all = Vec::new();
     for (role, group) in estate.groups.pairs() {
         let owner = step.cluster_after().owner(&group.name).and_then(|name| before.node(name).ok());
-        if let Some(node) = owner.filter(|node| *node != world.groups[role].owner) {
+        let new_owner = owner.filter(|node| *node != world.groups[role].owner);
+        if let Some(node) = target_of_setup(step, role).or(new_owner) {
             all.extend(MetObjection::find(estate, world, role, node, Occasion::PlannedMove));
         }
     }
@@ -44,6 +47,16 @@ fn find_objections(step: &PlanStep) -> Vec<MetObjection> {
         all.extend(MetObjection::on_restart(estate, world, node));
     }
     all
+}
+
+/// Returns the node to which SQL Server Setup moves a role in a step, whether or not the role then starts there.
+fn target_of_setup(step: &PlanStep, role: GroupId) -> Option<NodeId> {
+    let change = step.last_change();
+    let Setting::Release(Software::SqlServer { node, instance: None }) = &change.setting else { return None };
+    let before = step.cluster_before();
+
+    let is_upgraded = before.clustered_instances_on(before.node(node).ok()?).contains(&role);
+    before.setup_moves_instance_to(role, SqlVersion::named(&change.to.to_string())?).filter(|_| is_upgraded)
 }
 
 struct Check<'a> {
