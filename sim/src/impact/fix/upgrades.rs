@@ -10,6 +10,7 @@
 use super::{Fix, Repair, is_primary};
 use crate::impact::cause::same_name;
 use crate::model::estate::Estate;
+use crate::model::flaw::Flaw;
 use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 
 /// A failover of a role to a node with a newer major version of SQL Server.
@@ -62,7 +63,9 @@ impl UpgradingFailover {
             Fix::Repair(repair) => self.needs_repair(estate, repair),
             Fix::StartType(..) | Fix::Install(..) => self.needs_to_start(estate, fix),
             Fix::RemoveFlaw(resource, flaw) => {
-                self.needs_to_start(estate, fix) || is_in_role(resource) && flaw.kind.stops_reconnect()
+                // A disk or an account is put right for all nodes at once.
+                let on_target = Fix::RemoveFlaw(*resource, Flaw { node: self.node, ..flaw.clone() });
+                self.needs_to_start(estate, &on_target) || is_in_role(resource) && flaw.kind.stops_reconnect()
             }
             Fix::Synchronous(changed) => self.involves(estate, *changed),
             Fix::ResetOwners(resource)

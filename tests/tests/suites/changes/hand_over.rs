@@ -214,15 +214,17 @@ fn each_document_of_the_ssis_plan_says_once_between_which_steps_not_to_stop() {
 fn an_ssis_resource_that_still_has_its_local_configuration_needs_no_override() {
     let estate = "tests/tests/fixtures/half-clustered-ssis/cluster.toml";
     for layout in ["same-role", "not-clustered"] {
-        let said = callboard_tests::callboard(&["plan", estate, "--change", "ssis", "--ssis", layout]);
+        let said = callboard(&["plan", estate, "--change", "ssis", "--ssis", layout]);
         assert!(said.out.starts_with("READY"), "{layout}: {}", said.out);
     }
 }
 
 #[test]
 fn apply_says_when_a_script_without_sql_is_too_long_for_configuration_manager() {
-    let small = Change::of("m2", "", "group = [{ name = 'Ops' }]");
-    for (change, is_too_long) in [(small, false), (callboard_tests::changes::clustering_ssis(), true)] {
+    for (new_roles, is_too_long) in [(1, false), (30, true)] {
+        let roles: String =
+            (0..new_roles).map(|number| format!("[[group]]\nname = 'Ops{number}'\n")).collect();
+        let change = Change::of("m2", "", &roles);
         change.plan("");
         let said = change.run("apply @plan.json --backend script -o @out");
         assert_eq!(change.read("out/apply.ps1").len() >= 50_000, is_too_long);
