@@ -62,16 +62,17 @@ function Stop-Timer($s) {
     $primaries = @($s.Results | Where-Object { $_.Is -eq 'PRIMARY' })
     for ($waited = 0; $waited -lt 60 * $StuckMinutes; $waited += 2) {
         $states = @($primaries | ForEach-Object { "$((Read-Health $_).State)" })
-        if ($states -contains '') { return Save-Time $s '{0} s, without the recovery of the databases' }
-        if (-not ($states -ne 'PRIMARY')) { return Save-Time $s '{0} s' }
+        if ($states -contains '') { return Save-Time $s '{0} s, without the recovery of the databases' $waited }
+        if (-not ($states -ne 'PRIMARY')) { return Save-Time $s '{0} s' $waited }
         Start-Sleep -Seconds 2
     }
-    Save-Time $s 'more than {0} s'
+    Save-Time $s 'more than {0} s' $waited
 }
 
-function Save-Time($s, [string]$Format) {
+function Save-Time($s, [string]$Format, [int]$Waited) {
     $seconds = Get-Age $Progress.Marks["began $($s.Id)"]
-    if ($seconds -ge 0) { $Progress.Marks["took $($s.Id)"] = $Format -f [int]$seconds }
+    $time = if ($seconds -ge 0) { $Format -f [int]$seconds } else { "at least $Waited s (the clock was set back)" }
+    $Progress.Marks["took $($s.Id)"] = $time
     Save-Mark
 }
 
@@ -80,6 +81,7 @@ function Complete-Test {
     $marks = $Progress.Marks
     if (-not $marks.finished) { $marks.finished = Get-Stamp; Save-Mark -Needed }
     $head = if ($Test.IsAborted) { 'UNDONE' } else { 'DONE' }
+    $head += $Run.Caveat
     if ($Test.HasRunOnce) { "$head. DR test $($marks.test) had already finished at $($marks.finished), so it did not run again." }
     else { "$head. DR test $($marks.test) finished at $($marks.finished). Every setting of the plan has its original value." }
     Get-Summary

@@ -28,7 +28,7 @@ function Compare-Point($Changes, $Settings, [int]$Point, [switch]$AllowHalfDone,
     # Lists the readings that do not fit the point.
     $hasWork = $Changes.IsWork -contains $true
     foreach ($setting in $Settings) {
-        if ($null -eq $setting.Now) { continue }
+        if ($null -eq $setting.Now -or $setting.IsExcused) { continue }
         $last = $next = $null
         foreach ($part in $setting.Course) { if ($part.Number -le $Point) { $last = $part } elseif (-not $next) { $next = $part } }
         # The last change that is made decides, unless there is none, or the next one makes the object anew.
@@ -44,6 +44,9 @@ function Compare-Point($Changes, $Settings, [int]$Point, [switch]$AllowHalfDone,
         [ordered]@{ setting = $setting.What; expected = $should; found = $setting.Now }
     }
 }
+
+# A failover is likelier than any other difference.
+function Measure-Distance([object[]]$Wrong, [object[]]$Settings) { $Wrong.Count + $Settings.Count * @(@($Wrong.setting) -notlike 'Owner node of *').Count }
 
 # Half-way between Up and Paused. The script can go on from there, and back.
 function Test-DrainFailed([string]$Now) { $Now -ceq 'Paused, drain Failed' }

@@ -7,6 +7,8 @@ $Progress = @{
     Confirmed = @{}        # conditions that you have confirmed in this run, each with the time
 }
 
+function Get-Stamp { (Get-Date).ToUniversalTime().ToString('u') }
+
 function Get-MarkFile { Join-Path $Folder "progress-$($Plan.Id.Substring(0, 12)).txt" }
 
 function Read-Mark($Changes) {

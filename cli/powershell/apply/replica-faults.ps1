@@ -5,8 +5,7 @@ function Find-Source([string]$Group, [string]$Server) {
     $rows = Get-TargetRow $Server 'SELECT g.name, s.primary_replica FROM sys.dm_hadr_availability_group_states s JOIN sys.availability_groups g ON g.group_id = s.group_id'
     $source = $primary = "$(($rows | Select-Name $Group).primary_replica)"
     if (Test-Same $primary $Server) {
-        $source = $null
-        foreach ($target in $Plan.Targets) { if ($target.Group -eq $Group -and $target.Server -ne $Server) { $source = $target.Server } }
+        $source = ($Plan.Targets | Where-Object { $_.Group -eq $Group -and $_.Server -ne $Server } | Select-Object -First 1).Server
     }
     if (-not $source) { throw "$Group has no primary to compare with." }
     $primary, $source
@@ -19,7 +18,8 @@ function Get-NetworkAccount([string]$Server) {
     if ($account -match '^(NT[ -].*\\|LocalSystem$)') { "$($Server.Split('\')[0])`$" } else { $account }
 }
 
-function Get-ShortAccount([string]$Account) { $Account -replace '^.*\\|@.*$' }
+# A service may name a managed account without its final $.
+function Get-ShortAccount([string]$Account) { $Account -replace '^.*\\|@.*$' -replace '\$$' }
 
 function Find-ConnectFault([string]$Group, [string]$Server) {
     # An open connection stays without the permission, so the state of a replica shows this only after a restart.
@@ -37,6 +37,7 @@ function Find-ConnectFault([string]$Group, [string]$Server) {
         $endpoint = Get-TargetRow $own 'SELECT name, connection_auth_desc FROM sys.database_mirroring_endpoints'
         if ($endpoint.connection_auth_desc -match 'CERTIFICATE') { continue }
         if (@($admitted.type) -match '[GR]' -or (Test-Hidden $own 'login')) { throw "A server role or a Windows group may give it to $guest." }
+        if ($accounts -like '*@*') { throw "The login of $(@($accounts -like '*@*')[0]) may have another name." }
         $login = Format-SqlName $guest
         $create = if (-not (Get-ServerObject $own 'login')[$guest]) { " CREATE LOGIN $login FROM WINDOWS;" }
         $command = if ($guest -match '^[^.]+\\') { "On ${own}: $create GRANT CONNECT ON ENDPOINT::$(Format-SqlName $endpoint.name) TO $login;" }
@@ -105,25 +106,27 @@ function Test-OwnLogin([hashtable]$Login) {
 }
 
 function Get-Usage([string]$Primary, [string]$Group, [string]$Kind) {
-    # Used: the names of the jobs that have a step in the group's databases, or the SIDs of their users and sessions.
+    # Used: the names of the enabled jobs that have a step in the group's databases, or the SIDs of their users and sessions.
+    # Mapped: the SIDs of their users and owners.
     $ofGroup = "JOIN sys.availability_replicas r ON r.replica_id = d.replica_id
         JOIN sys.availability_groups g ON g.group_id = r.group_id WHERE g.name = $(Format-SqlText $Group)"
     $databases = @(Get-TargetRow $Primary "SELECT d.name, HAS_DBACCESS(d.name) AS is_open FROM sys.databases d $ofGroup")
     $open = @($databases | Where-Object { $Kind -eq 'job' -or "$($_.is_open)" -eq '1' })
-    $queries = if ($Kind -eq 'job') {
-        "SELECT j.name AS id FROM msdb.dbo.sysjobs j JOIN msdb.dbo.sysjobsteps s ON s.job_id = j.job_id AND s.subsystem = 'TSQL'
-            JOIN sys.databases d ON d.name = s.database_name COLLATE DATABASE_DEFAULT $ofGroup"
+    $isComplete = $open.Count -gt 0 -and $open.Count -eq $databases.Count
+    if ($Kind -eq 'job') {
+        $jobs = Get-TargetRow $Primary "SELECT j.name FROM msdb.dbo.sysjobs j JOIN msdb.dbo.sysjobsteps s ON s.job_id = j.job_id AND s.subsystem = 'TSQL'
+            JOIN sys.databases d ON d.name = s.database_name COLLATE DATABASE_DEFAULT $ofGroup AND j.enabled = 1"
+        return @{ Used = @($jobs | ForEach-Object { $_.name }); IsComplete = $isComplete }
     }
-    else {
-        "SELECT CONVERT(varchar(172), s.original_security_id, 1) AS id FROM sys.dm_exec_sessions s JOIN sys.databases d ON d.database_id = s.database_id
-            $ofGroup AND s.is_user_process = 1 AND ISNULL(s.program_name, '') NOT LIKE '%Management Studio%'
-            AND ISNULL(s.program_name, '') NOT LIKE 'SQLAgent%' AND ISNULL(s.program_name, '') NOT LIKE 'azdata%'"
-        foreach ($database in $open) {
-            "SELECT CONVERT(varchar(172), sid, 1) AS id FROM $(Format-SqlName $database.name).sys.database_principals WHERE authentication_type NOT IN (0, 2) AND name <> 'dbo'"
-        }
-    }
-    $used = @($queries | ForEach-Object { Get-TargetRow $Primary $_ } | ForEach-Object { "$($_.id)" })
-    @{ Used = $used; IsComplete = $open.Count -gt 0 -and $open.Count -eq $databases.Count }
+
+    $sessions = @(Get-TargetRow $Primary "SELECT CONVERT(varchar(172), s.original_security_id, 1) AS id FROM sys.dm_exec_sessions s
+        JOIN sys.databases d ON d.database_id = s.database_id $ofGroup AND s.is_user_process = 1 AND ISNULL(s.program_name, '') NOT LIKE '%Management Studio%'
+        AND ISNULL(s.program_name, '') NOT LIKE 'SQLAgent%' AND ISNULL(s.program_name, '') NOT LIKE 'azdata%'")
+    $users = @(foreach ($database in $open) {
+            Get-TargetRow $Primary "SELECT name, CONVERT(varchar(172), sid, 1) AS id FROM $(Format-SqlName $database.name).sys.database_principals WHERE authentication_type NOT IN (0, 2)"
+        })
+    $used = $sessions + @($users | Where-Object { $_.name -ne 'dbo' })
+    @{ Used = @($used | ForEach-Object { "$($_.id)" }); Mapped = @($users | ForEach-Object { "$($_.id)" }); IsComplete = $isComplete }
 }
 
 function Compare-ServerObject([hashtable]$Wanted, [hashtable]$Found, [string]$Kind) {
@@ -138,7 +141,24 @@ function Compare-ServerObject([hashtable]$Wanted, [hashtable]$Found, [string]$Ki
     }
 }
 
-function Find-ObjectFault([string]$Group, [string]$Server, [string]$Kind, [string[]]$Needed, [string[]]$Approved) {
+function Test-HarmlessSid([hashtable]$Login, [hashtable]$Copy, [hashtable]$Usage) {
+    # The right SID is that of the database user. A SQL login without one, such as a sysadmin, logs on by its name.
+    $Usage.Mapped -contains $Copy.Id -or ($Usage.IsComplete -and $Usage.Mapped -notcontains $Login.Id -and -not $Login.Name.Contains('\'))
+}
+
+function Test-ReportingLogin([string]$Group, [string]$Source, [string]$Name, [bool]$IsAtHome) {
+    # True for a login that only a readable asynchronous replica had before the group moved there. The failback does not need it.
+    $key = "reporting $([uri]::EscapeDataString("$Group $Name"))"
+    if ($IsAtHome -and @(Get-TargetRow $Source "SELECT r.replica_id FROM sys.availability_replicas r JOIN sys.availability_groups g ON g.group_id = r.group_id
+            WHERE g.name = $(Format-SqlText $Group) AND r.replica_server_name = $(Format-SqlText $Source)
+            AND r.availability_mode_desc = 'ASYNCHRONOUS_COMMIT' AND r.secondary_role_allow_connections_desc <> 'NO'").Count -gt 0) {
+        $Progress.Marks[$key] = $Source
+    }
+    Test-Same $Progress.Marks[$key] $Source
+}
+
+function Find-ObjectFault([string]$Group, [string]$Server, [string]$Kind, [string[]]$Needed, [string[]]$Approved, [string[]]$RightSid) {
+    # The plan has decided on the objects that it names. For a login in $RightSid, another replica is the one with the wrong SID.
     $found = Get-ServerObject $Server $Kind
     $primary, $source = Find-Source $Group $Server
     $wanted = Get-ServerObject $source $Kind
@@ -146,13 +166,21 @@ function Find-ObjectFault([string]$Group, [string]$Server, [string]$Kind, [strin
     $usage = $null
     foreach ($object in Compare-ServerObject $wanted $found $Kind | Where-Object { $Approved -notcontains $_.Name } | Sort-Object -Property { $_.Name }) {
         $name = $object.Name
-        if ($Needed -notcontains $name) {
-            if ($Kind -notin 'login', 'job') { continue }
-            if (-not $usage) { $usage = Get-Usage $primary $Group $Kind }
-            $isUsed = $usage.Used -contains $(if ($Kind -eq 'login') { $object.Id } else { $name })
-            if (-not $isUsed -and -not $usage.IsComplete) { $unseen += $name }
-            if (-not $isUsed) { continue }
+        $isOpen = $Needed -notcontains $name
+        if ($isOpen -and $Kind -notin 'login', 'job') { continue }
+        $hasOtherSid = $object.Difference -eq 'has a different SID'
+        if (-not $usage -and ($isOpen -or $hasOtherSid)) { $usage = Get-Usage $primary $Group $Kind }
+
+        if ($hasOtherSid -and ((Test-HarmlessSid $object $found[$name] $usage) -or ($RightSid -contains $name -and $usage.Mapped -notcontains $object.Id))) {
+            if (-not $found[$name].IsDisabled) { continue }
+            $object.Difference = 'is disabled'
         }
+        if ($isOpen) {
+            $isUsed = if ($Kind -eq 'job') { $usage.Used -contains $name } else { $usage.Used -contains $object.Id -or $usage.Used -contains $found[$name].Id }
+            if (-not $isUsed -and -not $usage.IsComplete) { $unseen += $name }
+            if (-not $isUsed -or ($Kind -eq 'login' -and (Test-ReportingLogin $Group $source $name ($primary -ne $source)))) { continue }
+        }
+
         $problem = "the $Kind $name $($object.Difference) on $Server, and $Group needs it"
         if ($object.Difference -eq 'is disabled') { New-Fault $problem 'enable it' "On ${Server}:  ALTER LOGIN $(Format-SqlName $name) ENABLE;" }
         elseif (Test-Hidden $Server $Kind) { $unseen += $name }

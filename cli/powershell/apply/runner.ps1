@@ -49,6 +49,8 @@ $Preview = $WhatIfPreference; $WhatIfPreference = $false
 $Confirmation = $ConfirmPreference; $ConfirmPreference = 'None'
 $File = ".\$($MyInvocation.MyCommand.Name)"
 $Folder = $PSScriptRoot
+if ($Folder -and $Folder -ne $PWD.ProviderPath) { $File = $PSCommandPath }
+if ($File -match '[^\w.:\\/-]') { $File = "& '$($File -replace '[''\u2018-\u201B]', '$0$0')'" }
 $Switches = $PSBoundParameters.Keys | ForEach-Object { "-${_}:$($PSBoundParameters[$_] -join ',')" -replace ':True$' }
 $Changes = @($Steps | ForEach-Object { $_.Changes })
 
@@ -66,7 +68,15 @@ $Run = @{
     Details     = @()           # lines that follow the reason in the last message
     Readings    = @{}           # shared by the targets that are checked together
     Kept        = @()           # lines about the changes that -Undo leaves in place
+    Faults      = @()           # lines about faults that do not stop this run
     Notes       = @()           # lines at its end
+    IsRead      = $false        # true once the settings were read
+    IsDeferred  = $false        # true while the checks of later steps wait for a step that restores something
+    IsStranded  = $false        # true if a role cannot go where the plan needs it
+    IsEnding    = $false        # true during the final checks
+    HasHistory  = $false        # true if the log shows changes that were not rolled back
+    Ended       = ''            # when an earlier run finished the plan
+    Caveat      = ''            # the clause after DONE, if the cluster cannot fail over
 }
 
 $Result = [ordered]@{
@@ -85,19 +95,33 @@ foreach ($s in $Steps) {
 function Invoke-Plan {
     Write-Log "Started: $File $Switches (callboard $($Plan.Release), plan $($Plan.Id))"
     if ($Plan.Refusal) { throw $Plan.Refusal }
-    Assert-Place
-    $settings = @((New-SettingTable $Changes).Values)
-    if ($Plan.HasWork -or $Plan.IsFix) { Read-Mark $Changes }
+    Read-Log
+    if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage') {
+        Stop-Run 2 'This server restricts scripts (Constrained Language Mode). Sign this file with a certificate that the server trusts.'
+    }
+    $settings = $Run.Settings = @((New-SettingTable $Changes).Values)
+    if ($Plan.HasWayOut -or $Plan.IsFix) { Read-Mark $Changes }
     if ($Plan.IsDrTest) { Open-Test }
-    if ($Plan.IsFix) { Skip-Repaired $settings; $settings = @((New-SettingTable $Changes).Values) }
+    if ($Plan.HasWayOut) { Open-Record }
+    Assert-Place
+
+    if ($Plan.IsFix) { Skip-Repaired $settings; $settings = $Run.Settings = @((New-SettingTable $Changes).Values) }
     $made = $Run.Position = $Result.changes_made = Find-Position $settings
+    if ($Changes | Where-Object { $_.Number -gt $made -and -not $_.IsRepaired }) { $Run.Ended = '' }
+    if ($Plan.HasWayOut) { Save-Position }
+    if ($Plan.HasWayOut -and -not $made -and -not $Undo -and (Test-AllUpdated)) { return Complete-NeedlessPatch }
     if ($Plan.IsDrTest) { Register-Test $made }
     $Run.IsWithin = $Plan.HasWork -and (Test-Partly $Changes[$made])
     $Run.Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
     $Run.Current = $Steps[[Math]::Min($Run.Standing, $Steps.Count - 1)]
+
     if ($Undo) { Assert-Rollback $made }
-    if ($Plan.Targets) { Assert-Course $made }
-    if (-not $Undo) { Assert-Ready $settings $made }
+    if ($Plan.HasWayOut) { Assert-Course $made }
+    elseif (-not $Undo -and $made -lt $Changes.Count) {
+        if ($Plan.HasHazards) { Assert-Placement $Steps -IsEarly }
+    }
+    if (-not $Undo) { Assert-Ready $made }
+    if ($Run.Ended -and -not $Undo) { Say "This plan had already finished at $($Run.Ended)." }
     Say $Plan.Title
     if ($Preview -and -not $Undo) { foreach ($line in $Plan.Summary) { Say $line } }
     $checked = if ($Plan.Cluster) { 'as the plan expects it' } else { 'and its objects match the plan, which names no cluster' }
@@ -112,32 +136,37 @@ function Invoke-Plan {
     foreach ($s in $order) {
         if ($Undo) { $due = @($s.Changes | Where-Object { $_.Number -le $made } | Sort-Object -Property { $_.Number } -Descending) }
         else { $due = @($s.Changes | Where-Object { $_.Number -gt $made }) }
-        if ($due | Where-Object { -not $_.IsRepaired }) {
+        if (($due | Where-Object { -not $_.IsRepaired }) -and -not ($Plan.HasWayOut -and (Skip-Step $s))) {
             Invoke-Step $s $due
             if ($Step) { break }
         }
         else {
             if (-not $Undo) { $Result.steps[$s.Id - 1].outcome = 'already' }
             if ($due -and -not $Preview) { $Run.Position, $Run.Standing = $due[-1].Number, $s.Id | ForEach-Object { $_ - [int][bool]$Undo } }
+            if ($Plan.HasWayOut -and $due) { Save-Position }
         }
     }
-    if ($Preview) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan $settings }
+    if ($Preview) { Write-End "This was a preview. Nothing was changed.$(Format-Ended)" } else { Complete-Plan $settings }
 }
 
-function Assert-Ready($Settings, [int]$Made) {
-    $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql -and $_.Course[-1].Number -gt $Made })
-    if ($unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
+function Assert-Ready([int]$Made) {
     $isStart = -not ($Changes | Where-Object { $_.Number -le $Made -and -not $_.IsRepaired })
     if ($Plan.HasWork -and $Made -lt $Changes.Count) { Assert-SqlAccess -IsStart:$isStart }
     if ($Plan.HasWork) { Assert-Signoff $Made; Assert-Confirmed $Changes $Made }
-    $needs = @($Plan.Needs | Where-Object { -not $_.OnlyAtStart -or ($isStart -and -not $Run.IsWithin) })
-    if ($Made -lt $Changes.Count) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' 'start' -IsStart }
+    if ($Made -lt $Changes.Count -and ($isStart -or -not $Run.IsDeferred)) { Assert-Need $Made -IsStart:($isStart -and -not $Run.IsWithin) }
     if ($Made -gt 0 -and $Changes[$Made - 1].Resumable) { Resume-Change $Changes[$Made - 1] }
+
     # The last run may have been killed between the last change of a step and the check of its results.
     $last = $Steps | Where-Object { $_.Changes[-1].Number -eq $Made }
-    if (-not $last -or $Run.IsWithin) { return }
+    if (-not $last -or $Run.IsWithin -or ($Plan.HasWork -and (Test-CommitModeReset))) { return }
     $Run.Current = $last
     Assert-Fact $last.Results 3 "Step $($last.Id) did not have the expected result." "after step $($last.Id)" -IsResult
+}
+
+function Assert-Need([int]$Made, [switch]$IsStart) {
+    $unknown = @($Run.Settings | Where-Object { $_.Problem -and -not $_.IsSql -and $_.Course[-1].Number -gt $Made })
+    if ($unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
+    Assert-Fact @($Plan.Needs | Where-Object { $IsStart -or -not $_.OnlyAtStart }) 3 'The cluster is not ready for this plan.' 'start' -IsStart
 }
 
 function Assert-Rollback([int]$Made) {
@@ -153,22 +182,24 @@ function Invoke-Step($s, $Due) {
     $Run.Current = $s
     $Run.Standing = if ($Undo) { $s.Id } else { $s.Id - 1 }
     $report = $Result.steps[$s.Id - 1]
-    $start = Get-Date
+    $start = (Get-Date).ToUniversalTime()
     $about = if ($Undo -or $s.ByPerson) { '' } else { " (about $($s.Seconds) s)" }
     Say "$(Get-Date -Format 'HH:mm:ss')  $(Get-Title)$about"
 
     if ($Undo -and $s.NoWayBack) { Stop-Run 1 "This step cannot be rolled back: $($s.NoWayBack)." }
     if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
+    if ($Plan.HasWayOut) { Enter-Step $s }
     # A step that has begun no longer meets its conditions. A preview makes none of the changes that later ones rely on.
     $isBegun = ($s.Changes | Where-Object { -not $_.IsRepaired -and $Due -notcontains $_ }) -or ($Plan.HasWork -and (Test-Doubtful $Due[0]))
     $isCurrent = -not ($Preview -and $Result.changed)
-    if ($Plan.Targets -and $isCurrent) { Assert-Placement $s }
+    if ($Plan.HasHazards -and $isCurrent) { Assert-Placement $s }
     if (-not $isBegun -and $isCurrent) {
         $facts = if ($Undo) { $s.UndoRequires } else { $s.Requires }
         Assert-Fact $facts 3 "The cluster does not meet the conditions for step $($s.Id)." "for step $($s.Id)"
     }
-    if ($Plan.Targets -and $isCurrent) { Assert-Target $s }      # last, because the conditions may wait for hours
+    if ($Plan.HasMoves -and $isCurrent) { Assert-Target $s }      # last, because the conditions may wait for hours
     if (-not $isBegun -and $StopBefore -split ',' -contains $s.Id) { $Result.stopped_before = $s.Id; Stop-Run 3 'This step was held back.' }
+    if ($Plan.HasWork -and -not $s.IsPause -and -not (Test-Restoring $s)) { Set-ModeAgain $s }
     if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
     $isTimed = $s.IsMove -and -not $Undo -and -not $Preview
     if ($isTimed) { Start-Timer $s }
@@ -178,6 +209,7 @@ function Invoke-Step($s, $Due) {
         # A change with neither goes away together with the object that it belongs to.
         if ($way.Command -or $way.Work) { Invoke-Change $change $way $report }
         if (-not $Preview) { $Run.Position = $change.Number - [int][bool]$Undo; $Run.IsWithin = $false }
+        if ($Plan.HasWayOut) { Save-Position }
     }
     if ($isTimed) { Stop-Timer $s }
     if (-not $Preview -and -not $Undo) {
@@ -185,7 +217,7 @@ function Invoke-Step($s, $Due) {
         Assert-Fact $s.Results 1 'The commands succeeded, but the result is not as planned.' "after step $($s.Id)" -IsResult
     }
     if (-not $Preview) { $report.outcome = if ($Undo) { 'undone' } else { 'done' } }
-    $report.seconds = [int]((Get-Date) - $start).TotalSeconds
+    $report.seconds = [Math]::Max(0, [int]((Get-Date).ToUniversalTime() - $start).TotalSeconds)      # The clock may have been set back.
     $Run.Standing = if ($Undo) { $s.Id - 1 } else { $s.Id }
 }
 
@@ -250,9 +282,6 @@ function Set-Setting($Change, $Way) {
 # ---- Is this the right place, and how far has the plan got? ------------------
 
 function Assert-Place {
-    if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage') {
-        Stop-Run 2 'This server restricts scripts (Constrained Language Mode). Sign this file with a certificate that the server trusts.'
-    }
     if (-not (Get-Service -Name 'ClusSvc' -ErrorAction SilentlyContinue | Where-Object { [string]$_.Status -eq 'Running' })) {
         Stop-Run 2 "The Cluster service is not running on ${env:COMPUTERNAME}. Run this file on a node of the cluster $($Plan.Cluster)."
     }
@@ -286,24 +315,23 @@ function Read-All($Settings) {
 function Find-Position($Settings) {
     # Returns how many changes are made. Ends the run if the cluster fits no point of the plan.
     Read-All $Settings
+    $Run.IsRead = $true
+    if ($Plan.HasWayOut) { Skip-UpdatedNode }
     $fitting = @()
-    $nearest = $null
+    $least = $null
     foreach ($point in $Run.Earliest..$Changes.Count) {
         $wrong = @(Compare-Point $Changes $Settings $point -AllowHalfDone -AllowFailedDrain)
-        # A failover is likelier than any other difference.
-        $distance = $wrong.Count + $Settings.Count * @(@($wrong.setting) -notlike 'Owner node of *').Count
-        if ($wrong.Count -eq 0) { $fitting += $point }
-        elseif ($null -eq $nearest -or $distance -lt $least) { $nearest = $wrong; $least = $distance; $closest = $point }
+        $distance = if ($wrong) { Measure-Distance $wrong $Settings } else { $fitting += $point; 0 }
+        if ($null -eq $least -or $distance -lt $least) { $Result.differences = $wrong; $least = $distance; $Run.Nearest = $point }
     }
-    if ($fitting.Count -eq 0) {
-        $Result.differences = $nearest
-        $Run.Nearest = $closest
-        $Run.Details = 'An earlier run may have made some of the changes. If a node is restarting, wait until it is back.'
-        Stop-Run 3 'The cluster does not match any stage of this plan.'
-    }
+    if ($Plan.HasWayOut -and $fitting.Count -eq 0) { $fitting = @(Resolve-Position $Settings) }
+    if ($fitting.Count -eq 0) { Stop-Run 3 'The cluster does not match any stage of this plan.' }
+    $Result.differences = @()
+
     if ($Plan.IsDrTest) { $fitting = @(Select-TestPoint $fitting) }
     $best = @(if ($Plan.HasWork) { Select-Position $Changes $fitting } else { $fitting })
     $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql })
+    if ($Plan.HasWayOut) { $best = @(Select-RecordedPoint $best $unknown) }
     if ($best.Count -gt 1 -and $unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
     if ($Plan.IsFix) { $best = @(Select-PastRepair $best) }
     # If several still fit, as after a failed drain, the changes in doubt are made again, or rolled back.
@@ -348,22 +376,28 @@ function Complete-Plan($Settings) {
 
     if ($Plan.HasWork) { Add-Unverified $Changes }
     $unchecked = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql } | ForEach-Object { "Not checked. $($_.Problem)" })
+    $Run.IsEnding = $true
     if ($standing -eq 0) {
         Assert-Fact $Plan.UndoProofs 1 'All steps are rolled back, but the cluster is not in its original state.' 'at the end'
         $lost = @($Steps | ForEach-Object { $_.NotRestored } | Where-Object { $_ } | ForEach-Object { "Not restored, if its step ran: $_." })
         if ($Plan.IsFix) { Clear-Own }
         if ($Plan.HasWork) { Add-Copy }
-        $head = if (-not $Run.Kept) { 'UNDONE. Every setting of the plan has its original value.' }
+        if ($Plan.HasWayOut) { Add-Readiness }
+        $head = if (-not $Run.Kept) { "UNDONE$($Run.Caveat). Every setting of the plan has its original value." }
         else { 'NOT FULLY ROLLED BACK. What a person has changed stays. Every other setting has its original value.' }
+        if ($Plan.HasWayOut -and $Deviations.HasLeftOut) { $head = Get-LeftOutEnd; $unchecked = @() }
         return Write-End (@($head) + $Run.Kept + (Get-Summary) + $lost + $unchecked)
     }
     if ($standing -lt $Steps.Count) {
         $next = if ($Undo) { $Steps[$standing - 1] } else { $Steps[$standing] }
-        return Write-End "Done up to step $standing of $($Steps.Count). $(Get-Standing)", (Get-Summary), "The same command continues with step $($next.Id): $($next.Title)"
+        $lines = @("Done up to step $standing of $($Steps.Count). $(Get-Standing)") + (Get-Summary) + @(Format-Changed @(Find-Changed -AsPlanned) 10)
+        return Write-End ($lines + "The same command continues with step $($next.Id): $($next.Title)")
     }
     Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.' 'at the end'
+    if ($Plan.HasWayOut) { Add-Readiness }
     if ($Plan.IsDrTest) { return Write-End (@(Complete-Test) + $unchecked) }
-    $lines = @("DONE. $(Get-Standing)") + (Get-Summary)
+    if ($Plan.HasWayOut) { Save-End }
+    $lines = @("DONE$($Run.Caveat).$(Format-Ended) $(Get-Standing)") + (Get-Summary)
     if (-not $Steps[-1].NoWayBack) { $lines += Get-Rollback }
     Write-End ($lines + $unchecked)
 }
@@ -382,30 +416,98 @@ function Test-OldFault($Difference) {
 }
 
 function Write-Stop([string]$Why) {
+    $isLocated = $null -ne $Result.changes_made
+    if (-not $isLocated) { $Run.Position = [Math]::Max($Run.Position, $Run.Nearest) }
+    $isTurn = $Result.exit -eq 3010
+    $isStarted = $Result.exit -notin 2, 3 -or $Run.Began -or $Run.Position -or $Run.IsWithin
+
     $lines = @($Why) + @($Run.Details | Where-Object { $_ })
-    $advice = 'Correct this and run the same command again, or make a new plan.'
+    $first = if ($isTurn) { 'do this' } elseif ($Result.stopped_before) { 'make sure that the step may run' } else { 'fix the cause above' }
+    $next = @("To continue:      $first, then run: $(Format-Call -IsUndo:$Undo -IsRepeat)")
     foreach ($d in $Result.differences) {
         $expected = "should be '$($d.expected)'"
-        if (Test-OldFault $d) { $expected = "was '$($d.expected)' when the plan was made"; $advice = 'Make a new plan.' }
+        if (Test-OldFault $d) { $expected = "was '$($d.expected)' when the plan was made"; $next = @('Make a new plan.') }
         $lines += "  $($d.setting): $expected, is '$($d.found)'"
     }
-    if ($Plan.Targets) { try { $lines += @(Get-WayBack) } catch { $lines += "Cannot read the way back: $_" } }
-    $state = @(Get-Summary) + "Now:              $(Get-Standing)"
-    if (($Run.Began -or $Run.Position) -and ($Result.exit -ne 3010 -or $Plan.IsDrTest)) { $state += Get-Placement }
-    if ($Result.exit -in 2, 3) {
-        if (-not $Undo) { $state += Get-Rollback }
-        if ($Result.differences.Count -gt 0) { $lines += $advice }
-        $lines = if ($Run.Began -or $Run.Position) { @("STOPPED. $(Get-Title)") + $lines + $state } else { @('NOT STARTED. Nothing was changed in this run.') + $lines }
-        return Write-End ($lines + 'checklist.md has the same steps as a manual procedure.')
+    if ($Result.differences -and $Result.exit -eq 3 -and $next -like 'To *') {
+        $next += "                  Or make a new plan$(if ($isStarted) { ', which will not restore what this one has changed' })."
     }
-    $forward = "To go forward:    $File"
-    if ($Undo -and $Run.Current.NoWayBack) { return Write-End (@("STOPPED. $(Get-Title)") + $lines + $state + $forward) }
-    if ($Run.Current.NoReturn -and $Run.Standing -lt $Run.Current.Id) { $lines += "This step is the point of no return: $($Run.Current.NoWayBack)." }
-    $head, $first = if ($Result.exit -eq 3010) { 'YOUR TURN', 'do this' } else { 'STOPPED', 'fix the cause' }
+    if ($Run.Current.NoReturn -and $isLocated -and $Run.Standing -lt $Run.Current.Id) { $lines += "This step is the point of no return: $($Run.Current.NoWayBack)." }
     # The usual cause is that of a command that fails, not of a check.
-    if ($head -eq 'STOPPED' -and $Run.IsWithin) { $lines += "Usual cause:      $($Run.Current.Risk)" }
-    $next = "To continue:      $first, then run the same command again. It resumes where it stopped."
-    Write-End (@("$head. $(Get-Title)") + $lines + $state + $next + $(if ($Undo) { $forward } else { Get-Rollback }))
+    if ($Result.exit -eq 1 -and $Run.IsWithin) { $lines += "Usual cause:      $($Run.Current.Risk)" }
+    if ($Undo -and $isLocated -and $Run.Current.NoWayBack) { $next = @() }
+    $summary = @(Get-Summary)
+
+    # The readers take an exit code as the order to stop. One that fails here must not hide the reason for the stop.
+    $exit, $Result.exit = $Result.exit, 0
+    try {
+        if ($Plan.Targets) { $lines += @(Get-WayBack) }
+        if ($Plan.HasWayOut -and $Run.IsRead) { $lines += @(Find-LostVoter | Where-Object { -not ($lines -like "*$($_.Problem).") } | ForEach-Object { Format-Fault $_ }) }
+    }
+    catch { $lines += "Cannot read the way back: $_" }
+    if ($isStarted) {
+        $lines += $summary + "Now:              $(Get-Standing)"
+        if ($Run.IsRead -and (-not $isTurn -or $Plan.IsDrTest)) { $lines += Get-Placement }
+        $changed = @(Find-Changed -AsPlanned:$isTurn)
+        $lines += @(Format-Changed $changed $(if ($isTurn) { 10 } else { $changed.Count }))
+        try {
+            $next += @(Get-OtherWay $isLocated $isTurn)
+            if ($Plan.HasWayOut -and -not $isTurn) { $next += @(Get-WayOut $changed) }
+        }
+        catch { $next += "Cannot read the way back: $_" }
+    }
+    $Result.exit = $exit
+
+    $head = if ($isTurn) { "YOUR TURN. $(Get-Title)" }
+    elseif ($isStarted -and $isLocated) { "STOPPED. $(Get-Title)" }
+    elseif ($isStarted -or ($Run.HasHistory -and -not $Run.IsRead)) { 'STOPPED. Earlier changes of this plan are still in effect.' }
+    else { 'NOT STARTED. Nothing was changed in this run.' }
+    if ($exit -in 2, 3) { $next += 'checklist.md has the same steps as a manual procedure, and the commands that roll back each one.' }
+    Write-End (@("$head$(Format-Ended)") + $lines + $next)
+}
+
+function Format-Ended { if ($Run.Ended -and -not $Undo) { " This plan had already finished at $($Run.Ended)." } }
+
+function Format-Call([switch]$IsUndo, [switch]$IsRepeat) {
+    # A complete command for this script. With -IsRepeat, it continues this run.
+    $kept = if ($IsRepeat) { 'RunSql|Step|WhatIf|WaitMinutes|TestRun' } else { 'RunSql' }
+    if ($IsRepeat -and -not $Result.stopped_before) { $kept += '|StopBefore' }
+    $words = @($File; if ($IsUndo) { '-Undo' }; @($Switches) -match "^-($kept)(:[\d,]+)?$" -replace ':', ' ')
+    if ($Plan.HasWork -and $IsRepeat -and $Progress.Marks.asked) { $words += '-Done' }
+    $words -join ' '
+}
+
+function Find-Changed([switch]$AsPlanned) {
+    # The settings of the plan that no longer have their original value. With -AsPlanned, none is read again.
+    foreach ($setting in $Run.Settings | Where-Object { $_ -and $_.Course[0].From -and -not $_.IsPassedOver }) {
+        $setting.Planned = ($setting.Course | Where-Object { $_.Number -le $Run.Position } | Select-Object -Last 1).To
+        $isAhead = $setting.Course[0].Number -gt $Run.Position + [int][bool]$Run.IsWithin
+        if ($isAhead -and ($AsPlanned -or $setting.Course.To -notcontains $setting.Now)) { continue }
+        if (-not $AsPlanned) { $setting.Now = if ($Run.IsRead) { try { Read-Setting $setting } catch { $null } } }
+        elseif (-not $setting.IsExcused) { $setting.Now = $setting.Planned }
+        # A node that is down does not show whether it is paused.
+        if ($setting.Now -eq 'Down' -and $setting.Planned -ne 'Down') { $setting.Now = $null }
+        $value = if ($setting.Now) { $setting.Now } else { $setting.Planned }
+        if ($value -and -not (Test-Same $value $setting.Course[0].From)) { $setting }
+    }
+}
+
+function Format-Changed([hashtable[]]$Changed, [int]$Most = $Changed.Count) {
+    foreach ($setting in $Changed | Select-Object -First $Most) {
+        $first = $setting.Course[0]
+        $now = if ($setting.Now) { "is $($setting.Now)" } else { "was last set to $($setting.Planned)" }
+        "Changed:          $(if ($first.Shows) { $first.Shows } elseif ($first.IsSecret) { $first.What } else { "$($first.What) $now, and was $($first.From)" })."
+    }
+    if ($Changed.Count -gt $Most) { "Changed:          $($Changed.Count - $Most) more settings." }
+    if ($Plan.HasWork) { Get-ConfirmedWork }
+}
+
+function Get-OtherWay([bool]$IsLocated, [bool]$IsTurn) {
+    # The command for the opposite direction, with what it needs first.
+    $cause = 'fix the cause above'
+    if (-not $Undo) { return Get-Rollback $(if (-not $IsLocated -and -not $IsTurn) { $cause } elseif ($Plan.HasWayOut) { Get-RollbackLimit }) }
+    $isFree = $IsTurn -or ($IsLocated -and $Run.Current.NoWayBack -and -not ($Plan.HasWayOut -and (Find-LostVoter)))
+    if ($Run.Position -lt $Changes.Count) { "To go forward:    $(if (-not $isFree) { "$cause, then run: " })$(Format-Call)" }
 }
 
 function Get-Placement {
@@ -415,7 +517,6 @@ function Get-Placement {
             ForEach-Object { "Roles:            $($_.Name): $($_.Group.Name -join ', ')" }
     }
     catch { 'Roles:            the cluster does not answer.' }
-    if ($Plan.HasWork) { Get-ChangedMode }
 }
 
 function Get-Summary {
@@ -431,16 +532,20 @@ function Get-Summary {
     }
 }
 
-function Get-Rollback {
+function Get-Rollback([string]$First) {
     $begun = @($Steps | Where-Object { $_.Changes[0].Number -le $Run.Position })
     $passed = $begun | Where-Object { $_.NoReturn } | Select-Object -Last 1
     if ($passed) { return "No rollback:      step $($passed.Id) was the point of no return." }
     $last = $begun | Where-Object { $_.NoWayBack } | Select-Object -Last 1
-    "To roll back:     $File -Undo$(if ($last) { ". It stops at step $($last.Id), which cannot be rolled back." })"
+    if ($last -and $last -eq $begun[-1] -and -not $Run.IsWithin) { return "No rollback:      step $($last.Id) cannot be rolled back." }
+    # After the application test of a DR test, the remaining steps are the rollback.
+    if ($begun.IsPause -contains $true) { return }
+    "To roll back:     $(if ($First) { "$First, then run: " })$(Format-Call -IsUndo)"
+    if ($last) { "                  It stops at step $($last.Id), which cannot be rolled back." }
 }
 
 function Write-End([string[]]$Lines) {
-    $Lines += @($Run.Notes | Select-Object -Unique)
+    $Lines += $Run.Faults + @($Run.Notes | Select-Object -Unique)
     if ($Plan.HasWork) { $Lines += @(Get-SqlNote) }
     if ($Plan.Override) { $Lines += "The plan was blocked, and that was overridden: $($Plan.Override)" }
     Say ''
@@ -482,10 +587,23 @@ function Say([string]$Line, [switch]$NoLog) {
     if ($Line -and -not $NoLog) { Write-Log $Line.Trim() }
 }
 
+function Get-LogFile { Join-Path $Folder "apply-$($Plan.Id.Substring(0, 12)).log" }
+
+function Read-Log {
+    # Learns from the last change or result in the log whether the plan has begun, and when it finished.
+    try {
+        $last = @(Get-Content -LiteralPath (Get-LogFile)) -cmatch '  (DONE(?!.*already finished)|UNDONE|NOT FULLY|YOUR TURN|Done: )' | Select-Object -Last 1
+        $Run.HasHistory = $last -and $last -cnotmatch '  (UNDONE|NOT FULLY)'
+        if ($last -cmatch '^(\S+).*  DONE') { $Run.Ended = ([datetime]$Matches[1]).ToUniversalTime().ToString('u') }
+    }
+    catch { $Run.HasHistory = $false }
+}
+
 function Write-Log([string]$Line) {
     try {
         $entry = "$(Get-Date -Format o)  $([Environment]::UserDomainName)\$([Environment]::UserName)  $env:COMPUTERNAME  $(Format-Plain $Line)"
-        Add-Content -LiteralPath (Join-Path $Folder "apply-$($Plan.Id.Substring(0, 12)).log") -Value $entry -Encoding UTF8 -Confirm:$false
+        # In Windows PowerShell, Add-Content fails while a viewer has the file open.
+        $entry | Out-File -LiteralPath (Get-LogFile) -Append -Encoding UTF8 -Confirm:$false
     }
     catch { $Run.Notes += 'The log beside this script could not be written.' }
 }

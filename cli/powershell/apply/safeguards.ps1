@@ -2,6 +2,7 @@
 # A target is a role on a node. Its Checks read again what the plan relied on there.
 # A step lists the targets of its Moves, and its Hazards: the harm that it does if a role
 # has left the target on which it was rehearsed. IsMinor: the role itself would work.
+# An $Outlook says what the steps before a move will have done. IsLate: one of them makes the check pass.
 
 function New-Fault([string]$Problem, [string]$Fix, [string]$Command, [switch]$IsMinor) {
     @{ Problem = $Problem; Fix = $Fix; Command = $Command; IsMinor = [bool]$IsMinor }
@@ -26,12 +27,18 @@ function Get-Peer([string]$Node) {
     Get-ClusterNode | Where-Object { [string]$_.State -ne 'Down' -and -not (Test-Same $_.Name $Node) } | ForEach-Object { $_.Name }
 }
 
-function Find-Fault([hashtable]$Target, [switch]$IsReadAgain) {
-    if ([string](Find-Node $Target.Node).State -eq 'Down') { return New-Fault "$($Target.Node) is down" "start $($Target.Node)" }
-    foreach ($check in $Target.Checks) {
-        try { & $check.Find | ForEach-Object { $_.IsMinor = $_.IsMinor -or $check.IsMinor; $_ } }
+function Find-Fault([hashtable]$Target, [hashtable]$Outlook) {
+    if ([string](Find-Node $Target.Node).State -eq 'Down') {
+        if (-not $Outlook.IsAfterStep) { New-Fault "$($Target.Node) is down" "start $($Target.Node)" }
+        return
+    }
+    foreach ($check in $Target.Checks | Where-Object { $_ -and -not ($_.IsLate -and $Outlook.IsAfterStep) }) {
+        try {
+            & $check.Find | Where-Object { -not ($_.EndsWithRestart -and $Outlook.Restarted -contains $Target.Node) } |
+                ForEach-Object { $_.IsMinor = $_.IsMinor -or $check.IsMinor; $_ }
+        }
         catch {
-            if ($IsReadAgain) { continue }
+            if ($Outlook.IsEarly -and -not $Preview -and ($Undo -or -not $Plan.IsDrTest)) { continue }
             # A read that is refused shows no fault, and rules none out.
             if ($Result.unverified -notcontains $check.What) { $Result.unverified += $check.What }
             $Run.Notes += "Not verified:     $($check.What). $($_.Exception.Message)"
@@ -50,31 +57,34 @@ function Select-Target([hashtable]$Move, [hashtable]$Arrivals) {
     }
 }
 
-function Assert-Target([hashtable[]]$Due, [switch]$IsEarly) {
-    # With -IsEarly, the steps are still to come. Each then reads its targets once more when it runs.
+function Assert-Target([hashtable]$s) {
     $Run.Readings = @{}
-    $arrivals = @{}
-    foreach ($s in $Due) {
-        foreach ($move in $(if ($Undo) { $s.UndoMoves } else { $s.Moves })) {
-            $targets = @(Select-Target $move $arrivals)
-            $lines = @($targets | ForEach-Object { Find-Refusal $_ ($Undo -or $move.IsFailback) -IsReadAgain:($IsEarly -and $Undo -and -not $Preview) })
-            foreach ($role in $targets | Group-Object -Property { $_.Role }) { $arrivals[$role.Name] = if ($role.Count -eq 1) { $role.Group[0].Node } }
-            if (-not $lines) { continue }
-            $Run.Details = $lines + 'Then run the same command again.'
-            if ($move.Drained -and @($targets.Node | Select-Object -Unique).Count -gt 1) {
-                $Run.Details += 'A drain may pick any of the other nodes. You can also move the role yourself, to one that is ready.'
-            }
-            if ($Undo) { $Run.Details += @(Get-SafeStep $Run.Position) }
-            $subject = if ($Undo) { 'The rollback of step' } elseif ($move.IsFailback) { 'The failback in step' } else { 'Step' }
-            Stop-Run 3 "$subject $($s.Id) would start a role on a node that is not ready for it, so the role is left as it is."
+    $lines = @(Find-MoveRefusal $s @{ Arrivals = @{} })
+    if ($lines) { Stop-Move $s $lines }
+}
+
+function Find-MoveRefusal([hashtable]$s, [hashtable]$Outlook) {
+    foreach ($move in $(if ($Undo) { $s.UndoMoves } else { $s.Moves })) {
+        $targets = @(Select-Target $move $Outlook.Arrivals)
+        $lines = @($targets | ForEach-Object { Find-Refusal $_ ($Undo -or $move.IsFailback) $Outlook })
+        foreach ($role in $targets | Group-Object -Property { $_.Role }) { $Outlook.Arrivals[$role.Name] = if ($role.Count -eq 1) { $role.Group[0].Node } }
+        $lines
+        if ($lines -and $move.Drained -and @($targets.Node | Select-Object -Unique).Count -gt 1) {
+            'A drain may pick any of the other nodes. You can also move the role yourself, to one that is ready.'
         }
-        if ($s.ChangesTargets) { return }
     }
 }
 
-function Find-Refusal([hashtable]$Target, [bool]$IsWayBack, [switch]$IsReadAgain) {
+function Stop-Move([hashtable]$s, [string[]]$Lines) {
+    $Run.Details = $Lines
+    $Run.IsStranded = $true
+    $subject = if ($Undo) { 'The rollback of step' } elseif ($s.Moves.IsFailback -contains $true) { 'The failback in step' } else { 'Step' }
+    Stop-Run 3 "$subject $($s.Id) would start a role on a node that is not ready for it, so the role is left as it is."
+}
+
+function Find-Refusal([hashtable]$Target, [bool]$IsWayBack, [hashtable]$Outlook) {
     # Lists why the role must not go there. The way back is closed only to a role that works now and would not there.
-    $lines = foreach ($fault in Find-Fault $Target -IsReadAgain:$IsReadAgain) {
+    $lines = foreach ($fault in Find-Fault $Target $Outlook) {
         $isDown = [string](Find-Role $Target.Role).State -in 'Failed', 'Offline'
         if ($IsWayBack -and ($fault.IsMinor -or $isDown)) { Add-Warning "$($fault.Problem). To fix it, $($fault.Fix)." }
         else { Format-Fault $fault }
@@ -118,54 +128,29 @@ function Assert-Placement([hashtable[]]$Due, [switch]$IsEarly) {
     Stop-Run 3 'A role has moved, and this is not safe where it runs now.'
 }
 
-function Get-DueStep([int]$Made) {
-    $due = @($Steps | Where-Object { $_.Changes | Where-Object { -not $_.IsRepaired -and ($_.Number -le $Made) -eq [bool]$Undo } })
-    if ($Undo) { [array]::Reverse($due) }
-    foreach ($s in $due) { if ($Undo -and $s.NoWayBack) { return }; $s }
-}
-
-function Assert-Course([int]$Made) {
-    # Before the first change of a run, checks all steps that it will make.
-    $due = @(Get-DueStep $Made)
-    if (-not $due) { return }
-    $current = $Run.Current
-    $Run.Current = $due[0]
-    # A step that does not stand alone may take something offline that only a later one brings back.
-    Assert-Placement $(if ($Step -and $due[0].StandsAlone) { $due[0] } else { $due }) -IsEarly
-    if (($Undo -and -not $Step) -or ($Plan.IsDrTest -and $Made -eq 0)) { Assert-Target $due -IsEarly }
-    # A restart begins with what depends on the instance. Other targets may yet be put right by the steps before them.
-    elseif (-not $Undo -and -not ($due.Moves | Where-Object { $_ -and -not $_.IsRestart })) { Assert-Target $due -IsEarly }
-    $Run.Current = $current
+function Find-Obstacle([hashtable]$Target) {
+    # Why a person must not move the role to the target now.
+    $faults = @(Find-Fault $Target | Where-Object { -not $_.IsMinor })
+    if ([string](Find-Node $Target.Node).State -eq 'Paused') {
+        $command = "Resume-ClusterNode -Name $(Format-Literal $Target.Node)"
+        if ($Plan.HasWayOut -and (Test-UpdateDue $Target.Node)) { $command = '' }
+        $faults += New-Fault "$($Target.Node) is paused" 'finish any update there, and resume it' $command
+    }
+    if ($faults -or -not $Target.Server) { return $faults }
+    Find-SyncFault $Target.Group $Target.Server
+    Find-NewerVersion $Target.Server (Get-Primary $Target.Group)
 }
 
 function Get-WayBack {
     # For the last message: how each role that is in the wrong place gets back, or why it cannot.
     $Run.Readings = @{}
-    $isStranded = $false
     foreach ($d in $Result.differences) {
         $target = $Plan.Targets | Where-Object { $d.setting -eq "Owner node of $($_.Role)" -and $d.expected -eq $_.Node } | Select-Object -First 1
         if (-not $target) { continue }
-        $faults = @(Find-Fault $target | Where-Object { -not $_.IsMinor })
-        if ([string](Find-Node $target.Node).State -eq 'Paused') {
-            $faults += New-Fault "$($target.Node) is paused" 'resume it' "Resume-ClusterNode -Name $(Format-Literal $target.Node)"
-        }
-        if (-not $faults -and $target.Server) { $faults = @(Find-SyncFault $target.Group $target.Server) }
+        $faults = @(Find-Obstacle $target)
         if (-not $faults) { "To move $($target.Role) back to $($target.Node):"; "  $($target.Command)"; continue }
-        $isStranded = $true
+        $Run.IsStranded = $true
         "$($target.Role) cannot move back to $($target.Node) now:"
         $faults | ForEach-Object { Format-Fault $_ }
     }
-    if ($isStranded -and $Undo) { Get-SafeStep ([Math]::Max($Run.Position, $Run.Nearest)) }
-}
-
-function Get-SafeStep([int]$Made) {
-    $owners = @{}
-    $lines = foreach ($s in Get-DueStep $Made | Where-Object { $_.StandsAlone -and -not ($_.UndoRequires | Where-Object { $_.Ask }) }) {
-        if ((Find-Hazard $s $owners) -or (Compare-Fact $s.UndoRequires)) { continue }
-        $own = $s.Changes | Where-Object { $_.Number -le $Made -and -not $_.IsRepaired -and -not $_.Removal }
-        $commands = @($own | Sort-Object -Property { $_.Number } -Descending | ForEach-Object { Get-UndoCommand $_ })
-        if ($commands) { "Step $($s.Id): $($s.Title)"; $commands }
-    }
-    if ($lines) { 'Until then, these steps are safe to reverse by hand, in this order:'; $lines }
-    else { 'Until then, no step is known to be safe to reverse by itself.' }
 }

@@ -30,5 +30,6 @@ function Find-AgentFault([string]$Node, [string]$Role, [string]$Service, [switch
     if ($found.StartMode -eq 'Disabled') {
         $state, $fix, $command = 'disabled', 'enable and start', "Set-Service -Name $(Format-Literal $Service) -StartupType Automatic; $command"
     }
-    New-Fault "SQL Server Agent is $state on $Node, so no job runs there" "$fix the service $Service" (Format-OnNode $Node $command)
+    $fault = New-Fault "SQL Server Agent is $state on $Node, so no job runs there" "$fix the service $Service" (Format-OnNode $Node $command)
+    $fault + @{ EndsWithRestart = $found.StartMode -like 'Auto*' }
 }

@@ -7,6 +7,7 @@ $Sql = @{
     Problems   = @{}       # for each other one, its error
     Silent     = @()       # instances that are not tried again until time has passed
     Hints      = @()       # queries for you, where the script could not run them
+    Unhealthy  = [ordered]@{}      # the faults of replicas for which no step had to wait
 }
 $QuerySeconds = 600        # the views of replicas are slow where there are many databases
 $ConfirmationMinutes = 15  # how long a check of a replica stays valid
@@ -216,6 +217,8 @@ function Get-ReplicaRow([string]$Name) {
 
 function Read-Replica([string]$Group, [string]$Replica, [string]$Expected, [string]$Node, [string]$Service, [string]$Resource, [switch]$AnyPrimary) {
     # Windows is asked first: it needs no login, and the primary notices a stopped instance only after a timeout.
+    if ($Node -and (Test-NodeDown $Node)) { return @{ State = "stopped: $Node is down"; IsDown = $true } }
+    if ($Deviations.MovedGroups -contains $Group) { $AnyPrimary = $true }
     $engine = if (-not $Resource) { try { Find-Service $Node $Service } catch { $null } }
     if ($engine.State -eq 'Stopped' -or ($Resource -and (Read-State $Resource) -ne 'Online')) {
         $isDisabled = $engine.StartMode -eq 'Disabled'
@@ -346,10 +349,11 @@ function Show-LongTransaction([string]$Group) {
 
 function Read-RedoQueue([string]$Group, [string]$Replica, [long]$MaxSeconds) {
     Show-LongTransaction $Group
+    $fix = "let $Replica work off its redo queue. A real run waits up to $WaitMinutes min for that"
     foreach ($row in Get-ReplicaRow $Group | Where-Object { Test-Same $_.replica_server_name $Replica }) {
         # Both are in kilobytes, and may be NULL. The rate is 0 until something has been redone.
         $seconds = [long]"0$($row.redo_queue_size)" / [Math]::Max(1024, [long]"0$($row.redo_rate)")
-        if ($seconds -gt $MaxSeconds) { return @{ State = "more than $MaxSeconds s in $($row.database_name)"; IsMoving = $true } }
+        if ($seconds -gt $MaxSeconds) { return @{ State = "more than $MaxSeconds s in $($row.database_name)"; IsMoving = $true; Fix = $fix } }
     }
     @{ State = 'short' }
 }
@@ -368,16 +372,37 @@ function Read-CommitBlock([string]$Server, [string[]]$Groups, [int[]]$Limits) {
     Join-Sorted $Groups[$blocked]
 }
 
+function Read-MajorVersion([string]$Server) { "$(Read-Sql $Server "SELECT CONVERT(nvarchar(128), SERVERPROPERTY('ProductVersion'))")".Split('.')[0] }
+
 function Read-TargetVersion([string]$Replica, [string]$Primary, [string]$Expected) {
     $years = @{ '11' = '2012'; '12' = '2014'; '13' = '2016'; '14' = '2017'; '15' = '2019'; '16' = '2022'; '17' = '2025' }
     $target, $current = foreach ($server in $Replica, $Primary) {
-        $major = "$(Read-Sql $server "SELECT CONVERT(nvarchar(128), SERVERPROPERTY('ProductVersion'))")".Split('.')[0]
+        $major = Read-MajorVersion $server
         if ($years[$major]) { $years[$major] } else { "version $major" }
     }
     @{ State = Compare-Version $target $current $Primary $Expected; IsFinal = $true }
 }
 
 function Read-Health($Fact) { try { & $Fact.Read } catch { if ($Result.exit) { throw } } }
+
+function Get-GracePeriod([hashtable]$Now, [bool]$IsResult) {
+    # The seconds before a replica that takes no part gets its warning. It needs a moment to follow a new primary.
+    if ($Now.IsDown -or $Now.IsStuck) { 0 }
+    elseif ($Run.IsEnding) { 60 * $(if ($Now.IsMoving) { $WaitMinutes } else { $StuckMinutes }) }
+    elseif ($IsResult -and -not $Now.IsMoving) { 30 }
+    else { 0 }
+}
+
+function Register-Health([hashtable]$Fact, [hashtable]$Now) {
+    # Keeps the warning about a replica that takes no part, until a later reading shows that it is well.
+    $isWell = (Test-Same $Now.State $Fact.Is) -or ($Now.IsMoving -and -not $Run.IsEnding)
+    if ($isWell -or -not $Fact.WarnsOnly) { return $Sql.Unhealthy.Remove($Fact.What) }
+
+    $problem = "$($Fact.What -replace '^State of ') is $($Now.State)"
+    if (-not $Sql.Unhealthy.Contains($Fact.What)) { Say "          Warning: $problem. The script does not wait for it." }
+    $fix = if ($Now.Fix) { $Now.Fix } else { "find out why it is not $($Fact.Is)" }
+    $Sql.Unhealthy[$Fact.What] = (New-Fault $problem $fix $Now.Command) + @{ Name = $Fact.Node }
+}
 
 function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResult) {
     # Waits for conditions in SQL Server, and asks for those that it cannot read.
@@ -386,6 +411,7 @@ function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResu
     while ($true) {
         $readings = @($Facts | ForEach-Object { @{ Fact = $_; Now = Read-Health $_ } })
         $wrong = @($readings | Where-Object { $_.Now -and -not (Test-Same $_.Now.State $_.Fact.Is) })
+        $wrong = @($wrong | Where-Object { -not $_.Fact.WarnsOnly -or $waited -lt (Get-GracePeriod $_.Now $IsResult) })
         # A replica that is catching up gets time. An instance that does not start needs a person.
         $minutes = if ($wrong | Where-Object { -not $_.Now.IsMoving }) { $StuckMinutes } else { $WaitMinutes }
         # The primary can take a moment to notice a fix.
@@ -397,9 +423,13 @@ function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResu
         # The queries are costly, so one condition is watched. All are read again when it changes, or after 5 minutes.
         $watched = $wrong[-1]
         $until = [Math]::Min(60 * $minutes, $waited + 300)
+        if ($watched.Fact.WarnsOnly) { $until = [Math]::Min($until, (Get-GracePeriod $watched.Now $IsResult)) }
         do { $waited += Wait-Moment $waited "$($watched.Fact.What) is $($watched.Now.State)" }
         while ($waited -lt $until -and (Read-Health $watched.Fact).State -eq $watched.Now.State)
     }
+
+    $readings | Where-Object { $_.Now } | ForEach-Object { Register-Health $_.Fact $_.Now }
+    $wrong = @($wrong | Where-Object { -not $_.Fact.WarnsOnly })
     $Result.differences = @($wrong | ForEach-Object { [ordered]@{ setting = $_.Fact.What; expected = $_.Fact.Is; found = $_.Now.State } })
     $fixes = @($wrong | Where-Object { $_.Now.Fix } | ForEach-Object { "Fix:              $($_.Now.Fix)."; if ($_.Now.Command) { "  $($_.Now.Command)" } })
     if ($fixes) { $Run.Details = @($Run.Details) + @($fixes | Select-Object -Unique) }
@@ -410,7 +440,9 @@ function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResu
     if ($unread -and -not $IsStart) { Confirm-Fact $unread $When -IsResult:$IsResult }
 }
 
-function Test-Recent([string]$Stamp) { $age = Get-Age $Stamp; $age -ge 0 -and $age -le 60 * $ConfirmationMinutes }
+function Test-Recent([string]$Stamp) { $age = Get-Age $Stamp; $null -ne $age -and [Math]::Abs($age) -le 60 * $ConfirmationMinutes }
+
+function Format-Question([hashtable]$Fact) { "$($Fact.Ask)$(if ($Fact.WarnsOnly) { ' If it has failed, go on, unless commits need it.' })" }
 
 function Confirm-Fact($Facts, [string]$When, [switch]$IsResult) {
     $Result.unverified += $Facts | ForEach-Object { $_.What }
@@ -420,18 +452,19 @@ function Confirm-Fact($Facts, [string]$When, [switch]$IsResult) {
     $isAnsweringLater = $IsResult -and $stamp -and $Done -and $Progress.Asked -and $Progress.Asked -ne $id
     if ($Preview -or $isAnsweringLater -or (Test-Recent $stamp)) { return }
     # What you confirmed in this run holds until it expires, or until a step disturbs the replicas again.
-    $asks = @($Facts | ForEach-Object { $_.Ask } | Where-Object { $Undo -or $IsResult -or -not (Test-Recent $Progress.Confirmed[$_]) })
+    $asks = @($Facts | Where-Object { -not (Test-Recent $Progress.Confirmed[$_.Ask]) -or $Undo -or $IsResult } | ForEach-Object { Format-Question $_ })
     if ($asks) {
         $Run.Details = @($Sql.Hints | Select-Object -Unique)
         if ($stamp) { $Run.Details += "Your earlier confirmation has expired: it is valid for $ConfirmationMinutes min." }
         Request-Confirmation $id ($asks -join ' ')
         foreach ($ask in $asks) { $Progress.Confirmed[$ask] = Get-Stamp }
     }
-    $Progress.Marks[$id] = $Facts | ForEach-Object { $Progress.Confirmed[$_.Ask] } | Sort-Object | Select-Object -First 1
+    $Progress.Marks[$id] = $Facts | ForEach-Object { $Progress.Confirmed[$_.Ask, (Format-Question $_)] } | Where-Object { $_ } | Sort-Object | Select-Object -First 1
     Save-Mark
 }
 
 function Get-SqlNote {
+    $Sql.Unhealthy.Values | ForEach-Object { "Warning:          $($_.Problem)." }
     $Result.unverified = @($Result.unverified | Select-Object -Unique)
     if ($Result.unverified -and $Result.exit -eq 0) { "Not verified by the script: $($Result.unverified -join '; ')." }
     $Sql.Problems.Keys | Sort-Object | ForEach-Object { "Cannot read SQL Server on ${_}: $($Sql.Problems[$_].Text)" }

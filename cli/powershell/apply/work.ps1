@@ -8,11 +8,9 @@
 
 # ---- Questions ---------------------------------------------------------------
 
-function Get-Stamp { (Get-Date).ToUniversalTime().ToString('u') }
-
 function Get-Age([string]$Stamp) {
-    # In seconds. Negative if it is no time, or if the clock was set back.
-    try { ((Get-Date).ToUniversalTime() - ([datetime]$Stamp).ToUniversalTime()).TotalSeconds } catch { -1 }
+    # In seconds. Negative if the clock was set back, and nothing if the stamp is no time.
+    try { ((Get-Date).ToUniversalTime() - ([datetime]$Stamp).ToUniversalTime()).TotalSeconds } catch { $null }
 }
 
 function Request-Confirmation([string]$Id, [string]$Task) {
@@ -90,15 +88,10 @@ function Add-Unverified($Changes) {
     if ($unread) { $Result.unverified += "step $(Get-StepList $unread)" }
 }
 
-function Get-ChangedMode {
-    # For the last message of a run that has stopped.
-    foreach ($mode in $Changes.Effects | Where-Object { $_.What -cmatch '^\w+_MODE of ' -and $_.From -and $_.Setting.Course[0] -eq $_ }) {
-        $now = try { & $mode.Read } catch { $null }
-        $made = $mode.Setting.Course | Where-Object { $_.Number -le $Run.Position } | Select-Object -Last 1
-        $verb = 'is'
-        if (-not $now) { $verb, $now = 'should be', $made.To }
-        if ($now -and -not (Test-Same $now $mode.From)) { "Changed:          $($mode.What) $verb $now, and was $($mode.From)." }
-    }
+function Get-ConfirmedWork {
+    # For the last message of a run that has stopped: the changes that no setting shows.
+    $made = $Changes | Where-Object { $_.Mark -eq 'done' -and $_.Number -le $Run.Position -and -not ($_.Read -or $_.Step.IsPause) }
+    $made | Where-Object { -not ($_.Effects | Where-Object { $_.From }) } | ForEach-Object { "Changed:          $($_.What)." }
 }
 
 function Add-Copy {

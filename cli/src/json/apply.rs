@@ -35,6 +35,10 @@ pub(crate) struct ApplyResultV1 {
     /// The steps and conditions that the script could not read, and has to take a person's word for.
     #[serde(default)]
     unverified: Vec<String>,
+    /// The faults that keep the cluster from failing over after the plan or its rollback has finished. They do not
+    /// change the exit code.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    problems: Vec<String>,
     /// The results, warnings and unread facts of the test that `--backend powershell` makes before the script.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) checks: Vec<String>,
@@ -123,6 +127,7 @@ impl ApplyResultV1 {
             differences: Vec::new(),
             statements: Vec::new(),
             unverified: Vec::new(),
+            problems: Vec::new(),
             checks: Vec::new(),
             changes_made: None,
             stopped_before: None,

@@ -24,6 +24,7 @@ pub mod placement;
 pub(crate) mod plan;
 pub mod reasons;
 pub(crate) mod redact;
+pub(crate) mod routine;
 pub mod runs;
 pub mod sample;
 pub mod shard;

@@ -167,7 +167,7 @@ function Test-Stranded {
     Assert-End (Invoke-Once) 0 '^DONE'
     Stop-Computer N1 -Force; Start-Sleep 300
     $result = Invoke-Once -Undo
-    Assert-End $result 3 '(?s)^STOPPED(?!.*DISABLE).*web_app.*N1 is down.*safe to reverse.*Suspend-ClusterNode.*changed nothing'
+    Assert-End $result 3 '(?s)^STOPPED(?!.*DISABLE).*web_app.*N1 is down.*changed nothing.*safe to reverse.*Suspend-ClusterNode'
 
     Open-Trip
     Invoke-Sqlcmd -ServerInstance N2 'ALTER LOGIN web_app ENABLE'

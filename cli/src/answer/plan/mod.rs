@@ -3,6 +3,7 @@
 mod headline;
 pub(crate) mod protection;
 mod steps;
+mod waits;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -81,6 +82,7 @@ pub(crate) fn plan_answer(
     add_problems(&mut answer, plan, document, remaining);
     add_rollback(&mut answer, document);
     if document.gate.open {
+        answer.state_first(MAX_LISTED, LabelV1::Caution, waits::describe(plan, document));
         add_stored(&mut answer, LabelV1::ToDo, &document.preparations);
         if !document.steps.is_empty() {
             add_approval(&mut answer, plan, document, place, free_folder);

@@ -4,6 +4,7 @@
 use std::cell::LazyCell;
 
 use super::{PowerShellCall, SimulatedPlanStepV1};
+use crate::json::routine::{Routine, Voters, WarningConditions};
 use crate::text::line::Line;
 
 /// Finding the safeguards takes two more rehearsals for each node, so it waits until somebody reads them.
@@ -14,6 +15,13 @@ pub(crate) struct PlanSafeguards {
     pub(crate) targets: Vec<MoveTarget>,
     /// One for each step, in the order of the plan.
     pub(crate) steps: Vec<StepSafeguards>,
+    /// The targets on the nodes that the plan restarts, which the script reads once more at its end.
+    pub(crate) restarted: Vec<usize>,
+    pub(crate) voters: Voters,
+    /// The final checks of the plan that only warn.
+    pub(crate) warning_proofs: WarningConditions,
+    /// The final checks of the rollback that only warn.
+    pub(crate) warning_undo_proofs: WarningConditions,
 }
 
 impl PlanSafeguards {
@@ -41,12 +49,17 @@ pub(crate) struct TargetCheck {
     pub(crate) by_hand: Line,
     /// Whether the role itself would not work with such a fault.
     pub(crate) is_vital: bool,
+    /// Whether the check passes only after an earlier step, and so cannot be made before the plan starts.
+    pub(crate) is_late: bool,
 }
 
 /// The safeguards of a step, or of its rollback. A target is given by its position in the plan's list.
 pub(crate) struct Safeguards {
     pub(crate) moves: Vec<GuardedMove>,
     pub(crate) hazards: Vec<PlacementHazard>,
+    /// Whether the step resumes a node, restores a mode or fails back.
+    pub(crate) restores: bool,
+    pub(crate) warning_preconditions: WarningConditions,
 }
 
 /// Says which targets of a move count when the script runs.
@@ -78,6 +91,8 @@ pub(crate) struct PlacementHazard {
 pub(crate) struct StepSafeguards {
     pub(crate) forward: Safeguards,
     pub(crate) undo: Safeguards,
+    pub(crate) routine: Option<Routine>,
+    pub(crate) warning_results: WarningConditions,
     /// Whether the step can be rolled back while those after it stay.
     pub(crate) stands_alone: bool,
     /// Whether a later move can be checked before this step.

@@ -76,7 +76,8 @@ pub(crate) struct SimulatedPlanStepV1 {
     pub(crate) checks: Vec<String>,
     /// The result of each failure that was simulated during the step, and the result of undoing the step.
     pub(crate) failures: Vec<String>,
-    /// The preconditions of the step. If one is not met, the script stops with exit code 3.
+    /// The preconditions of the step. If one is not met, the script stops with exit code 3. A step that resumes a
+    /// node, restores a mode or fails back only warns about a replica that takes no part.
     #[schemars(default)]
     pub(crate) requires: Vec<ScriptConditionV1>,
     /// The preconditions of the step's undo.

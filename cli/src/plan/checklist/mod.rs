@@ -119,7 +119,8 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     section(safeguards::SHARED_SECTION, bullet_list("", safeguards::shared_lines(plan)));
     section("Replica health", health_queries(plan).join("\n\n"));
     section("Steps", steps::forward(plan, &summary));
-    section("Verification", bullet_list("[ ] ", fact_lines(plan, &plan.proofs, ":")));
+    let proofs = [fact_lines(plan, &plan.proofs, ":"), safeguards::restarted_lines(plan)].concat();
+    section("Verification", bullet_list("[ ] ", proofs));
     section("Test record", test_record(plan));
     let dcom = if plan.sets_up_ssis { format!("\n\n{DCOM_INSTRUCTIONS}") } else { String::new() };
     section("Not included", bullet_list("[ ] ", summary.follow_ups.clone()) + &dcom);

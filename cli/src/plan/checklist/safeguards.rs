@@ -77,6 +77,13 @@ pub(super) fn way_home_lines(plan: &PlanV1) -> Vec<String> {
     plan.groups.fold(lines.map(|line| line.between("For the failback: ", "")))
 }
 
+/// Returns the final checks of the restarted nodes, which show whether the cluster can fail over again.
+pub(super) fn restarted_lines(plan: &PlanV1) -> Vec<String> {
+    let advice = "The cluster can fail over again: make a fresh export, and run callboard report on it. A restart can \
+                  leave a node without a service, a folder or a certificate.";
+    Vec::from_iter((!plan.safeguards.restarted.is_empty()).then(|| advice.to_owned()))
+}
+
 /// Says which roles must move back before a rollback, and how.
 pub(super) fn rollback_lines(plan: &PlanV1) -> Vec<String> {
     let hazards = plan.safeguards.steps.iter().flat_map(|step| &step.undo.hazards);

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{escape_markdown, safeguards, sql_block};
 use crate::json::plan::{PlanV1, ScriptConditionV1, SqlActionV1, SqlFactV1};
+use crate::json::routine::WarningConditions;
 use crate::plan::document::folds::ShownStep;
 use crate::plan::summary::{Action, ChangeSummary, StepSummary};
 use crate::text::line::Line;
@@ -33,12 +34,16 @@ pub(super) fn forward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
         let mut lines = vec![format!("### {}. {}", shown.number(), escape_markdown(shown.title()))];
         let no_way_back = shown.last().no_way_back.iter();
         lines.extend(no_way_back.map(|why| format!("- **There is no rollback:** {}.", escape_markdown(why))));
-        lines.extend(boxes(shown.sentences(|step| conditions("Before: ", &step.requires))));
+        lines.extend(boxes(shown.sentences(|step| {
+            conditions("Before: ", &step.requires, &plan.safeguards.of(step).forward.warning_preconditions)
+        })));
         lines.extend(boxes(
             shown.sentences(|step| safeguards::check_lines(plan, &plan.safeguards.of(step).forward, false)),
         ));
         lines.extend(actions.iter().flat_map(instructions));
-        lines.extend(boxes(shown.sentences(|step| conditions("After: ", &step.results))));
+        lines.extend(boxes(shown.sentences(|step| {
+            conditions("After: ", &step.results, &plan.safeguards.of(step).warning_results)
+        })));
 
         let own = outcomes(*shown).into_iter().filter(|text| !usual.contains_key(text));
         let links = shown.last().sources.iter().filter(|page| linked.insert(page.url.clone()));
@@ -55,7 +60,9 @@ pub(super) fn backward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
         let noun = if shown.fold.is_some() { "steps" } else { "step" };
         let mut lines =
             vec![format!("### Roll back {noun} {}: {}", shown.number(), escape_markdown(rollback))];
-        lines.extend(boxes(shown.sentences(|step| conditions("Before: ", &step.undo_requires))));
+        lines.extend(boxes(shown.sentences(|step| {
+            conditions("Before: ", &step.undo_requires, &plan.safeguards.of(step).undo.warning_preconditions)
+        })));
         lines.extend(boxes(
             shown.sentences(|step| safeguards::check_lines(plan, &plan.safeguards.of(step).undo, true)),
         ));
@@ -88,10 +95,14 @@ fn usual_outcomes(steps: &[StepSummary<'_>]) -> BTreeMap<String, Vec<String>> {
     holders.into_iter().map(|(text, own)| (text, others(&own))).collect()
 }
 
-fn conditions(label: &str, facts: &[ScriptConditionV1]) -> Vec<Line> {
-    let line = |fact: &ScriptConditionV1| match &fact.lines.ask {
-        Some(instruction) => instruction.between(label, ""),
-        None => fact.lines.what.between(label, &format!(": {}", fact.is)),
+fn conditions(label: &str, facts: &[ScriptConditionV1], warnings: &WarningConditions) -> Vec<Line> {
+    let line = |fact: &ScriptConditionV1| match (&fact.lines.ask, warnings.contains_key(&fact.what)) {
+        (Some(instruction), false) => instruction.between(label, ""),
+        (Some(instruction), true) => {
+            instruction.between(label, " If it has failed, go on, unless commits need it.")
+        }
+        (None, false) => fact.lines.what.between(label, &format!(": {}", fact.is)),
+        (None, true) => fact.lines.what.between(label, &format!(": {}. If not, you can go on.", fact.is)),
     };
     facts.iter().map(line).collect()
 }

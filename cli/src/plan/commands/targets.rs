@@ -12,7 +12,12 @@ use crate::text::powershell::string_literal_for_console;
 use crate::text::tsql::failover_statement;
 
 /// Without `reads_sql`, the script has no connection to SQL Server, and no check makes it need one.
-pub(in crate::plan) fn describe_target(target: &Target, reads_sql: bool) -> MoveTarget {
+/// `initial_needs` are those that the target meets before the first step.
+pub(in crate::plan) fn describe_target(
+    target: &Target,
+    initial_needs: &[Need],
+    reads_sql: bool,
+) -> MoveTarget {
     let Target { role, node, replica, needs } = target;
     let command = match replica {
         Some(TargetReplica { group, server }) => {
@@ -27,7 +32,10 @@ pub(in crate::plan) fn describe_target(target: &Target, reads_sql: bool) -> Move
         node: node.clone(),
         replica: replica.map(|one| [one.group.clone(), one.server.clone()]),
         command,
-        checks: needs.iter().filter_map(|need| check_of(need, target, replica)).collect(),
+        checks: needs
+            .iter()
+            .filter_map(|need| check_of(need, target, replica, !initial_needs.contains(need)))
+            .collect(),
     }
 }
 
@@ -48,12 +56,22 @@ fn with_list(call: PowerShellCall, name: &'static str, texts: &[String]) -> Powe
     }
 }
 
-fn check_of(need: &Need, target: &Target, replica: Option<&TargetReplica>) -> Option<TargetCheck> {
+fn check_of(
+    need: &Need,
+    target: &Target,
+    replica: Option<&TargetReplica>,
+    is_late: bool,
+) -> Option<TargetCheck> {
     let Target { role, node, .. } = target;
     let on_node = |command| PowerShellCall::new(command).with_text("Node", node);
     let of_role = |command| on_node(command).with_text("Role", role);
-    let check =
-        |what: String, find, by_hand: Line| TargetCheck { what, find, by_hand, is_vital: need.is_vital() };
+    let check = |what: String, find, by_hand: Line| TargetCheck {
+        what,
+        find,
+        by_hand,
+        is_vital: need.is_vital(),
+        is_late,
+    };
     Some(match need {
         Need::Service { name, .. } => check(
             format!("Service {name} on {node}"),
@@ -130,19 +148,23 @@ fn check_of(need: &Need, target: &Target, replica: Option<&TargetReplica>) -> Op
                 format!("The service accounts of {server} and of the primary may connect to each other's endpoint.").into(),
             )
         }
-        Need::ServerObjects { kind, needed, approved } => {
+        Need::ServerObjects { kind, needed, approved, with_right_sid } => {
             let TargetReplica { group, server } = replica?;
             let info = kind.info();
             let find =
                 PowerShellCall::new("Find-ObjectFault").with_text("Group", group).with_text("Server", server);
             let find = with_list(find.with_text("Kind", info.noun), "Needed", needed);
+            let find = with_list(find, "RightSid", with_right_sid);
             let known = if needed.is_empty() {
                 String::new()
             } else {
                 format!(", such as {}", join_list(needed.iter().cloned(), "and"))
             };
-            let state =
-                if *kind == ServerObjectKind::Login { " Each is enabled, and has the same SID." } else { "" };
+            let state = if *kind == ServerObjectKind::Login {
+                " Each is enabled, and has its user's SID."
+            } else {
+                ""
+            };
             let exception =
                 if approved.is_empty() { "" } else { " Differences known to this plan do not count." };
             check(

@@ -1,19 +1,23 @@
 //! Gives each step the checks of its targets and the hazards of other placements, and words them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use callboard_validator::change::{LiveCluster, Setting};
 
-use super::setting_changes;
+use super::{facts, setting_changes, sql};
 use crate::json::plan::{
     GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, PlanV1, Safeguards, StepSafeguards,
 };
+use crate::json::routine::{Routine, WarningConditions};
 use crate::plan::commands::targets::describe_target;
+use crate::plan::planner::health::{HealthyReplica, HealthyState, healthy_replicas};
 use crate::plan::planner::rehearsal::ailments::Ailment;
+use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::coverage::{Unreadable, blind_spots};
 use crate::plan::planner::rehearsal::directed::{DirectedStep, Move};
 use crate::plan::planner::rehearsal::placement::{Hazard, find_hazards, keeps_targets, stands_alone};
+use crate::plan::planner::rehearsal::routine::{RoutineStep, routine_of, steady_voters};
 use crate::plan::planner::rehearsal::targets::Target;
 use crate::plan::planner::step::Lifecycle;
 use crate::plan::planner::{Plan, SimulatedStep};
@@ -26,28 +30,82 @@ pub(super) fn on_demand(plan: Arc<Plan>, reads_sql: bool) -> LazySafeguards {
 fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
     let mut targets = Targets { plan, all: Vec::new(), by_place: BTreeMap::new() };
     let [forward, undo] = [false, true].map(|is_undo| {
-        let mut directed = Vec::from_iter(plan.steps.iter().map(|one| {
-            let SimulatedStep { step, conditions, failures, .. } = one;
-            DirectedStep { step, conditions, failures, is_undo }
-        }));
+        let mut directed = Vec::from_iter(plan.steps.iter().map(|one| direct(one, is_undo)));
         if is_undo {
             directed.reverse();
         }
         let hazards = find_hazards(&directed, &plan.workloads);
         Vec::from_iter(directed.into_iter().zip(hazards).map(|(step, found)| targets.guard(step, &found)))
     });
-    let both = forward.into_iter().zip(undo.into_iter().rev());
-    let steps = plan.steps.iter().zip(both).map(|(rehearsed, (forward, undo))| StepSafeguards {
-        forward,
-        undo,
-        stands_alone: stands_alone(&rehearsed.step),
-        keeps_targets: keeps_targets(&rehearsed.step),
-    });
     targets.add_new_roles();
+    let restarted = targets.add_restarted_nodes();
+
+    let initial = &plan.initial_cluster;
+    let both = forward.into_iter().zip(undo.into_iter().rev());
+    let steps = Vec::from_iter(plan.steps.iter().zip(both).map(|(rehearsed, (forward, undo))| {
+        let routine = routine_of(&rehearsed.step, initial);
+        StepSafeguards {
+            forward,
+            undo,
+            warning_results: routine
+                .iter()
+                .flat_map(|one| warning_results(rehearsed, one, initial))
+                .collect(),
+            routine,
+            stands_alone: stands_alone(&rehearsed.step),
+            keeps_targets: keeps_targets(&rehearsed.step),
+        }
+    }));
+
+    // A healthy secondary may be the very goal of a plan that changes settings.
+    let is_maintenance = !plan.changes_settings();
+    let is_all_routine = is_maintenance || steps.iter().all(|step| step.routine.is_some());
+    let secondaries_if = |only_warns: bool, cluster| {
+        let replicas = if only_warns { healthy_replicas(cluster) } else { Vec::new() };
+        replicas.iter().filter(|one| one.state != HealthyState::Primary).map(label_and_node).collect()
+    };
+    let describe = |target: &Target| {
+        let at_start = Target::if_possible(initial, &target.role, &target.node);
+        describe_target(target, &at_start.map(|one| one.needs).unwrap_or_default(), reads_sql)
+    };
     PlanSafeguards {
-        targets: targets.all.iter().map(|target| describe_target(target, reads_sql)).collect(),
-        steps: steps.collect(),
+        targets: targets.all.iter().map(describe).collect(),
+        steps,
+        restarted,
+        voters: steady_voters(plan),
+        warning_proofs: secondaries_if(is_maintenance, &plan.final_cluster),
+        warning_undo_proofs: secondaries_if(is_all_routine, initial),
     }
+}
+
+fn direct(rehearsed: &SimulatedStep, is_undo: bool) -> DirectedStep<'_> {
+    let SimulatedStep { step, conditions, failures, .. } = rehearsed;
+    DirectedStep { step, conditions, failures, is_undo }
+}
+
+fn label_and_node(replica: &HealthyReplica) -> (String, String) {
+    (sql::health_condition(replica).what, replica.node.clone())
+}
+
+fn warning_results(rehearsed: &SimulatedStep, routine: &Routine, initial: &LiveCluster) -> WarningConditions {
+    let step = RoutineStep { directed: direct(rehearsed, false), routine, initial };
+    let bystanders = rehearsed.conditions.postconditions.iter().filter_map(|condition| {
+        let StepCondition::ReplicaHealthy(replica) = condition else { return None };
+        step.can_end_without(replica).then(|| label_and_node(replica))
+    });
+    bystanders.collect()
+}
+
+fn warning_preconditions(step: RoutineStep<'_>) -> WarningConditions {
+    let mut all = WarningConditions::new();
+    for condition in step.needless_preconditions() {
+        if let StepCondition::ReplicaHealthy(replica) = condition {
+            all.extend([label_and_node(replica)]);
+        } else if let StepCondition::NoPendingRestart(node) = condition {
+            all.insert(facts::pending_restart_label(node), node.clone());
+        }
+    }
+    all
 }
 
 /// The targets of a plan, each listed once.
@@ -83,9 +141,29 @@ impl Targets<'_> {
         }
     }
 
+    /// Adds each role for clients on each restarted node that could take the role over, and returns their positions.
+    fn add_restarted_nodes(&mut self) -> Vec<usize> {
+        let plan = self.plan;
+        let end = &plan.final_cluster;
+        let nodes =
+            BTreeSet::from_iter(setting_changes(plan).filter_map(|change| change.setting.serviced_node()));
+        let roles = || end.estate().groups.iter().filter(|role| !role.core && !role.is_available_storage);
+
+        let targets = nodes
+            .into_iter()
+            .flat_map(|node| roles().filter_map(move |role| Target::if_possible(end, &role.name, node)));
+        targets.filter(|target| !target.needs.is_empty()).map(|target| self.position(target)).collect()
+    }
+
     fn guard(&mut self, step: DirectedStep<'_>, hazards: &[Hazard]) -> Safeguards {
         let goal = if step.is_undo { &self.plan.initial_cluster } else { &self.plan.final_cluster };
+        let initial = &self.plan.initial_cluster;
+        let routine = routine_of(step.step, initial);
+        let routine = routine.as_ref().map(|routine| RoutineStep { directed: step, routine, initial });
+
         Safeguards {
+            restores: routine.is_some_and(RoutineStep::restores),
+            warning_preconditions: routine.map(warning_preconditions).unwrap_or_default(),
             moves: step.moves(goal).into_iter().map(|one| self.guard_move(one)).collect(),
             hazards: hazards.iter().filter_map(|one| self.guard_placement(step.start(), one)).collect(),
         }

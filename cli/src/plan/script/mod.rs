@@ -16,6 +16,7 @@ use crate::json::plan::{
     Leeway, ManualInstructionsV1, PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1,
     SimulatedPlanStepV1, SqlActionV1, SqlFactV1,
 };
+use crate::json::routine::WarningConditions;
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 use crate::text::sha256;
 
@@ -29,10 +30,17 @@ const SETTING_FUNCTIONS: &str = include_str!("../../../powershell/apply/settings
 // Configuration Manager limits the size of a script, so it has the following only if its plan needs them.
 const PROGRESS_FUNCTIONS: &str = include_str!("../../../powershell/apply/progress.ps1");
 /// The functions for work that no cmdlet does or shows.
-const WORK_FUNCTIONS: [&str; 3] = [
+const WORK_FUNCTIONS: [&str; 4] = [
     include_str!("../../../powershell/apply/work-position.ps1"),
     include_str!("../../../powershell/apply/work.ps1"),
     include_str!("../../../powershell/apply/sql.ps1"),
+    include_str!("../../../powershell/apply/modes.ps1"),
+];
+/// The functions that finish a disturbed run, or leave it in a safe state.
+const WAY_OUT_FUNCTIONS: [&str; 3] = [
+    include_str!("../../../powershell/apply/deviations.ps1"),
+    include_str!("../../../powershell/apply/course.ps1"),
+    include_str!("../../../powershell/apply/way-out.ps1"),
 ];
 const RESUME_FUNCTIONS: &str = include_str!("../../../powershell/apply/resume.ps1");
 const FIX_FUNCTIONS: &str = include_str!("../../../powershell/apply/repairs.ps1");
@@ -150,12 +158,22 @@ fn parts_for_kind_of(plan: &PlanV1) -> Vec<&'static str> {
         plan.steps.iter().flat_map(|step| &step.changes).any(is_resumable).then_some(RESUME_FUNCTIONS),
     );
     parts.extend(is_fix.then_some(FIX_FUNCTIONS));
-    parts.extend((!plan.safeguards.targets.is_empty()).then_some(SAFEGUARD_FUNCTIONS));
+    parts.extend((has_way_out(plan) || !plan.safeguards.targets.is_empty()).then_some(SAFEGUARD_FUNCTIONS));
+    if has_way_out(plan) {
+        parts.extend(WAY_OUT_FUNCTIONS);
+    }
     parts
 }
 
 fn has_progress_file(plan: &PlanV1) -> bool {
-    has_work(plan) || plan.origin.problems.is_some()
+    has_way_out(plan) || plan.origin.problems.is_some()
+}
+
+/// Returns whether a run can stop with a node paused, a role moved, or work in SQL Server or by a person half done.
+fn has_way_out(plan: &PlanV1) -> bool {
+    let safeguards = &plan.safeguards;
+    let restarts = plan.steps.iter().flat_map(|step| &step.changes).any(|change| change.read.reads_update());
+    has_work(plan) || restarts || plan.steps.len() > 1 && !safeguards.targets.is_empty()
 }
 
 fn is_resumable(change: &PlanChangeV1) -> bool {
@@ -221,10 +239,18 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     }
     lines.extend(plan.sql.iter().flat_map(sql_to_powershell));
     lines.extend(safeguards::targets_to_powershell(&plan.safeguards.targets));
-    let undo_proofs = (!plan.undo_proofs.is_empty()).then_some(("UndoProofs", &plan.undo_proofs));
-    for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)].into_iter().chain(undo_proofs) {
+    if has_way_out(plan) {
+        lines.extend(safeguards::way_out_entries(&plan.safeguards));
+    }
+
+    let conditions = [
+        ("Needs", &plan.needs, &WarningConditions::new()),
+        ("Proofs", &plan.proofs, &plan.safeguards.warning_proofs),
+        ("UndoProofs", &plan.undo_proofs, &plan.safeguards.warning_undo_proofs),
+    ];
+    for (key, facts, warnings) in conditions.into_iter().filter(|(_, facts, _)| !facts.is_empty()) {
         lines.push(format!("    {key:9} = @("));
-        lines.extend(facts.iter().map(condition_to_powershell));
+        lines.extend(facts.iter().map(|fact| condition_to_powershell(fact, warnings)));
         lines.push("    )".to_owned());
     }
     lines.push("}\n\n$Steps = @(".to_owned());
@@ -282,12 +308,15 @@ fn sql_to_powershell(sql: &PlanSqlV1) -> Vec<String> {
     lines
 }
 
-fn condition_to_powershell(fact: &ScriptConditionV1) -> String {
+fn condition_to_powershell(fact: &ScriptConditionV1, warnings: &WarningConditions) -> String {
+    let warning = warnings
+        .get(&fact.what)
+        .map(|node| format!("; WarnsOnly = $true; Node = {}", string_literal_for_script(node)));
     format!(
         "        @{{ {}; Read = {{ {} }}{} }}",
         text_entries([("What", Some(&fact.what)), ("Is", Some(&fact.is)), ("Ask", fact.ask.as_ref())]),
         fact.read,
-        if fact.only_at_start { "; OnlyAtStart = $true" } else { "" }
+        flag(fact.only_at_start, "OnlyAtStart") + &warning.unwrap_or_default()
     )
 }
 
@@ -321,17 +350,22 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> 
     if !step.not_restored.is_empty() {
         lines.push(format!("        NotRestored = {}", list_literal(&step.not_restored)));
     }
-    for (key, facts) in
-        [("Requires", &step.requires), ("UndoRequires", &step.undo_requires), ("Results", &step.results)]
-    {
+
+    let guards = plan.safeguards.of(step);
+    lines.extend(safeguards::routine_entries(guards));
+    for (key, facts, warnings) in [
+        ("Requires", &step.requires, &guards.forward.warning_preconditions),
+        ("UndoRequires", &step.undo_requires, &guards.undo.warning_preconditions),
+        ("Results", &step.results, &guards.warning_results),
+    ] {
         let facts = Vec::from_iter(facts.iter().filter(|fact| !fact.read.is_confirmation()));
         if !facts.is_empty() {
             lines.push(format!("        {key} = @("));
-            lines.extend(facts.iter().map(|fact| format!("    {}", condition_to_powershell(fact))));
+            lines.extend(facts.iter().map(|fact| format!("    {}", condition_to_powershell(fact, warnings))));
             lines.push("        )".to_owned());
         }
     }
-    lines.extend(safeguards::step_entries(plan.safeguards.of(step)));
+    lines.extend(safeguards::step_entries(guards));
     let prints_undo = stands_alone || is_fix;
     lines.push("        Changes = @(".to_owned());
     lines.extend(step.changes.iter().map(|change| change_to_powershell(change, prints_undo)));

@@ -1,7 +1,8 @@
-//! Renders the targets of a plan, and the moves and hazards of its steps.
+//! Renders the targets and voters of a plan, and the kinds, moves and hazards of its steps.
 
-use super::{flag, table_list, text_entries};
-use crate::json::plan::{GuardedMove, MoveKind, MoveTarget, PlacementHazard, StepSafeguards};
+use super::{flag, list_literal, table_list, text_entries};
+use crate::json::plan::{GuardedMove, MoveKind, MoveTarget, PlacementHazard, PlanSafeguards, StepSafeguards};
+use crate::json::routine::Routine;
 
 pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
     if targets.is_empty() {
@@ -19,13 +20,61 @@ pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
         lines.push(format!("        @{{  {texts}      # target {at}"));
         let checks = target.checks.iter().map(|check| {
             let what = text_entries([("What", Some(&check.what))]);
-            format!("{what}; Find = {{ {} }}{}", check.find, flag(!check.is_vital, "IsMinor"))
+            let flags = flag(!check.is_vital, "IsMinor") + &flag(check.is_late, "IsLate");
+            format!("{what}; Find = {{ {} }}{flags}", check.find)
         });
         lines.extend(table_list("Checks", checks).map(|list| format!("            {list}")));
         lines.push("        }".to_owned());
     }
     lines.push("    )".to_owned());
     lines
+}
+
+/// Renders the entries of `$Plan` with which a script finds its way out of a disturbed run.
+pub(super) fn way_out_entries(safeguards: &PlanSafeguards) -> Vec<String> {
+    let PlanSafeguards { voters, restarted, .. } = safeguards;
+    let mut lines =
+        vec!["    HasWayOut = $true".to_owned(), format!("    Nodes     = {}", list_literal(&voters.nodes))];
+    if voters.witness.is_some() {
+        lines.push(format!("    {}", text_entries([("Witness  ", voters.witness.as_ref())])));
+    }
+    if !restarted.is_empty() {
+        lines.push(format!(
+            "    Restarted = @({})      # the targets that are read at the end",
+            join_positions(restarted)
+        ));
+    }
+    lines
+}
+
+/// Renders the kind of a routine step, its objects, and the directions in which it restores something.
+pub(super) fn routine_entries(safeguards: &StepSafeguards) -> Option<String> {
+    let of_node = |node| text_entries([("Node", Some(node))]);
+    let (kind, objects) = match safeguards.routine.as_ref()? {
+        Routine::Drain { node } => ("Drain", of_node(node)),
+        Routine::Update { node } => ("Update", of_node(node)),
+        Routine::Resume { node } => ("Resume", of_node(node)),
+        Routine::Move { role, group } => {
+            ("Move", text_entries([("Role", Some(role)), ("Group", group.as_ref())]))
+        }
+        Routine::Mode(replica) => {
+            let names = text_entries([
+                ("Role", Some(&replica.role)),
+                ("Group", Some(&replica.group)),
+                ("Server", Some(&replica.server)),
+                ("Node", Some(&replica.node)),
+            ]);
+            ("Mode", names + &flag(replica.accepts_newer_version, "AcceptsNewer"))
+        }
+    };
+
+    let flags =
+        flag(safeguards.forward.restores, "Restores") + &flag(safeguards.undo.restores, "UndoRestores");
+    Some(format!("        Kind = '{kind}'; {objects}{flags}"))
+}
+
+fn join_positions(targets: &[usize]) -> String {
+    Vec::from_iter(targets.iter().map(usize::to_string)).join(", ")
 }
 
 pub(super) fn step_entries(safeguards: &StepSafeguards) -> impl Iterator<Item = String> {
@@ -40,7 +89,7 @@ pub(super) fn step_entries(safeguards: &StepSafeguards) -> impl Iterator<Item = 
 }
 
 fn move_entries(one: &GuardedMove) -> String {
-    let targets = Vec::from_iter(one.targets.iter().map(usize::to_string)).join(", ");
+    let targets = join_positions(&one.targets);
     let kind = match &one.kind {
         MoveKind::Direct => String::new(),
         MoveKind::Drain(node) => format!("; {}", text_entries([("Drained", Some(node))])),

@@ -29,3 +29,4 @@ mod ssis_layouts;
 mod ssis_trips;
 mod state_laws;
 mod upgrades;
+mod way_out;

@@ -140,6 +140,10 @@ impl EarlierStepEffects {
                 }
                 if moves_roles_away(to, from) {
                     conditions.undo_preconditions.push(self.owned_roles_condition(after, node));
+                    // A pause costs no vote, unless the rollback goes on to restart the node.
+                    if *from != Value::PAUSED || self.updated_nodes.contains(node) {
+                        conditions.undo_preconditions.extend(quorum_conditions(after, Some(node)));
+                    }
                 }
                 if *to == Value::UP && self.updated_nodes.contains(node) {
                     conditions.preconditions.push(StepCondition::NoPendingRestart(node.clone()));
@@ -149,6 +153,7 @@ impl EarlierStepEffects {
                 conditions.preconditions.push(self.owned_roles_condition(before, node));
                 conditions.preconditions.extend(quorum_conditions(before, Some(node)));
                 conditions.undo_preconditions.push(self.owned_roles_condition(after, node));
+                conditions.undo_preconditions.extend(quorum_conditions(after, Some(node)));
                 self.updated_nodes.push(node.clone());
             }
             Setting::Owner(_) if change.lifecycle == Lifecycle::Kept => {
@@ -184,8 +189,10 @@ impl EarlierStepEffects {
                 conditions.preconditions.push(self.owned_roles_condition(before, &adapter.node));
                 conditions.preconditions.extend(quorum_conditions(before, None));
                 conditions.undo_preconditions.push(self.owned_roles_condition(after, &adapter.node));
+                conditions.undo_preconditions.extend(quorum_conditions(after, None));
             }
             Setting::Release(software) => {
+                conditions.undo_preconditions.extend(node_state_conditions(after, None));
                 conditions.preconditions.extend(node_state_conditions(before, None));
                 conditions
                     .preconditions

@@ -11,6 +11,7 @@ mod like_steps;
 pub(super) mod moves;
 pub(crate) mod placement;
 mod plain_moves;
+pub(crate) mod routine;
 pub(crate) mod side_effects;
 pub(crate) mod targets;
 pub(crate) mod versions;

@@ -1,11 +1,12 @@
 //! Lists what a plan relies on when it takes a role to a node, so that the script can read it again.
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::decisions::placement::possible_owners;
 use callboard_sim::impact::readiness::{Objection, Readiness};
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::{Resource, ResourceKind, RestartAction};
-use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 use callboard_sim::model::service::{agent_service_name, instance_of_engine_service};
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::{folded, same_name};
@@ -65,11 +66,14 @@ pub(crate) enum Need {
     SystemLogin,
     Endpoint,
     Connect,
-    /// An estate lists only the objects that differ, so the script compares the others with the primary.
+    /// The plan decides on the objects that its estate lists. The script compares the others with the primary.
     ServerObjects {
         kind: ServerObjectKind,
         needed: Vec<String>,
+        /// The objects that the group does not need, or whose difference on this target is known.
         approved: Vec<String>,
+        /// The needed logins that have a wrong SID on another replica.
+        with_right_sid: Vec<String>,
     },
 }
 
@@ -98,6 +102,17 @@ pub(super) fn is_vital(resource: &Resource) -> bool {
 }
 
 impl Target {
+    /// Like [`Target::of`], but `None` if the node has no replica of the role, or is not one of its possible owners.
+    pub(crate) fn if_possible(cluster: &LiveCluster, role: &str, node: &str) -> Option<Target> {
+        let estate = cluster.estate();
+        let node_id = cluster.node(node).ok()?;
+        let is_possible = match cluster.availability_group_in_role(role) {
+            Some(view) => estate.replica_able_to_run_on(view.group, node_id).is_some(),
+            None => possible_owners(estate, cluster.role(role).ok()?).contains(node_id),
+        };
+        is_possible.then(|| Target::of(cluster, role, node))?
+    }
+
     /// `cluster` is the rehearsed state before the move. Its faults were approved with the plan, and are left out.
     pub(crate) fn of(cluster: &LiveCluster, role: &str, node: &str) -> Option<Target> {
         let estate = cluster.estate();
@@ -252,19 +267,29 @@ impl<'a> Search<'a> {
         self.add_unless_approved(Topic::Endpoint, None, Need::Endpoint);
         self.add_unless_approved(Topic::Connect, None, Need::Connect);
         for kind in view.group.kinds_left_behind() {
-            let mut needed = Vec::new();
-            let mut approved = Vec::new();
-            for object in view.group.server_objects.iter().filter(|one| one.kind == kind) {
-                if object.difference_on(id).is_some() {
-                    approved.push(object.name.clone());
-                } else if object.is_needed {
-                    needed.push(object.name.clone());
+            self.add_server_objects(view, id, kind);
+        }
+    }
+
+    fn add_server_objects(&mut self, view: AvailabilityGroupView<'_>, id: ReplicaId, kind: ServerObjectKind) {
+        let mut needed = Vec::new();
+        let mut approved = Vec::new();
+        let mut with_right_sid = Vec::new();
+        for object in view.group.server_objects.iter().filter(|one| one.kind == kind) {
+            if object.difference_on(id).is_some() || !(object.is_needed || object.is_need_unknown) {
+                approved.push(object.name.clone());
+            } else if object.is_needed {
+                needed.push(object.name.clone());
+                let differs_elsewhere = object.differences.iter().any(|(_, one)| *one == Difference::Differs);
+                if kind == ServerObjectKind::Login && differs_elsewhere {
+                    with_right_sid.push(object.name.clone());
                 }
             }
-            // SQL Server shows which logins and jobs a group uses. Of the other kinds only the estate knows that.
-            if !needed.is_empty() || matches!(kind, ServerObjectKind::Login | ServerObjectKind::Job) {
-                self.needs.push(Need::ServerObjects { kind, needed, approved });
-            }
+        }
+
+        // SQL Server shows which logins and jobs a group uses. Of the other kinds only the estate knows that.
+        if !needed.is_empty() || matches!(kind, ServerObjectKind::Login | ServerObjectKind::Job) {
+            self.needs.push(Need::ServerObjects { kind, needed, approved, with_right_sid });
         }
     }
 

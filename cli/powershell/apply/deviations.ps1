@@ -1,0 +1,159 @@
+# ---- A cluster that has left the planned path ----------------------------------
+# Four deviations do not keep a plan from being finished or rolled back: a node is down, a node already
+# has the update, a replica has its original mode again, or a role has moved and no open step depends on that.
+# The readings then fit no point, so the position in the progress file decides.
+# A routine step has a Kind (Drain, Update, Resume, Mode or Move), and a single change.
+
+$Deviations = @{
+    MovedRoles  = @()       # roles that stay on another node than planned
+    MovedGroups = @()       # their availability groups
+    ResetModes  = @()       # steps whose mode somebody has set back, although later steps may need it
+    HasLeftOut  = $false    # true once a rollback has left out a step, because its node is down
+    IsFirstRun  = $false    # true if the progress file records no change
+}
+
+function Open-Record {
+    foreach ($s in $Steps) { foreach ($change in $s.Changes) { $change.Step = $s } }
+    $marks = $Progress.Marks
+    # A progress file of an earlier version has no position, and leaves the date to the log.
+    if ($marks.made -or $Plan.IsDrTest) { $Run.Ended = "$($marks.finished)$($marks.ended)"; $Run.HasHistory = $false }
+    $Run.Nearest = if ($marks.finished) { 0 } else { Get-RecordedPosition }
+    $Deviations.IsFirstRun = -not $Run.Nearest
+}
+
+function Get-RecordedPosition {
+    $made = "$($Progress.Marks.made)" -replace '^$', 'none' -as [int]
+    if ($null -eq $made) { $made = ($Changes | Where-Object { $_.Mark -eq 'done' } | Select-Object -Last 1).Number }
+    [Math]::Min([int]$made, $Changes.Count)
+}
+
+function Save-Position {
+    if ($Run.Position -lt $Changes.Count) { $Progress.Marks.Remove('ended') }
+    # The next rollback must start at the step that this one has left out.
+    if (-not $Deviations.HasLeftOut) { $Progress.Marks.made = "$($Run.Position)" }
+    Save-Mark
+}
+
+function Save-End {
+    $Progress.Marks.ended = if ($Run.Ended) { $Run.Ended } else { Get-Stamp }
+    Save-Mark
+}
+
+function Get-StepOfSetting([hashtable]$Setting) { $Changes[$Setting.Course[0].Number - 1].Step }
+
+function Get-MainPart([hashtable]$s) { if ($s.Kind -eq 'Mode') { @($s.Changes[0].Effects)[0] } else { $s.Changes[0] } }
+
+function Test-NodeDown([string]$Node) { $Plan.Nodes -contains $Node -and [string](Find-Node $Node).State -eq 'Down' }
+
+function Select-RecordedPoint([int[]]$Points, [hashtable[]]$Unknown) {
+    # Where only the updates of some nodes cannot be read, the progress file tells the points apart.
+    $recorded = Get-RecordedPosition
+    $others = @($Unknown | Where-Object { (Get-StepOfSetting $_).Kind -ne 'Update' })
+    if ($Unknown -and -not $others -and $recorded -and $Points -contains $recorded) { $recorded } else { $Points }
+}
+
+function Get-Deviation([hashtable]$Setting, [int]$Point, [int]$Recorded, [bool]$IsWindingUp) {
+    # Names the deviation that explains why a setting does not fit the point, if there is one.
+    $first = $Setting.Course[0]
+    $s = Get-StepOfSetting $Setting
+    $isRestored = (Test-Same $Setting.Now $first.From) -and ($Undo -or (Test-Same $Setting.Course[-1].To $first.From))
+    $wasReached = $first.Number -le $Recorded
+
+    if ($Setting.What -like 'Owner node of *') {
+        if ($wasReached -and $isRestored -and $IsWindingUp) { return 'moved' }
+        # A patch moves a role only to free a node, so the role may end anywhere.
+        $openMoves = @($Setting.Course | Where-Object { ($_.Number -le $Point) -eq [bool]$Undo })
+        if ($Recorded -and $IsWindingUp -and -not $openMoves -and $Changes.Restarts -contains $true) { 'moved' }
+    }
+    elseif ($s.Kind -in 'Drain', 'Resume') { if ($Setting.Now -eq 'Down' -and $Plan.Nodes -contains $s.Node) { 'down' } }
+    elseif ($s.Kind -eq 'Mode') { if ($wasReached -and $isRestored) { 'reset' } }
+    # An update that is the very next change is ordinary progress: its node is drained, and must be resumed.
+    elseif ($first.Restarts -and -not $wasReached -and $first.Number -gt $Point + 1) { 'updated' }
+}
+
+function Test-WindingUp([int]$Point) {
+    # True if all steps that are open at the point only restore something. After its application test, a DR test only goes forward.
+    $isBack = $Undo -and -not ($Plan.IsDrTest -and $Point -ge $Test.Pause.Number)
+    foreach ($change in $Changes) {
+        if (($change.Number -le $Point) -ne $isBack -or $change.IsRepaired -or $change.Step.IsPause) { continue }
+        if (-not $(if ($isBack) { $change.Step.UndoRestores } else { $change.Step.Restores })) { return $false }
+    }
+    $true
+}
+
+function Resolve-Position([hashtable[]]$Settings) {
+    # Returns the point nearest to the recorded one that fits except for deviations. Without one, it lists what is really wrong.
+    $recorded = Get-RecordedPosition
+    $byName = New-Object System.Collections.Hashtable ([StringComparer]::Ordinal)
+    foreach ($setting in $Settings) { $byName[$setting.What] = $setting }
+    # Without a recorded position, a node that is down right before its drain has most likely been drained.
+    $next = $Changes[$recorded].Step
+    if ($recorded -and -not $Progress.Marks.made -and $next.Kind -eq 'Drain' -and (Test-NodeDown $next.Node)) { $recorded++ }
+
+    $least = $null
+    foreach ($point in $Run.Earliest..$Changes.Count | Sort-Object -Property { [Math]::Abs($_ - $recorded) }, { $_ }) {
+        $isWindingUp = Test-WindingUp $point
+        $found = @()
+        $wrong = @(foreach ($d in Compare-Point $Changes $Settings $point -AllowHalfDone -AllowFailedDrain) {
+                $kind = Get-Deviation $byName[$d.setting] $point $recorded $isWindingUp
+                if ($kind) { $found += @{ Setting = $byName[$d.setting]; Kind = $kind } } else { $d }
+            })
+        if ($wrong.Count -eq 0) {
+            foreach ($one in $found) { Register-Deviation $one.Setting $one.Kind }
+            $next = $Changes[$point].Step
+            return $point + [int]($point -and -not $recorded -and $next.Kind -eq 'Drain' -and (Test-NodeDown $next.Node))
+        }
+
+        $distance = Measure-Distance $wrong $Settings
+        if ($null -eq $least -or $distance -lt $least) { $least = $distance; $Result.differences = $wrong; $Run.Nearest = $point }
+    }
+    if ($Progress.Marks.finished) { $Run.Nearest = 0 } elseif ($recorded) { $Run.Nearest = $recorded }
+}
+
+function Register-Deviation([hashtable]$Setting, [string]$Kind) {
+    $Setting.IsExcused = $true
+    $s = Get-StepOfSetting $Setting
+    if ($Kind -eq 'reset') { $Deviations.ResetModes += $s }
+    # A restart alone shows no update, so a step with a Signoff still runs, and asks.
+    if ($Kind -eq 'updated' -and -not $s.Signoff) { Skip-Node $s }
+    if ($Kind -eq 'moved') {
+        $role = $Setting.What -replace '^Owner node of '
+        $Deviations.MovedRoles += $role
+        $Deviations.MovedGroups += $Steps | Where-Object { $_.Group -and (Test-Same $_.Role $role) } | ForEach-Object { $_.Group }
+        $note = "$role was moved to $($Setting.Now) outside this script, and stays there."
+        if ($Undo -and -not (Test-Same $Setting.Now $Setting.Course[0].From)) { $Run.Kept += $note } else { $Run.Notes += $note }
+    }
+}
+
+function Skip-UpdatedNode {
+    # Passes over the nodes that an earlier run has passed over, unless their update is gone.
+    foreach ($s in $Steps | Where-Object { $Progress.Marks["passed $($_.Id)"] }) {
+        if ($s.Changes[0].Setting.Now -eq 'none') { $Progress.Marks.Remove("passed $($s.Id)") } else { Skip-Node $s }
+    }
+}
+
+function Skip-Node([hashtable]$Update) {
+    # Takes the drain, the update and the resume of a node out of the plan, in both directions.
+    $Progress.Marks["passed $($Update.Id)"] = 'yes'
+    $own = @($Steps | Where-Object { $_.Kind -in 'Drain', 'Update', 'Resume' -and (Test-Same $_.Node $Update.Node) })
+    # Later steps rely on a drain that moves a role of the plan.
+    if ($own.Changes | Where-Object { $_.Also }) { $own = @($Update) }
+    foreach ($s in $own) {
+        $change = $s.Changes[0]
+        $change.IsRepaired = $change.Setting.IsPassedOver = $true
+        if ($s -eq $Update) { $change.Setting.IsExcused = $true } else { $change.From = $change.To = 'Up' }
+        $change.Setting.Problem = $s.Results = $null
+    }
+    $Run.Notes += "Passed over:      $($Update.Node) already had the update, so this script neither installs nor removes it there."
+}
+
+function Test-AllUpdated {
+    $updates = @($Changes | Where-Object { $_.Restarts })
+    $updates -and -not ($updates | Where-Object { -not $_.IsRepaired })
+}
+
+function Complete-NeedlessPatch {
+    foreach ($report in $Result.steps) { $report.outcome = 'already' }
+    Add-Readiness
+    Write-End "DONE$($Run.Caveat). Every node already has the update, so nothing was changed."
+}

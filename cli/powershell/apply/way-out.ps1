@@ -1,0 +1,112 @@
+# ---- The way out of a run that has stopped ---------------------------------------
+# A command on a line of its own is safe to run now. Any other change is listed with the reason why it must wait.
+
+function Get-FurthestPosition { [Math]::Max($Run.Position, (Get-RecordedPosition)) }
+
+function Test-InMaintenance([string]$Node) {
+    # True from the drain of a node to its resume, and while the script waits for an upgrade there.
+    $reached = Get-FurthestPosition
+    if (-not $Undo -and (Test-UpdateDue $Node)) { return $true }
+    $own = @($Steps | Where-Object { (Test-Same $_.Node $Node) -and -not $_.Changes[0].IsRepaired })
+    $last = $own | Where-Object { $_.Kind -in 'Drain', 'Resume' -and $_.Changes[0].Number -le $reached } | Select-Object -Last 1
+    $own.Kind -contains 'Update' -and $last.Kind -eq 'Drain' -and (-not $Run.IsRead -or [string](Find-Node $Node).State -ne 'Up')
+}
+
+function Test-UpdateDue([string]$Node) {
+    # True if the next thing to do is the work on this node, which may have begun.
+    $next = if ($Undo -and $Run.Position) { $Changes[$Run.Position - 1].Step } else { $Changes[$Run.Position].Step }
+    $next.Kind -eq 'Update' -and (Test-Same $next.Node $Node) -and -not ($Undo -and $next.NoWayBack)
+}
+
+function Get-RollbackLimit {
+    # Says what to repair before a rollback can finish.
+    $Undo = $true
+    $blocked = if ($Run.IsRead) { Find-BlockedStep @(Get-DueStep $Run.Position) }
+    if ($blocked) { "bring back $($blocked.Voters.Name -join ' and ') (needed for step $($blocked.Step.Id))" }
+}
+
+function Get-WayOut([hashtable[]]$Changed) {
+    # Lists how to reverse each routine change that is still in effect, last one first.
+    $safe = @()
+    $held = @()
+    $awayGroups = @()
+    foreach ($setting in $Changed | Sort-Object -Property { $_.Course[0].Number } -Descending) {
+        $s = Get-StepOfSetting $setting
+        if (-not $s.UndoRestores -or (Get-MainPart $s).What -cne $setting.What) { continue }
+        $isTemporary = Test-Same $setting.Course[-1].To $setting.Course[0].From
+        if (-not $isTemporary -and -not $Undo -and $s.Kind -ne 'Move') { continue }
+
+        $way = switch ($s.Kind) {
+            'Drain' { Get-ResumeAdvice $s }
+            'Mode' { Get-ModeAdvice $s ($awayGroups -contains $s.Group) }
+            'Move' { Get-FailbackAdvice $s $isTemporary }
+        }
+        if ($s.Kind -eq 'Move' -and ($isTemporary -or $Undo)) { $awayGroups += $s.Group }
+        if ($way.Command) { $safe += "  $($way.Command)" }
+        if ($way.Remark) { $held += $way.Remark }
+    }
+
+    if ($Undo -and $Run.IsStranded) { $safe += @(Get-SafeStep $Run.Position) }
+    if ($safe) { 'Until then, these changes are safe to reverse by hand, in this order:'; $safe }
+    elseif ($Undo -and $Run.IsStranded -and -not $held) { 'Until then, no step is known to be safe to reverse by itself.' }
+    $held
+}
+
+function Get-ResumeAdvice([hashtable]$s) {
+    $command = "Resume-ClusterNode -Name $(Format-Literal $s.Node) -Failback NoFailback"
+    $isReady = $Run.IsRead -and [string](Find-Node $s.Node).State -eq 'Paused' -and -not (Test-UpdateDue $s.Node) -and -not (Read-PendingRestart $s.Node)
+    if ($isReady) { @{ Command = $command } }
+    else { @{ Remark = "Later:            once $($s.Node) is running, with no update in progress and no restart pending: $command" } }
+}
+
+function Get-ModeAdvice([hashtable]$s, [bool]$IsAway) {
+    $action = @($s.Changes[0].UndoWork.Sql)[0]
+    $risk = if ($action.Is -eq 'AUTOMATIC') { @(Find-FailoverRisk $s -IsAdvice)[0] }
+    if ($risk) { return @{ Remark = "Later:            $($s.Server) keeps manual failover in $($s.Group), because $($risk.Problem). The script restores it afterwards." } }
+
+    # A failback without data loss needs the commit modes as they are, and only a synchronous replica can be automatic.
+    $needsCommitMode = $Steps | Where-Object { $_.Kind -eq 'Mode' -and $_.Group -eq $s.Group -and $_.Server -eq $s.Server -and (Get-MainPart $_).To -like '*_COMMIT' }
+    $risk = if ($action.Is -eq 'ASYNCHRONOUS_COMMIT') { Find-CommitRisk $s }
+    $primary = Get-Primary $s.Group
+    if ($IsAway -and $needsCommitMode) { @{ Remark = "Later:            once $($s.Group) has failed back, run on its primary: $($action.Statement);" } }
+    elseif ($risk) { @{ Remark = "Later:            $($risk.Fix). Then run on the primary: $($action.Statement);" } }
+    elseif ($primary) { @{ Command = "On ${primary}:  $($action.Statement);" } }
+    else { @{ Remark = "By hand:          the script finds no primary of $($s.Group). If it has one, run there: $($action.Statement);" } }
+}
+
+function Get-FailbackAdvice([hashtable]$s, [bool]$IsTemporary) {
+    $isFinal = $Steps | Where-Object { $_.NoReturn -and $_.Changes[0].Number -le $Run.Position }
+    $isAdvised = @($Result.differences.setting) -contains $s.Changes[0].What
+    if ($isFinal -or $isAdvised -or -not $s.UndoMoves -or -not $Run.IsRead) { return }
+
+    $target = $Plan.Targets[@($s.UndoMoves)[0].Targets[0]]
+    $reasons = @(Find-Obstacle $target | ForEach-Object { $_.Problem })
+    foreach ($fact in $s.UndoRequires | Where-Object { $_ -and -not $_.WarnsOnly -and -not $reasons }) {
+        $now = if ($fact.Ask) { (Read-Health $fact).State } else { Read-Setting $fact }
+        if (-not (Test-Same $now $fact.Is)) { $reasons += "$($fact.What) is $(if ($now) { $now } else { 'unknown' })" }
+    }
+
+    if ($reasons) { @{ Remark = "Later:            $($s.Role) cannot move back to $($target.Node) now: $($reasons[0])." } }
+    elseif ($IsTemporary) { @{ Command = $target.Command } }
+    else { @{ Remark = "Optional:         $($s.Role) can stay where it is. Moving it back interrupts it: $($target.Command)" } }
+}
+
+function Get-SafeStep([int]$Made) {
+    # The rollback of the other steps that depend neither on a later one nor on where the roles run.
+    $owners = @{}
+    foreach ($s in Get-DueStep $Made | Where-Object { $_.StandsAlone -and -not $_.Kind -and -not ($_.UndoRequires | Where-Object { $_.Ask }) }) {
+        if ((Find-Hazard $s $owners) -or (Compare-Fact $s.UndoRequires)) { continue }
+        $own = $s.Changes | Where-Object { $_.Number -le $Made -and -not $_.IsRepaired -and -not $_.Removal }
+        $own | Sort-Object -Property { $_.Number } -Descending | ForEach-Object { Get-UndoCommand $_ }
+    }
+}
+
+function Get-LeftOutEnd {
+    # The first lines of a rollback that has left out the steps of a node that is down.
+    'NOT FULLY ROLLED BACK. The steps of a node that is down were left out.'
+    $Run.Position = Get-RecordedPosition
+    $changed = @(Find-Changed | Where-Object { $_.IsLeftOut })
+    Format-Changed $changed
+    "To finish:        once that node is back, run: $(Format-Call -IsUndo)"
+    Get-WayOut $changed
+}

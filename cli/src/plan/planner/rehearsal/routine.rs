@@ -1,0 +1,145 @@
+//! Recognizes the routine steps of maintenance, and decides which replicas take part in each of them.
+//!
+//! For example, the failback of a DR test from N3 to N1 needs those two replicas. If N2 is down, the script warns and
+//! fails back all the same.
+
+use callboard_sim::model::availability_group::ModeChange;
+use callboard_validator::change::{Kind, LiveCluster, ReplicaOperation, Setting, Value};
+use callboard_validator::words::names::same_name;
+
+use super::conditions::StepCondition;
+use super::directed::DirectedStep;
+use crate::json::routine::{ReplicaMode, Routine, Voters};
+use crate::plan::planner::Plan;
+use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost};
+use crate::plan::planner::services::availability_group_name;
+use crate::plan::planner::step::{Lifecycle, PlanStep};
+
+/// Returns what a step does, if that is routine. `initial` is the cluster before the plan.
+pub(crate) fn routine_of(step: &PlanStep, initial: &LiveCluster) -> Option<Routine> {
+    let [change] = &step.changes[..] else { return None };
+    let before = &change.cluster_before;
+    let goes = |from: Value, to: Value| change.from == from && change.to == to;
+
+    match &change.setting {
+        _ if change.lifecycle != Lifecycle::Kept => None,
+        Setting::Node(node) if goes(Value::UP, Value::PAUSED) => Some(Routine::Drain { node: node.clone() }),
+        Setting::Node(node) if goes(Value::PAUSED, Value::UP) => Some(Routine::Resume { node: node.clone() }),
+        Setting::Update(_) | Setting::Release(_) => {
+            Some(Routine::Update { node: change.setting.serviced_node()?.to_owned() })
+        }
+        Setting::Owner(role) => {
+            let group =
+                before.availability_group_in_role(role).map(|view| availability_group_name(view).to_owned());
+            Some(Routine::Move { role: role.clone(), group })
+        }
+        Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::SetMode { .. }) => {
+            let group = &task.availability_group;
+            let (view, id) = before.find_replica(group, &task.replica).ok()?;
+            Some(Routine::Mode(ReplicaMode {
+                role: before.description().role_of(group).to_owned(),
+                group: group.clone(),
+                server: task.replica.clone(),
+                node: view.estate.cluster.nodes[view.replica_node(id)].name.clone(),
+                accepts_newer_version: has_newer_automatic_secondary(initial, group),
+            }))
+        }
+        _ => None,
+    }
+}
+
+fn has_newer_automatic_secondary(cluster: &LiveCluster, group: &str) -> bool {
+    let Some(view) = cluster.availability_group(group) else { return false };
+    let Some(current) = view.release(view.primary()) else { return false };
+    view.secondaries()
+        .any(|id| view.world.replica(id).modes.is_automatic() && view.release(id) > Some(current))
+}
+
+/// A routine step as it runs forward or back.
+#[derive(Clone, Copy)]
+pub(crate) struct RoutineStep<'a> {
+    pub(crate) directed: DirectedStep<'a>,
+    pub(crate) routine: &'a Routine,
+    /// The cluster before the plan.
+    pub(crate) initial: &'a LiveCluster,
+}
+
+impl<'a> RoutineStep<'a> {
+    /// Returns whether the step resumes a node, or gives a replica its original mode or a role its original node.
+    pub(crate) fn restores(self) -> bool {
+        match self.routine {
+            Routine::Drain { .. } => self.directed.is_undo,
+            Routine::Resume { .. } => !self.directed.is_undo,
+            Routine::Update { .. } => false,
+            Routine::Move { role, .. } => self.directed.end().owner(role) == self.initial.owner(role),
+            Routine::Mode(replica) => self.restores_mode_of(replica),
+        }
+    }
+
+    fn restores_mode_of(self, replica: &ReplicaMode) -> bool {
+        let Setting::ReplicaTaskDone(task) = &self.directed.step.last_change().setting else { return false };
+        let ReplicaOperation::SetMode { to, .. } = task.operation else { return false };
+        let mode_in = |cluster: &LiveCluster| {
+            let (view, id) = cluster.find_replica(&replica.group, &replica.server).ok()?;
+            let modes = view.world.replica(id).modes;
+            Some(match to {
+                ModeChange::Availability(_) => modes.is_synchronous(),
+                ModeChange::Failover(_) => modes.is_automatic(),
+            })
+        };
+        mode_in(self.directed.end()) == mode_in(self.initial)
+    }
+
+    /// Lists the preconditions without which the step may run all the same.
+    pub(crate) fn needless_preconditions(self) -> impl Iterator<Item = &'a StepCondition> {
+        self.directed.preconditions().iter().filter(move |condition| self.can_start_without(condition))
+    }
+
+    fn can_start_without(self, condition: &StepCondition) -> bool {
+        let target = match self.routine {
+            Routine::Move { role, .. } => self.directed.end().owner(role),
+            Routine::Drain { .. } | Routine::Update { .. } | Routine::Resume { .. } | Routine::Mode(_) => {
+                None
+            }
+        };
+        let is_needless = if let StepCondition::ReplicaHealthy(replica) = condition {
+            replica.state != HealthyState::Primary
+                && target.is_none_or(|node| !same_name(&replica.node, node))
+        } else {
+            target.is_some() && matches!(condition, StepCondition::NoPendingRestart(_))
+        };
+        is_needless && self.restores()
+    }
+
+    /// Returns whether the step is complete although a replica has not caught up. A later step that needs this
+    /// replica has a precondition of its own.
+    pub(crate) fn can_end_without(self, replica: &HealthyReplica) -> bool {
+        let start = self.directed.start();
+        let takes_part = match self.routine {
+            Routine::Update { node } => same_name(&replica.node, node),
+            Routine::Mode(changed) => same_name(&replica.name, &changed.server),
+            Routine::Move { role, .. } => start.owner(role) == Some(&replica.node),
+            Routine::Drain { .. } | Routine::Resume { .. } => false,
+        };
+        let has_moved = matches!(&replica.host, InstanceHost::Resource { role, .. } if start.owner(role) != Some(&replica.node));
+        replica.state != HealthyState::Primary && !has_moved && (self.restores() || !takes_part)
+    }
+}
+
+/// Lists the nodes and the witness whose loss during a run is no part of the plan.
+pub(crate) fn steady_voters(plan: &Plan) -> Voters {
+    let initial = &plan.initial_cluster;
+    let stages = || [initial].into_iter().chain(plan.steps.iter().map(|one| one.step.cluster_after()));
+    let stays =
+        |setting: Setting, values: &[Value]| stages().all(|stage| values.contains(&stage.read(&setting)));
+
+    let mut nodes = initial.description().names(Kind::Node);
+    nodes.retain(|node| stays(Setting::Node(node.clone()), &[Value::UP, Value::PAUSED]));
+
+    let quorum = initial.read(&Setting::Witness);
+    let witness = if let Value::Witness(_, name) = &quorum { Some(name.clone()) } else { None };
+    let witness = witness.filter(|name| {
+        stays(Setting::Witness, &[quorum]) && stays(Setting::State(name.clone()), &[Value::ONLINE])
+    });
+    Voters { nodes, witness }
+}
