@@ -417,7 +417,7 @@ function Test-OldFault($Difference) {
 
 function Write-Stop([string]$Why) {
     $isLocated = $null -ne $Result.changes_made
-    if (-not $isLocated) { $Run.Position = [Math]::Max($Run.Position, $Run.Nearest) }
+    if (-not $isLocated -and -not $Run.Position) { $Run.Position = $Run.Nearest }
     $isTurn = $Result.exit -eq 3010
     $isStarted = $Result.exit -notin 2, 3 -or $Run.Began -or $Run.Position -or $Run.IsWithin
 

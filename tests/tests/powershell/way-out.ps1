@@ -254,3 +254,31 @@ function Test-FinishedWithoutProgressFile {
     Assert-End (Invoke-Once -Undo) 0 '^UNDONE'
     Assert-End (Invoke-Once) 0 '^DONE\. 1 of 1'
 }
+
+# ---- Spellings and sessions that the mock cannot show, as rows of SQL Server ----
+
+function Test-AccountRow {
+    'sql', 'safeguards', 'replica-faults' | ForEach-Object { . "$env:TESTS/../../../cli/powershell/apply/$_.ps1" }
+    function Find-Source { 'N1', 'N1' }
+    function Test-Hidden { $false }
+    function Test-ReportingLogin { $false }
+    function Get-NetworkAccount([string] $Server) { if ($Server -eq 'N1') { 'CORP\one' } else { $second } }
+    function Get-TargetRow([string] $Server, [string] $Query) {
+        switch -Regex ($Query) {
+            'CONTROL SERVER' { @{ name = 'CORP\one'; type = 'U' }, @{ name = 'CORP\gmsa$'; type = 'U' } }
+            'connection_auth_desc' { @{ name = 'Hadr'; connection_auth_desc = 'NEGOTIATE' } }
+            'is_disabled' { @{ name = 'monitor'; id = "sid of $Server" } }
+            'HAS_DBACCESS' { @{ name = 'Orders'; is_open = 1 } }
+            'dm_exec_sessions' { @{ id = 'sid of N1' } }
+            'database_principals' { @{ name = 'dbo'; id = $owner } }
+        }
+    }
+
+    $second = 'CORP\gmsa'; Assert-Same @(Find-ConnectFault Orders N2).Count 0
+    $second = 'CORP\other'; Assert-Same @(Find-ConnectFault Orders N2).Count 1
+    $second = 'sql.two@corp.example'; Assert-Refused { Find-ConnectFault Orders N2 } 'may have another name'
+
+    # The SID of a connected login without a user counts only if that login owns a database.
+    $owner = '0x01'; Assert-Same @(Find-ObjectFault Orders N2 login).Count 0
+    $owner = 'sid of N1'; Assert-Same (Find-ObjectFault Orders N2 login).Problem 'the login monitor has a different SID on N2, and Orders needs it'
+}

@@ -4,17 +4,20 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::LiveCluster;
+use callboard_validator::change::{LiveCluster, Setting};
 
 use crate::json::plan::PlanV1;
 use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
+use crate::plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};
 use crate::text::line::{GROUP, Line};
 use crate::text::phrases::display_duration;
 
 /// Returns a clause for each condition that the cluster does not meet yet, and that no earlier step brings about.
 pub(super) fn describe(plan: &Plan, document: &PlanV1) -> Vec<String> {
     let cluster = &plan.initial_cluster;
+    let upgrades = plan.changed_settings.iter().any(|setting| matches!(setting, Setting::Release(_)));
+
     let mut waits = Vec::new();
     let mut restarted = BTreeSet::new();
     for step in &plan.steps {
@@ -23,6 +26,8 @@ pub(super) fn describe(plan: &Plan, document: &PlanV1) -> Vec<String> {
                 waits.extend(describe_redo(cluster, group, replica, *limit));
             } else if let StepCondition::ReplicaHealthy(replica) = condition {
                 waits.extend(describe_suspect_database(cluster, &replica.group));
+            } else if let StepCondition::TargetHasVersion(version) = condition {
+                waits.extend(describe_other_version(cluster, version).filter(|_| !upgrades));
             } else if let StepCondition::NoPendingRestart(node) = condition
                 && !restarted.contains(node.as_str())
                 && cluster.description().has_restart_pending(node)
@@ -51,4 +56,16 @@ fn describe_suspect_database(cluster: &LiveCluster, group: &str) -> Option<Line>
     let flaws = &view.estate.resources[view.group.resource].flaws;
     let suspect = flaws.iter().find(|flaw| flaw.kind == FlawKind::DatabaseSuspect)?;
     Some(format!("the script does not start while the database {} is suspect", suspect.subject).into())
+}
+
+/// No override lets a clustered instance move to another major version, unless the plan has rehearsed that upgrade.
+fn describe_other_version(cluster: &LiveCluster, version: &TargetVersion) -> Option<Line> {
+    let FailoverTarget::Node { name, resource, .. } = &version.target else { return None };
+    let node = cluster.node(name).ok().filter(|_| version.planned.is_none())?;
+    let flaws = &cluster.estate().resources[cluster.resource(resource).ok()?].flaws;
+
+    let kinds = [FlawKind::NewerVersion, FlawKind::OlderVersion];
+    let differs = flaws.iter().any(|flaw| flaw.node == node && kinds.contains(&flaw.kind));
+    differs
+        .then(|| format!("the script does not start while {name} has another version of SQL Server").into())
 }

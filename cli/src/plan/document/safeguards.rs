@@ -16,7 +16,9 @@ use crate::plan::planner::rehearsal::ailments::Ailment;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::coverage::{Unreadable, blind_spots};
 use crate::plan::planner::rehearsal::directed::{DirectedStep, Move};
-use crate::plan::planner::rehearsal::placement::{Hazard, find_hazards, keeps_targets, stands_alone};
+use crate::plan::planner::rehearsal::placement::{
+    Hazard, find_hazards, follows_its_instance, keeps_targets, stands_alone,
+};
 use crate::plan::planner::rehearsal::routine::{RoutineStep, routine_of, steady_voters};
 use crate::plan::planner::rehearsal::targets::Target;
 use crate::plan::planner::step::Lifecycle;
@@ -152,7 +154,12 @@ impl Targets<'_> {
         let targets = nodes
             .into_iter()
             .flat_map(|node| roles().filter_map(move |role| Target::if_possible(end, &role.name, node)));
-        targets.filter(|target| !target.needs.is_empty()).map(|target| self.position(target)).collect()
+        targets
+            .filter(|target| {
+                !target.needs.is_empty() && !follows_its_instance(end, &target.role, &target.node)
+            })
+            .map(|target| self.position(target))
+            .collect()
     }
 
     fn guard(&mut self, step: DirectedStep<'_>, hazards: &[Hazard]) -> Safeguards {

@@ -112,6 +112,7 @@ fn announced_refusal(answer: &str) -> Option<&'static str> {
     let announcements = [
         ("the script waits until the redo queue", "Redo queue of the replica"),
         ("the script does not start while the database", "is SUSPECT"),
+        ("has another version of SQL Server", "Version of SQL Server on"),
         ("has a restart pending", "Pending restart of"),
     ];
     announcements.into_iter().find(|(words, _)| answer.contains(words)).map(|(_, refusal)| refusal)
@@ -154,6 +155,13 @@ fn a_patch_accepts_ordinary_progress_and_continues_after_it_was_made_safe() {
 
 #[test]
 #[ignore = "long: in .ci/full"]
+fn a_group_on_a_clustered_instance_is_patched_and_rolled_back() {
+    let change = Change::between(&Layout::GroupOnInstance.with(&[]), "").handed_over(PATCH);
+    assert_cases(&[(r"Test-Trip patch -RunSql -Done '^DONE\.'", &change)]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
 fn no_restored_mode_blocks_commits_or_opens_the_way_to_a_newer_version() {
     assert_cases(&[("Test-NewerVersion", &of_group(PATCH)), ("Test-RequiredSecondary", &of_group(DR_TEST))]);
 }
@@ -192,6 +200,12 @@ fn harmless_differences_in_logins_and_jobs_stop_no_dr_test() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+fn another_spelling_of_an_account_and_an_unused_sid_are_no_faults() {
+    assert_cases(&[("Test-AccountRow", &Change::between("", ""))]);
+}
+
+#[test]
 fn the_answer_announces_a_wait_for_redo() {
     let answer = |redo: &str| {
         let queue = format!("replica = [{{ name = 'N2', redo-time = '{redo}' }}]");
@@ -199,7 +213,7 @@ fn the_answer_announces_a_wait_for_redo() {
     };
 
     let long = answer("180s");
-    assert!(long.contains("the script waits until the redo queue of Orders AG on N2"), "{long}");
+    assert!(long.contains("the script waits until the redo queue of \"Orders AG\" on N2"), "{long}");
     assert!(!answer("30s").contains("the script waits"));
 }
 

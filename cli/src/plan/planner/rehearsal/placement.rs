@@ -156,7 +156,8 @@ fn stated_hazards(step: DirectedStep<'_>, moved: &BTreeSet<&str>) -> Vec<Hazard>
         } else if let StepCondition::NodeOwnsOnlyRoles { node, roles } = condition
             && is_up(cluster, node)
         {
-            let others = roles_for(cluster, node).filter(|role| !roles.contains(*role));
+            let others = roles_for(cluster, node)
+                .filter(|role| !roles.contains(*role) && !follows_its_instance(cluster, role, node));
             all.extend(others.map(|role| Hazard {
                 role: role.to_owned(),
                 node: Some(node.clone()),
@@ -170,6 +171,15 @@ fn stated_hazards(step: DirectedStep<'_>, moved: &BTreeSet<&str>) -> Vec<Hazard>
     all.extend(step.step.changes.iter().filter(|_| step.can_run()).flat_map(regrouping_hazards));
     all.retain(|hazard| !moved.contains(hazard.role.as_str()));
     all
+}
+
+/// Returns whether the role is an availability group that gets to the node only with its clustered primary instance.
+/// The checks of that instance then cover the group.
+pub(crate) fn follows_its_instance(cluster: &LiveCluster, role: &str, node: &str) -> bool {
+    let (Some(view), Ok(node)) = (cluster.availability_group_in_role(role), cluster.node(node)) else {
+        return false;
+    };
+    view.clustered_primary().is_some() && view.estate.replica_nodes(view.primary()).contains(node)
 }
 
 /// A [`Displacement`] keeps the roles together, so it cannot show these. The script moves Available Storage itself.
