@@ -1,6 +1,7 @@
 # ---- Checks across several steps -------------------------------------------------
 # A step Restores if it resumes a node, or gives a replica its original mode or a role its original node.
-# Such a step never waits for the checks of later steps. A condition with WarnsOnly does not hold its step back.
+# Such a step never waits for the checks of later steps: $Run.IsDeferred is true while those are still to be made.
+# A condition with WarnsOnly does not hold its step back.
 
 function Test-Restoring([hashtable]$s) { if ($Undo) { $s.UndoRestores } else { $s.Restores } }
 

@@ -13,6 +13,8 @@ $Deviations = @{
 }
 
 function Open-Record {
+    Read-Mark $Changes
+    if ($Plan.IsDrTest) { Open-Test }
     foreach ($s in $Steps) { foreach ($change in $s.Changes) { $change.Step = $s } }
     $marks = $Progress.Marks
     # A progress file of an earlier version has no position, and leaves the date to the log.
@@ -35,6 +37,7 @@ function Save-Position {
 }
 
 function Save-End {
+    if ($Plan.IsDrTest) { return }
     $Progress.Marks.ended = if ($Run.Ended) { $Run.Ended } else { Get-Stamp }
     Save-Mark
 }
@@ -46,6 +49,7 @@ function Get-MainPart([hashtable]$s) { if ($s.Kind -eq 'Mode') { @($s.Changes[0]
 function Test-NodeDown([string]$Node) { $Plan.Nodes -contains $Node -and [string](Find-Node $Node).State -eq 'Down' }
 
 function Select-RecordedPoint([int[]]$Points, [hashtable[]]$Unknown) {
+    if ($Plan.HasWork) { $Points = @(Select-Position $Changes $Points) }
     # Where only the updates of some nodes cannot be read, the progress file tells the points apart.
     $recorded = Get-RecordedPosition
     $others = @($Unknown | Where-Object { (Get-StepOfSetting $_).Kind -ne 'Update' })
@@ -147,13 +151,16 @@ function Skip-Node([hashtable]$Update) {
     $Run.Notes += "Passed over:      $($Update.Node) already had the update, so this script neither installs nor removes it there."
 }
 
-function Test-AllUpdated {
+function Enter-Plan([int]$Made) {
+    # Records the position that was found. Ends the run, and returns false, if every node already has the update.
+    Save-Position
+    if ($Plan.IsDrTest) { Register-Test $Made }
+    if ($Plan.HasWork) { $Run.IsWithin = Test-Partly $Changes[$Made] }
     $updates = @($Changes | Where-Object { $_.Restarts })
-    $updates -and -not ($updates | Where-Object { -not $_.IsRepaired })
-}
+    if ($Made -or $Undo -or -not $updates -or ($updates | Where-Object { -not $_.IsRepaired })) { return $true }
 
-function Complete-NeedlessPatch {
     foreach ($report in $Result.steps) { $report.outcome = 'already' }
     Add-Readiness
     Write-End "DONE$($Run.Caveat). Every node already has the update, so nothing was changed."
+    $false
 }

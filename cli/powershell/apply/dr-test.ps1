@@ -52,12 +52,14 @@ function Register-Test([int]$Made) {
 }
 
 function Start-Timer($s) {
+    if ($Undo -or $Preview) { return }
     $Progress.Marks["began $($s.Id)"] = Get-Stamp
     $Progress.Marks.Remove("took $($s.Id)")
     Save-Mark
 }
 
 function Stop-Timer($s) {
+    if ($Undo -or $Preview) { return }
     # Clients wait until the databases are online on the new primary, but not until the secondaries have caught up.
     $primaries = @($s.Results | Where-Object { $_.Is -eq 'PRIMARY' })
     for ($waited = 0; $waited -lt 60 * $StuckMinutes; $waited += 2) {

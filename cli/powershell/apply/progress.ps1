@@ -3,8 +3,6 @@
 $Progress = @{
     Marks     = @{}        # the lines of the file, except those of changes, which have their own Mark
     HadFile   = $false     # false if the script has not yet run in this folder
-    Asked     = $null      # the question of the last run, which is the only one that -Done answers
-    Confirmed = @{}        # conditions that you have confirmed in this run, each with the time
 }
 
 function Get-Stamp { (Get-Date).ToUniversalTime().ToString('u') }
@@ -17,19 +15,25 @@ function Read-Mark($Changes) {
     if ($Progress.HadFile) {
         Get-Content -LiteralPath (Get-MarkFile) | ForEach-Object { $key, $value = $_ -split '='; if ($value) { $marks[$key] = $value } }
     }
+    $direction = if ($Undo) { 'back' } else { 'on' }
+    if ($Plan.HasWork) { Read-WorkMark $Changes $direction }
+    $marks.way = $direction
+}
+
+function Read-WorkMark([hashtable[]]$Changes, [string]$Direction) {
+    $marks = $Progress.Marks
     foreach ($change in $Changes) {
         $change.Mark = $marks["change $($change.Number)"]
         $marks.Remove("change $($change.Number)")
     }
-    $Progress.Asked = $marks.asked
+    $Progress.Confirmed = @{}           # conditions that you have confirmed in this run, each with the time
+    $Progress.Asked = $marks.asked      # the question of the last run, which is the only one that -Done answers
     $marks.Remove('asked')
     # A condition that you confirmed for a step says nothing about its rollback.
-    $direction = if ($Undo) { 'back' } else { 'on' }
-    if ($marks.way -ne $direction) {
+    if ($marks.way -ne $Direction) {
         @($marks.Keys) -like 'check *' | ForEach-Object { $marks.Remove($_) }
         $Progress.Asked = $null
     }
-    $marks.way = $direction
 }
 
 function Save-Mark([switch]$Needed) {

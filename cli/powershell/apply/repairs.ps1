@@ -51,7 +51,7 @@ function Skip-Repaired([hashtable[]]$Settings) {
         }
         $Run.Notes += @($repairs | ForEach-Object { "Repaired outside this script, and left as it is: $($_.What)." })
         if ($repairs -and $Undo) { Add-Kept $change $repairs.What }
-        if ($found.Count -lt $parts.Count) { Skip-Part $change $found.What; continue }
+        if ($Plan.HasWork -and $found.Count -lt $parts.Count) { Skip-Part $change $found.What; continue }
         'Read', 'Do', 'Undo', 'Work', 'UndoWork', 'Effects', 'Also', 'IsWork', 'Mark', 'Resumable' | ForEach-Object { $change.Remove($_) }
         $change.IsRepaired = $true
     }

@@ -71,9 +71,6 @@ $Run = @{
     Faults      = @()           # lines about faults that do not stop this run
     Notes       = @()           # lines at its end
     IsRead      = $false        # true once the settings were read
-    IsDeferred  = $false        # true while the checks of later steps wait for a step that restores something
-    IsStranded  = $false        # true if a role cannot go where the plan needs it
-    IsEnding    = $false        # true during the final checks
     HasHistory  = $false        # true if the log shows changes that were not rolled back
     Ended       = ''            # when an earlier run finished the plan
     Caveat      = ''            # the clause after DONE, if the cluster cannot fail over
@@ -100,29 +97,21 @@ function Invoke-Plan {
         Stop-Run 2 'This server restricts scripts (Constrained Language Mode). Sign this file with a certificate that the server trusts.'
     }
     $settings = $Run.Settings = @((New-SettingTable $Changes).Values)
-    if ($Plan.HasWayOut -or $Plan.IsFix) { Read-Mark $Changes }
-    if ($Plan.IsDrTest) { Open-Test }
-    if ($Plan.HasWayOut) { Open-Record }
+    if ($Plan.HasWayOut) { Open-Record } elseif ($Plan.IsFix) { Read-Mark $Changes }
     Assert-Place
 
     if ($Plan.IsFix) { Skip-Repaired $settings; $settings = $Run.Settings = @((New-SettingTable $Changes).Values) }
     $made = $Run.Position = $Result.changes_made = Find-Position $settings
     if ($Changes | Where-Object { $_.Number -gt $made -and -not $_.IsRepaired }) { $Run.Ended = '' }
-    if ($Plan.HasWayOut) { Save-Position }
-    if ($Plan.HasWayOut -and -not $made -and -not $Undo -and (Test-AllUpdated)) { return Complete-NeedlessPatch }
-    if ($Plan.IsDrTest) { Register-Test $made }
-    $Run.IsWithin = $Plan.HasWork -and (Test-Partly $Changes[$made])
+    if ($Plan.HasWayOut -and -not (Enter-Plan $made)) { return }
     $Run.Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
     $Run.Current = $Steps[[Math]::Min($Run.Standing, $Steps.Count - 1)]
 
-    if ($Undo) { Assert-Rollback $made }
+    if ($Plan.HasStages -and $Undo) { Assert-Rollback $made }
     if ($Plan.HasWayOut) { Assert-Course $made }
-    elseif (-not $Undo -and $made -lt $Changes.Count) {
-        if ($Plan.HasHazards) { Assert-Placement $Steps -IsEarly }
-    }
+    if ($Plan.HasHazards -and -not $Plan.HasWayOut -and -not $Undo -and -not $Run.Standing) { Assert-Placement $Steps }
     if (-not $Undo) { Assert-Ready $made }
-    if ($Run.Ended -and -not $Undo) { Say "This plan had already finished at $($Run.Ended)." }
-    Say $Plan.Title
+    Say "$($Plan.Title)$(Format-Ended '.')"
     if ($Preview -and -not $Undo) { foreach ($line in $Plan.Summary) { Say $line } }
     $checked = if ($Plan.Cluster) { 'as the plan expects it' } else { 'and its objects match the plan, which names no cluster' }
     Say "Checked: this is the cluster $((Get-Cluster).Name), $checked. $made of $($Changes.Count) changes are made."
@@ -151,8 +140,7 @@ function Invoke-Plan {
 
 function Assert-Ready([int]$Made) {
     $isStart = -not ($Changes | Where-Object { $_.Number -le $Made -and -not $_.IsRepaired })
-    if ($Plan.HasWork -and $Made -lt $Changes.Count) { Assert-SqlAccess -IsStart:$isStart }
-    if ($Plan.HasWork) { Assert-Signoff $Made; Assert-Confirmed $Changes $Made }
+    if ($Plan.HasWork) { Assert-Work $Made $isStart }
     if ($Made -lt $Changes.Count -and ($isStart -or -not $Run.IsDeferred)) { Assert-Need $Made -IsStart:($isStart -and -not $Run.IsWithin) }
     if ($Made -gt 0 -and $Changes[$Made - 1].Resumable) { Resume-Change $Changes[$Made - 1] }
 
@@ -169,15 +157,6 @@ function Assert-Need([int]$Made, [switch]$IsStart) {
     Assert-Fact @($Plan.Needs | Where-Object { $IsStart -or -not $_.OnlyAtStart }) 3 'The cluster is not ready for this plan.' 'start' -IsStart
 }
 
-function Assert-Rollback([int]$Made) {
-    $passed = $Steps | Where-Object { $_.NoReturn -and $_.Changes[0].Number -le $Made } | Select-Object -Last 1
-    if ($passed) {
-        $Run.Current = $passed
-        Stop-Run 1 "This step was the point of no return, so nothing is rolled back: $($passed.NoWayBack)."
-    }
-    if ($Plan.HasWork -and $Made -gt 0) { Assert-SqlAccess }
-}
-
 function Invoke-Step($s, $Due) {
     $Run.Current = $s
     $Run.Standing = if ($Undo) { $s.Id } else { $s.Id - 1 }
@@ -186,11 +165,11 @@ function Invoke-Step($s, $Due) {
     $about = if ($Undo -or $s.ByPerson) { '' } else { " (about $($s.Seconds) s)" }
     Say "$(Get-Date -Format 'HH:mm:ss')  $(Get-Title)$about"
 
-    if ($Undo -and $s.NoWayBack) { Stop-Run 1 "This step cannot be rolled back: $($s.NoWayBack)." }
-    if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
+    if ($Plan.HasStages) { Assert-Reversible $s }
     if ($Plan.HasWayOut) { Enter-Step $s }
     # A step that has begun no longer meets its conditions. A preview makes none of the changes that later ones rely on.
-    $isBegun = ($s.Changes | Where-Object { -not $_.IsRepaired -and $Due -notcontains $_ }) -or ($Plan.HasWork -and (Test-Doubtful $Due[0]))
+    $isBegun = $false
+    if ($Plan.HasStages) { $isBegun = Test-Begun $s $Due }
     $isCurrent = -not ($Preview -and $Result.changed)
     if ($Plan.HasHazards -and $isCurrent) { Assert-Placement $s }
     if (-not $isBegun -and $isCurrent) {
@@ -199,10 +178,8 @@ function Invoke-Step($s, $Due) {
     }
     if ($Plan.HasMoves -and $isCurrent) { Assert-Target $s }      # last, because the conditions may wait for hours
     if (-not $isBegun -and $StopBefore -split ',' -contains $s.Id) { $Result.stopped_before = $s.Id; Stop-Run 3 'This step was held back.' }
-    if ($Plan.HasWork -and -not $s.IsPause -and -not (Test-Restoring $s)) { Set-ModeAgain $s }
+    if ($Plan.HasWork) { Start-WorkStep $s }
     if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
-    $isTimed = $s.IsMove -and -not $Undo -and -not $Preview
-    if ($isTimed) { Start-Timer $s }
     foreach ($change in $Due) {
         if ($Undo) { $way = @{ Command = $change.Undo; Work = $change.UndoWork; From = $change.To; To = $change.From; Shows = $change.UndoShows } }
         else { $way = @{ Command = $change.Do; Work = $change.Work; From = $change.From; To = $change.To; Shows = $change.Shows } }
@@ -211,7 +188,7 @@ function Invoke-Step($s, $Due) {
         if (-not $Preview) { $Run.Position = $change.Number - [int][bool]$Undo; $Run.IsWithin = $false }
         if ($Plan.HasWayOut) { Save-Position }
     }
-    if ($isTimed) { Stop-Timer $s }
+    if ($s.IsMove) { Stop-Timer $s }
     if (-not $Preview -and -not $Undo) {
         if ($s.Signoff) { Assert-Signoff $Run.Position }
         Assert-Fact $s.Results 1 'The commands succeeded, but the result is not as planned.' "after step $($s.Id)" -IsResult
@@ -273,10 +250,7 @@ function Set-Setting($Change, $Way) {
     # The cluster decides whether it worked: an answer can get lost after the change was made.
     $now = Read-Setting $Change
     if (-not (Test-Same $now $Way.To)) { throw "$($Change.What) should be $($Way.To), but it is $now. $answer" }
-    foreach ($also in $Change.Also | Where-Object { $_ -and -not $Undo }) {
-        $now = Read-Setting $also.Setting
-        if (-not (Test-Same $now $also.To)) { throw "$($also.What) should be $($also.To), but it is $now. $answer" }
-    }
+    if ($Plan.HasStages) { Assert-SideEffect $Change $answer }
 }
 
 # ---- Is this the right place, and how far has the plan got? ------------------
@@ -289,9 +263,7 @@ function Assert-Place {
     if (-not (whoami.exe /groups | Where-Object { $_ -match 'S-1-16-(12288|16384)' })) {
         Stop-Run 2 'Administrator rights are required. Start Windows PowerShell with "Run as administrator".'
     }
-    if ($RunSql -and $Plan.NoRunSql) {
-        Stop-Run 2 'This plan was approved without its T-SQL statements. Run it without -RunSql, or make a new plan.'
-    }
+    if ($Plan.NoRunSql) { Assert-NoRunSql }
     $cluster = Get-Cluster
     if ($cluster.PSObject.TypeNames[0] -like 'Deserialized.*') {
         Stop-Run 2 'This is PowerShell 7, which changes only copies of the cluster objects. Use Windows PowerShell (powershell.exe).'
@@ -299,9 +271,7 @@ function Assert-Place {
     if (($Plan.Cluster -and -not (Test-Same $cluster.Name $Plan.Cluster)) -or ($Plan.ClusterId -and -not (Test-Same $cluster.Id $Plan.ClusterId))) {
         Stop-Run 3 "This is the cluster $($cluster.Name), $($cluster.Id). The plan is for $($Plan.Cluster), $($Plan.ClusterId)."
     }
-    if ($Plan.NotOn | Where-Object { Test-Same $_ $env:COMPUTERNAME }) {
-        Stop-Run 2 "${env:COMPUTERNAME} leaves the cluster in this plan. Run this file on another node."
-    }
+    if ($Plan.HasStages) { Assert-Staying }
 }
 
 function Read-All($Settings) {
@@ -328,10 +298,9 @@ function Find-Position($Settings) {
     if ($fitting.Count -eq 0) { Stop-Run 3 'The cluster does not match any stage of this plan.' }
     $Result.differences = @()
 
-    if ($Plan.IsDrTest) { $fitting = @(Select-TestPoint $fitting) }
-    $best = @(if ($Plan.HasWork) { Select-Position $Changes $fitting } else { $fitting })
     $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql })
-    if ($Plan.HasWayOut) { $best = @(Select-RecordedPoint $best $unknown) }
+    if ($Plan.IsDrTest) { $fitting = @(Select-TestPoint $fitting) }
+    $best = @(if ($Plan.HasWayOut) { Select-RecordedPoint $fitting $unknown } else { $fitting })
     if ($best.Count -gt 1 -and $unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
     if ($Plan.IsFix) { $best = @(Select-PastRepair $best) }
     # If several still fit, as after a failed drain, the changes in doubt are made again, or rolled back.
@@ -374,29 +343,21 @@ function Complete-Plan($Settings) {
     $Result.differences = @(Compare-Point $Changes $Settings $made -AllowFailedDrain:(-not $Run.Began))
     if ($Result.differences.Count -gt 0) { Stop-Run 1 'All commands succeeded, but the cluster is not as planned.' }
 
-    if ($Plan.HasWork) { Add-Unverified $Changes }
+    if ($Plan.HasWork) { Add-Unverified $Changes; $Sql.IsEnding = $true }
     $unchecked = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql } | ForEach-Object { "Not checked. $($_.Problem)" })
-    $Run.IsEnding = $true
     if ($standing -eq 0) {
         Assert-Fact $Plan.UndoProofs 1 'All steps are rolled back, but the cluster is not in its original state.' 'at the end'
-        $lost = @($Steps | ForEach-Object { $_.NotRestored } | Where-Object { $_ } | ForEach-Object { "Not restored, if its step ran: $_." })
+        if ($Plan.HasStages) { Add-NotRestored }
         if ($Plan.IsFix) { Clear-Own }
-        if ($Plan.HasWork) { Add-Copy }
-        if ($Plan.HasWayOut) { Add-Readiness }
+        if ($Plan.HasWayOut -and (Complete-Rollback)) { return }
         $head = if (-not $Run.Kept) { "UNDONE$($Run.Caveat). Every setting of the plan has its original value." }
         else { 'NOT FULLY ROLLED BACK. What a person has changed stays. Every other setting has its original value.' }
-        if ($Plan.HasWayOut -and $Deviations.HasLeftOut) { $head = Get-LeftOutEnd; $unchecked = @() }
-        return Write-End (@($head) + $Run.Kept + (Get-Summary) + $lost + $unchecked)
+        return Write-End (@($head) + $Run.Kept + (Get-Summary) + $unchecked)
     }
-    if ($standing -lt $Steps.Count) {
-        $next = if ($Undo) { $Steps[$standing - 1] } else { $Steps[$standing] }
-        $lines = @("Done up to step $standing of $($Steps.Count). $(Get-Standing)") + (Get-Summary) + @(Format-Changed @(Find-Changed -AsPlanned) 10)
-        return Write-End ($lines + "The same command continues with step $($next.Id): $($next.Title)")
-    }
+    if ($Plan.HasStages -and $standing -lt $Steps.Count) { return Write-Stage $standing }
     Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.' 'at the end'
-    if ($Plan.HasWayOut) { Add-Readiness }
+    if ($Plan.HasWayOut) { Add-Readiness; Save-End }
     if ($Plan.IsDrTest) { return Write-End (@(Complete-Test) + $unchecked) }
-    if ($Plan.HasWayOut) { Save-End }
     $lines = @("DONE$($Run.Caveat).$(Format-Ended) $(Get-Standing)") + (Get-Summary)
     if (-not $Steps[-1].NoWayBack) { $lines += Get-Rollback }
     Write-End ($lines + $unchecked)
@@ -432,29 +393,18 @@ function Write-Stop([string]$Why) {
     if ($Result.differences -and $Result.exit -eq 3 -and $next -like 'To *') {
         $next += "                  Or make a new plan$(if ($isStarted) { ', which will not restore what this one has changed' })."
     }
-    if ($Run.Current.NoReturn -and $isLocated -and $Run.Standing -lt $Run.Current.Id) { $lines += "This step is the point of no return: $($Run.Current.NoWayBack)." }
     # The usual cause is that of a command that fails, not of a check.
     if ($Result.exit -eq 1 -and $Run.IsWithin) { $lines += "Usual cause:      $($Run.Current.Risk)" }
-    if ($Undo -and $isLocated -and $Run.Current.NoWayBack) { $next = @() }
     $summary = @(Get-Summary)
 
     # The readers take an exit code as the order to stop. One that fails here must not hide the reason for the stop.
     $exit, $Result.exit = $Result.exit, 0
-    try {
-        if ($Plan.Targets) { $lines += @(Get-WayBack) }
-        if ($Plan.HasWayOut -and $Run.IsRead) { $lines += @(Find-LostVoter | Where-Object { -not ($lines -like "*$($_.Problem).") } | ForEach-Object { Format-Fault $_ }) }
-    }
-    catch { $lines += "Cannot read the way back: $_" }
+    if ($Plan.Targets) { try { $lines += @(Get-WayBack) } catch { $lines += "Cannot read the way back: $_" } }
+    if ($Plan.HasWayOut) { $lines += @(Format-LostVoter $lines) }
     if ($isStarted) {
         $lines += $summary + "Now:              $(Get-Standing)"
         if ($Run.IsRead -and (-not $isTurn -or $Plan.IsDrTest)) { $lines += Get-Placement }
-        $changed = @(Find-Changed -AsPlanned:$isTurn)
-        $lines += @(Format-Changed $changed $(if ($isTurn) { 10 } else { $changed.Count }))
-        try {
-            $next += @(Get-OtherWay $isLocated $isTurn)
-            if ($Plan.HasWayOut -and -not $isTurn) { $next += @(Get-WayOut $changed) }
-        }
-        catch { $next += "Cannot read the way back: $_" }
+        $next = @(Get-Advice $next $isLocated $isTurn)
     }
     $Result.exit = $exit
 
@@ -462,11 +412,18 @@ function Write-Stop([string]$Why) {
     elseif ($isStarted -and $isLocated) { "STOPPED. $(Get-Title)" }
     elseif ($isStarted -or ($Run.HasHistory -and -not $Run.IsRead)) { 'STOPPED. Earlier changes of this plan are still in effect.' }
     else { 'NOT STARTED. Nothing was changed in this run.' }
-    if ($exit -in 2, 3) { $next += 'checklist.md has the same steps as a manual procedure, and the commands that roll back each one.' }
+    if ($exit -in 2, 3) { $next += 'checklist.md has the same steps and their rollback as a manual procedure.' }
     Write-End (@("$head$(Format-Ended)") + $lines + $next)
 }
 
-function Format-Ended { if ($Run.Ended -and -not $Undo) { " This plan had already finished at $($Run.Ended)." } }
+function Get-Advice([string[]]$Next, [bool]$IsLocated, [bool]$IsTurn) {
+    if ($Plan.HasStages) { return Get-StagedAdvice $Next $IsLocated $IsTurn }
+    if ($Run.Position) { "Changed:          $($Changes[0].What)." }
+    $Next
+    if ($IsLocated -and -not $Undo) { Get-Rollback }
+}
+
+function Format-Ended([string]$Before) { if ($Run.Ended -and -not $Undo) { "$Before This plan had already finished at $($Run.Ended)." } }
 
 function Format-Call([switch]$IsUndo, [switch]$IsRepeat) {
     # A complete command for this script. With -IsRepeat, it continues this run.
@@ -475,39 +432,6 @@ function Format-Call([switch]$IsUndo, [switch]$IsRepeat) {
     $words = @($File; if ($IsUndo) { '-Undo' }; @($Switches) -match "^-($kept)(:[\d,]+)?$" -replace ':', ' ')
     if ($Plan.HasWork -and $IsRepeat -and $Progress.Marks.asked) { $words += '-Done' }
     $words -join ' '
-}
-
-function Find-Changed([switch]$AsPlanned) {
-    # The settings of the plan that no longer have their original value. With -AsPlanned, none is read again.
-    foreach ($setting in $Run.Settings | Where-Object { $_ -and $_.Course[0].From -and -not $_.IsPassedOver }) {
-        $setting.Planned = ($setting.Course | Where-Object { $_.Number -le $Run.Position } | Select-Object -Last 1).To
-        $isAhead = $setting.Course[0].Number -gt $Run.Position + [int][bool]$Run.IsWithin
-        if ($isAhead -and ($AsPlanned -or $setting.Course.To -notcontains $setting.Now)) { continue }
-        if (-not $AsPlanned) { $setting.Now = if ($Run.IsRead) { try { Read-Setting $setting } catch { $null } } }
-        elseif (-not $setting.IsExcused) { $setting.Now = $setting.Planned }
-        # A node that is down does not show whether it is paused.
-        if ($setting.Now -eq 'Down' -and $setting.Planned -ne 'Down') { $setting.Now = $null }
-        $value = if ($setting.Now) { $setting.Now } else { $setting.Planned }
-        if ($value -and -not (Test-Same $value $setting.Course[0].From)) { $setting }
-    }
-}
-
-function Format-Changed([hashtable[]]$Changed, [int]$Most = $Changed.Count) {
-    foreach ($setting in $Changed | Select-Object -First $Most) {
-        $first = $setting.Course[0]
-        $now = if ($setting.Now) { "is $($setting.Now)" } else { "was last set to $($setting.Planned)" }
-        "Changed:          $(if ($first.Shows) { $first.Shows } elseif ($first.IsSecret) { $first.What } else { "$($first.What) $now, and was $($first.From)" })."
-    }
-    if ($Changed.Count -gt $Most) { "Changed:          $($Changed.Count - $Most) more settings." }
-    if ($Plan.HasWork) { Get-ConfirmedWork }
-}
-
-function Get-OtherWay([bool]$IsLocated, [bool]$IsTurn) {
-    # The command for the opposite direction, with what it needs first.
-    $cause = 'fix the cause above'
-    if (-not $Undo) { return Get-Rollback $(if (-not $IsLocated -and -not $IsTurn) { $cause } elseif ($Plan.HasWayOut) { Get-RollbackLimit }) }
-    $isFree = $IsTurn -or ($IsLocated -and $Run.Current.NoWayBack -and -not ($Plan.HasWayOut -and (Find-LostVoter)))
-    if ($Run.Position -lt $Changes.Count) { "To go forward:    $(if (-not $isFree) { "$cause, then run: " })$(Format-Call)" }
 }
 
 function Get-Placement {
@@ -521,27 +445,13 @@ function Get-Placement {
 
 function Get-Summary {
     if (-not $Run.Sent) { return 'This run:         changed nothing.' }
-    $did, $began = if ($Undo) { 'rolled back', 'began to roll back' } else { 'ran', 'began' }
-    $ids = @($Run.Sent.Id)
-    $isRange = $ids.Count -gt 9 -and "$ids" -eq "$($ids[0]..$ids[-1])"
-    if ($isRange -and -not $Result.exit) { return "This run:         $did steps $($ids[0]) to $($ids[-1])." }
-    if (-not $Result.exit) { return "This run:         $did step $($Run.Sent.Id -join ', ')." }
-    foreach ($s in $Run.Sent) {
-        $isWhole = if ($Undo) { $Run.Position -lt $s.Changes[0].Number } else { $Run.Position -ge $s.Changes[-1].Number }
-        "This run:         $(if ($isWhole) { $did } else { $began }) step $($s.Id): $($s.Title)"
-    }
+    if ($Plan.HasStages) { return Get-StepSummary }
+    "This run:         $(if ($Run.IsWithin) { 'did not finish' } elseif ($Undo) { 'rolled back' } else { 'ran' }) step 1."
 }
 
-function Get-Rollback([string]$First) {
-    $begun = @($Steps | Where-Object { $_.Changes[0].Number -le $Run.Position })
-    $passed = $begun | Where-Object { $_.NoReturn } | Select-Object -Last 1
-    if ($passed) { return "No rollback:      step $($passed.Id) was the point of no return." }
-    $last = $begun | Where-Object { $_.NoWayBack } | Select-Object -Last 1
-    if ($last -and $last -eq $begun[-1] -and -not $Run.IsWithin) { return "No rollback:      step $($last.Id) cannot be rolled back." }
-    # After the application test of a DR test, the remaining steps are the rollback.
-    if ($begun.IsPause -contains $true) { return }
-    "To roll back:     $(if ($First) { "$First, then run: " })$(Format-Call -IsUndo)"
-    if ($last) { "                  It stops at step $($last.Id), which cannot be rolled back." }
+function Get-Rollback {
+    if ($Plan.HasStages) { return Get-StagedRollback }
+    "To roll back:     $(Format-Call -IsUndo)"
 }
 
 function Write-End([string[]]$Lines) {

@@ -2,7 +2,6 @@
 # A target is a role on a node. Its Checks read again what the plan relied on there.
 # A step lists the targets of its Moves, and its Hazards: the harm that it does if a role
 # has left the target on which it was rehearsed. IsMinor: the role itself would work.
-# An $Outlook says what the steps before a move will have done. IsLate: one of them makes the check pass.
 
 function New-Fault([string]$Problem, [string]$Fix, [string]$Command, [switch]$IsMinor) {
     @{ Problem = $Problem; Fix = $Fix; Command = $Command; IsMinor = [bool]$IsMinor }
@@ -27,18 +26,12 @@ function Get-Peer([string]$Node) {
     Get-ClusterNode | Where-Object { [string]$_.State -ne 'Down' -and -not (Test-Same $_.Name $Node) } | ForEach-Object { $_.Name }
 }
 
-function Find-Fault([hashtable]$Target, [hashtable]$Outlook) {
-    if ([string](Find-Node $Target.Node).State -eq 'Down') {
-        if (-not $Outlook.IsAfterStep) { New-Fault "$($Target.Node) is down" "start $($Target.Node)" }
-        return
-    }
-    foreach ($check in $Target.Checks | Where-Object { $_ -and -not ($_.IsLate -and $Outlook.IsAfterStep) }) {
-        try {
-            & $check.Find | Where-Object { -not ($_.EndsWithRestart -and $Outlook.Restarted -contains $Target.Node) } |
-                ForEach-Object { $_.IsMinor = $_.IsMinor -or $check.IsMinor; $_ }
-        }
+function Find-Fault([hashtable]$Target, [hashtable[]]$Checks = $Target.Checks, [switch]$IsReadAgain) {
+    if ([string](Find-Node $Target.Node).State -eq 'Down') { return New-Fault "$($Target.Node) is down" "start $($Target.Node)" }
+    foreach ($check in $Checks) {
+        try { & $check.Find | ForEach-Object { $_.IsMinor = $_.IsMinor -or $check.IsMinor; $_ } }
         catch {
-            if ($Outlook.IsEarly -and -not $Preview -and ($Undo -or -not $Plan.IsDrTest)) { continue }
+            if ($IsReadAgain) { continue }
             # A read that is refused shows no fault, and rules none out.
             if ($Result.unverified -notcontains $check.What) { $Result.unverified += $check.What }
             $Run.Notes += "Not verified:     $($check.What). $($_.Exception.Message)"
@@ -64,6 +57,7 @@ function Assert-Target([hashtable]$s) {
 }
 
 function Find-MoveRefusal([hashtable]$s, [hashtable]$Outlook) {
+    # The $Outlook says what the steps before a move will have done. IsLate: one of them makes a check pass.
     foreach ($move in $(if ($Undo) { $s.UndoMoves } else { $s.Moves })) {
         $targets = @(Select-Target $move $Outlook.Arrivals)
         $lines = @($targets | ForEach-Object { Find-Refusal $_ ($Undo -or $move.IsFailback) $Outlook })
@@ -84,7 +78,12 @@ function Stop-Move([hashtable]$s, [string[]]$Lines) {
 
 function Find-Refusal([hashtable]$Target, [bool]$IsWayBack, [hashtable]$Outlook) {
     # Lists why the role must not go there. The way back is closed only to a role that works now and would not there.
-    $lines = foreach ($fault in Find-Fault $Target $Outlook) {
+    if ($Outlook.IsAfterStep -and [string](Find-Node $Target.Node).State -eq 'Down') { return }
+    $checks = @($Target.Checks | Where-Object { $_ -and -not ($_.IsLate -and $Outlook.IsAfterStep) })
+    $isReadAgain = $Outlook.IsEarly -and -not $Preview -and ($Undo -or -not $Plan.IsDrTest)
+
+    $lines = foreach ($fault in Find-Fault $Target $checks -IsReadAgain:$isReadAgain) {
+        if ($fault.EndsWithRestart -and $Outlook.Restarted -contains $Target.Node) { continue }
         $isDown = [string](Find-Role $Target.Role).State -in 'Failed', 'Offline'
         if ($IsWayBack -and ($fault.IsMinor -or $isDown)) { Add-Warning "$($fault.Problem). To fix it, $($fault.Fix)." }
         else { Format-Fault $fault }
@@ -102,6 +101,14 @@ function Find-Hazard([hashtable]$s, [hashtable]$Owners) {
     }
 }
 
+function Clear-MovedOwner([hashtable]$s, [hashtable]$Owners) {
+    # Where a role runs after a move shows only then.
+    foreach ($move in $(if ($Undo) { $s.UndoMoves } else { $s.Moves })) {
+        if ($move.IsRestart) { continue }
+        foreach ($target in $Plan.Targets[$move.Targets]) { $Owners[$target.Role] = $null }
+    }
+}
+
 function Assert-Placement([hashtable[]]$Due, [switch]$IsEarly) {
     $owners = @{}
     $misplaced = [ordered]@{}
@@ -116,11 +123,7 @@ function Assert-Placement([hashtable[]]$Due, [switch]$IsEarly) {
             }
             elseif ($Preview -or -not $IsEarly) { Add-Warning $text }
         }
-        # Where a role runs after a move shows only then.
-        foreach ($move in $(if ($Undo) { $s.UndoMoves } else { $s.Moves })) {
-            if ($move.IsRestart) { continue }
-            foreach ($target in $Plan.Targets[$move.Targets]) { $owners[$target.Role] = $null }
-        }
+        if ($Plan.HasMoves) { Clear-MovedOwner $s $owners }
     }
     if (-not $lines) { return }
     $Run.Details = $lines
@@ -136,9 +139,7 @@ function Find-Obstacle([hashtable]$Target) {
         if ($Plan.HasWayOut -and (Test-UpdateDue $Target.Node)) { $command = '' }
         $faults += New-Fault "$($Target.Node) is paused" 'finish any update there, and resume it' $command
     }
-    if ($faults -or -not $Target.Server) { return $faults }
-    Find-SyncFault $Target.Group $Target.Server
-    Find-NewerVersion $Target.Server (Get-Primary $Target.Group)
+    if (-not $faults -and $Target.Server) { Find-SyncFault $Target.Group $Target.Server } else { $faults }
 }
 
 function Get-WayBack {

@@ -7,6 +7,7 @@ $Sql = @{
     Problems   = @{}       # for each other one, its error
     Silent     = @()       # instances that are not tried again until time has passed
     Hints      = @()       # queries for you, where the script could not run them
+    IsEnding   = $false    # true during the final checks
     Unhealthy  = [ordered]@{}      # the faults of replicas for which no step had to wait
 }
 $QuerySeconds = 600        # the views of replicas are slow where there are many databases
@@ -101,6 +102,12 @@ function Get-TargetRow([string]$Server, [string]$Query) {
 function Format-SqlName([string]$Name) { "[$($Name.Replace(']', ']]'))]" }
 
 function Format-SqlText([string]$Text) { "N'$($Text.Replace("'", "''"))'" }
+
+function Assert-NoRunSql {
+    if (-not $RunSql) { return }
+    $script:Switches = @($Switches) -ne '-RunSql'      # for the command in the last message
+    Stop-Run 2 'This plan was approved without its T-SQL statements. Run it without -RunSql, or make a new plan.'
+}
 
 function Assert-SqlAccess([switch]$IsStart) {
     # Before the first change of a run, -RunSql checks the rights for all steps and for their rollback.
@@ -289,7 +296,8 @@ function Test-Seeding([string]$Group, [string]$Primary, [string]$Database) {
 }
 
 function Find-SyncFault([string]$Group, [string]$Server) {
-    # Why SQL Server would refuse a planned failover to this replica.
+    # Why a planned failover to this replica would be refused, or could not be reversed.
+    Find-NewerVersion $Server (Get-Primary $Group)
     $query = "SELECT c.database_name FROM sys.dm_hadr_database_replica_cluster_states c JOIN sys.availability_replicas r ON r.replica_id = c.replica_id
         JOIN sys.availability_groups g ON g.group_id = r.group_id
         WHERE g.name = $(Format-SqlText $Group) AND r.replica_server_name = $(Format-SqlText $Server) AND c.is_failover_ready = 0"
@@ -388,14 +396,14 @@ function Read-Health($Fact) { try { & $Fact.Read } catch { if ($Result.exit) { t
 function Get-GracePeriod([hashtable]$Now, [bool]$IsResult) {
     # The seconds before a replica that takes no part gets its warning. It needs a moment to follow a new primary.
     if ($Now.IsDown -or $Now.IsStuck) { 0 }
-    elseif ($Run.IsEnding) { 60 * $(if ($Now.IsMoving) { $WaitMinutes } else { $StuckMinutes }) }
+    elseif ($Sql.IsEnding) { 60 * $(if ($Now.IsMoving) { $WaitMinutes } else { $StuckMinutes }) }
     elseif ($IsResult -and -not $Now.IsMoving) { 30 }
     else { 0 }
 }
 
 function Register-Health([hashtable]$Fact, [hashtable]$Now) {
     # Keeps the warning about a replica that takes no part, until a later reading shows that it is well.
-    $isWell = (Test-Same $Now.State $Fact.Is) -or ($Now.IsMoving -and -not $Run.IsEnding)
+    $isWell = (Test-Same $Now.State $Fact.Is) -or ($Now.IsMoving -and -not $Sql.IsEnding)
     if ($isWell -or -not $Fact.WarnsOnly) { return $Sql.Unhealthy.Remove($Fact.What) }
 
     $problem = "$($Fact.What -replace '^State of ') is $($Now.State)"

@@ -1,5 +1,6 @@
 # ---- The way out of a run that has stopped ---------------------------------------
 # A command on a line of its own is safe to run now. Any other change is listed with the reason why it must wait.
+# $Run.IsStranded is true if the run has stopped because a role cannot go where the plan needs it.
 
 function Get-FurthestPosition { [Math]::Max($Run.Position, (Get-RecordedPosition)) }
 
@@ -101,12 +102,22 @@ function Get-SafeStep([int]$Made) {
     }
 }
 
-function Get-LeftOutEnd {
-    # The first lines of a rollback that has left out the steps of a node that is down.
-    'NOT FULLY ROLLED BACK. The steps of a node that is down were left out.'
+function Format-LostVoter([string[]]$Said) {
+    if (-not $Run.IsRead) { return }
+    try { Find-LostVoter | Where-Object { -not ($Said -like "*$($_.Problem).") } | ForEach-Object { Format-Fault $_ } }
+    catch { "Cannot read the nodes and the witness: $_" }
+}
+
+function Complete-Rollback {
+    # Gathers the last lines of a rollback. Ends the run, and returns true, if the steps of a node that is down were left out.
+    if ($Plan.HasWork) { Add-Copy }
+    Add-Readiness
+    if (-not $Deviations.HasLeftOut) { return $false }
+
     $Run.Position = Get-RecordedPosition
     $changed = @(Find-Changed | Where-Object { $_.IsLeftOut })
-    Format-Changed $changed
-    "To finish:        once that node is back, run: $(Format-Call -IsUndo)"
-    Get-WayOut $changed
+    $lines = @('NOT FULLY ROLLED BACK. The steps of a node that is down were left out.') + (Get-Summary) + @(Format-Changed $changed)
+    $lines += "To finish:        once that node is back, run: $(Format-Call -IsUndo)"
+    Write-End ($lines + @(Get-WayOut $changed) + $Run.Kept)
+    $true
 }

@@ -72,6 +72,12 @@ function Update-Position($Changes, [int]$Made, [int[]]$Fitting) {
 
 function Get-StepList($List) { @($Steps | Where-Object { $_.Changes | Where-Object { $List -contains $_ } } | ForEach-Object { $_.Id }) -join ', ' }
 
+function Assert-Work([int]$Made, [bool]$IsStart) {
+    if ($Made -lt $Changes.Count) { Assert-SqlAccess -IsStart:$IsStart }
+    Assert-Signoff $Made
+    Assert-Confirmed $Changes $Made
+}
+
 function Assert-Confirmed($Changes, [int]$Made) {
     # The cluster may show a later step than you have confirmed, if somebody has followed the checklist.
     $unseen = @($Changes | Where-Object { $_.IsWork -and ($_.Do -or $_.Work) -and $_.Number -le $Made -and $_.Mark -ne 'done' })
@@ -108,6 +114,12 @@ function Add-Copy {
 # ---- Doing the work ----------------------------------------------------------
 # $Way is the change or its undo. Its Work has a Task in words, and the same as a list of actions (Sql).
 # An action has a Statement for a Server, or is left to you. It has had its effect when the setting What is Is.
+
+function Start-WorkStep([hashtable]$s) {
+    # Called once the step has passed all of its checks.
+    if (-not $s.IsPause -and -not (Test-Restoring $s)) { Set-ModeAgain $s }
+    if ($s.IsMove) { Start-Timer $s }
+}
 
 function Test-Needed($Work) {
     # Work is skipped only if all its tests ran, and none was true.

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use callboard_validator::change::{LiveCluster, Setting};
+use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
 use super::{facts, setting_changes, sql};
 use crate::json::plan::{
     GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, PlanV1, Safeguards, StepSafeguards,
 };
-use crate::json::routine::{Routine, WarningConditions};
+use crate::json::routine::{Routine, Voters, WarningConditions};
 use crate::plan::commands::targets::describe_target;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, healthy_replicas};
 use crate::plan::planner::rehearsal::ailments::Ailment;
@@ -19,7 +19,7 @@ use crate::plan::planner::rehearsal::directed::{DirectedStep, Move};
 use crate::plan::planner::rehearsal::placement::{
     Hazard, find_hazards, follows_its_instance, keeps_targets, stands_alone,
 };
-use crate::plan::planner::rehearsal::routine::{RoutineStep, routine_of, steady_voters};
+use crate::plan::planner::rehearsal::routine::{RoutineStep, routine_of};
 use crate::plan::planner::rehearsal::targets::Target;
 use crate::plan::planner::step::Lifecycle;
 use crate::plan::planner::{Plan, SimulatedStep};
@@ -78,6 +78,24 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
         warning_proofs: secondaries_if(is_maintenance, &plan.final_cluster),
         warning_undo_proofs: secondaries_if(is_all_routine, initial),
     }
+}
+
+/// Lists the nodes and the witness whose loss during a run is no part of the plan.
+fn steady_voters(plan: &Plan) -> Voters {
+    let initial = &plan.initial_cluster;
+    let stages = || [initial].into_iter().chain(plan.steps.iter().map(|one| one.step.cluster_after()));
+    let stays =
+        |setting: Setting, values: &[Value]| stages().all(|stage| values.contains(&stage.read(&setting)));
+
+    let mut nodes = initial.description().names(Kind::Node);
+    nodes.retain(|node| stays(Setting::Node(node.clone()), &[Value::UP, Value::PAUSED]));
+
+    let quorum = initial.read(&Setting::Witness);
+    let witness = if let Value::Witness(_, name) = &quorum { Some(name.clone()) } else { None };
+    let witness = witness.filter(|name| {
+        stays(Setting::Witness, &[quorum]) && stays(Setting::State(name.clone()), &[Value::ONLINE])
+    });
+    Voters { nodes, witness }
 }
 
 fn direct(rehearsed: &SimulatedStep, is_undo: bool) -> DirectedStep<'_> {

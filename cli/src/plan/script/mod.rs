@@ -54,6 +54,7 @@ const OPTIONAL_FUNCTIONS: &[&str] = &[
     include_str!("../../../powershell/apply/instance-faults.ps1"),
     include_str!("../../../powershell/apply/service-faults.ps1"),
     include_str!("../../../powershell/apply/network-faults.ps1"),
+    include_str!("../../../powershell/apply/stages.ps1"),
     include_str!("../../../powershell/apply/by-hand.ps1"),
     include_str!("../../../powershell/apply/files.ps1"),
     include_str!("../../../powershell/apply/registry.ps1"),
@@ -176,6 +177,13 @@ fn has_way_out(plan: &PlanV1) -> bool {
     has_work(plan) || restarts || plan.steps.len() > 1 && !safeguards.targets.is_empty()
 }
 
+/// Returns false for a single change that can be fully rolled back, and removes no node. Such a plan is either done or
+/// not, so its script is shorter.
+fn has_stages(plan: &PlanV1) -> bool {
+    let is_simple = matches!(&plan.steps[..], [only] if only.changes.len() == 1 && only.undo_obstacle().is_none() && only.not_restored.is_empty());
+    !is_simple || !plan.not_on.is_empty() || has_way_out(plan)
+}
+
 fn is_resumable(change: &PlanChangeV1) -> bool {
     change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND)
 }
@@ -239,6 +247,7 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     }
     lines.extend(plan.sql.iter().flat_map(sql_to_powershell));
     lines.extend(safeguards::targets_to_powershell(&plan.safeguards.targets));
+    lines.extend(has_stages(plan).then(|| "    HasStages = $true".to_owned()));
     if has_way_out(plan) {
         lines.extend(safeguards::way_out_entries(&plan.safeguards));
     }

@@ -4,13 +4,12 @@
 //! fails back all the same.
 
 use callboard_sim::model::availability_group::ModeChange;
-use callboard_validator::change::{Kind, LiveCluster, ReplicaOperation, Setting, Value};
+use callboard_validator::change::{LiveCluster, ReplicaOperation, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::conditions::StepCondition;
 use super::directed::DirectedStep;
-use crate::json::routine::{ReplicaMode, Routine, Voters};
-use crate::plan::planner::Plan;
+use crate::json::routine::{ReplicaMode, Routine};
 use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost};
 use crate::plan::planner::services::availability_group_name;
 use crate::plan::planner::step::{Lifecycle, PlanStep};
@@ -124,22 +123,4 @@ impl<'a> RoutineStep<'a> {
         let has_moved = matches!(&replica.host, InstanceHost::Resource { role, .. } if start.owner(role) != Some(&replica.node));
         replica.state != HealthyState::Primary && !has_moved && (self.restores() || !takes_part)
     }
-}
-
-/// Lists the nodes and the witness whose loss during a run is no part of the plan.
-pub(crate) fn steady_voters(plan: &Plan) -> Voters {
-    let initial = &plan.initial_cluster;
-    let stages = || [initial].into_iter().chain(plan.steps.iter().map(|one| one.step.cluster_after()));
-    let stays =
-        |setting: Setting, values: &[Value]| stages().all(|stage| values.contains(&stage.read(&setting)));
-
-    let mut nodes = initial.description().names(Kind::Node);
-    nodes.retain(|node| stays(Setting::Node(node.clone()), &[Value::UP, Value::PAUSED]));
-
-    let quorum = initial.read(&Setting::Witness);
-    let witness = if let Value::Witness(_, name) = &quorum { Some(name.clone()) } else { None };
-    let witness = witness.filter(|name| {
-        stays(Setting::Witness, &[quorum]) && stays(Setting::State(name.clone()), &[Value::ONLINE])
-    });
-    Voters { nodes, witness }
 }

@@ -1,0 +1,111 @@
+# ---- A plan that can stop halfway ----------------------------------------------
+# A plan HasStages unless it is a single change that can be fully rolled back, and removes no node.
+
+function Assert-Rollback([int]$Made) {
+    $passed = $Steps | Where-Object { $_.NoReturn -and $_.Changes[0].Number -le $Made } | Select-Object -Last 1
+    if ($passed) {
+        $Run.Current = $passed
+        Stop-Run 1 "This step was the point of no return, so nothing is rolled back: $($passed.NoWayBack)."
+    }
+    if ($Plan.HasWork -and $Made -gt 0) { Assert-SqlAccess }
+}
+
+function Find-Changed([switch]$AsPlanned) {
+    # The settings of the plan that no longer have their original value. With -AsPlanned, none is read again.
+    foreach ($setting in $Run.Settings | Where-Object { $_ -and $_.Course[0].From -and -not $_.IsPassedOver }) {
+        $setting.Planned = ($setting.Course | Where-Object { $_.Number -le $Run.Position } | Select-Object -Last 1).To
+        $isAhead = $setting.Course[0].Number -gt $Run.Position + [int][bool]$Run.IsWithin
+        if ($isAhead -and ($AsPlanned -or $setting.Course.To -notcontains $setting.Now)) { continue }
+        if (-not $AsPlanned) { $setting.Now = if ($Run.IsRead) { try { Read-Setting $setting } catch { $null } } }
+        elseif (-not $setting.IsExcused) { $setting.Now = $setting.Planned }
+        # A node that is down does not show whether it is paused.
+        if ($setting.Now -eq 'Down' -and $setting.Planned -ne 'Down') { $setting.Now = $null }
+        $value = if ($setting.Now) { $setting.Now } else { $setting.Planned }
+        if ($value -and -not (Test-Same $value $setting.Course[0].From)) { $setting }
+    }
+}
+
+function Format-Changed([hashtable[]]$Changed, [int]$Most = $Changed.Count) {
+    foreach ($setting in $Changed | Select-Object -First $Most) {
+        $first = $setting.Course[0]
+        $now = if ($setting.Now) { "is $($setting.Now)" } else { "was last set to $($setting.Planned)" }
+        "Changed:          $(if ($first.Shows) { $first.Shows } elseif ($first.IsSecret) { $first.What } else { "$($first.What) $now, and was $($first.From)" })."
+    }
+    if ($Changed.Count -gt $Most) { "Changed:          $($Changed.Count - $Most) more settings." }
+    if ($Plan.HasWork) { Get-ConfirmedWork }
+}
+
+function Get-OtherWay([bool]$IsLocated, [bool]$IsTurn) {
+    # The command for the opposite direction, with what it needs first.
+    $cause = 'fix the cause above'
+    if (-not $Undo) { return Get-StagedRollback $(if (-not $IsLocated -and -not $IsTurn) { $cause } elseif ($Plan.HasWayOut) { Get-RollbackLimit }) }
+    $isFree = $IsTurn -or ($IsLocated -and $Run.Current.NoWayBack -and -not ($Plan.HasWayOut -and (Find-LostVoter)))
+    if ($Run.Position -lt $Changes.Count) { "To go forward:    $(if (-not $isFree) { "$cause, then run: " })$(Format-Call)" }
+}
+
+function Get-StagedRollback([string]$First) {
+    $begun = @($Steps | Where-Object { $_.Changes[0].Number -le $Run.Position })
+    $passed = $begun | Where-Object { $_.NoReturn } | Select-Object -Last 1
+    if ($passed) { return "No rollback:      step $($passed.Id) was the point of no return." }
+    $last = $begun | Where-Object { $_.NoWayBack } | Select-Object -Last 1
+    if ($last -and $last -eq $begun[-1] -and -not $Run.IsWithin) { return "No rollback:      step $($last.Id) cannot be rolled back." }
+    # After the application test of a DR test, the remaining steps are the rollback.
+    if ($begun.IsPause -contains $true) { return }
+    "To roll back:     $(if ($First) { "$First, then run: " })$(Format-Call -IsUndo)"
+    if ($last) { "                  It stops at step $($last.Id), which cannot be rolled back." }
+}
+
+function Get-StepSummary {
+    $did, $began = if ($Undo) { 'rolled back', 'began to roll back' } else { 'ran', 'began' }
+    $ids = @($Run.Sent.Id)
+    $isRange = $ids.Count -gt 9 -and "$ids" -eq "$($ids[0]..$ids[-1])"
+    if ($isRange -and -not $Result.exit) { return "This run:         $did steps $($ids[0]) to $($ids[-1])." }
+    if (-not $Result.exit) { return "This run:         $did step $($Run.Sent.Id -join ', ')." }
+    foreach ($s in $Run.Sent) {
+        $isWhole = if ($Undo) { $Run.Position -lt $s.Changes[0].Number } else { $Run.Position -ge $s.Changes[-1].Number }
+        "This run:         $(if ($isWhole) { $did } else { $began }) step $($s.Id): $($s.Title)"
+    }
+}
+
+function Write-Stage([int]$Standing) {
+    $next = if ($Undo) { $Steps[$Standing - 1] } else { $Steps[$Standing] }
+    $lines = @("Done up to step $Standing of $($Steps.Count). $(Get-Standing)") + (Get-Summary) + @(Format-Changed @(Find-Changed -AsPlanned) 10)
+    Write-End ($lines + "The same command continues with step $($next.Id): $($next.Title)")
+}
+
+function Get-StagedAdvice([string[]]$Next, [bool]$IsLocated, [bool]$IsTurn) {
+    if ($Run.Current.NoReturn -and $IsLocated -and $Run.Standing -lt $Run.Current.Id) { "This step is the point of no return: $($Run.Current.NoWayBack)." }
+    $changed = @(Find-Changed -AsPlanned:$IsTurn)
+    Format-Changed $changed $(if ($IsTurn) { 10 } else { $changed.Count })
+
+    if (-not ($Undo -and $IsLocated -and $Run.Current.NoWayBack)) { $Next }
+    try {
+        Get-OtherWay $IsLocated $IsTurn
+        if ($Plan.HasWayOut -and -not $IsTurn) { Get-WayOut $changed }
+    }
+    catch { "Cannot read the way back: $_" }
+}
+
+function Assert-Reversible([hashtable]$s) {
+    if ($Undo -and $s.NoWayBack) { Stop-Run 1 "This step cannot be rolled back: $($s.NoWayBack)." }
+    if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
+}
+
+function Assert-SideEffect([hashtable]$Change, [string]$Answer) {
+    foreach ($also in $Change.Also | Where-Object { $_ -and -not $Undo }) {
+        $now = Read-Setting $also.Setting
+        if (-not (Test-Same $now $also.To)) { throw "$($also.What) should be $($also.To), but it is $now. $Answer" }
+    }
+}
+
+function Add-NotRestored { $Run.Notes += @($Steps.NotRestored | Where-Object { $_ } | ForEach-Object { "Not restored, if its step ran: $_." }) }
+
+function Test-Begun([hashtable]$s, [hashtable[]]$Due) {
+    ($s.Changes | Where-Object { -not $_.IsRepaired -and $Due -notcontains $_ }) -or ($Plan.HasWork -and (Test-Doubtful $Due[0]))
+}
+
+function Assert-Staying {
+    if ($Plan.NotOn | Where-Object { Test-Same $_ $env:COMPUTERNAME }) {
+        Stop-Run 2 "${env:COMPUTERNAME} leaves the cluster in this plan. Run this file on another node."
+    }
+}
