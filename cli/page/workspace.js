@@ -10,6 +10,9 @@ const MAX_MEGABYTES = 500;
 const MAX_FILES = 2000;
 /** Dumps and traces. No command reads them, and those of one LOG folder can exceed the limit. */
 const BULK = /\.(mdmp|dmp|trc|blg|etl)$/i;
+/** The file of accepted causes, as the program looks for it and as people save it. */
+const ACCEPTED_NAME = "callboard-accepted.toml";
+const ACCEPTED = /(^|\/)callboard-accepted\.toml(\.txt)?$/i;
 
 export class Workspace {
   /**
@@ -61,6 +64,14 @@ export class Workspace {
       for (const [path, inner] of /\.zip$/i.test(name) ? unpack(name, content, admit) : [/** @type {const} */ ([name, content])]) {
         added.set(unusedPath(plainPath(path), added), new Blob([/** @type {Uint8Array<ArrayBuffer>} */ (inner)]));
       }
+    }
+    // The page imports into a folder of its own, which only a file at the top applies to.
+    // Several such files belong to the folders of several clusters, and stay there.
+    const accepted = [...added].filter(([path]) => ACCEPTED.test(path));
+    if (accepted.length === 1) {
+      const [[path, blob]] = accepted;
+      added.delete(path);
+      added.set(ACCEPTED_NAME, blob);
     }
     for (const [path, blob] of added) {
       // Logs of several servers have the same name. Only an estate replaces its earlier copy.

@@ -11,8 +11,8 @@ use callboard_validator::source::text::decode;
 use crate::cluster_exports;
 use crate::disk::write::{self, InterruptedWrite};
 use crate::disk::{
-    STANDARD_INPUT, files_below, files_below_where, path_from_portable_name, portable_file_name, read_to_end,
-    wildcards,
+    STANDARD_INPUT, files_below, files_below_where, is_accepted_file, path_from_portable_name,
+    portable_file_name, read_to_end, wildcards,
 };
 use crate::error::Error;
 use crate::io::Io;
@@ -53,6 +53,11 @@ impl ResolvedPath {
                 .map_err(unknown);
         }
         let path = &path_from_portable_name(&name);
+        if is_accepted_file(path) {
+            let why =
+                "it lists accepted causes, and is read with the exports in or below its folder; name those";
+            return Err(Error::Unreadable { name, why: why.to_owned() });
+        }
         if path.is_dir() {
             std::fs::read_dir(path)
                 .map_err(|error| Error::Unreadable { name: name.clone(), why: error.to_string() })?;
@@ -189,7 +194,12 @@ impl Files for FolderScanReader<'_> {
 
 /// Expands the wildcards and comma-separated lists in command-line paths.
 pub(crate) fn expand_path_arguments(paths: &[PathBuf]) -> Vec<PathBuf> {
-    paths.iter().flat_map(|path| wildcards::expand_argument(path)).collect()
+    let mut all = Vec::from_iter(paths.iter().flat_map(|path| wildcards::expand_argument(path)));
+    // A wildcard also lists the file of accepted causes, which commands find by themselves.
+    if !all.iter().all(|path| is_accepted_file(path)) {
+        all.retain(|path| !is_accepted_file(path));
+    }
+    all
 }
 
 /// Resolves a path to the name of an estate. An export or a folder of exports is imported in memory first.

@@ -193,6 +193,18 @@ test("a folder of clusters becomes one report, which an earlier one turns into t
     assert.equal(JSON.parse(await saved(page, "week2.json")).clusters.length, 5);
   }));
 
+test("an accepted cause leaves the report, wherever its file lies among the given ones", () =>
+  usePage(async (page) => {
+    await give(page, EXPORT);
+    const printed = spawnSync(process.env.CALLBOARD, ["validate", EXPORT, "--show", "accept"], { encoding: "utf8" }).stdout;
+    const entry = printed.match(/^\[\[accept\]\]\n(?:.+\n)+/m)[0].replace(/^reason = .*/m, 'reason = "change 4711"');
+    const file = { name: "exports/callboard-accepted.toml", mimeType: "text/plain", buffer: Buffer.from(entry) };
+    await page.locator("#choose").setInputFiles(file);
+    await page.locator("#files").getByText("callboard-accepted.toml: accepted causes").waitFor({ state: "attached" });
+    await idle(page);
+    assert.match(await shown(page).innerText(), /1 accepted.*1 cause in callboard-accepted\.toml.*change 4711/s);
+  }));
+
 test("a piece of cluster.log is explained, with no complaint that it describes no cluster", () =>
   usePage(async (page) => {
     const line = "00000a1c.00000b2c::2026/02/10-08:17:45.000 ERR   [RCM] rcm::RcmResource::HandleFailure: (Orders)\n";

@@ -9,6 +9,7 @@ use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
 use super::{Answer, Headline, Priority, Statement, Unknown, Weight, checkup};
+use crate::json::accepted::AcceptancesV1;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{LabelV1, ToneV1};
@@ -109,6 +110,7 @@ pub(crate) fn validation_answer(
     names: &[String],
     reports: &[Report],
     examined: Option<&ExaminedFile>,
+    acceptances: &[&AcceptancesV1],
 ) -> AnswerV1 {
     let problems = examined.map(|file| &file.problems);
     let findings = sorted_findings(reports);
@@ -127,6 +129,8 @@ pub(crate) fn validation_answer(
         checkup::add_problems(&mut answer, &files, problems, checkup::Form::BesideFindings);
     }
     show_findings(&mut answer, reports, examined);
+    answer.extend_headline(&checkup::accepted::count_for_headline(acceptances.iter().copied()));
+    checkup::accepted::add_causes(&mut answer, acceptances);
     propose_next_step(&mut answer, names, reports);
     let rows = findings.iter().map(|(place, finding, _)| {
         vec![
@@ -222,6 +226,8 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: Option<&Exam
         let fixes = examined.map_or_else(Vec::new, |file| file.fixes_of(finding));
         match &finding.acknowledged {
             Some(reason) => lines.push(say(LabelV1::Accepted, reason)),
+            // The answer lists each accepted cause with its reason.
+            None if finding.accepted.is_some() => {}
             None if fixes.is_empty() => {
                 lines.extend(finding.help.as_ref().map(|help| say(LabelV1::Fix, help)));
             }

@@ -23,6 +23,7 @@ use callboard_validator::source::input::FileFormat;
 use callboard_validator::words::names::folded;
 use callboard_validator::{check, settings};
 
+use super::accepted::Accepted;
 use super::{read_estate_cluster_optional, report_cannot_simulate, what_if};
 use crate::analysis::difference::summary::ComparisonSummary;
 use crate::analysis::difference::{EndState, chains, estates, runs};
@@ -69,6 +70,22 @@ enum DiffInput {
     RunEndStates(BTreeMap<String, EndState>),
 }
 
+/// Makes a cause count as new if both estates have it, and only the first has an entry that still accepts it.
+fn reopen_lapsed_causes(
+    names: [&str; 2],
+    before: &mut Observation,
+    after: &Observation,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
+    let [earlier, later] = names.map(|name| Accepted::read(name, io));
+    before.faults.shown.retain(|id, _| {
+        let [was_accepted, is_accepted] =
+            [&earlier, &later].map(|side| side.as_ref().is_some_and(|one| one.review.accepts(id)));
+        is_accepted || !was_accepted || !after.faults.shown.contains_key(id)
+    });
+    later.map_or(Ok(()), |accepted| accepted.notify(io))
+}
+
 /// Runs `callboard diff`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
@@ -80,49 +97,51 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut causes = None;
     let mut failovers = Vec::new();
     let mut beyond_failovers = None;
-    let comparison =
-        match (read_diff_input(&a, io)?, read_diff_input(&b, io)?) {
-            (DiffInput::Estate(input_a), DiffInput::Estate(input_b)) => {
-                chain_differences = chains::compare_chains(&input_a, &input_b).0;
-                services.extend(
-                    input_a
-                        .groups
-                        .ids()
-                        .flat_map(|role| impact::services(&input_a, role))
-                        .map(|one| input_a.resources[one].name.clone()),
-                );
-                changed = settings::differences(io.files.as_ref(), &a, &b);
-                let _progress = ProgressLine::start("trying each fault", &io.progress);
-                let moved = AfterFailover::of(&input_a, &input_b);
-                let earlier = moved.as_ref().map_or(&*input_a, |moved| &moved.estate);
-                // A what-if leaves out the rules that need a run, whose findings `report` counts.
-                let [all_a, all_b] = [&a, &b].map(|name| check::estate(io.files.as_ref(), name).findings);
-                let changes = CauseChanges::between(
-                    Observation::new(&input_a, &all_a, &input_b, &io.stop).with_grid(earlier, &input_b),
-                    Observation::new(&input_b, &all_b, &input_a, &io.stop).with_grid(&input_b, earlier),
-                );
-                ignored = changes.incomparable_resources();
-                causes = Some(changes);
-                if let Some(AfterFailover { estate, roles }) = moved {
-                    let groups = roles.iter().map(|role| &estate.groups[*role]);
-                    failovers.extend(groups.map(|group| {
+    let comparison = match (read_diff_input(&a, io)?, read_diff_input(&b, io)?) {
+        (DiffInput::Estate(input_a), DiffInput::Estate(input_b)) => {
+            chain_differences = chains::compare_chains(&input_a, &input_b).0;
+            services.extend(
+                input_a
+                    .groups
+                    .ids()
+                    .flat_map(|role| impact::services(&input_a, role))
+                    .map(|one| input_a.resources[one].name.clone()),
+            );
+            changed = settings::differences(io.files.as_ref(), &a, &b);
+            let _progress = ProgressLine::start("trying each fault", &io.progress);
+            let moved = AfterFailover::of(&input_a, &input_b);
+            let earlier = moved.as_ref().map_or(&*input_a, |moved| &moved.estate);
+            // A what-if leaves out the rules that need a run, whose findings `report` counts.
+            let [all_a, all_b] = [&a, &b].map(|name| check::estate(io.files.as_ref(), name).findings);
+            let mut before =
+                Observation::new(&input_a, &all_a, &input_b, &io.stop).with_grid(earlier, &input_b);
+            let after = Observation::new(&input_b, &all_b, &input_a, &io.stop).with_grid(&input_b, earlier);
+            reopen_lapsed_causes([&a, &b], &mut before, &after, io)?;
+            let changes = CauseChanges::between(before, after);
+            ignored = changes.incomparable_resources();
+            causes = Some(changes);
+            if let Some(AfterFailover { estate, roles }) = moved {
+                let groups = roles.iter().map(|role| &estate.groups[*role]);
+                failovers.extend(
+                    groups.map(|group| {
                         (group.name.clone(), estate.cluster.nodes[group.owner_node].name.clone())
-                    }));
-                    beyond_failovers = estates::compare_ignoring(estate, (*input_b).clone(), &ignored).ok();
-                }
-                estates::compare_ignoring(*input_a, *input_b, &ignored)
-                    .map_err(|count| too_many_faults_error(&a, count))?
+                    }),
+                );
+                beyond_failovers = estates::compare_ignoring(estate, (*input_b).clone(), &ignored).ok();
             }
-            (DiffInput::RunEndStates(input_a), DiffInput::RunEndStates(input_b)) => {
-                runs::compare(input_a, input_b)
-            }
-            (_, DiffInput::RunEndStates(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
-            (DiffInput::RunEndStates(_), _) => return Err(Error::NotOfAKind { estate: b, run: a }),
-            (
-                DiffInput::Estate(input_a) | DiffInput::EstateWithoutCluster(input_a),
-                DiffInput::Estate(input_b) | DiffInput::EstateWithoutCluster(input_b),
-            ) => return compare_unclustered_estates(args, (a, &input_a), (b, &input_b), io),
-        };
+            estates::compare_ignoring(*input_a, *input_b, &ignored)
+                .map_err(|count| too_many_faults_error(&a, count))?
+        }
+        (DiffInput::RunEndStates(input_a), DiffInput::RunEndStates(input_b)) => {
+            runs::compare(input_a, input_b)
+        }
+        (_, DiffInput::RunEndStates(_)) => return Err(Error::NotOfAKind { estate: a, run: b }),
+        (DiffInput::RunEndStates(_), _) => return Err(Error::NotOfAKind { estate: b, run: a }),
+        (
+            DiffInput::Estate(input_a) | DiffInput::EstateWithoutCluster(input_a),
+            DiffInput::Estate(input_b) | DiffInput::EstateWithoutCluster(input_b),
+        ) => return compare_unclustered_estates(args, (a, &input_a), (b, &input_b), io),
+    };
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
     }

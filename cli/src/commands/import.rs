@@ -157,6 +157,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     } else {
         super::save_files(&changed, io)?;
     }
+    if let Some((first, _)) = names.first() {
+        super::accepted::warn_if_left_behind(first, &portable_file_name(&folder), io)?;
+    }
     let result = ImportV1::from_import(&imported, &|name| portable_file_name(&folder.join(name)));
     args.view.write_answer(
         args.format,

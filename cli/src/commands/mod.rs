@@ -1,5 +1,6 @@
 //! The subcommands. Each reads its input, calls the library, renders the result, and returns an exit code.
 
+mod accepted;
 pub(crate) mod change;
 pub mod compare;
 pub mod diff;

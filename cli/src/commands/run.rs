@@ -1,5 +1,6 @@
 //! The `run` command: simulates scenario files and checks their expectations.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::outcome::{Outcome, RunOptions, ScenarioImpact};
@@ -11,6 +12,7 @@ use callboard_validator::finding::Report;
 use callboard_validator::finding::Severity;
 use clap::ValueEnum;
 
+use super::accepted::Accepted;
 use super::{FailOn, read_estate};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -89,12 +91,20 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let options = RunOptions { seed: args.seed, fail_on: args.fail_on.into() };
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();
+    let mut accepted_by_estate = BTreeMap::new();
     for (((name, origin), (estate, written)), done) in names.into_iter().zip(estates).zip(0..) {
         progress.set_position(done, all);
         let is_typed = origin == FileNameOrigin::Typed;
         let files =
             TypedOnly { files: io.files.as_ref(), typed: [is_typed.then_some(&name), given.as_deref()] };
         let job = Job { options, ..Job::new(&files, &name, estate.as_deref()) };
+        // Only a warning can be accepted.
+        let accepted = (options.fail_on < Severity::Error).then(|| {
+            &*accepted_by_estate
+                .entry(job.estate_file())
+                .or_insert_with_key(|file| Accepted::read_from(&files, file, io))
+        });
+        let job = Job { accepted: accepted.and_then(Option::as_ref).map(|one| &one.review), ..job };
         match job.run(&written) {
             Ok(outcome) => outcomes.push(outcome),
             Err(report) => {
@@ -109,6 +119,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
     }
     drop(progress);
+    accepted_by_estate.values().flatten().try_for_each(|accepted| accepted.notify(io))?;
     let mut write = |format| write_outcomes(&args.view, format, (&outcomes, &unreadable), args.seed, io);
     match args.format {
         RunsFormat::Text => write(AnswerFormat::Text)?,

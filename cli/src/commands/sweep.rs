@@ -14,8 +14,10 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
+use super::accepted::Accepted;
 use super::read_estate;
 use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::accepted::Review;
 use crate::analysis::counter_example;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
@@ -170,11 +172,17 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => render::sweep::lines(&sweep, io.out)?,
         Some(format) => {
             let mut answer = answer::sweep::sweep_answer(&sweep, &result, &report);
+            let accepted = Accepted::read(&sweep.path, io);
+            answer::checkup::accepted::add_all(&mut answer, accepted.as_ref().map(|one| &one.words));
             // Each candidate repeats the search, which is quick only for single faults.
             let is_quick = estate.promises.iter().all(|promise| promise.after.most == Some(1));
             if !sweep.found.broken.is_empty() && is_quick && sweep.found.is_complete() {
                 let describe = || ClusterDescription::read(io.files.as_ref(), &sweep.path);
-                let checkup = Checkup::new(&estate, &report.findings, Known::default(), describe, &io.stop);
+                let mut checkup =
+                    Checkup::new(&estate, &report.findings, Known::default(), describe, &io.stop);
+                if let Some(accepted) = accepted {
+                    Review::new(&checkup, accepted.review.acceptances).withhold_fix_plan(&mut checkup);
+                }
                 answer::checkup::add_cures_of_promises(&mut answer, &sweep.path, &checkup);
             }
             args.view.write_answer(

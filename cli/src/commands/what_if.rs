@@ -20,10 +20,13 @@ use callboard_validator::what_if::{self, EndTimeOption, InvalidArgument, WhatIfE
 use callboard_validator::words::keywords::same_word;
 use clap::ValueEnum;
 
+use super::accepted::Accepted;
 use super::options::verbs::ActionArgs;
 use super::{report_cannot_simulate, warn_about_unrecognized_input, write_files_to_folder};
 use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::accepted::Review;
 use crate::analysis::difference::lasting_changes;
+use crate::answer::checkup::accepted;
 use crate::answer::what_if::{Stated, add_patch_plan, add_saved_scenario, scenario_title, what_if_answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
@@ -183,7 +186,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         is_patch_night || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
     });
     let is_affordable = Checkup::is_affordable(&chain.scenario.estate);
-    let checkup = if is_shown && needs_checkup && is_affordable { check_up(&name, io) } else { None };
+    let mut checkup = if is_shown && needs_checkup && is_affordable { check_up(&name, io) } else { None };
+    let accepted = if is_shown && is_affordable { Accepted::read(&name, io) } else { None };
+    if let Some((checkup, accepted)) = checkup.as_mut().zip(accepted.as_ref()) {
+        Review::new(checkup, accepted.review.acceptances.clone()).withhold_fix_plan(checkup);
+    }
     drop(progress);
     let mut saved = None;
     if let Some((path, assessment)) = args.save_scenario.as_deref().zip(assessment.as_ref()) {
@@ -207,6 +214,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             problems: None,
         };
         let mut answer = what_if_answer(&name, &chain, &outcome, assessment, &ways_out, stated);
+        accepted::add_all(&mut answer, accepted.as_ref().map(|one| &one.words));
         patch_plan.iter().for_each(|plan| add_patch_plan(&mut answer, plan));
         saved.iter().for_each(|(path, passes)| add_saved_scenario(&mut answer, path, *passes));
         answer

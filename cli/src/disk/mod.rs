@@ -12,6 +12,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
+use callboard_validator::finding::ACCEPTED_FILE_NAME;
 use callboard_validator::source::input;
 
 pub use names::portable_file_name;
@@ -141,6 +142,15 @@ fn describe_non_regular_file(metadata: &fs::Metadata) -> &'static str {
     if metadata.is_dir() { "it is a folder" } else { "it is not a regular file" }
 }
 
+/// The names of the file of accepted causes. Notepad appends `.txt` to a new file, and Explorer hides that.
+pub(crate) const ACCEPTED_FILE_NAMES: [&str; 2] = [ACCEPTED_FILE_NAME, "callboard-accepted.toml.txt"];
+
+/// Returns whether a file lists accepted causes. It lies among the inputs, but is neither an estate nor an export.
+pub(crate) fn is_accepted_file(path: &Path) -> bool {
+    path.file_name()
+        .is_some_and(|name| ACCEPTED_FILE_NAMES.iter().any(|known| name.eq_ignore_ascii_case(known)))
+}
+
 /// Lists the files below a folder that have one of these extensions, sorted by path.
 ///
 /// Unreadable folders are included, so that they get reported. Dangling links are skipped, because editors
@@ -168,6 +178,7 @@ pub(crate) fn files_below_where(folder: &Path, wanted: &dyn Fn(&Path) -> bool) -
                 Ok(kind) if kind.is_dir() => folders.push(path),
                 // macOS keeps the attributes of a file in one with this prefix and the same extension.
                 Ok(_) if entry.file_name().as_encoded_bytes().starts_with(b"._") => {}
+                Ok(_) if is_accepted_file(&path) => {}
                 Ok(_) if wanted(&path) && !is_dangling_link(&path) => found.push(path),
                 _ => {}
             }

@@ -37,7 +37,7 @@ fn file_test_suite(name: &str, report: &Report, checked: ValidationResults<'_>) 
 }
 
 /// Builds the test case for a rule: failed if a finding reaches `--fail-on`, skipped if the rule was not
-/// checked, otherwise passed. Returns `None` if it is unknown whether the rule ran.
+/// checked or all its findings are accepted, otherwise passed. Returns `None` if it is unknown whether the rule ran.
 fn rule_test_case(
     rule: &Rule,
     name: &str,
@@ -46,10 +46,18 @@ fn rule_test_case(
 ) -> Option<TestCase> {
     let found: Vec<&Finding> = report.findings.iter().filter(|finding| finding.code == rule.code).collect();
     let skipped: Vec<&NotChecked> = report.not_checked.iter().filter(|one| one.code == rule.code).collect();
-    let failing = found.iter().copied().find(|finding| finding.severity >= checked.fail_on);
+    let (accepted, open): (Vec<&Finding>, Vec<&Finding>) =
+        found.iter().partition(|one| one.accepted.is_some());
+    let failing = open.iter().copied().find(|finding| finding.severity >= checked.fail_on);
+
     let status = match failing {
         Some(finding) => {
             failure_status(finding.severity.name(), &finding.message, &describe_findings(&found, report))
+        }
+        None if open.is_empty() && !accepted.is_empty() => {
+            let mut status = TestCaseStatus::skipped();
+            status.set_message(printable(accepted[0].help.as_deref().unwrap_or_default()));
+            status
         }
         None if found.is_empty() && !skipped.is_empty() => {
             let mut status = TestCaseStatus::skipped();

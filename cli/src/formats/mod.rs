@@ -66,7 +66,7 @@ impl<'a> ValidationResults<'a> {
 
 /// Writes the findings in the given format.
 pub fn write(format: FindingsFormat, checked: ValidationResults<'_>, io: &mut Io<'_>) -> Result<(), Error> {
-    let answer = answer::findings::validation_answer(checked.names, checked.reports, None);
+    let answer = answer::findings::validation_answer(checked.names, checked.reports, None, &[]);
     write_with_answer(format, checked, &answer, Detail::Short, io)
 }
 

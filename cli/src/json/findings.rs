@@ -5,6 +5,8 @@ use callboard_validator::source::{Place, Sources};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::accepted::AcceptanceV1;
+
 /// The result of `validate`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct FindingsV1 {
@@ -45,6 +47,10 @@ pub struct FindingV1 {
     pub related: Vec<RelatedLocationV1>,
     /// The reason from the estate's `[[acknowledge]]` entry, if that downgraded this warning to `info`.
     pub acknowledged: Option<String>,
+    /// The decision in `callboard-accepted.toml` that downgraded this warning to `info`; missing if there is none.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub accepted: Option<AcceptanceV1>,
     /// Whether `validate --suggest` has an automatic fix.
     pub has_suggestion: bool,
 }
@@ -132,6 +138,7 @@ fn finding_to_json(finding: &Finding, sources: &Sources) -> FindingV1 {
             .map(|(place, label)| related_location_to_json(*place, label, sources))
             .collect(),
         acknowledged: finding.acknowledged.clone(),
+        accepted: finding.accepted.as_ref().map(Into::into),
         has_suggestion: !finding.suggestion.is_empty(),
     }
 }

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::impact::cause::{CauseId, CauseKind};
-use callboard_validator::rules::by_code;
+use callboard_sim::impact::cause::CauseId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::accepted::{AcceptanceV1, AcceptancesV1};
 use super::checkup::StatusV1;
 use super::parts::LineV1;
+use crate::analysis::checkup::causes::kind_named;
 
 /// The result for one cluster, or for files that could not be read and belong to no known cluster.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
@@ -25,6 +26,12 @@ pub(crate) struct ClusterRowV1 {
     pub(crate) read_at: Option<String>,
     /// The causes of its problems, and those of the earlier report.
     pub(crate) causes: Vec<ClusterCauseV1>,
+    /// What `[[acknowledge]]` covers. Reports before 0.2.5 lack it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) acknowledged: Option<AcknowledgedV1>,
+    /// What `callboard-accepted.toml` accepts; missing if there is no such file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) acceptances: Option<AcceptancesV1>,
     /// What these causes explain or would hide, and so is not new when they are fixed. Reports whose causes have no
     /// `fact` lack this list.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -44,6 +51,9 @@ pub(crate) struct ClusterRowV1 {
     pub(crate) warnings: usize,
     /// Whether logins, jobs or other server objects were not compared on all replicas.
     pub(crate) lacks_comparison: bool,
+    /// The kinds of server object that were not compared, as plural nouns.
+    #[serde(skip)]
+    pub(crate) not_compared: Vec<String>,
     /// The shortest estimated time until writes stop while a replica gets no data; absent if that was not checked.
     /// It is not compared.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -54,6 +64,15 @@ pub(crate) struct ClusterRowV1 {
     /// All that a stored report without facts says about the cluster.
     #[serde(skip)]
     pub(crate) stored_texts: Vec<String>,
+}
+
+/// The causes that a cluster would show if its estate acknowledged no rule.
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct AcknowledgedV1 {
+    /// The causes of problems. One that the earlier report lacks is new, and counts for `--fail-on new`.
+    pub(crate) problems: Vec<ClusterCauseV1>,
+    /// The causes of warnings. A new one is only named.
+    pub(crate) warnings: Vec<ClusterCauseV1>,
 }
 
 /// One cause of a problem, or one reason for an incomplete result.
@@ -84,6 +103,12 @@ pub(crate) struct ClusterCauseV1 {
     pub(crate) state: CauseStateV1,
     /// The UTC time of the results that first showed it; null if they had none.
     pub(crate) first_seen: Option<String>,
+    /// The decision in `callboard-accepted.toml`. An accepted cause counts neither for the status nor for `--fail-on`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) accepted: Option<AcceptanceV1>,
+    /// Whether the cause belongs to the row's `acknowledged`, while both lists are compared as one.
+    #[serde(skip)]
+    pub(crate) is_acknowledged: bool,
 }
 
 /// One wrong fact, or an effect that none explains. Names are in lower case, and empty where they do not apply.
@@ -109,8 +134,7 @@ impl From<&CauseId> for CauseFactV1 {
 impl CauseFactV1 {
     /// `None` for a kind that only a later version knows.
     pub(crate) fn to_id(&self) -> Option<CauseId> {
-        let kind =
-            CauseKind::named(&self.kind).or_else(|| Some(CauseKind::Rule(by_code(&self.kind)?.code)))?;
+        let kind = kind_named(&self.kind)?;
         Some(CauseId::new(kind).of(&self.object).on(&self.server).about(&self.item))
     }
 }
@@ -186,13 +210,24 @@ impl ClusterCauseV1 {
             broken_now: false,
             state: CauseStateV1::New,
             first_seen: None,
+            accepted: None,
+            is_acknowledged: false,
         }
     }
 }
 
 impl ClusterRowV1 {
+    /// Lists the causes that need attention or have been fixed. An accepted cause is none of them, and one under an
+    /// acknowledged rule only while it is new.
+    pub(crate) fn open_causes(&self) -> impl Iterator<Item = &ClusterCauseV1> {
+        let acknowledged = self.acknowledged.iter().flat_map(|all| &all.problems);
+        let own = self.causes.iter().filter(|cause| cause.accepted.is_none());
+        own.chain(acknowledged.filter(|cause| cause.state == CauseStateV1::New))
+    }
+
+    /// Lists the open causes that are in a state.
     pub(crate) fn causes_in(&self, state: CauseStateV1) -> impl Iterator<Item = &ClusterCauseV1> {
-        self.causes.iter().filter(move |cause| cause.state == state)
+        self.open_causes().filter(move |cause| cause.state == state)
     }
 
     pub(crate) fn has(&self, state: CauseStateV1) -> bool {
@@ -200,7 +235,7 @@ impl ClusterRowV1 {
     }
 
     pub(crate) fn has_problem(&self) -> bool {
-        self.has(CauseStateV1::New) || self.has(CauseStateV1::Same)
+        self.open_causes().any(|cause| cause.state <= CauseStateV1::Same && !cause.is_acknowledged)
     }
 
     pub(crate) fn is_newly_unknown(&self) -> bool {

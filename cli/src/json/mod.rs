@@ -1,6 +1,7 @@
 //! The JSON output formats. They have their own types, so that internal types can change freely. Fields may
 //! be added, but never removed or renamed.
 
+pub(crate) mod accepted;
 pub mod advice;
 pub mod answer;
 pub(crate) mod apply;

@@ -6,6 +6,7 @@ pub(crate) mod brief;
 pub(crate) mod chains;
 pub mod comparison;
 pub mod diff;
+pub(crate) mod entries;
 pub mod findings;
 pub mod hops;
 pub(crate) mod import;

@@ -54,14 +54,17 @@ struct Losses {
 }
 
 impl DiagnosisV1 {
-    /// `estate` is the model of `parts`, whose ids need not be those of the checkup.
+    /// `estate` is the model of `parts`, whose ids need not be those of the checkup. `to_do` is the checkup without
+    /// its accepted causes.
     pub(super) fn new(
         path: &str,
         checkup: &Checkup,
+        to_do: &Checkup,
         estate: &Estate,
         parts: &[Component<'_>],
     ) -> DiagnosisV1 {
-        let (problems, exam) = (checkup::describe_problems(checkup), &checkup.exam);
+        let problems = checkup::describe_problems(to_do);
+        let exam = &checkup.exam;
         let replay_of = |fault: &String| {
             let mut cases = parts.iter().flat_map(|part| &part.cases);
             Some(cases.find(|case| describe_action(estate, case.fault) == *fault)?.replay.as_ref()?.number)
@@ -89,6 +92,7 @@ impl DiagnosisV1 {
         checkup::add_problems(&mut answer, path, &self.problems, checkup::Form::Full);
         answer.state(LabelV1::Risk, describe_exposure(&checkup.exam));
         checkup::add_reservations(&mut answer, checkup);
+        checkup::accepted::add_acknowledged(&mut answer, checkup);
         answer.state(LabelV1::Note, unknown::describe_reading(&checkup.exam.estate));
         unknown::add_scope(&mut answer, &checkup.exam.estate);
         let contents =

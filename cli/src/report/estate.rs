@@ -1,5 +1,6 @@
 //! Assembles the report of one estate from its sections.
 
+use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
@@ -30,12 +31,14 @@ use super::survival::{self, BareComponent, Component};
 use super::table::FailureTableV1;
 use super::takeover::{self, TakeoverRowV1};
 use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::accepted::{Acceptances, Review};
 use crate::analysis::fault_recoveries::FaultRecoveries;
 use crate::analysis::headroom::Outlook;
 use crate::analysis::single_failures;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::unknown;
 use crate::answer::{self, Answer, Unknown, checkup};
+use crate::json::accepted::{AcceptancesV1, OfferedEntryV1};
 use crate::json::answer::AnswerV1;
 use crate::json::parts::PartsV1;
 use crate::json::sweep::SweepV1;
@@ -92,6 +95,12 @@ pub(crate) struct EstateReportV1 {
     roles: Vec<RoleSummaryV1>,
     promises: Vec<PromiseResultV1>,
     findings: FindingGroupsV1,
+    /// What `callboard-accepted.toml` accepts; missing if there is no such file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    acceptances: Option<AcceptancesV1>,
+    /// The entry that would accept each open cause; missing if there is none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    offered_entries: Vec<OfferedEntryV1>,
     failures: FailureTableV1,
     #[schemars(default)]
     recoveries: RecoveriesV1,
@@ -101,8 +110,10 @@ pub(crate) struct EstateReportV1 {
 
 impl EstateReportV1 {
     /// `describe` reads the estate in its editable form, which is needed only to search for cures.
+    /// `acceptances` is `None` for an estate that lies in no folder, such as a shipped example.
     pub(crate) fn from_analysis(
         examined: &EstateAnalysis,
+        acceptances: Option<Acceptances>,
         describe: impl FnOnce() -> Option<ClusterDescription>,
         stop: &AtomicBool,
     ) -> EstateReportV1 {
@@ -121,12 +132,23 @@ impl EstateReportV1 {
         let mut verdict = describe_caveats(swept, is_complete, &world);
         let roles = roles::reported_roles(estate);
         verdict.extend(statements::build_survival_verdict(estate, &parts));
-        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, estate, &parts);
-        let findings = FindingGroupsV1::from_validation(estate, report, &parts);
+
+        let review = acceptances.map(|acceptances| Review::new(&checkup, acceptances));
+        let to_do = review.as_ref().map_or(Cow::Borrowed(&checkup), |review| review.to_do(&checkup));
+        let accepted = review.as_ref().and_then(|review| checkup::accepted::describe(&checkup, review));
+        let mut marked = Cow::Borrowed(report);
+        if let Some(review) = review.as_ref().filter(|review| !review.accepts_nothing()) {
+            review.mark(&mut marked.to_mut().findings);
+        }
+
+        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, &to_do, estate, &parts);
+        let findings = FindingGroupsV1::from_validation(estate, &marked, &parts);
         let name = super::estate_display_name(estate, &swept.path);
         let heading =
             crate::library::listed_name(&swept.path).map_or_else(|| quoted_name(&name), str::to_owned);
-        let mut answer = diagnosis.to_answer(&heading, &swept.path, &checkup);
+        let mut answer = diagnosis.to_answer(&heading, &swept.path, &to_do);
+        answer.extend_headline(&checkup::accepted::count_for_headline(&accepted));
+        checkup::accepted::add_all(&mut answer, accepted.as_ref());
         let outlook = Outlook::of(estate, &world);
         answer::phrases::headroom::add_to_report(&mut answer, estate, &outlook);
         unknown::list_missing_facts(
@@ -140,8 +162,17 @@ impl EstateReportV1 {
         answer.table = recovery_table::draw(&checkup.exam, estate, &failures, &outlook);
         let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table);
         let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
+
+        let mut row = Row::of_cluster(estate, &checkup, &diagnosis.problems, &top).with_headroom(&outlook);
+        row.add_acknowledged(&checkup, stop);
+        if let Some(review) = review {
+            row.add_accepted(&checkup, review, accepted.clone());
+        }
+
         EstateReportV1 {
-            row: Row::of_cluster(estate, &checkup, &diagnosis.problems, &top).with_headroom(&outlook),
+            acceptances: accepted,
+            offered_entries: row.offered_entries.clone(),
+            row,
             parts: top,
             name,
             path: swept.path.clone(),

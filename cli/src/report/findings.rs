@@ -14,6 +14,7 @@ use super::survival::{Case, Component};
 use crate::analysis::findings::{Victim, victim_of_finding};
 use crate::answer::findings::{severity_label, sorted_findings};
 use crate::answer::phrases::actions;
+use crate::json::accepted::AcceptanceV1;
 use crate::text::phrases::{quoted_name, to_sentence};
 
 /// Maximum findings of one rule that are listed.
@@ -51,6 +52,9 @@ pub(super) struct FindingGroupV1 {
     meaning: Option<String>,
     /// The reason that the estate gives for accepting the finding.
     acknowledged: Option<String>,
+    /// The decision in `callboard-accepted.toml`; missing if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    accepted: Option<AcceptanceV1>,
     /// The loss of a server or site after which the role or service in the finding does not work.
     pub(super) related_failure: Option<FailureForFindingV1>,
 }
@@ -87,7 +91,12 @@ impl FindingGroupsV1 {
                 continue;
             }
             // An accepted finding must not hide an open one of the same rule behind its reason.
-            let key = (Reverse(finding.severity), finding.code, finding.acknowledged.is_some());
+            let key = (
+                Reverse(finding.severity),
+                finding.code,
+                finding.acknowledged.is_some(),
+                finding.accepted.as_ref().map(ToString::to_string),
+            );
             by_rule.entry(key).or_default().push((place, finding));
         }
         let mut groups: Vec<_> =
@@ -128,10 +137,11 @@ impl FindingGroupV1 {
             fix: first
                 .help
                 .as_deref()
-                .filter(|_| first.acknowledged.is_none() || first.severity > Severity::Info)
+                .filter(|_| first.acknowledged.is_none() && first.accepted.is_none())
                 .map(to_sentence),
             meaning: by_code(first.code).and_then(|rule| extract_rule_explanation(rule.page)),
             acknowledged: first.acknowledged.clone(),
+            accepted: first.accepted.as_ref().map(Into::into),
             related_failure: cases.find_map(|case| find_failure_for_finding(estate, first, case)),
         }
     }

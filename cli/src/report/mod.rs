@@ -54,9 +54,11 @@ use self::html::PageTemplate;
 use self::plan::PlanReportV1;
 use self::replay::{FailureTimelineV1, WhatIfSimulation};
 use self::source::SourceV1;
+use crate::analysis::checkup::accepted::DEFAULT_ESTATE_NAME;
 use crate::answer::Answer;
 use crate::answer::fleet::Fleet;
 use crate::answer::phrases::wording;
+use crate::json::accepted::OfferedEntryV1;
 use crate::json::answer::AnswerV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::parts::PartsV1;
@@ -72,7 +74,6 @@ const WHAT_IF_PAGE_TEMPLATE: PageTemplate = PageTemplate {
     styles: &[CLUSTER_STYLESHEET],
     scripts: &[REPLAY_JAVASCRIPT],
 };
-const DEFAULT_ESTATE_NAME: &str = "estate";
 const CLUSTER_STYLESHEET: &str = include_str!("assets/cluster.css");
 const REPLAY_JAVASCRIPT: &str = include_str!("assets/replay.js");
 
@@ -90,6 +91,9 @@ pub(crate) struct ReportV1 {
     /// For each of `clusters`, the number of its full report on the page.
     #[serde(skip)]
     tabs: Vec<Option<usize>>,
+    /// The entries that would accept the open causes of all clusters, for `-v`.
+    #[serde(skip)]
+    pub(crate) offered_entries: Vec<OfferedEntryV1>,
     /// One report for each estate with a cluster, in the order of the command line. Of more than 20, the worst.
     pub(crate) estates: Vec<EstateReportV1>,
     /// One report for each estate that has only services and calls, and no cluster.
@@ -111,6 +115,7 @@ impl ReportV1 {
             version: env!("CARGO_PKG_VERSION"),
             clusters: Vec::new(),
             tabs: Vec::new(),
+            offered_entries: Vec::new(),
             estates: Vec::new(),
             without_cluster: Vec::new(),
             plan: None,
@@ -124,6 +129,7 @@ impl ReportV1 {
         full.sort_by_key(|(_, one)| matches!(one, FullReport::Calls(_)));
         for row in rows {
             report.tabs.push(full.iter().position(|(input, _)| row.input == Some(*input)).map(|at| at + 1));
+            report.offered_entries.extend(row.offered_entries);
             report.clusters.push(row.json);
         }
         for (_, one) in full {

@@ -17,6 +17,7 @@ use super::patch_night::plan_patch;
 use super::relocation::{Moves, Placement};
 use super::second_run;
 use crate::analysis::blind_spots::find_blind_spots;
+use crate::analysis::checkup::accepted::Review;
 use crate::analysis::outcome::{
     FaultyEstate, Outcome, OutcomeContext, Relocation, RunOptions, ScenarioImpact, SimulatedScenario,
     SimulationResult,
@@ -51,16 +52,22 @@ pub(crate) struct Job<'a> {
     pub(crate) options: RunOptions,
     /// A plan needs the failed steps of every scenario, whatever that expects.
     pub(crate) is_for_plan: bool,
+    /// The accepted causes of the estate. Their findings are tolerated, and nothing else changes.
+    pub(crate) accepted: Option<&'a Review>,
 }
 
 impl<'a> Job<'a> {
     pub(crate) fn new(files: &'a dyn Files, path: &'a str, estate: Option<&'a str>) -> Job<'a> {
-        Job { files, path, estate, options: RunOptions::default(), is_for_plan: false }
+        Job { files, path, estate, options: RunOptions::default(), is_for_plan: false, accepted: None }
     }
 
     /// Judges the scenario with the roles where they ran when it was `written`, and then where they are.
     pub(crate) fn run(self, written: &Placement) -> Result<Outcome, Report> {
-        let (report, stage) = load_scenario_on(self.files, self.path, self.estate);
+        let (mut report, stage) = load_scenario_on(self.files, self.path, self.estate);
+        for finding in &mut report.findings {
+            finding.accepted = self.accepted.and_then(|review| review.acceptance_of(finding));
+        }
+
         let mut outcome = match stage {
             ScenarioLoadResult::Unreadable => return Err(report),
             ScenarioLoadResult::Refused(refusal) => {
@@ -140,7 +147,7 @@ impl<'a> Job<'a> {
         Ok(Some(Job { files: &files, estate: Some(&files.estate), ..self }.judge(report, *loaded)))
     }
 
-    fn estate_file(self) -> String {
+    pub(crate) fn estate_file(self) -> String {
         let named = || ScenarioReferences::read(self.files, self.path).estate;
         self.estate.map(str::to_owned).or_else(named).unwrap_or_default()
     }

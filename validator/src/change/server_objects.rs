@@ -184,6 +184,19 @@ impl ClusterDescription {
         list_items(self.value("", Key::ServerObjects)).iter().any(|object| is_table_of(object, group, gap))
     }
 
+    /// Sets `needed` for each server object for which `decide`, given its group, kind and name, returns a value.
+    #[doc(hidden)]
+    pub fn set_needs(&mut self, decide: impl Fn([&str; 3]) -> Option<bool>) {
+        self.retain_tables(Key::ServerObjects, |object| {
+            let keys = [Key::ServerObjectGroup, Key::ServerObjectKind, Key::ServerObjectName];
+            let table: &Json = object;
+            if let Some(is_needed) = decide(keys.map(|key| text_or_empty(&table[key]))) {
+                object[Key::Needed] = Json::Bool(is_needed);
+            }
+            true
+        });
+    }
+
     /// Returns a copy in which these gaps are closed as [`super::ReplicaOperation::Supply`] closes them.
     pub fn with_supplied(&self, group: &str, gaps: &[Gap]) -> ClusterDescription {
         let mut next = self.clone();

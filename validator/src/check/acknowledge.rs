@@ -85,6 +85,7 @@ pub(crate) fn apply_acknowledgment(survey: &Survey, today: Option<Date>, finding
     }
     let reason = acknowledge.value.reason.text().unwrap_or("no reason given");
     let until = acknowledge.value.until.text().map_or(String::new(), |until| format!(" (until {until})"));
+    finding.is_acknowledged_warning = finding.severity == Severity::Warning;
     finding.severity = Severity::Info;
     finding.acknowledged = Some(format!("{reason}{until}"));
     finding.help = Some(format!("acknowledged: {reason}{until}"));

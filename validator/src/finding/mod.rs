@@ -125,6 +125,50 @@ pub struct Finding {
     /// The kind of flaw that it reports, whose row gives it its weight.
     #[doc(hidden)]
     pub flaw: Option<FlawKind>,
+    /// The objects that the message lists; empty if `causes` and the message say it all. Read them with `parts`.
+    #[doc(hidden)]
+    pub stated_parts: Vec<FindingPart>,
+    /// Whether the finding would be a warning without its `[[acknowledge]]` entry.
+    #[doc(hidden)]
+    pub is_acknowledged_warning: bool,
+    /// The user's decision to accept all its causes. It is set only for output, after every analysis.
+    #[doc(hidden)]
+    pub accepted: Option<Acceptance>,
+}
+
+/// One object of a finding, which a user can accept without the others.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FindingPart {
+    pub cause: CauseId,
+    /// The message for this object alone.
+    pub message: String,
+}
+
+/// The reason for which a user has accepted a cause, and the last day on which that applies.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Acceptance {
+    pub reason: String,
+    pub until: Option<jiff::civil::Date>,
+}
+
+impl std::fmt::Display for Acceptance {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.reason)?;
+        self.until.map_or(Ok(()), |until| write!(f, " (until {until})"))
+    }
+}
+
+/// The name of the file in which users accept single causes.
+#[doc(hidden)]
+pub const ACCEPTED_FILE_NAME: &str = "callboard-accepted.toml";
+
+/// Returns the advice for a finding that may be intended. A collected cluster often has no estate file, and changes
+/// from week to week, so its owner should accept one cause and not the whole rule.
+#[doc(hidden)]
+pub fn how_to_accept(code: &str, is_collected: bool) -> String {
+    if is_collected { format!("accept it in {ACCEPTED_FILE_NAME}") } else { format!("acknowledge {code}") }
 }
 
 impl Finding {
@@ -150,6 +194,9 @@ impl Finding {
             suggestion: Vec::new(),
             stated_causes: Vec::new(),
             flaw: None,
+            stated_parts: Vec::new(),
+            is_acknowledged_warning: false,
+            accepted: None,
         }
     }
 
@@ -163,8 +210,29 @@ impl Finding {
         }
     }
 
+    /// Splits the finding into the causes that a user accepts one by one. Never empty.
+    #[doc(hidden)]
+    pub fn parts(&self) -> Cow<'_, [FindingPart]> {
+        if !self.stated_parts.is_empty() {
+            return Cow::Borrowed(&self.stated_parts);
+        }
+        let to_part = |cause: &CauseId| FindingPart { cause: cause.clone(), message: self.message.clone() };
+        self.causes().iter().map(to_part).collect()
+    }
+
+    /// Adds one of several objects that the message lists.
+    pub(crate) fn add_part(&mut self, cause: CauseId, message: String) -> &mut Self {
+        self.stated_parts.push(FindingPart { cause, message });
+        self
+    }
+
+    /// Limits an acceptance of the finding to one server or item. The other name may be empty.
+    pub(crate) fn only_for(&mut self, server: &str, item: &str) -> &mut Self {
+        self.add_part(self.own_cause().on(server).about(item), self.message.clone())
+    }
+
     /// The folder of a file changes with each export and its generated name with its content, so a rule states where the file lies.
-    fn own_cause(&self) -> CauseId {
+    pub(crate) fn own_cause(&self) -> CauseId {
         let id = CauseId::new(CauseKind::Rule(self.code));
         match self.subject {
             Subject::File => id.of("file"),

@@ -12,7 +12,7 @@ use super::notes::Notes;
 use super::record::ObjectKind;
 use super::warnings::FileWarning;
 use super::{answers, leftovers, update};
-use crate::source::files::MemoryFiles;
+use crate::source::files::{Files, MemoryFiles, resolve};
 use crate::source::text::{decode, encode};
 use crate::words::names::same_name;
 
@@ -48,6 +48,16 @@ pub(super) struct LastImport {
     /// The answers of `callboard new`, if the estate began with them.
     #[serde(default)]
     answers: Option<String>,
+}
+
+/// Returns the files that the last import wrote beside an estate file, without the user's edits; `None` if that
+/// folder has no record of an import.
+#[doc(hidden)]
+pub fn files_as_imported(files: &dyn Files, estate: &str) -> Option<MemoryFiles> {
+    let state = decode(files.read_named(&resolve(estate, STATE_FILE_NAME)).ok()?).ok()?;
+    let last: LastImport = serde_json::from_str(&state.text).ok()?;
+    let to_bytes = |text: String| text.chars().map(|byte| byte as u8).collect();
+    Some(MemoryFiles(last.files.into_iter().map(|(name, text)| (name, to_bytes(text))).collect()))
 }
 
 impl LastImport {

@@ -58,7 +58,7 @@ pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 #[doc(hidden)]
 pub use collector_parts::{COLLECTOR_PARTS, CollectorPart, Relevance};
 pub use estate::ESTATE_FILE_NAME;
-pub use folder::{OutputFolderReader, STATE_FILE_NAME};
+pub use folder::{OutputFolderReader, STATE_FILE_NAME, files_as_imported};
 #[doc(hidden)]
 pub use instances::{ClusterInstances, Denial, Right};
 pub use notes::{Note, Notes};

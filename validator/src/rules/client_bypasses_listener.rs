@@ -32,6 +32,9 @@ fn check_clients(survey: &Survey, findings: &mut Findings<'_>) {
         } else {
             "put the name of the listener into its connection string"
         };
-        findings.report(&client.host.value, client.host.place, message).help(help);
+        findings
+            .report(&client.host.value, client.host.place, message)
+            .only_for("", &survey.resources[group].name.value)
+            .help(help);
     }
 }

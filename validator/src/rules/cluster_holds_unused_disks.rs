@@ -38,7 +38,11 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     let message = format!(
         "Available Storage holds {names}, but no role needs shared storage: a replica may have lost its own disks"
     );
-    findings.report(&unused[0].name.value, unused[0].name.place, message).help(
+    let finding = findings.report(&unused[0].name.value, unused[0].name.place, message).help(
         "if a replica uses them, remove them from the cluster, and bring them online in Disk Management",
     );
+    for disk in unused.iter().map(|disk| &disk.name.value) {
+        let message = format!("Available Storage holds `{disk}`, but no role needs shared storage");
+        finding.add_part(finding.own_cause().of(disk), message);
+    }
 }

@@ -29,8 +29,13 @@ fn check_ssis_is_clustered(survey: &Survey, findings: &mut Findings<'_>) {
             "Integration Services is clustered (resource `{}`), which Microsoft does not recommend",
             name.value
         );
-        findings.report(&name.value, name.place, message).help(
-            "run SSIS on each node outside the cluster, or accept it with [[acknowledge]] rule = \"SSIS001\"",
-        );
+        let accept = if survey.is_from_export() {
+            survey.how_to_accept(RULE.code)
+        } else {
+            "accept it with [[acknowledge]] rule = \"SSIS001\"".to_owned()
+        };
+        findings
+            .report(&name.value, name.place, message)
+            .help(format!("run SSIS on each node outside the cluster, or {accept}"));
     }
 }

@@ -52,6 +52,8 @@ fn check_disks_outside_role(survey: &Survey, findings: &mut Findings<'_>) {
         finding.help("move the disks of its databases into its role, and make it depend on each");
         for disk in outside {
             finding.add_related(disk.place, "stays behind");
+            let message = format!("`{}` does not move with `{}`", disk.value, name.value);
+            finding.add_part(finding.own_cause().about(&disk.value), message);
         }
     }
 }

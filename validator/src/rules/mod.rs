@@ -328,6 +328,10 @@ pub fn is_runtime_state_rule(code: &str) -> bool {
         .is_some_and(|rule| rule.checks.iter().any(|check| matches!(check, Check::State(_) | Check::Import)))
 }
 
+/// The rule under which `validate` also reports the entries of `callboard-accepted.toml` that accept nothing.
+#[doc(hidden)]
+pub static LAPSED_ACKNOWLEDGEMENT: &Rule = &lapsed_acknowledgement::RULE;
+
 /// Formats a duration in the largest unit that keeps it exact.
 fn format_exact_duration(milliseconds: u64) -> String {
     match milliseconds {

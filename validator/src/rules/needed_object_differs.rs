@@ -46,15 +46,17 @@ fn check_needed_objects(survey: &Survey, findings: &mut Findings<'_>) {
                 states.join(" and "),
                 kind.harm
             );
-            let causes = object.differences_costing(Cost::NotWorking).map(|(on, _)| {
-                CauseId::new(CauseKind::Gap(object.kind))
-                    .on(&survey.replica_at(group, on).name.value)
-                    .about(&object.name.value)
-            });
-            findings
+
+            let finding = findings
                 .report(&object.name.value, object.name.place, message)
-                .caused_by(causes)
                 .help("make it the same on all replicas; if the group does not use it, set `needed = false`");
+            for ((on, _), state) in object.differences_costing(Cost::NotWorking).zip(states) {
+                let cause = CauseId::new(CauseKind::Gap(object.kind))
+                    .on(&survey.replica_at(group, on).name.value)
+                    .about(&object.name.value);
+                let message = format!("{} `{}` {state}", kind.noun, object.name.value);
+                finding.caused_by([cause.clone()]).add_part(cause, message);
+            }
         }
     }
 }

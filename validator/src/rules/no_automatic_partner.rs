@@ -2,7 +2,7 @@
 
 use callboard_sim::model::availability_group::SynchronizationState;
 
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{Findings, Grade, Severity, SkipReason, how_to_accept};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 use crate::survey::{ResourceType, Survey};
@@ -19,11 +19,12 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-04-a-manual-primary.toml"),
     checks: &[Check::Estate(check_automatic_failover)],
     effect: None,
-    implies: [NoFailoverTarget],
+    implies: [NoFailoverTarget, NoAutomaticPartner],
 };
 
 const LACKS_PERMISSIONS: &str = "does not let the cluster log on";
-const SET_REPLICA_MODES_HELP: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";
+const SET_MODES_HELP: &str =
+    "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC";
 
 fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.resources_of_type(ResourceType::AvailabilityGroup) {
@@ -35,6 +36,11 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
         let partners = survey.automatic_failover_partners(resource);
         let reasons: Vec<String> =
             partners.iter().filter_map(|partner| explain_unready_partner(survey, partner)).collect();
+        // A group without a secondary has no mode that could be accepted.
+        let has_secondary = survey.replicas_of(resource).count() > 1;
+        let accept = how_to_accept(RULE.code, has_secondary && survey.is_from_export());
+        let set_modes = &format!("{SET_MODES_HELP}; if manual failover is intended, {accept}")[..];
+
         let (reason, help) = if survey.is_primary_unknown(resource) {
             let automatic =
                 survey.replicas_of(resource).filter(|one| one.availability_and_failover_modes.is_automatic());
@@ -42,14 +48,11 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
                 findings.not_checked(name, SkipReason::Unknown, "`owner-node` was not read");
                 continue;
             }
-            ("no two of its replicas have the failover mode AUTOMATIC".to_owned(), SET_REPLICA_MODES_HELP)
+            ("no two of its replicas have the failover mode AUTOMATIC".to_owned(), set_modes)
         } else if !primary.availability_and_failover_modes.is_automatic() {
-            (
-                format!("its primary `{}` has the failover mode MANUAL", primary.name.value),
-                SET_REPLICA_MODES_HELP,
-            )
+            (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), set_modes)
         } else if partners.is_empty() {
-            ("no secondary has the failover mode AUTOMATIC".to_owned(), SET_REPLICA_MODES_HELP)
+            ("no secondary has the failover mode AUTOMATIC".to_owned(), set_modes)
         } else if reasons.len() == partners.len() {
             let help = match reasons.iter().all(|reason| reason.ends_with(LACKS_PERMISSIONS)) {
                 true => r"grant NT AUTHORITY\SYSTEM its permissions there (CLU043)",

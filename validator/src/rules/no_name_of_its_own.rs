@@ -40,7 +40,10 @@ fn check_own_network_name(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&name.value, name.place, message)
-            .help("add an IP Address and a Network Name for SSIS alone, or acknowledge SSIS027: Microsoft's pages differ")
+            .help(format!(
+                "add an IP Address and a Network Name for SSIS alone, or {}: Microsoft's pages differ",
+                survey.how_to_accept(RULE.code)
+            ))
             .add_related(survey.resources[sql].name.place, "the SQL Server of the role");
     }
 }

@@ -24,6 +24,6 @@ fn check_node_count(survey: &Survey, findings: &mut Findings<'_>) {
         let message = format!("`{}` is the only node, so nothing can fail over", node.name.value);
         findings
             .report(&node.name.value, node.name.place, message)
-            .help("add a second node, or acknowledge CLU009");
+            .help(format!("add a second node, or {}", survey.how_to_accept(RULE.code)));
     }
 }

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 
-use crate::finding::{Findings, Grade, Severity};
+use crate::finding::{ACCEPTED_FILE_NAME, Finding, Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
+use crate::survey::server_objects::ServerObjectFacts;
 use crate::survey::{ResourceType, Survey};
 
 pub(super) static RULE: Rule = rule! {
@@ -69,8 +71,28 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
             }
         }
         let message = format!("the replicas of `{name}` have different server objects: {}", lists.join("; "));
-        findings
-            .report(name, first.name.place, message)
-            .help("set `needed = true` for each that the group uses, and acknowledge CLU060 for the rest");
+        let help = if survey.is_from_export() {
+            format!("copy each that the group uses, and accept the rest in {ACCEPTED_FILE_NAME}")
+        } else {
+            "set `needed = true` for each that the group uses, and acknowledge CLU060 for the rest".to_owned()
+        };
+        let finding = findings.report(name, first.name.place, message).help(help);
+        others.iter().for_each(|object| add_parts(survey, object, finding));
+    }
+}
+
+/// States a cause for each replica on which an object differs.
+///
+/// The cause is not that of CLU058, so an accepted login is reported again once the group needs it. It names no
+/// group, because all groups of an instance share the object.
+fn add_parts(survey: &Survey, object: &ServerObjectFacts, finding: &mut Finding) {
+    let kind = object.kind.info();
+    let name = &object.name.value;
+    for (position, difference) in &object.differences {
+        let server = &survey.replica_at(object.availability_group, *position).name.value;
+        let cause =
+            CauseId::new(CauseKind::Rule(RULE.code)).on(server).about(&format!("{} {name}", kind.name));
+        let message = format!("{} `{name}` {} on `{server}`", kind.noun, difference.predicate(object.kind));
+        finding.add_part(cause, message);
     }
 }

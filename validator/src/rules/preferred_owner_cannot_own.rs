@@ -33,7 +33,7 @@ fn check_preferred_owners(survey: &Survey, findings: &mut Findings<'_>) {
                 "role `{}` cannot run on its preferred owner `{name}`, which is not a possible owner of all its resources",
                 facts.name.value
             );
-            let finding = findings.report(&facts.name.value, place, message);
+            let finding = findings.report(&facts.name.value, place, message).only_for(name, "");
             if survey.has_availability_group(group) {
                 finding.help(AVAILABILITY_GROUP_OWNERS_HELP);
                 continue;

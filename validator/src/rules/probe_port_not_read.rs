@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::None("the estate lacks the fact that decides"),
     checks: &[Check::Estate(check_addresses)],
     effect: None,
-    implies: [UnsimulatedFailure],
+    implies: [UnsimulatedFailure, UnreadFact],
 };
 
 fn check_addresses(survey: &Survey, findings: &mut Findings<'_>) {

@@ -69,6 +69,11 @@ fn check_node_dcom_access(survey: &Survey, resource: usize, node: usize, finding
             .severity(Severity::Info),
         None => findings.report(&facts.name.value, place, message),
     };
+    for user in locked_out {
+        let message =
+            format!("while `{}` owns SSIS, {user} cannot connect from another computer", facts.name.value);
+        finding.add_part(finding.own_cause().about(user), message);
+    }
     finding
         .help("on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg")
         .add_related(survey.resources[resource].name.place, "can run on that node");

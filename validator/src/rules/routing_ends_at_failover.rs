@@ -38,6 +38,7 @@ fn check_routing(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(name, replica.name.place, message)
+                .only_for(&replica.name.value, "")
                 .help("give it a `read-only-routing-list` with a replica that has an address and allows connections");
         }
     }
@@ -80,6 +81,7 @@ fn check_addresses(survey: &Survey, findings: &mut Findings<'_>) {
                 replica.name.value
             );
             findings.report(name, url.place, message).on(&replica.name.value).about("url")
+                .only_for(&replica.name.value, "url")
                 .help("set READ_ONLY_ROUTING_URL to the replica's own host, and the port on which its clients connect");
         }
     }

@@ -169,6 +169,12 @@ pub enum Implication {
     /// SSIS lacks a dependency or a checkpoint, which shows only at a failover.
     #[doc(hidden)]
     ShowsAtFailover,
+    /// An availability group has no replica that can take over automatically.
+    #[doc(hidden)]
+    NoAutomaticPartner,
+    /// The finding says that a fact was not read, and not that it is wrong.
+    #[doc(hidden)]
+    UnreadFact,
 }
 
 impl Rule {

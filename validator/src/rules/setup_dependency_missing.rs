@@ -53,6 +53,7 @@ fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
             let message = format!("`{}` does not depend on `{first}`, so {harm}", facts.name.value);
             let finding = findings
                 .report(&facts.name.value, place, message)
+                .only_for("", provider.name())
                 .help(format!("make it depend on its {} resource", provider.name()));
             if candidates.len() == 1 {
                 finding.suggest(Edit::depend(resource, first));

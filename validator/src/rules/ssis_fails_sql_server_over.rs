@@ -39,7 +39,10 @@ fn check_ssis_restart_action(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&facts.name.value, written.place().unwrap_or(facts.name.place), message)
-            .help("set `restart-action = 1` for SSIS, or acknowledge CLU004 if you want the failover")
+            .help(format!(
+                "set `restart-action = 1` for SSIS, or {} if you want the failover",
+                survey.how_to_accept(RULE.code)
+            ))
             .suggest(Edit::number(EstateTable::Listed("resource", ssis), "restart-action", 1))
             .add_related(sql.place, "would be interrupted");
     }

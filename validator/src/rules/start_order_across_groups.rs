@@ -57,7 +57,10 @@ fn check_ssis_start_order(survey: &Survey, findings: &mut Findings<'_>) {
                 findings
                     .report(&facts.name.value, facts.name.place, message)
                     .severity(Severity::Warning)
-                    .help("put SSIS in the role of SQL Server and let it depend on SQL Server, or acknowledge SSIS008")
+                    .help(format!(
+                        "put SSIS in the role of SQL Server and let it depend on SQL Server, or {}",
+                        survey.how_to_accept(RULE.code)
+                    ))
                     .add_related(survey.resources[sql].name.place, "the SQL Server it serves");
             }
         }

@@ -40,16 +40,18 @@ fn check_witness(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
+/// Reports one fault of the witness. Users accept it by its `aspect`, so that word must not change.
 fn report_witness_problem(
     survey: &Survey,
     witness: usize,
+    aspect: &str,
     place: Place,
     fact: &str,
     help: &str,
     findings: &mut Findings<'_>,
 ) {
     let name = &survey.resources[witness].name.value;
-    findings.report(name, place, format!("the witness `{name}` {fact}")).help(help);
+    findings.report(name, place, format!("the witness `{name}` {fact}")).only_for("", aspect).help(help);
 }
 
 /// Checks that the witness is in the core group, and that no resource depends on it.
@@ -61,6 +63,7 @@ fn check_witness_group(survey: &Survey, witness: usize, findings: &mut Findings<
         return report_witness_problem(
             survey,
             witness,
+            "group",
             survey.place_of_group(witness),
             &fact,
             help,
@@ -76,6 +79,7 @@ fn check_witness_group(survey: &Survey, witness: usize, findings: &mut Findings<
         report_witness_problem(
             survey,
             witness,
+            "dependency",
             user.name.place,
             &fact,
             "remove that dependency, and use the witness only for quorum",
@@ -88,7 +92,15 @@ fn check_disk_witness(survey: &Survey, witness: usize, findings: &mut Findings<'
     let document = &survey.document.resource[witness].value;
     if let Some(size) = document.total_size.located().filter(|size| *size.value < MIN_DISK_SIZE_MB) {
         let fact = format!("has only {} MB", size.value);
-        report_witness_problem(survey, witness, size.place, &fact, "use a disk of at least 512 MB", findings);
+        report_witness_problem(
+            survey,
+            witness,
+            "size",
+            size.place,
+            &fact,
+            "use a disk of at least 512 MB",
+            findings,
+        );
     }
     let unfit = |written: &Located<&String>| {
         !WITNESS_FILE_SYSTEMS.iter().any(|known| same_name(known, written.value))
@@ -98,6 +110,7 @@ fn check_disk_witness(survey: &Survey, witness: usize, findings: &mut Findings<'
         report_witness_problem(
             survey,
             witness,
+            "file system",
             written.place,
             &fact,
             "use a disk with NTFS, or with ReFS on Windows Server 2012 and later",
@@ -109,6 +122,7 @@ fn check_disk_witness(survey: &Survey, witness: usize, findings: &mut Findings<'
         report_witness_problem(
             survey,
             witness,
+            "shared volume",
             volume.place,
             "is a Cluster Shared Volume",
             "use a disk that is not a Cluster Shared Volume",
@@ -121,6 +135,7 @@ fn check_disk_witness(survey: &Survey, witness: usize, findings: &mut Findings<'
         report_witness_problem(
             survey,
             witness,
+            "files",
             place,
             "holds files of a role",
             "move the files to a disk of their role",
@@ -136,6 +151,7 @@ fn check_file_share_witness(survey: &Survey, witness: usize, findings: &mut Find
         return report_witness_problem(
             survey,
             witness,
+            "path",
             path.place,
             &fact,
             r"write `\\server\share`",
@@ -155,6 +171,7 @@ fn check_file_share_witness(survey: &Survey, witness: usize, findings: &mut Find
         report_witness_problem(
             survey,
             witness,
+            "host",
             path.place,
             &fact,
             "use a share on a file server outside the cluster",
@@ -167,6 +184,7 @@ fn check_file_share_witness(survey: &Survey, witness: usize, findings: &mut Find
         report_witness_problem(
             survey,
             witness,
+            "namespace",
             path.place,
             fact,
             "use a share on one file server, by the name of that server",
@@ -198,7 +216,7 @@ fn check_witness_site(
         let fact = format!("is in site `{site}`, so it fails together with the nodes there");
         let help = "if roles must fail over between the sites by themselves, move the witness to a third site; \
                     otherwise it belongs in the main site";
-        report_witness_problem(survey, witness, place, &fact, help, findings);
+        report_witness_problem(survey, witness, "site", place, &fact, help, findings);
     }
 }
 

@@ -17,7 +17,9 @@ impl Finding {
     #[doc(hidden)]
     pub fn fails_at(&self, threshold: Severity) -> bool {
         let is_note = self.severity == Severity::Info && self.acknowledged.is_none();
-        self.severity >= threshold && !(is_note && self.subject == Subject::Client && self.object == NAME)
+        self.severity >= threshold
+            && self.accepted.is_none()
+            && !(is_note && self.subject == Subject::Client && self.object == NAME)
     }
 }
 

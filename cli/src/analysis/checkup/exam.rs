@@ -5,12 +5,12 @@ use std::sync::atomic::AtomicBool;
 
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
+use callboard_sim::model::ids::{NodeId, NodeSet};
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{
-    Damage, Diagnosis, IncompleteReplica, Intent, Known, is_meant_for_one_node,
+    Damage, Diagnosis, IncompleteReplica, Intent, Known, UnfitTarget, is_meant_for_one_node,
 };
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::{Implication, RuleEffect};
@@ -67,7 +67,7 @@ impl Exam {
         let harms = diagnosis.losses.iter().flat_map(|loss| {
             loss.mistakes().map(|consequence| Symptom::Harm(loss.fault.clone(), consequence.clone()))
         });
-        let unfit = diagnosis.unfit_targets.iter().filter(|one| !is_accepted(&estate, &findings, one.role));
+        let unfit = diagnosis.unfit_targets.iter().filter(|one| !is_acknowledged(&estate, &findings, one));
         let mut symptoms: Vec<Symptom> = (errors.into_iter().map(Symptom::Finding))
             .chain(harms)
             .chain(diagnosis.promises.breaches.iter().cloned().map(Symptom::BrokenPromise))
@@ -240,13 +240,19 @@ fn is_behind_owners(estate: &Estate, settings: &[WrongSetting], finding: &Findin
         })
 }
 
-/// Returns whether the owner has acknowledged that a failover of a role can fail.
-fn is_accepted(estate: &Estate, findings: &[Finding], role: GroupId) -> bool {
+/// Returns whether the owner has acknowledged that a failover fails for the reason that this target has.
+fn is_acknowledged(estate: &Estate, findings: &[Finding], target: &UnfitTarget) -> bool {
+    let causes = Symptom::UnfitTarget(target.clone()).causes(estate);
+    let has_same_reason = |finding: &Finding| {
+        causes.iter().all(|cause| finding.stated_causes.iter().any(|stated| stated.kind == cause.kind))
+    };
+
     findings.iter().any(|finding| {
         finding.acknowledged.is_some()
             && finding.implies(Implication::NoFailoverTarget)
             && finding.implies(Implication::BreaksFailover)
-            && role_of_finding(estate, finding) == Some(role)
+            && role_of_finding(estate, finding) == Some(target.role)
+            && has_same_reason(finding)
     })
 }
 

@@ -4,7 +4,10 @@
 //! symptom, `search` keeps those that do in a simulation, and `problem` joins the symptoms of one problem.
 //! `repairs` adds the edits for what is broken now, and `repetitions` marks the problems that only repeat that.
 //! `settings` and `effects` trace outages to wrong facts, and `causes` lists and compares those facts.
+//! `accepted` takes the causes that the owner has accepted off the list, and `acknowledged` finds what a whole rule covers.
 
+pub(crate) mod accepted;
+pub(crate) mod acknowledged;
 pub(crate) mod attribution;
 mod batches;
 mod candidates;
@@ -49,6 +52,7 @@ use super::findings::is_problem;
 const MAX_SIZE_UNASKED: usize = 5_000;
 
 /// The examination of an estate, with a remedy for each problem.
+#[derive(Clone)]
 pub(crate) struct Checkup {
     /// The estate as it is stated. All ids are those of its model.
     pub(crate) exam: Exam,
@@ -58,6 +62,7 @@ pub(crate) struct Checkup {
     pub(crate) fixed: Option<ClusterDescription>,
 }
 
+#[derive(Clone)]
 pub(crate) enum Remedy {
     /// A change that can be planned.
     Change(Cure),
@@ -72,6 +77,7 @@ pub(crate) enum Remedy {
 }
 
 /// Edits that remove a mistake in a simulation, and make nothing else worse.
+#[derive(Clone)]
 pub(crate) struct Cure {
     pub(crate) edits: Vec<Fix>,
     /// The longest outage that is left of those that it cures.

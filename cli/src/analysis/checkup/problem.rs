@@ -20,6 +20,7 @@ use super::{Exam, Fix, Remedy, Symptom};
 use crate::text::phrases::natural_key;
 
 /// Wrong facts of one kind with their effects, or effects that no fact explains. They have one remedy.
+#[derive(Clone)]
 pub(crate) struct Problem {
     /// Never empty. The one that shows best what is at stake comes first.
     pub(crate) symptoms: Vec<Symptom>,

@@ -18,7 +18,7 @@ pub(super) fn may_be_repaired(estate: &Estate, defect: &Defect) -> bool {
 }
 
 /// The table of repairs. What has failed by itself has none, because somebody must find the cause.
-fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
+pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
     let mut fixes = match defect {
         Defect::NodePaused(node) => vec![Fix::resume_node(estate, *node)],
         Defect::ReplicaWithoutData(replica) => for_replica(estate, *replica),

@@ -16,7 +16,7 @@ use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
 
-use crate::analysis::findings::role_of_finding;
+use crate::analysis::findings::{is_problem, role_of_finding};
 
 /// A setting that is a choice in other clusters, and keeps this one from surviving a failure.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -115,8 +115,7 @@ pub(super) fn find(
     let warnings = findings
         .iter()
         .filter(|one| one.severity == Severity::Warning && one.implies(Implication::NoFailoverTarget));
-    let warnings =
-        Vec::from_iter(warnings.filter_map(|one| Some((role_of_finding(estate, one)?, one.effect()))));
+    let warnings = Vec::from_iter(warnings.filter_map(|one| Some((role_of_finding(estate, one)?, one))));
     let mut all = Vec::new();
     if harms.iter().any(|harm| harm.victim == HarmedObject::Cluster) {
         all.extend(of_quorum(estate));
@@ -132,28 +131,81 @@ pub(super) fn find(
             && diagnosis
                 .loss(&Action::NodePowerOff(group.owner_node))
                 .is_some_and(|loss| loss.doubt.is_some());
-        let is_at_stake = !outages.is_empty() || is_offline || is_unrefuted;
-        if !is_at_stake || intent.pinned_roles.contains(&role) || is_meant_for_one_node(estate, role) {
+        let is_pinned = intent.pinned_roles.contains(&role);
+        let is_at_stake =
+            !outages.is_empty() || is_offline || is_unrefuted || is_pinned && goes_down(diagnosis, role);
+        if !is_at_stake || is_meant_for_one_node(estate, role) {
             continue;
         }
+
         let causes = Vec::from_iter(outages.into_iter().flatten());
-        match estate.availability_group_in_role(role) {
-            Some(group) => {
-                all.extend(of_partners(estate, group));
-                all.extend(required_secondaries(group, &causes));
-            }
-            None => all.extend(of_owners(estate, role)),
+        let open = Vec::from_iter(warnings.iter().filter(|(of, _)| *of == role).map(|(_, warning)| *warning));
+        let mut own = of_role(estate, role, &causes, &open);
+        if is_pinned {
+            drop_acknowledged(&mut own, &open);
         }
-        if group.priority == Priority::NoAutoStart && group.persistent_state {
-            all.push(WrongSetting::NoAutoStart(role));
-        }
-        if warnings.contains(&(role, RuleEffect::AntiAffinity))
-            || causes.iter().any(|cause| matches!(cause, OfflineCause::BlockedByAntiAffinity))
-        {
-            all.push(WrongSetting::AntiAffinity(role));
-        }
+        all.extend(own);
     }
     all
+}
+
+/// Returns whether the loss of one node stops a role, by design or not.
+fn goes_down(diagnosis: &Diagnosis, role: GroupId) -> bool {
+    let mut losses = diagnosis.losses.iter();
+    losses.any(|loss| matches!(loss.fault, Action::NodePowerOff(_)) && loss.harms(HarmedObject::Role(role)))
+}
+
+/// Lists the settings that keep a role offline. `warnings` are those that say that the role has nowhere to go.
+fn of_role(
+    estate: &Estate,
+    role: GroupId,
+    causes: &[&OfflineCause],
+    warnings: &[&Finding],
+) -> Vec<WrongSetting> {
+    let mut all = Vec::new();
+    match estate.availability_group_in_role(role) {
+        Some(group) => {
+            all.extend(of_partners(estate, group));
+            all.extend(required_secondaries(group, causes));
+        }
+        None => all.extend(of_owners(estate, role)),
+    }
+
+    let group = &estate.groups[role];
+    if group.priority == Priority::NoAutoStart && group.persistent_state {
+        all.push(WrongSetting::NoAutoStart(role));
+    }
+    if warnings.iter().any(|warning| warning.effect() == RuleEffect::AntiAffinity)
+        || causes.iter().any(|cause| matches!(cause, OfflineCause::BlockedByAntiAffinity))
+    {
+        all.push(WrongSetting::AntiAffinity(role));
+    }
+    all
+}
+
+/// Removes the settings of a role that an acknowledged rule excuses. `open` are its unacknowledged warnings.
+///
+/// For example, the owner of Sales has acknowledged that it has no automatic partner. That excuses its manual failover
+/// mode, but not that its commits need every secondary.
+fn drop_acknowledged(settings: &mut Vec<WrongSetting>, open: &[&Finding]) {
+    use WrongSetting::*;
+    let is_about_modes = |warning: &&Finding| warning.implies(Implication::NoAutomaticPartner);
+    let is_about_affinity = |warning: &&Finding| warning.effect() == RuleEffect::AntiAffinity;
+    let is_about_owners =
+        |warning: &&Finding| !is_about_modes(warning) && !is_about_affinity(warning) && !is_problem(warning);
+
+    let count = settings.len();
+    settings.retain(|setting| match setting {
+        ManualFailover(_) | Asynchronous(_) => open.iter().any(is_about_modes),
+        NotPossibleOwner(..) => open.iter().any(is_about_owners),
+        AntiAffinity(_) => open.iter().any(is_about_affinity),
+        RequiredSecondaries(..) | NoAutoStart(_) | DiskOnly | NoVote(_) | NoWitness | WitnessOnNode => true,
+    });
+
+    // A role that is not meant to fail over need not start by itself on another node.
+    if settings.len() < count {
+        settings.retain(|setting| !matches!(setting, NoAutoStart(_)));
+    }
 }
 
 fn of_quorum(estate: &Estate) -> Vec<WrongSetting> {

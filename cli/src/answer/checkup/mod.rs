@@ -1,8 +1,10 @@
 //! Words the problems of a cluster and their remedies, the same way for every command.
 
+pub(crate) mod accepted;
 mod causes;
 mod defects;
 mod doubts;
+pub(crate) mod entries;
 mod findings;
 mod folding;
 mod inquiry;
@@ -34,6 +36,7 @@ pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Headline, Priority, Statement};
+use crate::analysis::checkup::accepted::collection_date;
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::links;
@@ -230,6 +233,11 @@ pub(crate) fn name_loss(estate: &Estate, fault: &Action) -> String {
         Action::SiteLoss(site) => format_site(estate, *site),
         _ => "the witness".to_owned(),
     }
+}
+
+/// Returns whether an estate comes from the collector or from the replica query.
+fn is_collected(estate: &Estate) -> bool {
+    estate.has_only_availability_groups || collection_date(estate).is_some()
 }
 
 pub(crate) fn fix_command(path: &str) -> CommandV1 {

@@ -8,6 +8,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Obstacle, UnfitTarget};
+use callboard_validator::finding::how_to_accept;
 
 use super::defects::HOP_ADVICE;
 use super::naming::Naming;
@@ -205,9 +206,16 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         // The search has tried the other fixes, in vain.
         (HarmedObject::Role(role), Damage::Outage(Some(cause))) => {
             let fix @ Fix::Provide(need) = cause.fix(estate, role)? else { return None };
-            let or_accept =
-                if matches!(need, Need::AutomaticPartner(_)) { ", or acknowledge CLU042" } else { "" };
-            Some(fixes::describe_all(estate, &[fix]).concat() + or_accept)
+            let advice = fixes::describe_all(estate, &[fix]).concat();
+            if !matches!(need, Need::AutomaticPartner(_)) {
+                return Some(advice);
+            }
+            // An outage that no wrong fact explains has no cause to accept.
+            let has_cause = !problem.facts(estate).is_empty();
+            Some(format!(
+                "{advice}, or {}",
+                how_to_accept("CLU042", has_cause && super::is_collected(estate))
+            ))
         }
         _ => None,
     });

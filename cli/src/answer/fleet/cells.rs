@@ -8,6 +8,7 @@ use crate::json::checkup::StatusV1;
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
 use crate::library::listed_name;
 use crate::text::count_with_noun;
+use crate::text::phrases::join_list;
 
 /// Names each cluster. Namesakes get a node, or their path if they share their nodes too.
 pub(crate) fn labels(clusters: &[ClusterRowV1]) -> Vec<String> {
@@ -38,11 +39,11 @@ pub(crate) fn day(time: Option<&str>) -> String {
 fn shown(cluster: &ClusterRowV1) -> Vec<&ClusterCauseV1> {
     let mut all: Vec<&ClusterCauseV1> = match cluster.status {
         StatusV1::Unknown => cluster.unknown.iter().collect(),
-        _ if cluster.has_problem() => {
-            cluster.causes.iter().filter(|one| one.state <= CauseStateV1::Same).collect()
+        _ if cluster.has_problem() || cluster.has(CauseStateV1::New) => {
+            cluster.open_causes().filter(|one| one.state <= CauseStateV1::Same).collect()
         }
         _ if cluster.has(CauseStateV1::NotChecked) => cluster.causes_in(CauseStateV1::NotChecked).collect(),
-        _ => cluster.causes.iter().collect(),
+        _ => cluster.open_causes().collect(),
     };
     all.sort_by_key(|cause| (cause.state, !cause.broken_now));
     all
@@ -64,10 +65,20 @@ pub(crate) fn why(cluster: &ClusterRowV1) -> String {
         Some(CauseStateV1::Fixed) => format!("was: {}", first_of(causes)),
         Some(CauseStateV1::NotChecked) => format!("not confirmed as fixed: {}", first_of(causes)),
         Some(CauseStateV1::New | CauseStateV1::Same) => first_of(causes),
-        None if cluster.lacks_comparison => "logins and jobs were not checked on all replicas".to_owned(),
-        None if cluster.warnings > 0 => format!("{} to review", count_with_noun(cluster.warnings, "warning")),
-        None => String::new(),
+        None => Vec::from_iter(reservations(cluster)).join("; "),
     }
+}
+
+/// Lists what a reader should know about a cluster that has nothing to fix.
+fn reservations(cluster: &ClusterRowV1) -> impl Iterator<Item = String> {
+    let accepted = cluster.acceptances.as_ref().map_or(0, |all| all.causes.len());
+    let kinds = join_list(cluster.not_compared.clone(), "and");
+    let clauses = [
+        (accepted > 0).then(|| format!("{accepted} accepted")),
+        (cluster.warnings > 0).then(|| format!("{} to review", count_with_noun(cluster.warnings, "warning"))),
+        cluster.lacks_comparison.then(|| format!("{kinds} were not checked on all replicas")),
+    ];
+    clauses.into_iter().flatten()
 }
 
 /// Names the first cause, and counts the others.

@@ -5,16 +5,19 @@ pub(crate) mod reasons;
 
 use std::collections::BTreeMap;
 
+use super::checkup::accepted;
 use super::{Answer, Headline, Priority, Statement, checkup};
 use crate::json::answer::TableV1;
 use crate::json::checkup::StatusV1;
-use crate::json::fleet::{CauseStateV1, ClusterRowV1};
+use crate::json::fleet::{AcknowledgedV1, CauseStateV1, ClusterRowV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_host, join_list, quote_argument, singular_or_plural};
 
 /// The most clusters that get lines of one kind above the table.
 const MAX_LISTED: usize = 2;
+/// The most causes under acknowledged rules that get a line.
+const MAX_ACKNOWLEDGED: usize = 5;
 
 pub(crate) struct Fleet<'a> {
     /// Never empty, and the worst first.
@@ -60,6 +63,7 @@ impl Fleet<'_> {
             LabelV1::Unknown,
             unknown.iter().map(|(one, name)| describe_unknown(one, name)),
         );
+        self.add_decisions(&mut answer, &labels);
         self.add_witnesses(&mut answer);
         self.add_shared_notes(&mut answer);
         if let Some(first) = self.skipped.first() {
@@ -139,6 +143,28 @@ impl Fleet<'_> {
         }
         let since = self.earlier.map(|earlier| format!("since {}: ", earlier.file)).unwrap_or_default();
         headline.saying(since + &clause)
+    }
+
+    /// Names what the owners have accepted, and what their acknowledged rules cover.
+    fn add_decisions(&self, answer: &mut Answer, labels: &[String]) {
+        let acceptances = Vec::from_iter(self.clusters.iter().flat_map(|cluster| &cluster.acceptances));
+        answer.extend_headline(&accepted::count_for_headline(acceptances.iter().copied()));
+        accepted::add_causes(answer, &acceptances);
+        accepted::add_rejected(answer, &acceptances);
+
+        let mut known = Vec::new();
+        let mut new_warnings = Vec::new();
+        for (cluster, name) in self.clusters.iter().zip(labels) {
+            let Some(AcknowledgedV1 { problems, warnings }) = &cluster.acknowledged else { continue };
+            let same = problems.iter().chain(warnings).filter(|cause| cause.state == CauseStateV1::Same);
+            known.extend(same.map(|cause| format!("in {name}, under an acknowledged rule: {}", cause.text)));
+            let new = warnings.iter().filter(|cause| cause.state == CauseStateV1::New);
+            new_warnings.extend(
+                new.map(|cause| format!("new in {name}, under an acknowledged rule: {}", cause.text)),
+            );
+        }
+        answer.state_first(MAX_ACKNOWLEDGED, LabelV1::Warning, new_warnings);
+        answer.state_first(MAX_ACKNOWLEDGED, LabelV1::Accepted, known);
     }
 
     fn add_witnesses(&self, answer: &mut Answer) {
@@ -272,9 +298,15 @@ fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
         }
         count => Some(format!("the earlier report did not check {count} of these, which may be older")),
     };
+    let acknowledged = new().any(|cause| cause.is_acknowledged).then(|| {
+        "an acknowledged rule covers this, so later reports will not fail for it; \
+         to see its fix, remove that [[acknowledge]]"
+            .to_owned()
+    });
     let complete = |statement: Statement| {
         statement
             .with_remarks(caveat.or(unchecked))
+            .with_remarks(acknowledged)
             .with_details(new().skip(1).map(|cause| cause.text.clone()))
     };
     match &first.problem {
@@ -285,7 +317,7 @@ fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
 
 fn describe_unknown(cluster: &ClusterRowV1, name: &str) -> String {
     let mut clause = format!("{name}: {}", cells::first_of(&cluster.unknown));
-    let open: Vec<_> = cluster.causes.iter().filter(|cause| cause.state != CauseStateV1::Fixed).collect();
+    let open: Vec<_> = cluster.open_causes().filter(|cause| cause.state != CauseStateV1::Fixed).collect();
     if cluster.status == StatusV1::Unknown && !open.is_empty() {
         clause += &format!("; its last known problem is that {}", cells::first_of(open));
     }

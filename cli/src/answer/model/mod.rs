@@ -66,6 +66,13 @@ impl Answer {
         self.headline = Some(headline);
     }
 
+    /// Appends some words to the clause of line 1.
+    pub(crate) fn extend_headline(&mut self, words: &str) {
+        if let Some(headline) = &mut self.headline {
+            headline.clause += words;
+        }
+    }
+
     pub(crate) fn add(&mut self, statement: Statement) {
         self.add_group(vec![statement]);
     }

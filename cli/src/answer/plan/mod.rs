@@ -80,6 +80,7 @@ pub(crate) fn plan_answer(
     add_warnings(&mut answer, plan, document);
     add_held_log(&mut answer, plan);
     add_problems(&mut answer, plan, document, remaining);
+    add_accepted_causes(&mut answer, document);
     add_rollback(&mut answer, document);
     if document.gate.open {
         answer.state_first(MAX_LISTED, LabelV1::Caution, waits::describe(plan, document));
@@ -258,6 +259,17 @@ fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: 
                 [format!("existing errors remain, but do not block the plan: {codes}")],
             );
         }
+    }
+}
+
+fn add_accepted_causes(answer: &mut Answer, document: &PlanV1) {
+    let Some(accepted) = &document.origin.decisions.acceptances else { return };
+    checkup::accepted::add_all(answer, Some(accepted));
+    if document.origin.problems.is_some() {
+        answer.extend_headline(&checkup::accepted::count_for_headline([accepted]));
+    }
+    if !document.gate.open && !accepted.causes.is_empty() {
+        answer.state(LabelV1::Note, ["accepting a cause does not unblock a plan".to_owned()]);
     }
 }
 

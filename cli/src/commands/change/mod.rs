@@ -2,6 +2,7 @@
 
 pub(crate) mod apply;
 mod collector;
+mod decisions;
 pub(crate) mod gate;
 pub(crate) mod plan;
 mod powershell;

@@ -1,17 +1,21 @@
 //! The `plan` command: finds and rehearses the steps from one estate to another.
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
+use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::ssis::{self, Request};
 use callboard_validator::change::{ClusterDescription, LiveCluster};
+use callboard_validator::finding::Report;
 use callboard_validator::source::text::decode;
 use clap::ValueEnum;
 use jiff::Timestamp;
 
 use super::script_folder::suggest_free_folder;
-use super::stored;
+use super::{decisions, stored};
 use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::accepted::{Acceptances, Review, lookup};
 use crate::answer::plan::{PlanPlace, Remaining};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::files::prepare_output_file;
@@ -27,6 +31,7 @@ use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::parts::PartsV1;
 use crate::json::plan::PlanV1;
+use crate::json::plan::decisions::DecisionsV1;
 use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, SsisChangeV1};
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
@@ -325,22 +330,55 @@ pub(in crate::commands) fn list_remaining_problems(
     let describe = || is_about_today.then(|| cluster.description().clone());
     let mut checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
     let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
-    let problems = answer::checkup::describe_problems(&checkup);
-    let all = std::mem::take(&mut checkup.problems);
-    let [mut blocking, others] = split_by_blocking(plan, &checkup.exam.estate, all);
+
+    let review = review_with(&document.origin.decisions, &checkup);
+    let mut to_do = review.to_do(&checkup).into_owned();
+    let problems = answer::checkup::describe_problems(&to_do);
+
+    // An accepted problem leaves the to-do list, but can still block the plan.
+    review.withhold_fix_plan(&mut checkup);
+    let [mut blocking, mut others] = split_by_blocking(plan, &checkup.exam.estate, checkup.problems);
+    if !review.accepts_nothing() {
+        [_, others] = split_by_blocking(plan, &checkup.exam.estate, to_do.problems);
+    }
     // What blocks the plan is named with its fix, even if another problem covers it.
     blocking.iter_mut().for_each(|problem| problem.is_repetition = false);
-    let [blocking, others] = [blocking, others].map(|selected| {
-        checkup.problems = selected;
-        answer::checkup::describe_problems(&checkup)
-    });
+
+    checkup.problems = blocking;
+    to_do.problems = others;
+    let [blocking, others] = [&checkup, &to_do].map(answer::checkup::describe_problems);
     Some(Remaining { problems, blocking, others, path })
+}
+
+/// Reviews a checkup with the entries that a plan holds. They had not expired when the plan was made.
+fn review_with(decisions: &DecisionsV1, checkup: &Checkup) -> Review {
+    let file = decisions.acceptances.as_ref().map(|stored| Arc::new(stored.to_file()));
+    Review::new(checkup, Acceptances { today: None, ..Acceptances::new(file, &checkup.exam.estate, None) })
+}
+
+/// The cluster that a plan starts from.
+struct Start {
+    /// The name of its estate file.
+    name: String,
+    current: ClusterDescription,
+    estate: Estate,
+    report: Report,
+    decisions: DecisionsV1,
+}
+
+fn read_start(args: &Args, io: &mut Io<'_>) -> Result<Start, Error> {
+    let name = inputs::resolve_estate(&args.current, io)?;
+    let (estate, report) = read_estate(&name, io)?;
+    let decisions = decisions::read(&name, &estate, io);
+    let current = ClusterDescription::read(io.files.as_ref(), &name)
+        .ok_or(Error::NothingToPlay { name: name.clone() })?;
+    Ok(Start { name, current, estate, report, decisions })
 }
 
 /// Reads the current and desired estates. Prints an error and returns `None` if they describe different
 /// clusters.
 fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>, Error> {
-    let current = read_editable_estate(&args.current, io)?;
+    let Start { current, decisions, .. } = read_start(args, io)?;
     let desired = args.desired.as_ref().map(|path| read_editable_estate(path, io)).transpose()?;
     if let Some((one, other)) =
         desired.as_ref().and_then(|desired| cluster_identity_mismatch(&current, desired))
@@ -374,6 +412,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         copies_packages,
         makes_repairs: false,
         ssis: None,
+        decisions,
         scenarios: Vec::new(),
         dr_test: (args.change == Some(PredefinedChange::DrTest))
             .then(|| DrTestV1 { to: args.to.clone(), roles: args.roles.clone() }),
@@ -382,17 +421,23 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
 
 /// Reads the current estate, and takes it with the cures of its mistakes as the desired one.
 fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
-    let name = inputs::resolve_estate(&args.current, io)?;
-    let (estate, report) = read_estate(&name, io)?;
-    let current = ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })?;
+    let Start { name, current, estate, report, mut decisions } = read_start(args, io)?;
     let _progress = ProgressLine::start("looking for fixes", &io.progress);
     let checkup =
         Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
+
+    // The search for cures can uncover further causes, which `report` has offered to accept too.
+    let review = Review::new(&checkup, Acceptances::new(lookup::read(&name, io), &estate, None));
+    decisions.acceptances =
+        decisions.acceptances.and_then(|_| answer::checkup::accepted::describe(&checkup, &review));
+    let checkup = review.to_fix(checkup, &current, &io.stop);
+
     let desired = checkup.fixed.as_ref().unwrap_or(&current);
     Ok(PlanInputsV1 {
         overridden: args.overridden.clone(),
         problems: Some(answer::checkup::describe_problems(&checkup)),
         makes_repairs: true,
+        decisions,
         ..PlanInputsV1::for_change(&current, desired)
     })
 }
@@ -409,12 +454,13 @@ fn set_up_ssis(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let managers = args.ssis_group.as_deref().map(str::trim).filter(|group| !group.is_empty());
     let request = Request { managers, ..args.ssis_options.to_request(Some(layout))? };
     request.name.map(check_network_name).transpose()?;
-    let current = read_editable_estate(&args.current, io)?;
+    let Start { current, decisions, .. } = read_start(args, io)?;
     let cluster = LiveCluster::new(current.clone(), ClusterDescription::default())?;
     let ssis::Setup { desired, role, server, .. } =
         ssis::set_up(&cluster, layout, request).map_err(explain_obstacle)?;
     Ok(PlanInputsV1 {
         overridden: args.overridden.clone(),
+        decisions,
         ssis: Some(SsisChangeV1 { layout, role, server, managers: managers.map(str::to_owned) }),
         ..PlanInputsV1::for_change(&current, &desired)
     })

@@ -242,6 +242,7 @@ impl LoadedPlan {
         let export = LiveCluster::new(export, ClusterDescription::default())?;
         let planned = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
         let export = other_source::with_names_of(export, planned);
+        let (export, decisions) = self.apply_decisions(export)?;
         let age = ExportAge::of(export.estate(), self.rehearsed_plan.initial_cluster.estate());
         if age.is_older_than_plan() {
             let statements = [
@@ -271,6 +272,7 @@ impl LoadedPlan {
         if let Ok(progress) = &mut result {
             let unshown = other_source::describe_unshown(&export, planned[0]);
             progress.remarks.extend(unshown.map(|phrase| Statement::new(LabelV1::NotChecked, phrase)));
+            progress.remarks.extend(decisions);
             progress.remarks.push(state_export_age(&age));
         }
         Ok(result)

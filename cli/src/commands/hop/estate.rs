@@ -25,6 +25,7 @@ use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
 use crate::answer::phrases::packages::describe_assumed_users;
 use crate::answer::{self, Answer};
+use crate::commands::accepted::Accepted;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
 use crate::disk::{STANDARD_INPUT, portable_file_name};
@@ -214,6 +215,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(answer) = stores_answer.as_mut().or(chains_answer.as_mut()) {
         answer.state_first(MAX_REMARKS, LabelV1::Note, answers.remarks);
         add_estate_problems(answer, &name, &estate, &report, !rows.is_empty());
+        answer::checkup::accepted::add_all(answer, Accepted::read(&name, io).map(|one| one.words).as_ref());
         answer::hop::qualify_if_cluster_is_down(answer, &estate, &hops);
     }
     if let (Some(answer), None) = (&chains_answer, &stores_answer) {

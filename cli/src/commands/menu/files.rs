@@ -5,6 +5,7 @@ use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::{self, FileCommand};
 
 use crate::commands::report::is_plan_file;
+use crate::disk::is_accepted_file;
 use crate::inputs::{has_extension, read_text};
 use crate::io::Io;
 use crate::reference::messages::logon::recognize;
@@ -51,6 +52,9 @@ impl<'a> Sorted<'a> {
     }
 
     fn add(&mut self, name: &'a str, io: &Io<'_>) -> &'static str {
+        if is_accepted_file(name.as_ref()) {
+            return "accepted causes";
+        }
         if has_extension(name, &["state"]) {
             return "record of an earlier import";
         }
@@ -115,6 +119,7 @@ impl<'a> Sorted<'a> {
         [&self.estates, &self.plans, &self.exports, &self.facts, &self.parts]
             .iter()
             .any(|list| list.contains(&name))
+            || is_accepted_file(name.as_ref())
     }
 
     fn has_logon_error(&self, name: &str, io: &Io<'_>) -> bool {

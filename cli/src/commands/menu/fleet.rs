@@ -7,7 +7,7 @@ use callboard_validator::files::FileNameOrigin;
 use super::starts::Goal;
 use super::{Action, action};
 use crate::commands::report::targets::Targets;
-use crate::disk::portable_file_name;
+use crate::disk::{is_accepted_file, portable_file_name};
 use crate::inputs::{has_extension, read_text};
 use crate::io::Io;
 
@@ -17,9 +17,11 @@ pub(super) fn question(files: &[String], newest: usize, io: &Io<'_>) -> Option<A
         has_extension(name, &["json"])
             && read_text(name, FileNameOrigin::Typed, io).is_ok_and(|text| text.contains("\"report/1\""))
     };
-    let (reports, others): (Vec<&String>, Vec<&String>) = files.iter().partition(is_report);
+    let (reports, mut others): (Vec<&String>, Vec<&String>) = files.iter().partition(is_report);
+    others.retain(|name| !is_accepted_file(name.as_ref()));
     let last = &files[files.len().saturating_sub(newest)..];
-    let mut inputs: Vec<&String> = last.iter().filter(|name| !reports.contains(name)).collect();
+    let mut inputs: Vec<&String> =
+        last.iter().filter(|name| !reports.contains(name) && !is_accepted_file(name.as_ref())).collect();
     if inputs.is_empty() {
         inputs.clone_from(&others);
     }

@@ -13,7 +13,7 @@ use super::output_name::{format_named_by, save_result};
 use super::overwrite::describe_protected;
 use crate::disk::restricted::RestrictedFiles;
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name};
+use crate::disk::{STANDARD_INPUT, is_accepted_file, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -132,6 +132,9 @@ pub(crate) fn prepare_output_file(path: &Path, io: &mut Io<'_>) -> Result<Pendin
     let name = portable_file_name(path);
     let refused = |why| Error::Unwritable { name: name.clone(), why };
     inputs::ensure_not_built_in(&name)?;
+    if is_accepted_file(path) {
+        return Err(refused("it is for the causes that you accept: name another file".to_owned()));
+    }
     inputs::remove_stale_temp_files([path].into_iter(), io)?;
     write::check_writable(path, true).map_err(refused)?;
     let replaces = write::read_file_to_replace(path, false).map_err(refused)?;

@@ -24,10 +24,10 @@ pub struct Selection {
     /// Do not report these rules in matching files; a pattern without `/` matches the file name
     #[arg(long, value_name = "GLOB:CODE[,CODE]")]
     per_file_ignore: Vec<PerFileIgnore>,
-    /// Leave out the warnings and notes that the estate accepts with `[[acknowledge]]`; GitHub would make an
+    /// Leave out the warnings and notes that `[[acknowledge]]` or callboard-accepted.toml accepts; GitHub would make an
     /// alert of each
     #[arg(long)]
-    hide_acknowledged: bool,
+    pub(crate) hide_acknowledged: bool,
 }
 
 impl Selection {
@@ -58,7 +58,7 @@ impl Selection {
             let ignored = self.is_ignored(finding.code)
                 || self.is_ignored_in_file(path, finding.code)
                 || self.hide_acknowledged
-                    && finding.acknowledged.is_some()
+                    && (finding.acknowledged.is_some() || finding.accepted.is_some())
                     && finding.severity < Severity::Error;
             wanted && !ignored || is_unreadable_file(finding)
         });

@@ -7,8 +7,10 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
 use callboard_validator::import::{ClusterInstances, ESTATE_FILE_NAME, PartCondition};
 use jiff::Timestamp;
+use jiff::civil::Date;
 
 use super::targets::Target;
+use crate::analysis::checkup::accepted::{Acceptances, find_namesakes, lookup};
 use crate::answer::fleet::reasons::{EXPORT, RESULT};
 use crate::cluster_exports::grouping::{ClusterExports, is_clutter, is_named_after, silent_replicas};
 use crate::commands::{read_estate_cluster_optional, sweep};
@@ -51,16 +53,26 @@ struct Outcome {
     notices: Vec<Notice>,
 }
 
+/// The settings for the examination of one target.
+#[derive(Clone, Copy)]
+pub(super) struct Options {
+    pub(super) threads: usize,
+    /// The date of `--today`.
+    pub(super) today: Option<Date>,
+    /// Whether another target is a different cluster of the same name.
+    pub(super) has_namesake: bool,
+}
+
 /// With `is_tolerant`, a target that cannot be read gets a row, as long as another one can.
 pub(super) fn examine_all(
     targets: &[Target],
-    threads: usize,
+    options: Options,
     is_tolerant: bool,
     io: &mut Io<'_>,
 ) -> Result<Examined, Error> {
     let outcomes = match targets {
-        [only] => BTreeMap::from([(0, examine(only, threads, io))]),
-        _ => examine_side_by_side(targets, threads, io),
+        [only] => BTreeMap::from([(0, examine(only, options, io))]),
+        _ => examine_several(targets, options, io),
     };
     let is_tolerant = is_tolerant && targets.len() > 1 && outcomes.values().any(|one| one.row.was_read());
     let mut examined = Examined::default();
@@ -85,10 +97,34 @@ pub(super) fn examine_all(
     Ok(examined)
 }
 
-fn examine_side_by_side(targets: &[Target], threads: usize, io: &Io<'_>) -> BTreeMap<usize, Outcome> {
+/// Examines all targets, and then once more those that turn out to share their name, because an entry of
+/// `callboard-accepted.toml` must tell them apart.
+fn examine_several(targets: &[Target], options: Options, io: &Io<'_>) -> BTreeMap<usize, Outcome> {
+    let mut outcomes = BTreeMap::new();
+    examine_side_by_side(&Vec::from_iter(targets.iter().enumerate()), options, &mut outcomes, io);
+
+    let mut namesakes = find_namesakes(outcomes.iter().map(|(at, outcome)| (*at, &outcome.row.acceptances)));
+    namesakes.retain(|at| {
+        let row = &outcomes[at].row;
+        !row.offered_entries.is_empty() || row.acceptances.entries().next().is_some()
+    });
+    if !namesakes.is_empty() {
+        let again = Vec::from_iter(namesakes.into_iter().map(|at| (at, &targets[at])));
+        examine_side_by_side(&again, Options { has_namesake: true, ..options }, &mut outcomes, io);
+    }
+    outcomes
+}
+
+/// Stores the outcome of each target under the position that is given with it.
+fn examine_side_by_side(
+    targets: &[(usize, &Target)],
+    options: Options,
+    outcomes: &mut BTreeMap<usize, Outcome>,
+    io: &Io<'_>,
+) {
     let progress = ProgressLine::start("checking clusters", &io.progress);
     let Io { windows, colour, .. } = *io;
-    let work = |target: &Target, files: &dyn Files| {
+    let work = |(_, target): &(usize, &Target), files: &dyn Files| {
         let mut messages = Vec::new();
         let mut out = std::io::sink();
         let mut own = Io::captured(&mut out, &mut messages);
@@ -96,30 +132,42 @@ fn examine_side_by_side(targets: &[Target], threads: usize, io: &Io<'_>) -> BTre
         own.windows = windows;
         own.colour = colour;
         own.notices = Some(PendingNotices::default());
-        let outcome = examine(target, threads.div_ceil(targets.len()), &mut own);
+        let outcome = examine(
+            target,
+            Options { threads: options.threads.div_ceil(targets.len()), ..options },
+            &mut own,
+        );
         let notices = own.notices.take().unwrap_or_default().all;
         drop(own);
         Outcome { messages, notices, ..outcome }
     };
-    let mut outcomes: BTreeMap<usize, Outcome> = BTreeMap::new();
-    let mut kept = BTreeSet::new();
-    workers::for_each(targets, threads, io.files.as_ref(), work, |at, outcome| {
+
+    let rank = |at: usize, outcome: &Outcome| {
         let row = &outcome.row.json;
-        if outcome.report.is_some() {
-            kept.insert((row.status, row.unknown.is_empty(), row.name.clone(), row.path.clone(), at));
-        }
+        outcome
+            .report
+            .as_ref()
+            .map(|_| (row.status, row.unknown.is_empty(), row.name.clone(), row.path.clone(), at))
+    };
+    for (at, _) in targets {
+        outcomes.remove(at);
+    }
+    let total = outcomes.len() + targets.len();
+    let mut kept = BTreeSet::from_iter(outcomes.iter().filter_map(|(at, outcome)| rank(*at, outcome)));
+    workers::for_each(targets, options.threads, io.files.as_ref(), work, |number, outcome| {
+        let (at, _) = targets[number];
+        kept.extend(rank(at, &outcome));
         outcomes.insert(at, outcome);
         if kept.len() > MAX_FULL_REPORTS
             && let Some((.., best)) = kept.pop_last()
         {
             outcomes.entry(best).and_modify(|outcome| outcome.report = None);
         }
-        progress.set_position(outcomes.len() as u64, targets.len() as u64);
+        progress.set_position(outcomes.len() as u64, total as u64);
     });
-    outcomes
 }
 
-fn examine(target: &Target, threads: usize, io: &mut Io<'_>) -> Outcome {
+fn examine(target: &Target, options: Options, io: &mut Io<'_>) -> Outcome {
     let mut outcome = Outcome::default();
     let mut is_import_unreliable = false;
     let mut instances = ClusterInstances::default();
@@ -142,7 +190,7 @@ fn examine(target: &Target, threads: usize, io: &mut Io<'_>) -> Outcome {
             return outcome;
         }
     };
-    match estate.and_then(|name| report_on(name, threads, io)) {
+    match estate.and_then(|name| report_on(name, options, io)) {
         Ok((row, report)) => {
             outcome.row = row;
             outcome.report = Some(report);
@@ -181,16 +229,22 @@ fn last_name(path: &str) -> String {
     parts.next().map_or_else(|| path.to_owned(), |part| part.to_string_lossy().into_owned())
 }
 
-fn report_on(name: String, threads: usize, io: &mut Io<'_>) -> Result<(Row, FullReport), Error> {
+fn report_on(name: String, options: Options, io: &mut Io<'_>) -> Result<(Row, FullReport), Error> {
     let (estate, report) = read_estate_cluster_optional(&name, io)?;
     if estate.cluster.nodes.is_empty() {
         let report = ServiceCallsReportV1::new(name, &estate, &report);
         return Ok((report.to_row(&estate), FullReport::Calls(Box::new(report))));
     }
-    let examined = sweep::sweep_with_defaults(name, &estate, report, None, Some(threads), io)?;
+
+    let acceptances = lookup::has_folder(&name).then(|| {
+        let mut acceptances = Acceptances::new(lookup::read(&name, io), &estate, options.today);
+        acceptances.cluster.is_ambiguous = options.has_namesake;
+        acceptances
+    });
+    let examined = sweep::sweep_with_defaults(name, &estate, report, None, Some(options.threads), io)?;
     let _progress = ProgressLine::start("simulating the replays", &io.progress);
     let describe = || ClusterDescription::read(io.files.as_ref(), &examined.fault_sweep_result.path);
-    let mut report = EstateReportV1::from_analysis(&examined, describe, &io.stop);
+    let mut report = EstateReportV1::from_analysis(&examined, acceptances, describe, &io.stop);
     Ok((std::mem::take(&mut report.row), FullReport::Cluster(Box::new(report))))
 }
 

@@ -11,15 +11,16 @@ use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
 use clap::ValueEnum;
+use jiff::civil::Date;
 
 use self::earlier::EarlierReport;
-use self::examine::{MAX_FULL_REPORTS, examine_all};
+use self::examine::{MAX_FULL_REPORTS, Options, examine_all};
 use self::targets::Targets;
 use super::change::plan::list_remaining_problems;
 use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::save_result;
-use super::{save_files, sweep};
+use super::{accepted, save_files, sweep};
 use crate::answer::fleet::{Earlier, Fleet};
 use crate::cluster_exports::access;
 use crate::disk::write::{PendingWrite, write_atomically};
@@ -71,10 +72,13 @@ pub(crate) struct Args {
     /// Exit with 1 if a cluster has one of these
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<ReportFailOn>,
+    /// Today's date, for the expiry of the entries in callboard-accepted.toml [default: the collection date]
+    #[arg(long, value_name = "YYYY-MM-DD")]
+    today: Option<Date>,
     /// Number of threads; the result is the same (default: one per core)
     #[arg(long, value_name = "N")]
     threads: Option<NonZeroUsize>,
-    /// List every cluster, and show the answer in whole sentences too
+    /// List every cluster, show the answer in whole sentences too, and print the entry that accepts each cause
     #[arg(long, short)]
     verbose: bool,
     #[arg(from_global)]
@@ -175,7 +179,9 @@ fn report_clusters(
     access::print_advice(&denials, io)?;
     // A few estates that are named one by one may be versions of one cluster, and a typing error must stop them.
     let is_one_collection = has_fleet || args.is_scheduled() || targets.len() > MAX_FULL_REPORTS;
-    let examined = examine_all(&targets, threads, is_one_collection, io)?;
+    let options = Options { threads, today: args.today, has_namesake: false };
+    let examined = examine_all(&targets, options, is_one_collection, io)?;
+    accepted::note_other_clusters(examined.rows.iter().map(|row| &row.acceptances), io)?;
     drop(targets);
     skipped.extend(examined.skipped);
     let seemed_sound = examined.rows.iter().all(|row| row.json.status == StatusV1::NothingToFix);
@@ -260,6 +266,12 @@ fn write_report(
         detail,
         io,
     )?;
+    if args.verbose && !report.offered_entries.is_empty() {
+        writeln!(io.out)?;
+        render::entries::print(&report.offered_entries, io.out)?;
+        writeln!(io.out)?;
+    }
+
     let file = PendingWrite { bytes, ..file };
     match outputs.json {
         Some(json) => save_files(&[file, PendingWrite { bytes: to_json()?, ..json }], io),
@@ -350,5 +362,5 @@ fn embedded_estate_report(
     let Some(estate) = report.estate.take() else { return Ok(None) };
     let examined = sweep::sweep_with_defaults(ESTATE_FILE.to_owned(), &estate, report, Some(1), None, io)?;
     // The page of a plan shows no cures.
-    Ok(Some(EstateReportV1::from_analysis(&examined, || None, &io.stop)))
+    Ok(Some(EstateReportV1::from_analysis(&examined, None, || None, &io.stop)))
 }

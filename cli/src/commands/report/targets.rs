@@ -10,7 +10,9 @@ use callboard_validator::words::names::folded;
 
 use crate::cluster_exports::grouping::{ClusterExports, SortedExports, find_clusters, is_clutter};
 use crate::cluster_exports::unimported;
-use crate::disk::{files_below, files_below_where, path_from_portable_name, portable_file_name};
+use crate::disk::{
+    files_below, files_below_where, is_accepted_file, path_from_portable_name, portable_file_name,
+};
 use crate::inputs::{has_extension, read_text};
 use crate::io::Io;
 
@@ -168,7 +170,7 @@ pub(super) fn join_replica_results(mut paths: Vec<PathBuf>, io: &Io<'_>) -> Vec<
         let mut others = entries
             .flatten()
             .map(|entry| parent.join(entry.file_name()))
-            .filter(|path| !files.contains(path));
+            .filter(|path| !files.contains(path) && !is_accepted_file(path));
         let is_input = |path: PathBuf| {
             let name = portable_file_name(&path);
             path.is_dir()

@@ -1,5 +1,6 @@
 //! The `validate` command: checks files against the rules.
 
+mod checkups;
 pub mod show_harm;
 pub mod suggest;
 mod targets;
@@ -7,7 +8,6 @@ mod targets;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::{check, import};
@@ -15,8 +15,6 @@ use jiff::civil::Date;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
-use crate::analysis::checkup::Checkup;
-use crate::answer::checkup::ExaminedFile;
 use crate::commands::options::view::{VerbosityOptions, set_show_values};
 use crate::disk::canonical_path;
 use crate::error::Error;
@@ -27,6 +25,7 @@ use crate::io::Io;
 use crate::progress::ProgressLine;
 use crate::render::parts::Detail;
 use crate::{answer, render};
+use checkups::{Checkups, Wanted};
 use targets::ValidationTargets;
 
 /// Check estates, scenarios, SSIS configuration files and registry exports for problems
@@ -46,7 +45,7 @@ pub struct Args {
     /// Exit with 1 on findings of this severity or above
     #[arg(long, value_enum, default_value_t)]
     fail_on: FailOn,
-    /// Today's date; acknowledgements that ended before it do not count
+    /// Today's date; acknowledgements and accepted causes that ended before it do not count
     #[arg(long, value_name = "YYYY-MM-DD")]
     today: Option<Date>,
     /// Print a patch that fixes every finding with an automatic fix
@@ -75,9 +74,23 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let progress = ProgressLine::start("checking files", &io.progress);
     let (names, mut reports, all_read) = check_targets(&targets, args.today, io.files.as_ref())?;
     drop(progress);
-    for (name, report) in names.iter().zip(&mut reports) {
+
+    let has_answer = !args.suggest
+        && matches!(args.format, FindingsFormat::Text | FindingsFormat::Json | FindingsFormat::Brief);
+    let wanted = Wanted {
+        // Whoever selects rules does not want to hear of the others.
+        problems: has_answer && names.len() == 1 && args.selection.has_every_rule(),
+        entries: has_answer
+            && args.selection.has_every_rule()
+            && args.view.is_section_requested(render::entries::SECTION),
+    };
+    let acceptances = checkups::read_acceptances(&targets, (&names, &reports), args.today, io)?;
+    let mut checkups = Checkups::default();
+    for ((name, report), acceptances) in names.iter().zip(&mut reports).zip(acceptances) {
+        checkups.add(name, report, acceptances, wanted, io);
         args.selection.apply(name, report);
     }
+
     let fail_on = Severity::from(args.fail_on);
     let failed = reports.iter().flat_map(|report| &report.findings).any(|finding| finding.fails_at(fail_on));
     let exit = match (all_read, failed) {
@@ -93,34 +106,22 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if !matches!(args.format, FindingsFormat::Junit | FindingsFormat::Sarif) {
         remove_duplicate_findings(&mut reports);
     }
-    let has_answer =
-        matches!(args.format, FindingsFormat::Text | FindingsFormat::Json | FindingsFormat::Brief);
-    // Whoever selects rules does not want to hear of the others.
-    let problems = match (&names[..], &mut reports[..]) {
-        ([name], [report]) if has_answer && args.selection.has_every_rule() => {
-            list_problems(name, report, io)
-        }
-        _ => None,
-    };
     let checked = ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on };
-    let answer = answer::findings::validation_answer(&names, &reports, problems.as_ref());
+    let accepted = Vec::from_iter(checkups.acceptances.iter().filter(|_| !args.selection.hide_acknowledged));
+    let answer = answer::findings::validation_answer(&names, &reports, checkups.problems.as_ref(), &accepted);
     formats::write_with_answer(args.format, checked, &answer, Detail::of(args.view.verbose), io)?;
     if args.format == FindingsFormat::Text {
         let colour = io.colour;
         args.view.write_sections(
             render::findings::SECTION_NAMES,
-            &|name, out| render::findings::print_section(&reports, colour, name, out),
+            &|name, out| match name {
+                render::entries::SECTION => render::entries::print(&checkups.offered_entries, out),
+                _ => render::findings::print_section(&reports, colour, name, out),
+            },
             io,
         )?;
     }
     Ok(exit)
-}
-
-/// Returns the problems of an estate, as `report` lists them; `None` for any other file.
-fn list_problems(name: &str, report: &mut Report, io: &Io<'_>) -> Option<ExaminedFile> {
-    let describe = || ClusterDescription::read(io.files.as_ref(), name);
-    let checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
-    Some(ExaminedFile::new(&checkup, &mut report.findings))
 }
 
 /// Checks each file alone, then cross-checks the files that no estate refers to. Returns the names, the

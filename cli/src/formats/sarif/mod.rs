@@ -163,11 +163,12 @@ fn make_fingerprints_unique(results: &mut [SarifResult]) {
     }
 }
 
-/// Converts an `[[acknowledge]]` entry of the estate into an in-source suppression.
+/// Converts an `[[acknowledge]]` entry into an in-source suppression, and an accepted cause into an external one.
 fn suppressions(finding: &Finding) -> Vec<Suppression> {
-    let accepted =
-        |reason: &String| Suppression { kind: "inSource", status: "accepted", justification: reason.clone() };
-    finding.acknowledged.iter().map(accepted).collect()
+    let in_source = finding.acknowledged.clone().map(|reason| ("inSource", reason));
+    let external = finding.accepted.as_ref().map(|terms| ("external", terms.to_string()));
+    let all = in_source.into_iter().chain(external);
+    all.map(|(kind, justification)| Suppression { kind, status: "accepted", justification }).collect()
 }
 
 fn related_locations(finding: &Finding, report: &Report) -> Vec<SarifLocation> {

@@ -1,6 +1,7 @@
 //! `plan/1`: the stored plan, from which the script and the checklist are generated and which `gate` checks.
 
 mod call;
+pub(crate) mod decisions;
 mod safeguards;
 mod scenario;
 mod sql;
@@ -373,6 +374,9 @@ pub(crate) struct PlanInputsV1 {
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ssis: Option<SsisChangeV1>,
+    /// The owner's decisions, which `gate` and `apply` keep for a fresh export. Missing if there are none.
+    #[serde(default, skip_serializing_if = "decisions::DecisionsV1::is_empty")]
+    pub(crate) decisions: decisions::DecisionsV1,
 }
 
 /// The result of `--change ssis`.

@@ -7,6 +7,7 @@ use callboard_validator::files::MemoryFiles;
 use callboard_validator::import::is_from_answers;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
+use crate::json::plan::decisions::DecisionsV1;
 use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
 use crate::plan::planner::series::GroupOrder;
 use crate::plan::planner::{self, Plan, PlanGoal};
@@ -83,6 +84,7 @@ impl PlanInputsV1 {
             copies_packages: false,
             makes_repairs: false,
             ssis: None,
+            decisions: DecisionsV1::default(),
         }
     }
 

@@ -16,7 +16,12 @@ fn to_fault(cause: &ClusterCauseV1) -> Fault {
 }
 
 fn to_faults(row: &ClusterRowV1, evidence: Evidence) -> Faults {
-    let facts = |state| row.causes_in(state).filter_map(|cause| Some((cause.id()?, to_fault(cause))));
+    let facts = |state| {
+        row.causes
+            .iter()
+            .filter(move |cause| cause.state == state)
+            .filter_map(|cause| Some((cause.id()?, to_fault(cause))))
+    };
     Faults {
         shown: facts(CauseStateV1::New).chain(facts(CauseStateV1::Same)).collect(),
         unconfirmed: facts(CauseStateV1::NotChecked).collect(),

@@ -2,6 +2,7 @@
 //! earlier report, and `page` arranges them for `fleet.html`.
 
 mod causes;
+mod decisions;
 mod headroom;
 pub(crate) mod older_reports;
 pub(super) mod page;

@@ -14,6 +14,7 @@ use callboard_validator::words::names::{folded, same_name, short_computer_name};
 use jiff::Timestamp;
 
 use super::older_reports::Signs;
+use crate::analysis::checkup::accepted::Acceptances;
 use crate::analysis::checkup::causes::Evidence;
 use crate::analysis::checkup::causes::calls::FailingCalls;
 use crate::analysis::checkup::{Checkup, Exam};
@@ -21,7 +22,9 @@ use crate::answer::Statement;
 use crate::answer::broken_chains::describe_call;
 use crate::answer::checkup;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
+use crate::answer::phrases::replicas::missing_lists;
 use crate::answer::phrases::unknown::describe_other_roles;
+use crate::json::accepted::OfferedEntryV1;
 use crate::json::checkup::{ProblemsV1, StatusV1};
 use crate::json::fleet::{ClusterCauseV1, ClusterReadingV1, ClusterRowV1, ShareWitnessV1};
 use crate::json::parts::LabelV1;
@@ -45,6 +48,9 @@ pub(crate) struct Row {
     pub(crate) is_import_unreliable: bool,
     /// The position of the input that it was made from; `None` for a missing cluster.
     pub(crate) input: Option<usize>,
+    pub(crate) acceptances: Acceptances,
+    /// The entries that would accept its open causes.
+    pub(crate) offered_entries: Vec<OfferedEntryV1>,
 }
 
 impl Default for Row {
@@ -63,6 +69,8 @@ impl Row {
             word: String::new(),
             read_at: None,
             causes: Vec::new(),
+            acknowledged: None,
+            acceptances: None,
             masked: None,
             unread_checks: None,
             stored_texts: Vec::new(),
@@ -71,6 +79,7 @@ impl Row {
             witness: None,
             warnings: 0,
             lacks_comparison: false,
+            not_compared: Vec::new(),
             log_full: None,
             lines: Vec::new(),
         };
@@ -84,6 +93,8 @@ impl Row {
             doubt: None,
             is_import_unreliable: false,
             input: None,
+            acceptances: Acceptances::default(),
+            offered_entries: Vec::new(),
         }
     }
 
@@ -119,6 +130,8 @@ impl Row {
         row.json.witness = share_witness(&checkup.exam);
         row.json.warnings = problems.other_warnings;
         row.json.lacks_comparison = problems.not_compared.is_some();
+        let kinds = BTreeSet::from_iter(missing_lists(estate).into_iter().map(|(_, kind)| kind));
+        row.json.not_compared = kinds.into_iter().map(|kind| kind.info().plural.to_owned()).collect();
         row.json.lines = parts.lines().cloned().collect();
         // A row has no closing line in which to say so.
         if let Some(scope) = describe_other_roles(estate) {

@@ -6,7 +6,8 @@ use crate::impact::readiness::has_address_on;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeSet};
 use crate::model::verb::Action;
-use crate::verdict::HarmedObject;
+use crate::verdict::availability::GroupOutageCause;
+use crate::verdict::{HarmedObject, OfflineCause};
 
 /// What validation says about a cluster, and what its owner has acknowledged.
 #[derive(Debug, Clone, Default)]
@@ -23,7 +24,13 @@ pub struct Intent {
 
 impl Intent {
     /// Returns whether the cluster is not meant to keep `victim` online after `fault`.
-    pub(super) fn allows_outage(&self, estate: &Estate, fault: &Action, victim: HarmedObject) -> bool {
+    pub(super) fn allows_outage(
+        &self,
+        estate: &Estate,
+        fault: &Action,
+        victim: HarmedObject,
+        cause: Option<&OfflineCause>,
+    ) -> bool {
         let site = match fault {
             Action::SiteLoss(site) => Some(estate.cluster.sites[*site].nodes),
             _ => None,
@@ -33,13 +40,19 @@ impl Intent {
                 self.accepts_quorum_loss || site.is_some_and(|site| !is_built_to_survive(estate, site))
             }
             HarmedObject::Role(role) => {
-                self.pinned_roles.contains(&role)
+                self.pinned_roles.contains(&role) && !cause.is_some_and(stops_running_primary)
                     || is_meant_for_one_node(estate, role)
                     || site.is_some_and(|site| !can_run_outside(estate, role, site))
             }
             _ => false,
         }
     }
+}
+
+/// Returns whether a group goes down although it has a primary. Doing without failover does not excuse that.
+fn stops_running_primary(cause: &OfflineCause) -> bool {
+    matches!(cause, OfflineCause::AvailabilityGroupDown(outage)
+        if matches!(outage.cause, GroupOutageCause::TooFewSynchronizedSecondaries { .. }))
 }
 
 /// Returns whether a cluster is built to survive the loss of a site or subnet with these nodes: a role can

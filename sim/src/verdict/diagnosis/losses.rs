@@ -187,8 +187,10 @@ impl Loss {
             found.retain(|one| !self.harms(one.victim));
             let next = rule_out(trial.estate(), &self.fault, &found);
             for one in &mut found {
-                one.is_by_design = match one.damage {
-                    Damage::Outage(_) => intent.allows_outage(stated.estate(), &self.fault, one.victim),
+                one.is_by_design = match &one.damage {
+                    Damage::Outage(cause) => {
+                        intent.allows_outage(stated.estate(), &self.fault, one.victim, cause.as_ref())
+                    }
                     Damage::BrokenChain(_) | Damage::Refusal => {
                         intent.accepts_refusals && one.unserved.is_none()
                     }

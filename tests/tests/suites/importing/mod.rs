@@ -1,5 +1,7 @@
 //! `import` and `redact`.
 
+mod acceptance_laws;
+mod accepted;
 mod advice_laws;
 mod change_laws;
 mod collect_all;

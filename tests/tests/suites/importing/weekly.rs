@@ -87,7 +87,7 @@ impl Layout {
     }
 }
 
-fn run_jobs(change: &Change, script: &str) {
+pub(super) fn run_jobs(change: &Change, script: &str) {
     change.run("import --weekly -o @weekly.ps1");
     change.run("import --collector -o @collect.ps1");
     holds(change, &format!(". $env:TESTS/weekly/job.ps1; {script}"));

@@ -49,7 +49,8 @@ pub(super) fn of_symptom(estate: &Estate, symptom: &Symptom, id: &CauseId) -> St
     }
 }
 
-fn of_id(id: &CauseId) -> String {
+/// Returns the key of a cause that no symptom names differently.
+pub(crate) fn of_id(id: &CauseId) -> String {
     if let CauseKind::Gap(kind) = id.kind {
         key(GAP_RULE, &[kind.info().name, &id.item, &id.server])
     } else if id.kind == CauseKind::Authentication || *id == CauseId::new(id.kind) {

@@ -25,6 +25,7 @@ use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::rule::RuleEffect;
+use callboard_validator::rules::by_code;
 
 use self::calls::{FailingCall, FailingCalls};
 pub(crate) use self::check::Check;
@@ -69,7 +70,14 @@ pub(crate) struct Causes<'a> {
     pub(crate) all: Vec<Cause<'a>>,
     /// What they explain or would hide.
     pub(crate) masked: BTreeSet<CauseId>,
+    /// All causes of each problem, by its position in the checkup. Several problems can share one.
+    pub(crate) of_problem: Vec<BTreeSet<CauseId>>,
     positions: BTreeMap<CauseId, usize>,
+}
+
+/// Looks up a kind of cause by the keyword or rule code that reports store.
+pub(crate) fn kind_named(keyword: &str) -> Option<CauseKind> {
+    CauseKind::named(keyword).or_else(|| Some(CauseKind::Rule(by_code(keyword)?.code)))
 }
 
 impl Checkup {
@@ -82,8 +90,12 @@ impl Checkup {
                 .flat_map(|(at, problem)| problem.symptoms.iter().map(move |one| (at, one))),
         );
         let suspects = Suspect::among(estate, symptoms.iter().map(|(_, one)| *one));
-        let mut causes =
-            Causes { all: Vec::new(), masked: masks::find(&self.exam), positions: BTreeMap::new() };
+        let mut causes = Causes {
+            all: Vec::new(),
+            masked: masks::find(&self.exam),
+            of_problem: vec![BTreeSet::new(); self.problems.len()],
+            positions: BTreeMap::new(),
+        };
         // Where a rule says what is wrong with a configuration, the packages that it lacks are only its effect.
         let has_wrong_file = suspects.iter().any(|one| one.effect == RuleEffect::WrongConfiguration);
         for &(problem, symptom) in &symptoms {
@@ -194,6 +206,7 @@ fn split<'a>(estate: &'a Estate, symptom: &'a Symptom) -> Vec<(CauseId, Part<'a>
 
 impl<'a> Causes<'a> {
     fn add(&mut self, cause: Cause<'a>) {
+        self.of_problem[cause.problem].insert(cause.id.clone());
         match self.positions.get(&cause.id) {
             Some(at) => self.all[*at].absorb(&cause),
             None => {
@@ -210,6 +223,7 @@ impl<'a> Causes<'a> {
             return self.add(effect);
         }
         for at in found {
+            self.of_problem[effect.problem].insert(self.all[at].id.clone());
             self.all[at].absorb(&effect);
             if let Symptom::Defect(defect) = effect.symptom
                 && !matches!(self.all[at].symptom, Symptom::Defect(_))

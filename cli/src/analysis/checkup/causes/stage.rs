@@ -40,7 +40,11 @@ impl Stage {
             .find(|stage| stage.keyword() == keyword)
     }
 
-    pub(super) fn of_gap(gap: &Gap) -> Stage {
+    pub(crate) fn of_flaw(flaw: FlawKind) -> Option<Stage> {
+        OF_FLAWS.iter().find(|(kind, _)| *kind == flaw).map(|(_, stage)| *stage)
+    }
+
+    pub(crate) fn of_gap(gap: &Gap) -> Stage {
         match gap.difference {
             Difference::Disabled => Stage::Disabled,
             Difference::Missing | Difference::Differs => Stage::Missing,
@@ -52,7 +56,7 @@ impl Cause<'_> {
     pub(crate) fn stage(&self, estate: &Estate) -> Option<Stage> {
         match self.part {
             Part::Gap(gap) => Some(Stage::of_gap(gap)),
-            Part::Flaw(flaw) => OF_FLAWS.iter().find(|(kind, _)| *kind == flaw.kind).map(|(_, stage)| *stage),
+            Part::Flaw(flaw) => Stage::of_flaw(flaw.kind),
             Part::Database(name) => {
                 let Symptom::Defect(Defect::ReplicaWithoutData(id)) = self.symptom else { return None };
                 let replica = &estate.replicas[*id];

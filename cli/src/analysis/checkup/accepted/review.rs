@@ -1,0 +1,175 @@
+//! Decides which causes of a cluster are accepted, and why an entry does not apply.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::impact::cause::CauseId;
+use callboard_validator::finding::{Acceptance, Finding, Severity};
+use jiff::civil::Date;
+
+use super::listing::{Listing, obstacle_of};
+use super::{Acceptances, Entry, Level, ListedCause};
+use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::causes::Stage;
+
+/// The most objects that a partly accepted warning names.
+const MAX_NAMED_PARTS: usize = 7;
+
+/// The reason why a well-formed entry accepts nothing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Rejection {
+    /// The cluster does not show the cause.
+    Unused,
+    /// Another entry accepts the same cause.
+    Superseded,
+    /// The entry names a warning that only shows a problem, and not the cause of that problem.
+    NotTheCause,
+    AmbiguousCluster,
+    Expired(Date),
+    /// The cause does harm already. A lag keeps its identity as it grows, so the entry needs an end.
+    NoEndDate,
+    /// The cause is at this stage, and the entry states none.
+    NoStage(Stage),
+    WorseStage(Stage),
+    WorseLevel(Level),
+    Error,
+    /// The cause is something that was not read or simulated.
+    AboutInput,
+    /// The cause is an effect, such as an outage, which any later fault could have too.
+    UnexplainedEffect,
+}
+
+/// The result of comparing the entries for a cluster with its checkup.
+pub(crate) struct Review {
+    pub(crate) acceptances: Acceptances,
+    pub(crate) rejected: Vec<(Entry, Rejection)>,
+    listing: Listing,
+    accepted: BTreeMap<CauseId, Entry>,
+}
+
+impl Review {
+    pub(crate) fn new(checkup: &Checkup, acceptances: Acceptances) -> Review {
+        let listing = Listing::of(checkup);
+        let causes = BTreeMap::from_iter(listing.causes.iter().map(|cause| (&cause.id, cause)));
+
+        let mut accepted = BTreeMap::new();
+        let mut rejected = Vec::new();
+        for entry in acceptances.entries() {
+            let rejection = match causes.get(&entry.fact) {
+                Some(cause) => find_rejection(entry, cause, &acceptances),
+                None if listing.stands_for.contains_key(&entry.fact) => Some(Rejection::NotTheCause),
+                None => obstacle_of(entry.fact.kind).or(Some(Rejection::Unused)),
+            };
+            match rejection {
+                Some(rejection) => rejected.push((entry.clone(), rejection)),
+                None => {
+                    let earlier = accepted.insert(entry.fact.clone(), entry.clone());
+                    rejected.extend(earlier.map(|earlier| (earlier, Rejection::Superseded)));
+                }
+            }
+        }
+
+        // People renew an entry by pasting a new one.
+        for (_, rejection) in rejected.iter_mut().filter(|(entry, _)| accepted.contains_key(&entry.fact)) {
+            *rejection = Rejection::Superseded;
+        }
+        Review { acceptances, rejected, listing, accepted }
+    }
+
+    /// Lists the causes of all problems and warnings, the worst first.
+    pub(crate) fn causes(&self) -> &[ListedCause] {
+        &self.listing.causes
+    }
+
+    /// Returns the entry that accepts a cause.
+    pub(crate) fn entry_for(&self, cause: &CauseId) -> Option<&Entry> {
+        self.accepted.get(cause)
+    }
+
+    pub(crate) fn accepts(&self, cause: &CauseId) -> bool {
+        self.accepted.contains_key(cause)
+    }
+
+    pub(crate) fn accepts_nothing(&self) -> bool {
+        self.accepted.is_empty()
+    }
+
+    /// Returns whether all causes of the problem at a position in the checkup are accepted.
+    pub(crate) fn accepts_problem(&self, position: usize) -> bool {
+        self.entries_for_all(&self.listing.of_problem[position]).is_some()
+    }
+
+    fn entries_for_all(&self, causes: &BTreeSet<CauseId>) -> Option<Vec<&Entry>> {
+        let entries: Option<Vec<&Entry>> = causes.iter().map(|cause| self.entry_for(cause)).collect();
+        entries.filter(|entries| !entries.is_empty())
+    }
+
+    /// Returns the entries that accept one part of a finding; `None` if that part is still open.
+    fn entries_for_part(&self, cause: &CauseId) -> Option<Vec<&Entry>> {
+        match self.listing.stands_for.get(cause) {
+            Some(causes) => self.entries_for_all(causes),
+            None => self.entry_for(cause).map(|entry| vec![entry]),
+        }
+    }
+
+    /// Returns the reasons and the earliest end date for a warning whose parts are all accepted.
+    pub(crate) fn acceptance_of(&self, finding: &Finding) -> Option<Acceptance> {
+        if finding.severity != Severity::Warning {
+            return None;
+        }
+        let of_parts: Option<Vec<_>> =
+            finding.parts().iter().map(|part| self.entries_for_part(&part.cause)).collect();
+        let entries = of_parts?.concat();
+
+        let reasons = BTreeSet::from_iter(entries.iter().map(|entry| entry.terms.reason.as_str()));
+        let until = entries.iter().filter_map(|entry| entry.terms.until).min();
+        Some(Acceptance { reason: Vec::from_iter(reasons).join("; "), until })
+    }
+
+    /// Prepares findings for output. An accepted warning becomes a note, and one that is partly accepted names only
+    /// the rest. No analysis may read the result, because plans and verdicts depend on severities.
+    pub(crate) fn mark(&self, findings: &mut [Finding]) {
+        let Some(file) = &self.acceptances.file else { return };
+        for finding in findings.iter_mut().filter(|finding| finding.severity == Severity::Warning) {
+            if let Some(terms) = self.acceptance_of(finding) {
+                finding.severity = Severity::Info;
+                finding.help = Some(format!("accepted in {}: {terms}", file.name));
+                finding.suggestion.clear();
+                finding.accepted = Some(terms);
+            } else {
+                self.leave_out_accepted_parts(finding);
+            }
+        }
+    }
+
+    fn leave_out_accepted_parts(&self, finding: &mut Finding) {
+        let open = finding.stated_parts.iter().filter(|part| self.entries_for_part(&part.cause).is_none());
+        let mut messages = Vec::from_iter(open.map(|part| part.message.clone()));
+        if messages.len() == finding.stated_parts.len() {
+            return;
+        }
+
+        if let more @ 1.. = messages.len().saturating_sub(MAX_NAMED_PARTS) {
+            messages.truncate(MAX_NAMED_PARTS);
+            messages.push(format!("and {more} more"));
+        }
+        finding.message = messages.join("; ");
+    }
+}
+
+/// Says why an entry does not cover the cause that it names; `None` if it does.
+fn find_rejection(entry: &Entry, cause: &ListedCause, acceptances: &Acceptances) -> Option<Rejection> {
+    let Acceptances { cluster, today, .. } = acceptances;
+    if cluster.is_ambiguous && !cluster.has_name_and_node(&entry.cluster) {
+        Some(Rejection::AmbiguousCluster)
+    } else if cause.obstacle.is_some() {
+        cause.obstacle
+    } else if let Some(until) = entry.terms.until.filter(|until| Some(*until) < *today) {
+        Some(Rejection::Expired(until))
+    } else if let Some(stage) = cause.stage.filter(|stage| Some(*stage) > entry.stage) {
+        Some(if entry.stage.is_some() { Rejection::WorseStage(stage) } else { Rejection::NoStage(stage) })
+    } else if entry.level.is_some_and(|covered| cause.level > covered) {
+        Some(Rejection::WorseLevel(cause.level))
+    } else {
+        (cause.level == Level::BrokenNow && entry.terms.until.is_none()).then_some(Rejection::NoEndDate)
+    }
+}

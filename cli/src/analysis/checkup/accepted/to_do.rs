@@ -1,0 +1,194 @@
+//! Derives what is left to do once the accepted causes are set aside: the open problems, and their fixes.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+
+use callboard_sim::impact::Gap;
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, IncompleteReplica, Known};
+use callboard_validator::change::ClusterDescription;
+use callboard_validator::finding::Finding;
+
+use super::Review;
+use crate::analysis::checkup::candidates::corrections;
+use crate::analysis::checkup::causes::Cause;
+use crate::analysis::checkup::effects::Suspect;
+use crate::analysis::checkup::{Checkup, Exam, Fix, Problem, Remedy, Symptom, repairs, repetitions};
+
+impl Review {
+    /// Returns the checkup as a to-do list, without what is accepted. Tables and verdicts need the whole checkup.
+    pub(crate) fn to_do<'a>(&self, checkup: &'a Checkup) -> Cow<'a, Checkup> {
+        if self.accepts_nothing() {
+            return Cow::Borrowed(checkup);
+        }
+
+        let mut exam = checkup.exam.clone();
+        self.mark(&mut exam.findings);
+        let open = checkup.problems.iter().enumerate().filter(|(at, _)| !self.accepts_problem(*at));
+        let mut problems = Vec::from_iter(open.map(|(_, problem)| self.open_part_of(problem, &exam.estate)));
+        self.forget_accepted_gaps(&mut exam.estate, &problems);
+
+        // A problem that has stood for others may be gone from the list.
+        repetitions::mark(&mut problems, &exam.estate);
+        repetitions::mark_shared_fixes(&mut problems, &exam.estate);
+        Cow::Owned(Checkup { exam, problems, fixed: None })
+    }
+
+    /// Removes the accepted logins and other objects from a problem that lists all that a replica lacks.
+    fn open_part_of(&self, problem: &Problem, estate: &Estate) -> Problem {
+        let is_open = |gap: &Gap| !self.accepts(&CauseId::from_gap(gap));
+        let mut symptoms = problem.symptoms.clone();
+        for symptom in &mut symptoms {
+            if let Symptom::Incomplete(IncompleteReplica { gaps, .. })
+            | Symptom::Harm(_, Consequence { damage: Damage::NotWorking(gaps), .. }) = symptom
+                && gaps.iter().any(is_open)
+            {
+                gaps.retain(is_open);
+            }
+        }
+
+        let mut open = Problem::new(estate, symptoms, problem.remedy.clone());
+        open.is_ended_by_ssis_plan = problem.is_ended_by_ssis_plan;
+        open.outlasts_plan = problem.outlasts_plan;
+        open
+    }
+
+    /// Keeps the fix for the open gaps of a replica from copying the accepted ones too.
+    fn forget_accepted_gaps(&self, estate: &mut Estate, open: &[Problem]) {
+        let gaps = open.iter().flat_map(|problem| &problem.symptoms).flat_map(Symptom::gaps);
+        let servers = BTreeSet::from_iter(gaps.map(|gap| &gap.replica));
+        for group in &mut estate.availability_groups {
+            for object in Arc::make_mut(&mut group.server_objects) {
+                let cause = CauseId::new(CauseKind::Gap(object.kind)).about(&object.name);
+                object.differences.retain(|(replica, _)| {
+                    let server = &estate.replicas[*replica].server_name;
+                    !(servers.contains(server) && self.accepts(&cause.clone().on(server)))
+                });
+            }
+        }
+    }
+
+    /// Turns the fixes of accepted problems into manual steps, for an answer that must still name those problems.
+    /// The fix plan has no step for them, so the answer must not point to it.
+    pub(crate) fn withhold_fix_plan(&self, checkup: &mut Checkup) {
+        let accepted = checkup.problems.iter_mut().enumerate().filter(|(at, _)| self.accepts_problem(*at));
+        accepted.for_each(|(_, problem)| leave_to_owner(problem));
+    }
+
+    /// Returns the to-do list with the estate that a fix plan aims at, in which every accepted cause remains.
+    ///
+    /// The cures were found together, so the rest is simulated again. A problem whose cure works only with that of an
+    /// accepted cause is left to the owner. For example, N2 cannot become automatic while it stays asynchronous.
+    pub(crate) fn to_fix(&self, checkup: Checkup, stated: &ClusterDescription, stop: &AtomicBool) -> Checkup {
+        if self.accepts_nothing() {
+            return checkup;
+        }
+
+        let estate = &checkup.exam.estate;
+        let mut accepted = checkup.causes().all;
+        accepted.retain(|cause| self.accepts(&cause.id));
+        let forbidden = self.corrections_of_accepted(&checkup, &accepted);
+        let obstacles = Suspect::among(estate, accepted.iter().map(|cause| cause.symptom));
+
+        let mut open = self.to_do(&checkup).into_owned();
+        for problem in &mut open.problems {
+            let is_unsafe = opens_failover_to_obstacle(estate, problem, &obstacles);
+            let Remedy::Change(cure) = &mut problem.remedy else { continue };
+            let allowed = Vec::from_iter(cure.edits.iter().filter(|edit| !forbidden.contains(edit)).cloned());
+            let is_shortened = allowed.len() < cure.edits.len();
+            let still_works = || apply(stated, estate, &allowed, &checkup.exam, stop).is_some();
+            if is_unsafe || allowed.is_empty() || is_shortened && !still_works() {
+                leave_to_owner(problem);
+            } else {
+                cure.edits = allowed;
+            }
+        }
+
+        let is_planned = |problem: &&mut Problem| matches!(problem.remedy, Remedy::Change(_));
+        let planned = Vec::from_iter(open.problems.iter_mut().filter(is_planned));
+        let edits = Vec::from_iter(planned.iter().flat_map(|problem| problem.fixes()).cloned());
+        match apply(stated, &open.exam.estate, &edits, &checkup.exam, stop) {
+            Some((fixed, after)) => {
+                for problem in planned {
+                    problem.outlasts_plan |= after.shows(problem.lead());
+                }
+                open.fixed = Some(fixed);
+            }
+            None => planned.into_iter().for_each(leave_to_owner),
+        }
+        open
+    }
+
+    /// Lists the edits that would end an accepted cause. Copies of server objects are filtered by the estate instead.
+    fn corrections_of_accepted(&self, checkup: &Checkup, accepted: &[Cause<'_>]) -> Vec<Fix> {
+        let estate = &checkup.exam.estate;
+        let warnings = checkup.exam.findings.iter().filter(|finding| self.acceptance_of(finding).is_some());
+        let mut all = corrections(estate, &Vec::from_iter(warnings.cloned().map(Symptom::Finding)));
+
+        for cause in accepted.iter().filter(|cause| cause.symptom.gaps().is_empty()) {
+            if let Symptom::Defect(defect) = cause.symptom {
+                all.extend(repairs::candidate(estate, defect));
+            } else if let Some(finding) = cause.symptom.finding().filter(|one| one.suggestion.is_empty()) {
+                // The finding can list other nodes, whose fixes are still wanted.
+                let own = Finding { stated_causes: vec![cause.id.clone()], ..finding.clone() };
+                all.extend(corrections(estate, [&Symptom::Finding(own)]));
+            } else {
+                all.extend(corrections(estate, [cause.symptom]));
+            }
+        }
+        all
+    }
+}
+
+fn leave_to_owner(problem: &mut Problem) {
+    if let Remedy::Change(cure) = &problem.remedy {
+        problem.remedy = Remedy::Decision(cure.clone());
+    }
+}
+
+/// Returns whether the cure of a problem would let a role fail over to a node on which an accepted cause breaks it.
+fn opens_failover_to_obstacle(estate: &Estate, problem: &Problem, accepted: &[Suspect<'_>]) -> bool {
+    let settings = problem.symptoms.iter().filter(|symptom| matches!(symptom, Symptom::Setting(_)));
+    settings.filter(|setting| !setting.nodes(estate).is_empty()).any(|setting| {
+        accepted.iter().any(|fact| {
+            let nodes = fact.symptom.nodes(estate);
+            fact.victim == setting.victim(estate)
+                && !matches!(fact.symptom, Symptom::Setting(_))
+                && fact.spoils_failover()
+                && (nodes.is_empty() || !nodes.intersection(setting.nodes(estate)).is_empty())
+        })
+    })
+}
+
+/// Makes some edits and examines the result; `None` if there is no edit, or if anything is worse than `before`.
+fn apply(
+    stated: &ClusterDescription,
+    estate: &Estate,
+    edits: &[Fix],
+    before: &Exam,
+    stop: &AtomicBool,
+) -> Option<(ClusterDescription, Exam)> {
+    let mut waiting = Vec::new();
+    for edit in edits {
+        if !waiting.contains(&edit) {
+            waiting.push(edit);
+        }
+    }
+
+    // The problems are sorted by importance, so an edit can come before the one that makes it possible.
+    let mut edited: Option<ClusterDescription> = None;
+    while let Some((at, next)) = (waiting.iter().enumerate())
+        .find_map(|(at, edit)| Some((at, edited.as_ref().unwrap_or(stated).with_fix(estate, edit)?)))
+    {
+        waiting.remove(at);
+        edited = Some(next);
+    }
+
+    let edited = edited?;
+    let report = edited.report();
+    let after = Exam::new(*report.estate?, report.findings, Known::default(), stop);
+    (!after.is_worse_than(before)).then_some((edited, after))
+}

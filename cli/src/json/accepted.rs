@@ -1,0 +1,103 @@
+//! The causes that `callboard-accepted.toml` accepts, as reports, findings and plans hold them.
+
+use callboard_validator::finding::Acceptance;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::fleet::CauseFactV1;
+use crate::analysis::checkup::accepted::{AcceptedFile, Entry, Level, Location};
+use crate::analysis::checkup::causes::Stage;
+
+/// The owner's decision to live with a cause.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct AcceptanceV1 {
+    /// The reason that the entry gives.
+    pub(crate) reason: String,
+    /// The last day on which the entry applies, as `YYYY-MM-DD`; null if it has no end.
+    pub(crate) until: Option<String>,
+}
+
+impl From<&Acceptance> for AcceptanceV1 {
+    fn from(terms: &Acceptance) -> AcceptanceV1 {
+        AcceptanceV1 { reason: terms.reason.clone(), until: terms.until.map(|date| date.to_string()) }
+    }
+}
+
+impl AcceptanceV1 {
+    pub(crate) fn to_terms(&self) -> Acceptance {
+        Acceptance {
+            reason: self.reason.clone(),
+            until: self.until.as_ref().and_then(|date| date.parse().ok()),
+        }
+    }
+}
+
+/// What a file of accepted causes means for one cluster.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct AcceptancesV1 {
+    /// The path of the file.
+    pub(crate) file: String,
+    /// The name of the cluster in its entries.
+    pub(crate) cluster: String,
+    /// The date with which `until` was compared; null if expiry was not checked.
+    pub(crate) checked_on: Option<String>,
+    /// The accepted causes of problems and warnings, the worst first.
+    pub(crate) causes: Vec<AcceptedCauseV1>,
+    /// The mistakes in the file, and the entries for this cluster that accept nothing.
+    pub(crate) rejected: Vec<RejectedEntryV1>,
+}
+
+/// One accepted cause.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct AcceptedCauseV1 {
+    pub(crate) fact: CauseFactV1,
+    /// The cause as a clause, whose wording may change.
+    pub(crate) text: String,
+    /// What it would be without its entry: `warning`, `problem` or `broken-now`.
+    pub(crate) severity: String,
+    /// For a database, service or server object: `stopped`, `disabled`, `missing` or `damaged`.
+    pub(crate) stage: Option<String>,
+    pub(crate) accepted: AcceptanceV1,
+    /// The line of its entry, from 1.
+    pub(crate) line: usize,
+}
+
+/// A part of the file that accepts nothing.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct RejectedEntryV1 {
+    /// The line number, from 1.
+    pub(crate) line: usize,
+    #[serde(skip)]
+    pub(crate) bytes: std::ops::Range<usize>,
+    /// The reason, as a clause.
+    pub(crate) text: String,
+    /// Whether the entry is merely not needed.
+    pub(crate) is_unused: bool,
+}
+
+/// An entry that would accept one cause.
+#[derive(Clone, Serialize, JsonSchema)]
+pub(crate) struct OfferedEntryV1 {
+    /// The cause as a clause, whose wording may change.
+    pub(crate) text: String,
+    /// The lines to add to `callboard-accepted.toml`.
+    pub(crate) lines: Vec<String>,
+}
+
+impl AcceptancesV1 {
+    /// Restores the entries of a stored plan. Each covers its cause only as it was then.
+    pub(crate) fn to_file(&self) -> AcceptedFile {
+        let to_entry = |cause: &AcceptedCauseV1| {
+            Some(Entry {
+                cluster: self.cluster.clone(),
+                fact: cause.fact.to_id()?,
+                stage: cause.stage.as_deref().and_then(Stage::named),
+                level: Level::named(&cause.severity),
+                terms: cause.accepted.to_terms(),
+                location: Location { line: cause.line, bytes: 0..0 },
+            })
+        };
+        let entries = self.causes.iter().filter_map(to_entry).collect();
+        AcceptedFile { name: self.file.clone(), entries, ..AcceptedFile::default() }
+    }
+}

@@ -1,0 +1,118 @@
+//! Records what the owner of a cluster has accepted or acknowledged, and carries it through a comparison.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::AtomicBool;
+
+use super::causes;
+use super::row::Row;
+use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::accepted::Review;
+use crate::analysis::checkup::causes::keys;
+use crate::answer::checkup::{accepted, describe_causes, entries};
+use crate::json::accepted::AcceptancesV1;
+use crate::json::checkup::StatusV1;
+use crate::json::fleet::{AcknowledgedV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
+
+impl Row {
+    /// Marks the accepted causes, and offers an entry for each of the others.
+    pub(in crate::report) fn add_accepted(
+        &mut self,
+        checkup: &Checkup,
+        review: Review,
+        words: Option<AcceptancesV1>,
+    ) {
+        for cause in &mut self.json.causes {
+            cause.accepted =
+                cause.id().and_then(|id| review.entry_for(&id)).map(|entry| (&entry.terms).into());
+        }
+        self.json.acceptances = words;
+        self.offered_entries = entries::offer(checkup, &review);
+        self.acceptances = review.acceptances;
+    }
+
+    /// Lists the causes that `[[acknowledge]]` covers. Only a comparison can make one of them new.
+    pub(in crate::report) fn add_acknowledged(&mut self, checkup: &Checkup, stop: &AtomicBool) {
+        let mut listed = BTreeSet::from_iter(self.json.causes.iter().filter_map(ClusterCauseV1::id));
+        let mut all = AcknowledgedV1::default();
+
+        let strict = checkup.without_acknowledgments(stop);
+        if let Some(strict) = &strict {
+            let mut causes = strict.causes().all;
+            causes.retain(|cause| listed.insert(cause.id.clone()));
+            all.problems = describe_causes(strict, &causes);
+        }
+
+        let mut warnings = strict
+            .as_ref()
+            .map_or_else(|| checkup.acknowledged_warnings().collect(), Checkup::other_warnings);
+        warnings.retain(|finding| finding.is_acknowledged_warning);
+        for finding in warnings {
+            for part in finding.parts().iter().filter(|part| listed.insert(part.cause.clone())) {
+                let text = accepted::describe_warning(finding.code, &part.message);
+                let cause = ClusterCauseV1::new(keys::of_id(&part.cause), text);
+                all.warnings.push(ClusterCauseV1 { fact: Some((&part.cause).into()), ..cause });
+            }
+        }
+
+        for cause in all.problems.iter_mut().chain(&mut all.warnings) {
+            cause.state = CauseStateV1::Same;
+            cause.is_acknowledged = true;
+        }
+        self.json.acknowledged = Some(all);
+    }
+}
+
+/// Compares the causes of a row with the earlier ones, including those that are accepted or acknowledged.
+///
+/// All causes of problems are compared as one list. So a problem whose rule has been acknowledged since is neither
+/// fixed nor new.
+pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
+    let known = before.acknowledged.clone().unwrap_or_default();
+    let mut earlier = before.clone();
+    earlier
+        .causes
+        .extend(known.problems.into_iter().map(|cause| ClusterCauseV1 { is_acknowledged: true, ..cause }));
+
+    let AcknowledgedV1 { problems, mut warnings } = row.json.acknowledged.take().unwrap_or_default();
+    let state = if before.acknowledged.is_some() { CauseStateV1::New } else { CauseStateV1::Same };
+    row.json.causes.extend(problems.into_iter().map(|cause| ClusterCauseV1 { state, ..cause }));
+    causes::compare(row, &earlier);
+    reopen(&mut row.json, &earlier);
+
+    if row.was_read() {
+        let known = BTreeSet::from_iter(known.warnings.iter().filter_map(ClusterCauseV1::id));
+        let is_unknown = |cause: &&mut ClusterCauseV1| cause.id().is_some_and(|id| !known.contains(&id));
+        warnings.iter_mut().filter(is_unknown).for_each(|cause| cause.state = state);
+    } else {
+        warnings = known.warnings;
+    }
+
+    let problems = row.json.causes.extract_if(.., |cause| cause.is_acknowledged).collect();
+    let is_known = row.was_read() || before.acknowledged.is_some();
+    row.json.acknowledged = is_known.then_some(AcknowledgedV1 { problems, warnings });
+}
+
+/// Makes a cause new again if the decision about it has ended, or was made before the cause did harm.
+fn reopen(row: &mut ClusterRowV1, earlier: &ClusterRowV1) {
+    let is_decided = |cause: &ClusterCauseV1| cause.accepted.is_some() || cause.is_acknowledged;
+    let decided = earlier.causes.iter().filter(|cause| is_decided(cause));
+    let decided = BTreeMap::from_iter(decided.filter_map(|cause| Some((cause.id()?, cause))));
+
+    for cause in &mut row.causes {
+        let id = cause.id();
+        let Some(old) = id.as_ref().and_then(|id| decided.get(id)) else { continue };
+        let has_broken = cause.broken_now && !old.broken_now;
+        match cause.state {
+            CauseStateV1::Fixed => cause.accepted = None,
+            CauseStateV1::Same if !is_decided(cause) => cause.state = CauseStateV1::New,
+            // An entry without `severity` does not say which state its author had seen, but the earlier report does.
+            CauseStateV1::New if has_broken && cause.accepted.is_some() && cause.accepted == old.accepted => {
+                cause.accepted = None;
+                row.status = StatusV1::BrokenNow;
+                row.acceptances.iter_mut().for_each(|all| all.causes.retain(|one| one.fact.to_id() != id));
+            }
+            CauseStateV1::New | CauseStateV1::Same | CauseStateV1::NotChecked => {}
+        }
+    }
+    row.causes.sort_by_key(|cause| cause.state);
+}

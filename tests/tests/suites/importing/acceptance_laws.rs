@@ -1,0 +1,237 @@
+//! Accepting one fault of the catalogue takes it off the to-do list, and changes nothing else.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::fs;
+
+use callboard_tests::changes::Change;
+use callboard_tests::faults::{Fault, cluster};
+use callboard_tests::flaws::ask;
+use callboard_tests::layouts::Layout;
+use serde_json::{Value as Json, json};
+
+use super::accepted::{FILE, printed_entries};
+use super::collect_all::query;
+use crate::verdicts::faults::sample;
+
+const SEED: u64 = 125;
+/// The number of other faults beside which each fault is accepted in the long law.
+const PARTNERS: usize = 4;
+const REASON: &str = "change 4711";
+
+fn items(list: &Json) -> impl Iterator<Item = &Json> {
+    list.as_array().into_iter().flatten()
+}
+
+/// Returns the entries that `validate` prints for an input, ready for use.
+fn entries_of(files: &Change, input: &str) -> Vec<String> {
+    let printed = printed_entries(&files.run(&format!("validate @{input} --show accept")));
+    printed.iter().map(|entry| entry.replace("YYYY-MM-DD", "2099-12-31")).collect()
+}
+
+/// Returns the entries that a fault adds to those of its sound cluster.
+fn entries_for(fault: &Fault) -> String {
+    let files = Change::between(&cluster(&[fault], &[]), &cluster(&[fault], &[&fault.patch]));
+    let usual = entries_of(&files, "current.toml");
+    entries_of(&files, "desired.toml").into_iter().filter(|entry| !usual.contains(entry)).collect()
+}
+
+/// Returns whether one of some entries names exactly this fact.
+fn has_entry(entries: &str, fact: &Json) -> bool {
+    let is_same = |entry: &Json| {
+        ["kind", "object", "server", "item"]
+            .iter()
+            .all(|key| fact[key] == entry["fact"][key].as_str().unwrap_or(""))
+    };
+    items(&toml::from_str::<Json>(entries).unwrap()["accept"]).any(is_same)
+}
+
+/// Returns the results of `current.toml` that rest on a simulation, and so must not depend on an acceptance.
+fn simulated_results(files: &Change) -> Json {
+    let answer = ask(files, "what-if @current.toml lose N1")["answer"].take();
+    let plan: Json =
+        files.run("plan @current.toml --change patch --format json").out.parse().unwrap_or_default();
+    let run = files.run("run @scenario.toml").code;
+    json!([
+        answer["verdict"],
+        answer["roles"],
+        answer["data_loss"],
+        plan["gate"],
+        plan["answer"]["verdict"],
+        run
+    ])
+}
+
+/// Lists what is wrong with the report of `current.toml` once `entries` are accepted.
+fn compare_reports(files: &Change, entries: &str) -> Vec<&'static str> {
+    let before = ask(files, "report @current.toml");
+    files.write(FILE, entries);
+    let said = files.run("report @current.toml --fail-on problem --format json");
+    let mut after: Json = said.out.parse().unwrap();
+
+    let mut has_open_cause = false;
+    let mut accepts_other = false;
+    for cause in after["clusters"][0]["causes"].as_array_mut().unwrap() {
+        let is_accepted = cause.as_object_mut().unwrap().remove("accepted").is_some();
+        has_open_cause |= !is_accepted;
+        accepts_other |= is_accepted && !has_entry(entries, &cause["fact"]);
+    }
+    let is_red = ["mistakes", "broken-now"].iter().any(|status| after["clusters"][0]["status"] == *status);
+    let differs = |path: &str| before.pointer(path).unwrap() != after.pointer(path).unwrap();
+    let offers = |report: &Json| items(&report["estates"][0]["offered_entries"]).count();
+    let accepted = Vec::from_iter(items(&after["clusters"][0]["acceptances"]["causes"]));
+
+    let checks = [
+        (
+            accepts_other || accepted.iter().any(|cause| !has_entry(entries, &cause["fact"])),
+            "another cause is accepted",
+        ),
+        (
+            differs("/clusters/0/causes") || offers(&before) != offers(&after) + accepted.len(),
+            "the causes differ",
+        ),
+        (
+            is_red != has_open_cause || (said.code == 1) != has_open_cause,
+            "the verdict does not fit the causes",
+        ),
+        (differs("/estates/0/failures") || differs("/estates/0/takeover"), "the tables differ"),
+    ];
+    checks.into_iter().filter_map(|(is_wrong, what)| is_wrong.then_some(what)).collect()
+}
+
+/// Accepts each of `count` faults, beside each of `partners` others.
+fn check_pairs(count: usize, partners: usize) {
+    let all = Fault::of(&Layout::THREE_NODES);
+    let mut wrong = Vec::new();
+    for (seed, accepted) in (SEED..).zip(sample(SEED, all.iter().collect(), count)) {
+        let entries = entries_for(accepted);
+        let can_meet = |other: &&Fault| {
+            other.layout == accepted.layout
+                && other.name != accepted.name
+                && !other.has_no_patch
+                && !accepted.has_no_patch
+        };
+        for (number, other) in
+            sample(seed, all.iter().filter(can_meet).collect(), partners).into_iter().enumerate()
+        {
+            let files = Change::between(&cluster(&[accepted, other], &[&accepted.patch, &other.patch]), "");
+            // Plans are slow, so each fault gets one.
+            let before = (number == 0).then(|| {
+                files.run("what-if @current.toml lose N1 --save-scenario @scenario.toml");
+                simulated_results(&files)
+            });
+
+            let mut found = compare_reports(&files, &entries);
+            found.extend(
+                before
+                    .is_some_and(|before| before != simulated_results(&files))
+                    .then_some("a simulation differs"),
+            );
+            wrong.extend(found.iter().map(|what| format!("{} beside {}: {what}", accepted.name, other.name)));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn some_accepted_faults_change_no_other_fault_and_no_simulation() {
+    check_pairs(2, 1);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn no_accepted_fault_changes_another_fault_or_a_simulation() {
+    check_pairs(usize::MAX, PARTNERS);
+}
+
+/// Lists what is wrong once all printed entries of `current.toml` are accepted.
+fn check_formats(files: &Change) -> Vec<String> {
+    let entries = entries_of(files, "current.toml");
+    files.write(FILE, &entries.concat());
+    let validated = ask(files, "validate @current.toml");
+    let has_finding = items(&validated["findings"]).any(|finding| finding["accepted"]["reason"] == REASON);
+
+    let count = format!("; {} accepted", entries.len());
+    let mut shown = vec![
+        ("validate", "text", &count[..]),
+        ("validate", "brief", &count),
+        ("report -o -", "html", &count),
+    ];
+    if has_finding {
+        let signs = [
+            ("sarif", "\"external\""),
+            ("junit", "<skipped message=\"accepted in"),
+            ("github", "::notice"),
+            ("csv", FILE),
+        ];
+        shown.extend(signs.map(|(format, sign)| ("validate", format, sign)));
+    }
+    let mut wrong = Vec::new();
+    for (command, format, sign) in shown.into_iter().filter(|_| !entries.is_empty()) {
+        let out = files.run(&format!("{command} @current.toml --format {format}")).out;
+        if !out.contains(sign) || !out.contains(REASON) && format != "brief" {
+            wrong.push(format!("{command} as {format} does not show the acceptance"));
+        }
+    }
+
+    // An error cannot be accepted.
+    if validated["summary"]["error"] == 0 {
+        let plan = ask(files, "plan @current.toml --change fix");
+        let left = items(&plan["answer"]["problems"]["broken_now"])
+            .chain(items(&plan["answer"]["problems"]["mistakes"]));
+        wrong.extend(left.map(|problem| format!("a problem is left: {}", problem["text"])));
+        wrong.extend(items(&plan["steps"]).map(|step| format!("the fix plan has a step: {}", step["title"])));
+    }
+    wrong
+}
+
+fn check_each_fault(count: usize) {
+    let mut wrong = Vec::new();
+    for fault in sample(SEED, Fault::of(&Layout::THREE_NODES), count) {
+        let files = Change::between(&cluster(&[&fault], &[&fault.patch]), "");
+        wrong.extend(check_formats(&files).iter().map(|what| format!("{}: {what}", fault.name)));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn some_accepted_faults_show_in_every_format_and_get_no_fix() {
+    check_each_fault(2);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn each_accepted_fault_shows_in_every_format_and_gets_no_fix() {
+    check_each_fault(usize::MAX);
+}
+
+fn check_sources(count: usize) {
+    for fault in sample(SEED, Fault::of(&[Layout::TwoGroups]), count) {
+        let files = Change::between(&cluster(&[&fault], &[&fault.patch]), "");
+        fs::create_dir_all(files.path("week/raw")).unwrap();
+        for server in ["N1", "N2"] {
+            files.write(&format!("week/raw/{server}.txt"), &query(&files, server, ""));
+        }
+        let entries = entries_of(&files, "week/raw");
+        files.write(FILE, &entries.concat());
+        files.run("import @week/raw -o @imported");
+
+        let [raw, imported, folder] = ["week/raw", "imported", "week"].map(|input| {
+            let row = ask(&files, &format!("report @{input}"))["clusters"][0].take();
+            json!({ "acceptances": row["acceptances"], "warnings": row["warnings"], "status": row["status"] })
+        });
+        assert_eq!(items(&raw["acceptances"]["causes"]).count(), entries.len(), "{}: {raw}", fault.name);
+        assert_eq!([&imported, &folder], [&raw; 2], "{}", fault.name);
+    }
+}
+
+#[test]
+fn a_raw_export_its_import_and_a_folder_accept_the_same() {
+    check_sources(1);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn all_sources_accept_the_same_for_each_fault() {
+    check_sources(usize::MAX);
+}
