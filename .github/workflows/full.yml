@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [library, long, trips, laws, collector, wine, page]
+        part: [library, long, trips, laws, collector, wine, nodes, page]
     steps:
       - uses: actions/checkout@v4
       - run: >-
@@ -30,6 +30,8 @@ jobs:
           dpkg -i /tmp/microsoft.deb
           apt-get update && apt-get install -y powershell
           pwsh -NoProfile -Command 'Install-Module Pester -MinimumVersion 5.0 -MaximumVersion 5.99 -Scope AllUsers -Force'
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.part == 'nodes'
       - run: rustup target add wasm32-wasip1
         if: matrix.part == 'page'
       - run: npm ci --prefix tests/browser --ignore-scripts && npm ci --prefix cli/page --ignore-scripts

@@ -38,6 +38,12 @@ jobs:
         if: ${{ !cancelled() }}
         shell: powershell
         run: .\.ci\run-collectors.ps1 -Program .\target\debug\callboard.exe
+      - name: Run the table of files, registry, rights and remoting in Windows PowerShell 5.1
+        if: ${{ !cancelled() }}
+        shell: powershell
+        run: |
+          Enable-PSRemoting -Force -SkipNetworkProfileCheck
+          powershell.exe -NoProfile -File .\tests\tests\powershell\nodes\run-table.ps1 windows
   cluster:
     runs-on: windows-2022
     timeout-minutes: 90

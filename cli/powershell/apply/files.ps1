@@ -5,11 +5,39 @@ function New-Folder([string]$Node, [string]$Path) { Invoke-OnNode $Node { param(
 function Remove-TextFile([string]$Node, [string]$Path) { Invoke-OnNode $Node { param($Path) Remove-Item -LiteralPath $Path } $Path }
 
 function Remove-EmptyFolder([string]$Node, [string]$Path) {
+    # Copies of packages may be left, if they were open when the rollback came to them.
+    $keys = @($Progress.Marks.Keys) -like "leftover $([Uri]::EscapeDataString("$Path\"))*"
+    $leftovers = foreach ($key in $keys) { @{ Path = [Uri]::UnescapeDataString(($key -replace '^leftover ')); Hash = $Progress.Marks[$key] } }
+    $null = Remove-UnchangedItem $Node $leftovers
+
     Invoke-OnNode $Node {
         param($Path)
-        if (Get-ChildItem -LiteralPath $Path -Force) { throw "The folder $Path is not empty. Move its files away, or keep the folder." }
+        $names = @(Get-ChildItem -LiteralPath $Path -Force | Select-Object -First 5).Name -join ', '
+        if ($names) { throw "The folder $Path is not empty: it has $names. Close its files and move them away, or keep the folder." }
         Remove-Item -LiteralPath $Path
     } $Path
+    foreach ($key in $keys) { $Progress.Marks.Remove($key) }
+}
+
+function Remove-UnchangedItem([string]$Node, [hashtable[]]$Items) {
+    # Deletes each file that still has its Hash, each "partial" file, and each empty "folder". Returns the items that stay.
+    if (-not $Items) { return }
+    $byLine = @{}
+    foreach ($item in $Items) { $byLine["$($item.Hash)|$($item.Path)"] = $item }
+    $deepestFirst = @($byLine.Keys | Sort-Object -Property { $byLine[$_].Path.Length } -Descending)
+
+    Invoke-OnNode $Node {
+        $ErrorActionPreference = 'Stop'
+        foreach ($line in $args) {
+            $hash, $path = $line -split '\|', 2
+            try {
+                $isUnchanged = if ($hash -eq 'folder') { -not (Get-ChildItem -LiteralPath $path -Force) }
+                else { $hash -eq 'partial' -or (Get-FileHash -LiteralPath $path -Algorithm SHA256 -ErrorAction Stop).Hash -eq $hash }
+                if ($isUnchanged) { Remove-Item -LiteralPath $path -Force } else { $line }
+            }
+            catch { $line }
+        }
+    } $deepestFirst | ForEach-Object { $byLine["$_"] }
 }
 
 function Test-Package([string]$Node, [string]$Path) {
@@ -21,67 +49,45 @@ function Test-Package([string]$Node, [string]$Path) {
 function Read-TextFile([string]$Node, [string]$Path) {
     # The beginning of the SHA-256 of its lines.
     if (-not (Read-Folder $Node $Path)) { return }
-    $text = Invoke-OnNode $Node { param($Path) @(Get-Content -LiteralPath $Path -Encoding UTF8) -join "`n" } $Path
+    $base64 = Invoke-OnNode $Node {
+        param($Path)
+        [byte[]]$bytes = Get-Content -LiteralPath $Path -Encoding Byte -ReadCount 0 -Force -ErrorAction Stop
+        if ($bytes.Length) { [Convert]::ToBase64String($bytes) }
+    } $Path
+    $text = (ConvertTo-PlannedText ([Convert]::FromBase64String("$base64"))) -replace '\r\n', "`n" -replace '\n\z'
     $hash = [Security.Cryptography.SHA256]::Create().ComputeHash([Text.Encoding]::UTF8.GetBytes([string]$text))
     "content $([BitConverter]::ToString($hash, 0, 6) -replace '-')"
+}
+
+function ConvertTo-PlannedText([byte[]]$Bytes) {
+    # Decodes a file as callboard does: by its byte order mark, its first characters or its XML declaration, else as UTF-8 or ANSI.
+    $declaration = '^(<\?xml[^>]*?encoding[^>"'']*["''])([^>"'']*)'
+    $raw = [Text.Encoding]::GetEncoding(28591).GetString($Bytes)      # one character for each byte
+    $encoding = if ($raw -cmatch '^\xEF\xBB\xBF') { [Text.Encoding]::UTF8 }
+    elseif ($raw -cmatch '^(\xFF\xFE|([\t-~]\x00){2})') { [Text.Encoding]::Unicode }
+    elseif ($raw -cmatch '^(\xFE\xFF|(\x00[\t-~]){2})') { [Text.Encoding]::BigEndianUnicode }
+    elseif ($raw -cmatch '[\x80-\xFF]' -and $raw -cmatch $declaration) { Find-CodePage $Matches[2] }
+    if (-not $encoding) { $encoding = New-Object System.Text.UTF8Encoding $false, $true }
+
+    $text = try { $encoding.GetString($Bytes) } catch { [Text.Encoding]::GetEncoding(1252).GetString($Bytes) }
+    $text = $text -creplace '^\uFEFF'
+
+    # A plan holds such a file in Unicode, and its declaration says so.
+    $namesCodePage = $text -cmatch $declaration -and $Matches[2] -notmatch '^u(?!s-ascii$)'
+    if ($namesCodePage -and $text -cmatch '[^\x00-\x7F]') { $text -creplace $declaration, '${1}utf-8' } else { $text }
+}
+
+function Find-CodePage([string]$Name) {
+    # Returns nothing for Unicode and for an unknown name. Like a browser, callboard reads some code pages as their Windows supersets.
+    $supersets = @{ 20127 = 1252; 28591 = 1252; 28599 = 1254; 51949 = 949; 936 = 54936 }
+    $known = $Name.Trim() -replace '^(x-)?cp(?=125\d$)', 'windows-' -replace '^iso[-_]?8859-?', 'iso-8859-' -replace '^(windows-31j|ms932)$', 'shift_jis'
+    try { $number = [Text.Encoding]::GetEncoding($known).CodePage } catch { return }
+    if ($supersets[$number]) { $number = $supersets[$number] }
+    if ($number -match '^(866|874|932|949|950|125\d|1000[07]|2[01]866|[23]8\d{3}|51932|54936)$') { [Text.Encoding]::GetEncoding($number) }
 }
 
 function Set-TextFile([string]$Node, [string]$Path, [string]$Encoding, [string[]]$Lines) {
     $parent = $Path -replace '\\[^\\]*$', '\'
     if (-not (Read-Folder $Node $parent)) { New-Folder $Node $parent }
     Invoke-OnNode $Node { param($Path, $Encoding, $Lines) Set-Content -LiteralPath $Path -Encoding $Encoding -Value $Lines } $Path, $Encoding, $Lines
-}
-
-$RightMasks = [ordered]@{ F = 0xF01FF; M = 0x301BF; 'RX,W' = 0x201BF; RX = 0x200A9; 'R,W' = 0x2019F; R = 0x20089; 'RD,W' = 0x117; RD = 0x1; W = 0x116 }
-
-function Get-Letters([int]$Bits) { $RightMasks.Keys | Where-Object { ($Bits -band $RightMasks[$_]) -eq $RightMasks[$_] } | Select-Object -First 1 }
-
-function Get-RightBits([string]$Node, [string]$Path, [string]$Account) {
-    # Two masks: what is granted here, and what is inherited. An inherit-only entry is no right in this folder.
-    Invoke-OnNode $Node {
-        param($Path, $Account, $Sid)
-        $bits = 0, 0
-        foreach ($rule in (Get-Acl -LiteralPath $Path).Access) {
-            if ([string]$rule.AccessControlType -ne 'Allow' -or [string]$rule.PropagationFlags -match 'InheritOnly') { continue }
-            $who = $rule.IdentityReference
-            $id = try { $who.Translate([System.Security.Principal.SecurityIdentifier]) } catch { $who }
-            if ("$id" -eq $Sid -or "\$who".EndsWith("\$Account", 'OrdinalIgnoreCase')) {
-                $at = [int][bool]$rule.IsInherited; $bits[$at] = $bits[$at] -bor [int]$rule.FileSystemRights
-            }
-        }
-        $bits
-    } $Path, $Account, (Get-Sid $Node $Account)
-}
-
-function Read-Right([string]$Node, [string]$Path, [string]$Account, [string[]]$Planned) {
-    # In the letters of icacls. Inherited rights count if the plan's estate has them, as an imported one does.
-    if (-not (Read-Folder $Node $Path)) { return }
-    $own, $inherited = Get-RightBits $Node $Path $Account
-    $inherited = [int]$RightMasks["$(Get-Letters $inherited)"]
-    $first, $last = $Planned[0, -1] | ForEach-Object { [int]$RightMasks[$_] }
-    if (-not $Undo -and ($first -band $inherited -band -bnot $last)) {
-        Stop-Run 3 "$Account inherits the right $(Get-Letters $inherited) in $Path, and would keep it. Change it in the folder that grants it, then make a new plan."
-    }
-    Get-Letters $(if ($inherited -band -bnot $first) { $own } else { $own -bor $inherited })
-}
-
-function Read-Access([string]$Node, [string]$Path, [string]$Account) {
-    if (-not (Read-Folder $Node $Path)) { return }
-    $own = (Get-RightBits $Node $Path $Account)[0]
-    if ((Get-Letters $own) -in 'F', 'M') { 'present' }
-}
-
-function Set-Right([string]$Node, [string]$Path, [string]$Account, [string]$Letters) {
-    if ("$Path$Account" -match '["*?]') { throw 'icacls cannot take a name with a quotation mark or a wildcard.' }
-    $who = if (Get-BuiltInSid $Account) { "*$(Get-BuiltInSid $Account)" } else { $Account }
-    $icacls = { param($Path, $Option, $Who) $answer = icacls.exe $Path $Option $Who; if ($LASTEXITCODE -ne 0) { throw "icacls: $answer" } }
-    # (OI)(CI): the right also holds for the files and folders inside.
-    $grant = $Path, '/grant:r', "${who}:(OI)(CI)($Letters)"
-    if ($Letters) { Invoke-OnNode $Node $icacls $grant }
-    $own, $inherited = Get-RightBits $Node $Path $Account | ForEach-Object { "$(Get-Letters $_)" }
-    # /grant:r leaves entries with other flags, such as "this folder only". An undo leaves no copy of an inherited right.
-    $copy = $Undo -and $inherited -eq $Letters
-    if ($Letters -and $own -eq $Letters -and -not $copy) { return }
-    Invoke-OnNode $Node $icacls $Path, '/remove:g', $who
-    if ($Letters -and -not $copy) { Invoke-OnNode $Node $icacls $grant }
 }

@@ -5,7 +5,8 @@ function Invoke-OnNode([string]$Node, [scriptblock]$Command, [object[]]$Values) 
     if (-not $Node) { return }
     if (Test-Same $Node $env:COMPUTERNAME) { return & $Command @Values }
     if ($Run.SilentNodes -contains $Node) { throw "$Node does not answer." }       # Do not wait for it again.
-    try { Invoke-Command -ComputerName $Node -ScriptBlock $Command -ArgumentList $Values }
+    $target = if ($Run.Sessions -and $Run.Sessions[$Node]) { @{ Session = $Run.Sessions[$Node] } } else { @{ ComputerName = $Node } }
+    try { Invoke-Command @target -ScriptBlock $Command -ArgumentList $Values }
     catch [System.Management.Automation.Remoting.PSRemotingTransportException] {
         $Run.SilentNodes += $Node
         throw "$Node does not answer PowerShell remoting. If it is up, log on to this node itself, not through another computer. $($_.Exception.Message)"

@@ -1,120 +1,141 @@
 # ---- Copying packages --------------------------------------------------------
-# Each file travels through this session, so no node opens another node's disk (double hop).
-# A copy gets its name only after its hash is checked. No file of yours is overwritten or deleted.
-# The progress file has a line for each copy, so that -Undo knows which are its own.
+# No file of yours is overwritten or deleted. The progress file has the hash of each copy, so that the script knows its own.
 
-function Get-PartialSuffix { ".callboard-$($Plan.Id.Substring(0, 12)).tmp" }
+function Get-CopyKey([int]$CopyStep, [string]$Name) { "copy $CopyStep/$([Uri]::EscapeDataString($Name))" }
 
-function Get-CopyKey([string]$Name) { "copy $($Run.Current.Id)/$([Uri]::EscapeDataString($Name))" }
-
-function Get-StoreItem([hashtable]$Store) {
-    # Everything below a folder, each with its relative Name, and a Hash that is "folder" for a subfolder.
-    if (-not $Store.Node) { throw "The disk with $($Store.Path) is not online." }
-    if (-not (Read-Folder $Store.Node $Store.Path)) { return }
-    Invoke-OnNode $Store.Node {
-        param($Path)
-        $ErrorActionPreference = 'Stop'
-        $root = (Get-Item -LiteralPath "$Path\" -Force).FullName
-        foreach ($item in Get-ChildItem -LiteralPath $root -Recurse -Force) {
-            $hash = if ($item.PSIsContainer) { 'folder' } else { (Get-FileHash -LiteralPath $item.FullName -Algorithm SHA256).Hash }
-            if (-not $hash) { throw "Cannot read $($item.FullName)." }
-            "$hash $($item.FullName.Substring($root.Length).TrimStart('\'))"
-        }
-    } $Store.Path | ForEach-Object { $hash, $name = $_ -split ' ', 2; @{ Name = $name; Hash = $hash; Store = $Store } }
+function Get-OwnHash([int]$CopyStep, [string]$Name) {
+    # A copy that was replaced has two hashes, because a run can be killed before or after the replacement.
+    $Progress.Marks[(Get-CopyKey $CopyStep $Name)] -split ','
 }
 
-function Get-StoreIndex([hashtable[]]$Stores) {
-    # The items of several folders by name. A subfolder sorts before its contents.
-    $index = New-Object System.Collections.SortedList ([StringComparer]::OrdinalIgnoreCase)
-    foreach ($item in $Stores | ForEach-Object { Get-StoreItem $_ }) { $index[$item.Name] += @($item) }
-    $index
-}
-
-function Test-Uncopied([hashtable[]]$From, [hashtable]$To) {
+function Compare-Store([hashtable[]]$From, [hashtable]$To, [int]$CopyStep) {
+    # Decides what a copy has to do: for the check before it, for the copy itself, and for the check after it.
+    #   Due        the items to copy
+    #   Obstacles  each has a Kind and a Text, and a Subject and State under which its acceptance is recorded
+    #   Partials   the unfinished copies of an earlier run
+    #   Orphans    the names of copies whose originals are gone
+    #   Failure    the reason why the new folder cannot be read
+    $originals = Get-StoreIndex $From $To
     $present = Get-StoreIndex $To
-    [bool]@($From | ForEach-Object { Get-StoreItem $_ } | Where-Object { -not $present[$_.Name] }).Count
-}
+    $found = @{}
+    foreach ($list in 'Due', 'Obstacles', 'Partials', 'Orphans') { $found[$list] = New-Object System.Collections.Generic.List[psobject] }
+    if ($present[''].Hash -eq 'unreadable') { $found.Failure = Format-Unreadable $present[''][0] }
 
-function Remove-PartialCopy([hashtable]$To) {
-    Invoke-OnNode $To.Node {
-        param($Path, $Suffix)
-        Get-ChildItem -LiteralPath $Path -Recurse -File -Force | Where-Object { $_.Name.EndsWith($Suffix) } |
-            ForEach-Object { Remove-Item -LiteralPath $_.FullName }
-    } $To.Path, (Get-PartialSuffix)
-}
-
-function Send-PackageFile([hashtable]$Item, [hashtable]$To) {
-    # In pieces of 1 MB, because remoting limits the size of an object.
-    $pieces = @(Invoke-OnNode $Item.Store.Node {
-            param($Path)
-            [byte[]]$bytes = Get-Content -LiteralPath $Path -Encoding Byte -ReadCount 0 -Force -ErrorAction Stop
-            if (-not $bytes.Length) { '' }
-            for ($at = 0; $at -lt $bytes.Length; $at += 1MB) { [Convert]::ToBase64String($bytes, $at, [Math]::Min(1MB, $bytes.Length - $at)) }
-        } "$($Item.Store.Path)\$($Item.Name)")
-    for ($at = 0; $at -lt $pieces.Count; $at++) {
-        Invoke-OnNode $To.Node {
-            param($Path, $Suffix, $Piece, $IsLast, $Hash)
-            $ErrorActionPreference = 'Stop'
-            Add-Content -LiteralPath "$Path$Suffix" -Encoding Byte -Value (, [Convert]::FromBase64String($Piece))
-            if (-not $IsLast) { return }
-            if ((Get-FileHash -LiteralPath "$Path$Suffix" -Algorithm SHA256).Hash -ne $Hash) { throw "The copy for $Path differs from its original." }
-            Rename-Item -LiteralPath "$Path$Suffix" -NewName ($Path -replace '^.*\\')      # fails if the name is taken
-        } "$($To.Path)\$($Item.Name)", (Get-PartialSuffix), $pieces[$at], ($at -eq $pieces.Count - 1), $Item.Hash
+    foreach ($entry in $originals.GetEnumerator()) {
+        $copy = if ($entry.Key -and $present.ContainsKey($entry.Key)) { $present[$entry.Key][0] }
+        foreach ($finding in Compare-PackageItem $entry.Value $copy $To $CopyStep) {
+            if ($finding.Kind) { $found.Obstacles.Add($finding) } else { $found.Due.Add($finding) }
+        }
     }
+
+    $isAllRead = -not ($found.Obstacles | Where-Object { $_.Kind -in 'unreadable', 'unreachable' })
+    foreach ($entry in $present.GetEnumerator()) {
+        $copy = $entry.Value[0]
+        if ($copy.Hash -eq 'partial') { $found.Partials.Add($copy) }
+        if (-not $isAllRead -or $copy.Hash -eq 'folder' -or $originals.ContainsKey($copy.Name)) { continue }
+        if ((Get-OwnHash $CopyStep $copy.Name) -contains $copy.Hash) { $found.Orphans.Add($copy.Name) }
+    }
+    $found
+}
+
+function Compare-PackageItem([hashtable[]]$Originals, [hashtable]$Copy, [hashtable]$To, [int]$CopyStep) {
+    # For one name, returns its obstacles, and the original to copy if there is one.
+    $readable = @()
+    $hashes = @()
+    foreach ($item in $Originals) {
+        if ($item.Hash -eq 'unreadable') { New-UnreadableObstacle $item }
+        elseif ($item.Hash -eq 'missing' -and -not $item.Store.MayBeAbsent) {
+            @{ Kind = 'missing'; Subject = $item.Store.Name; Text = "$($item.Store.Name) does not exist. If its packages are elsewhere, copy them." }
+        }
+        elseif ($item.Hash -notin 'missing', 'partial') {
+            $readable += $item
+            if ($hashes -notcontains $item.Hash) { $hashes += $item.Hash }
+        }
+    }
+    if (-not $readable -or "$hashes" -eq $Copy.Hash) { return }
+    if ($Copy.Hash -eq 'unreadable') { return New-UnreadableObstacle $Copy }
+
+    # An original on the node of the new folder need not cross the network.
+    $chosen = $readable[0]
+    foreach ($item in $readable) { if ($item.Store.Node -eq $To.Node) { $chosen = $item } }
+    $name = $chosen.Name
+
+    if ($Copy) {
+        $isUpdate = $hashes.Count -eq 1 -and $readable.Count -eq $Originals.Count -and 'folder' -notin $chosen.Hash, $Copy.Hash
+        if ($isUpdate -and (Get-OwnHash $CopyStep $name) -contains $Copy.Hash) { return $chosen + @{ Replaces = $Copy.Hash } }
+        $places = @($readable | Where-Object { $_.Hash -ne $Copy.Hash }).Store.Name -join ' and '
+        return @{ Kind = 'kept'; Subject = $name; State = "$hashes"; Text = "$name differs: $($To.Path) keeps its version, and not that in $places." }
+    }
+    if ($hashes.Count -gt 1) {
+        $places = $readable.Store.Name -join ', '
+        return @{ Kind = 'conflict'; Subject = $name; Text = "$name differs: $places. Copy the right version over the others, or rename them." }
+    }
+
+    # Windows PowerShell cannot create longer paths (MAX_PATH).
+    $path = "$($To.Path)\$name"
+    $folderLength = if ($chosen.Hash -eq 'folder') { $path.Length } else { $path.LastIndexOf('\') }
+    $excess = [Math]::Max($path.Length - 259, $folderLength - 247)
+    if ($excess -le 0) { return $chosen }
+    @{ Kind = 'too long'; Subject = $name; Text = "The path $path would be too long. Shorten it by $excess characters in $($readable.Store.Name -join ' and ')." }
+}
+
+function New-UnreadableObstacle([hashtable]$Item) {
+    $subject = "$($Item.Path) on $($Item.Store.Node)"
+    if (-not $Item.Name) { return @{ Kind = 'unreachable'; Subject = $subject; Text = Format-Unreadable $Item } }
+    @{ Kind = 'unreadable'; Subject = $subject; Text = "$(Format-Unreadable $Item) Close it, or give your account access to it." }
+}
+
+function Test-Accepted([hashtable]$Obstacle, [int]$CopyStep) {
+    $Progress.Marks["$(Get-CopyKey $CopyStep $Obstacle.Subject) accepted"] -eq "$($Obstacle.Kind) $($Obstacle.State)".Trim()
+}
+
+function Request-Acceptance([hashtable[]]$Obstacles, [int]$CopyStep, [string]$Id, [string]$Task) {
+    # Ends the run with a question, unless -Done answers it. An obstacle that you have accepted is not asked about again.
+    $Run.Details = @($Obstacles | ForEach-Object { "  $($_.Text)" })
+    if (-not $Done -or $Progress.Asked -ne $Id) {
+        $Progress.Marks.asked = $Id
+        Save-Mark -Needed
+        Request-Person $Task
+    }
+    Request-Confirmation $Id $Task
+    foreach ($one in $Obstacles) { $Progress.Marks["$(Get-CopyKey $CopyStep $one.Subject) accepted"] = "$($one.Kind) $($one.State)".Trim() }
+    Save-Mark
+}
+
+function Copy-DueItem([hashtable]$Found, [hashtable]$To, [int]$CopyStep) {
+    # Records the copies first, in case the run is killed. Returns a sentence for each one that failed.
+    foreach ($item in $Found.Due) { $Progress.Marks[(Get-CopyKey $CopyStep $item.Name)] = "$($item.Hash),$($item.Replaces)".TrimEnd(',') }
+    Save-Mark
+
+    $null = Remove-UnchangedItem $To.Node $Found.Partials
+    Send-PackageItem $Found.Due $To
 }
 
 function Copy-Package([hashtable[]]$From, [hashtable]$To) {
-    Remove-PartialCopy $To
-    $present = Get-StoreIndex $To
-    $questions = @($From | Where-Object { -not $_.MayBeAbsent -and -not (Read-Folder $_.Node $_.Path) } |
-            ForEach-Object { "  $($_.Name) does not exist. If its packages are elsewhere, copy them." })
-    $isOpen = $false
-    $missing = foreach ($entry in (Get-StoreIndex $From).GetEnumerator()) {
-        $versions = @($entry.Value + $present[$entry.Key] | Where-Object { $_ })
-        if (@($versions.Hash | Select-Object -Unique).Count -gt 1) {
-            $questions += "  $($entry.Key) differs: $($versions.Store.Name -join ', ')"
-            $isOpen = $isOpen -or -not $present[$entry.Key]
-        }
-        elseif (-not $present[$entry.Key]) { $versions[0] }
+    $copyStep = $Run.Current.Id
+    $found = Compare-Store $From $To $copyStep
+    if ($found.Failure) { throw $found.Failure }
+
+    $Progress.Marks[(Get-CopyKey $copyStep)] = 'recorded'
+    $failures = @(Copy-DueItem $found $To $copyStep)
+    $open = @($found.Obstacles | Where-Object { -not (Test-Accepted $_ $copyStep) })
+    if ($failures) {
+        $Run.Details = @($failures + $open.Text | Where-Object { $_ }) -replace '^', '  '
+        throw "Some files did not arrive in $($To.Name)."
     }
-    $Progress.Marks[(Get-CopyKey)] = 'recorded'
-    foreach ($item in $missing) { $Progress.Marks[(Get-CopyKey $item.Name)] = $item.Hash }
-    Save-Mark
-    foreach ($item in $missing) {
-        if ($item.Hash -eq 'folder') { New-Folder $To.Node "$($To.Path)\$($item.Name)" } else { Send-PackageFile $item $To }
+    Say "          Files copied and verified: $(@($found.Due | Where-Object { $_.Hash -ne 'folder' }).Count)"
+    if (-not $open) { return }
+
+    $otherwise = 'To go on without them, add -Done.'
+    if ($open.Kind -contains 'conflict') {
+        # -Done cannot choose between two versions.
+        $Progress.Asked = $null
+        $otherwise = "Or put the right versions into $($To.Name), and add -Done."
     }
-    Say "          Files copied and verified: $(@($missing | Where-Object { $_ -and $_.Hash -ne 'folder' }).Count)"
-    if (-not $questions) { return }
-    # -Done cannot stand for a file that is not there.
-    if ($isOpen) { $Progress.Asked = $null }
-    $Run.Details = $questions
-    Request-Confirmation (Get-CopyKey) "Put the right version of each of these into $($To.Name). Everything else is copied."
+    Request-Acceptance $open $copyStep (Get-CopyKey $copyStep) "Everything is copied, except these. Correct them. $otherwise"
 }
 
-function Remove-PackageCopy([hashtable[]]$From, [hashtable]$To, [switch]$IsNewFolder) {
-    Remove-PartialCopy $To
-    $originals = Get-StoreIndex $From
-    # Without a record, only a folder that the plan has made can be taken to hold its copies.
-    $isAllOwn = $IsNewFolder -and -not $Progress.Marks[(Get-CopyKey)]
-    $kept = foreach ($item in Get-StoreItem $To | Sort-Object -Property { $_.Name.Length } -Descending) {
-        $isOwn = $isAllOwn -or $Progress.Marks[(Get-CopyKey $item.Name)] -eq $item.Hash
-        $hasOriginal = $originals[$item.Name].Hash -contains $item.Hash
-        $isRemovable = if ($item.Hash -eq 'folder') { $isOwn -or $IsNewFolder } else { $isOwn -and $hasOriginal }
-        if ($isRemovable) {
-            $null = Invoke-OnNode $To.Node {
-                param($Path, $Hash)
-                $ErrorActionPreference = 'Stop'
-                $isUnchanged = if ($Hash -eq 'folder') { -not (Get-ChildItem -LiteralPath $Path -Force) } else { (Get-FileHash -LiteralPath $Path -Algorithm SHA256).Hash -eq $Hash }
-                if ($isUnchanged) { Remove-Item -LiteralPath $Path -Force }
-            } "$($To.Path)\$($item.Name)", $item.Hash
-        }
-        elseif ($item.Hash -ne 'folder' -and ($IsNewFolder -or -not $hasOriginal)) { $item.Name }
-    }
-    $old = $From.Name -join ' and '
-    if ($kept -and $IsNewFolder) {
-        $Run.Details = $kept | Sort-Object | ForEach-Object { "  $_" }
-        Request-Person "These files in $($To.Name) were saved since the copy, or their originals have changed. Copy those that you need to $old. Then move them out of $($To.Path)."
-    }
-    if ($kept) { $Run.Notes += "Only $($To.Path) has these versions, and SSIS no longer serves it: $(Join-Sorted $kept). Copy those that you need to $old." }
-    @($Progress.Marks.Keys) -like "$(Get-CopyKey)*" | ForEach-Object { $Progress.Marks.Remove($_) }
+function Test-Uncopied([hashtable[]]$From, [hashtable]$To) {
+    $found = Compare-Store $From $To
+    [bool]($found.Due.Count -or ($found.Obstacles | Where-Object { $_.Kind -notin 'kept', 'missing' }))
 }

@@ -1,7 +1,10 @@
-//! The contents of packages and other data files. An estate has only the names of its packages.
+//! The bytes of the files on the simulated drives. An estate has only the names of its packages, and the text
+//! of its configuration files.
 
+use base64::prelude::{BASE64_STANDARD, Engine};
 use callboard_sim::model::registry::is_at_or_below;
-use callboard_validator::change::{LiveCluster, Refusal, Setting, Volume};
+use callboard_validator::change::{LiveCluster, Refusal, Setting, TextFile, Value, Volume};
+use callboard_validator::source::text::{Encoding, decode};
 use callboard_validator::survey::paths::canonical;
 use serde_json::{Value as Json, json};
 
@@ -24,6 +27,36 @@ pub(super) fn entries(cluster: &LiveCluster, volume: &Volume) -> Vec<Json> {
         }
     }
     all
+}
+
+/// Returns the bytes with which a configuration file was saved, unless they are its text in plain UTF-8.
+pub(super) fn original_entry(cluster: &LiveCluster, setting: &Setting) -> Option<Json> {
+    let Setting::File(volume, path) = setting else { return None };
+    let bytes = cluster.description().original_bytes(volume, path)?;
+    let is_plain = matches!(cluster.read(setting), Value::File(file) if file.text.as_bytes() == bytes);
+    (!is_plain).then(|| json!({ "Path": path, "Bytes": BASE64_STANDARD.encode(bytes) }))
+}
+
+/// Writes a file from Base64, and gives its text to the simulation, in which SSIS may read it.
+pub(super) fn set_configuration(
+    cluster: &mut LiveCluster,
+    volume: &Volume,
+    path: String,
+    base64: String,
+) -> Result<(), Refusal> {
+    let bytes =
+        BASE64_STANDARD.decode(&base64).map_err(|_| Refusal("the content is not Base64".to_owned()))?;
+    let file = match decode(bytes) {
+        Ok(file) => TextFile {
+            text: file.text,
+            is_utf16: matches!(file.encoding, Encoding::Utf16Le | Encoding::Utf16Be),
+        },
+        // SSIS rejects bytes that are no text, as it rejects an empty file.
+        Err(_) => TextFile { text: String::new(), is_utf16: false },
+    };
+
+    cluster.write(&Setting::File(volume.clone(), path.clone()), &Value::File(file))?;
+    set(cluster, volume, path, Some(base64))
 }
 
 /// Writes a file from Base64, or deletes it.

@@ -100,6 +100,7 @@ fn volume_entries(cluster: &LiveCluster, volume: &Volume) -> Vec<Json> {
     let described = cluster.description();
     let mut all = data_files::entries(cluster, volume);
     for setting in described.file_and_folder_settings(volume) {
+        all.extend(data_files::original_entry(cluster, &setting));
         all.extend(file_system_entries(cluster, &setting));
         if let Setting::File(_, path) = &setting {
             for reader in described.file_readers(volume, path).unwrap_or_default() {
@@ -112,7 +113,7 @@ fn volume_entries(cluster: &LiveCluster, volume: &Volume) -> Vec<Json> {
         let roots = described.text_values(disk, Key::Volumes);
         let folders =
             roots.iter().map(|root| root.trim_end_matches('\\')).filter(|root| root.contains(":\\"));
-        all.extend(folders.map(|root| json!({ "Path": root })));
+        all.extend(folders.map(|root| json!({ "Path": root, "IsMountPoint": true })));
     }
     all
 }
@@ -257,12 +258,18 @@ pub(super) fn execute_machine_request(
             (Setting::Folder(volume, path), Value::None)
         }
         "write-data" => return data_files::set(cluster, &volume?, path, Some(text)),
+        "write-configuration" => return data_files::set_configuration(cluster, &volume?, path, text),
         "delete-data" => return data_files::set(cluster, &volume?, path, None),
+        // The state files of versions before 0.2.5 have this request.
         "write-file" => (
             Setting::File(volume?, path),
             Value::File(TextFile { text, is_utf16: request.0["utf16"] == true }),
         ),
-        "delete-file" => (Setting::File(volume?, path), Value::None),
+        "delete-file" => {
+            let volume = volume?;
+            data_files::set(cluster, &volume, path.clone(), None)?;
+            (Setting::File(volume, path), Value::None)
+        }
         "rights" => (
             Setting::Rights { volume: volume?, path, account: normalize_account(&name) },
             Value::Text(format_icacls_rights(&request.string_list_field("rights"))),

@@ -50,7 +50,7 @@ function Set-Layout([string] $Options, [string] $Asks, [scriptblock] $Work = {},
 # The name and hash of each package or partial copy on the nodes: in the old folders, or else anywhere but there.
 function Get-PackageHash([switch] $Old) {
     Invoke-Command (Get-ClusterNode).Name {
-        'C:\', 'D:\', 'E:\', 'P:\' | Where-Object { Test-Path $_ } | ForEach-Object { Get-ChildItem $_ -Recurse -File -Filter *.dtsx* } |
+        'C:\', 'D:\', 'E:\', 'P:\' | Where-Object { Test-Path $_ } | ForEach-Object { Get-ChildItem $_ -Recurse -File } | Where-Object Name -match '\.(dtsx|tmp)$' |
             ForEach-Object { "$($_.FullName) $((Get-FileHash -LiteralPath $_.FullName).Hash)" }
     } | Where-Object { ($_ -match '^D:|Program Files') -eq [bool]$Old }
 }
@@ -111,7 +111,11 @@ function Test-Copy([string] $Options) {
     Invoke-Command ERPDB01 { Move-Item 'E:\Packages\Load.dtsx', 'E:\Packages\Night\New.dtsx' 'D:\ETL' -Force }
     Invoke-Apply 0 '^UNDONE' -Undo
 
-    # Now the nodes have different packages of one name.
+    # Now the nodes have different packages of one name: first before the run, then after SSIS has stopped.
+    Invoke-Apply 3 'Load\.dtsx differs'
+    Set-Content 'D:\ETL\Load.dtsx' 'edited'
+    ./apply.ps1 -Json -StopBefore ((Get-Plan).steps | Where-Object title -like 'Copy *')[0].id
+    Set-Content 'D:\ETL\Load.dtsx' 'edited again'
     Invoke-Apply 3010 'Load\.dtsx differs'
     Invoke-Apply 3010 'Load\.dtsx differs' -Done
     Invoke-Command ERPDB01 { Set-Content 'E:\Packages\Load.dtsx' 'merged' }

@@ -134,7 +134,10 @@ pub struct ClusterDescription {
     /// The content of each file on a node or disk, by the generated file name that the estate refers to it
     /// by.
     pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
+    /// The bytes from which each of the `file_contents` was decoded, for the drives of the mock cluster.
+    pub(super) file_bytes: BTreeMap<String, Arc<[u8]>>,
     pub(super) has_earlier_defaults: bool,
+    pub(super) has_earlier_store_moves: bool,
     pub(super) takes_unread_as_absent: bool,
     pub(super) forbids_shortcuts: bool,
 }
@@ -150,9 +153,12 @@ impl ClusterDescription {
         normalize_table("", &mut tree, &mut Vec::new());
         let mut description = ClusterDescription::default();
         let mut top = tree_to_json(&tree, Some(TableKind::Estate), &mut |file| {
-            let file = decode(files.read_named(&resolve(name, file)).ok()?).ok()?;
+            let bytes = files.read_named(&resolve(name, file)).ok()?;
+            let file = decode(bytes.clone()).ok()?;
             let is_utf16 = matches!(file.encoding, Encoding::Utf16Le | Encoding::Utf16Be);
-            Some(description.store_file(TextFile { text: file.text, is_utf16 }))
+            let content = description.store_file(TextFile { text: file.text, is_utf16 });
+            description.file_bytes.insert(text_or_empty(&content).to_owned(), bytes.into());
+            Some(content)
         });
         canonicalize_object_names(&mut top, &survey);
 

@@ -34,6 +34,12 @@ impl LiveCluster {
                 entry[Key::FilePath] = json!(relettered(entry[Key::FilePath].as_str().unwrap_or_default()));
             }
         }
+
+        let files = &mut next.metadata_mut(Kind::Resource, &disk).unsimulated_state.data_files;
+        for (path, file) in std::mem::take(files) {
+            let file = file.map(|[path, bytes]| [relettered(&path), bytes]);
+            files.insert(paths::canonical(&relettered(&path)), file);
+        }
         self.commit_description(next)
     }
 }

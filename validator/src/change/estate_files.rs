@@ -103,7 +103,9 @@ impl ClusterDescription {
             registries,
             checkpoints,
             file_contents,
+            file_bytes: _,
             has_earlier_defaults: _,
+            has_earlier_store_moves: _,
             takes_unread_as_absent: _,
             forbids_shortcuts: _,
         } = self;
@@ -317,8 +319,10 @@ impl EstateWriter<'_> {
     fn add_text_file(&mut self, file: &TextFile) -> Json {
         let mut text = file.text.clone();
         // The file is written as UTF-8 or UTF-16, so its XML declaration must not name a code page.
-        if let Some(name) = declared_encoding_span(&text)
-            .filter(|name| !text.is_ascii() && !text[name.clone()].starts_with(['u', 'U']))
+        // `Read-TextFile` in the change script follows the same rule.
+        let is_unicode = |name: &str| name.starts_with(['u', 'U']) && !name.eq_ignore_ascii_case("us-ascii");
+        if let Some(name) =
+            declared_encoding_span(&text).filter(|name| !text.is_ascii() && !is_unicode(&text[name.clone()]))
         {
             text.replace_range(name, "utf-8");
         }

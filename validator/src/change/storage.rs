@@ -157,6 +157,14 @@ impl ClusterDescription {
         table[Key::FileFrom] = content;
     }
 
+    /// Returns the bytes of a configuration file, if it has a content that was read from disk or from an export.
+    #[doc(hidden)]
+    pub fn original_bytes(&self, volume: &Volume, path: &str) -> Option<&[u8]> {
+        let files = self.file_or_folder_entries(volume, volume.estate_key_for_files());
+        let content = files.iter().find(|file| entry_has_path(file, path))?[Key::FileFrom].as_str()?;
+        self.file_bytes.get(content).map(|bytes| &**bytes)
+    }
+
     /// Returns the only accounts that may read a configuration file; `None` if everybody may.
     #[doc(hidden)]
     pub fn file_readers(&self, volume: &Volume, path: &str) -> Option<Vec<String>> {

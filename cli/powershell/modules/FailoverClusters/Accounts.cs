@@ -18,6 +18,7 @@ public static class Accounts
     internal static string SidOf(string account)
     {
         if (Regex.IsMatch(account, @"^S-1-[\d-]+$")) return account;
+        if (Paths.Same(account, @"NT AUTHORITY\INTERACTIVE")) return "S-1-5-4";
         if (Paths.Same(account, @"NT AUTHORITY\SYSTEM")) return "S-1-5-18";
         if (Paths.Same(account, @"NT AUTHORITY\LocalService")) return "S-1-5-19";
         if (Paths.Same(account, @"NT AUTHORITY\NetworkService")) return "S-1-5-20";

@@ -5,14 +5,17 @@ if ($PSVersionTable.PSEdition -ne 'Core' -or $IsWindows) {
 if ($PSVersionTable.PSVersion -lt '7.4') { throw 'The simulated cluster needs PowerShell 7.4 or later.' }
 
 $sources = [string[]] ([IO.Directory]::GetFiles($PSScriptRoot, '*.cs') | Sort-Object)
-$text = "$($PSVersionTable.PSVersion)$(foreach ($source in $sources) { [IO.File]::ReadAllText($source) })"
+$text = "$($PSVersionTable.PSVersion)$(foreach ($source in $sources + "$PSScriptRoot/Forwarders.ps1") { [IO.File]::ReadAllText($source) })"
 $stamp = [Convert]::ToHexString([Security.Cryptography.SHA256]::HashData([Text.Encoding]::UTF8.GetBytes($text)), 0, 8)
 # Not the folder for temporary files, where another user could put code.
 $cache = [IO.Path]::Combine(($env:XDG_CACHE_HOME ?? "$HOME/.cache"), 'callboard')
 $assembly = "$cache/FailoverClusters-$stamp.dll"
 if (-not [IO.File]::Exists($assembly)) {
     $null = [IO.Directory]::CreateDirectory($cache)
-    Add-Type -LiteralPath $sources -OutputAssembly "$assembly.$PID" -OutputType Library -ErrorAction Stop
+    $forwarders = "$assembly.$PID.cs"
+    [IO.File]::WriteAllLines($forwarders, [string[]] (& "$PSScriptRoot/Forwarders.ps1"))
+    try { Add-Type -LiteralPath ($sources + $forwarders) -OutputAssembly "$assembly.$PID" -OutputType Library -ErrorAction Stop }
+    finally { [IO.File]::Delete($forwarders) }
     [IO.File]::Move("$assembly.$PID", $assembly, $true)
 }
 $assembly

@@ -61,6 +61,8 @@ internal static class Wmi
             case "win32_processor":
                 return new[] { Make(space, "Win32_Processor", null, "DeviceID", "CPU0", "Name", "CPU0", "NumberOfCores", 1u,
                     "LoadPercentage", (ushort)0) };
+            case "win32_volume":
+                return NodeDisk.Local.Volumes.Select(root => Make(space, "Win32_Volume", null, "Name", $@"{root}\", "FreeSpace", (ulong)NodeDisk.FreeBytes));
             case "win32_service":
                 return NodeService.All().Select(s => Make(space, "Win32_Service", null, "Name", s.Name, "DisplayName", s.DisplayName,
                     "State", s.Status.ToString(), "Started", s.Status == ServiceStatus.Running, "StartMode", s.StartType == ServiceStart.Automatic ? "Auto" : s.StartType.ToString(),

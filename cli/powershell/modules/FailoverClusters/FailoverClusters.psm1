@@ -30,6 +30,7 @@ $ExecutionContext.SessionState.Module.OnRemove = { $Session::Close() }
 [Microsoft.FailoverClusters.PowerShell.TypeNames]::Replace()
 Import-Module "$PSScriptRoot/../CimCmdlets" -Global
 . "$PSScriptRoot/Node.ps1"
+. "$PSScriptRoot/Remoting.ps1"
 
 # Linux lacks these aliases of Windows PowerShell; without them `Get-ClusterGroup | sort Name` calls the program sort.
 $aliases = @{ sort = 'Sort-Object'; compare = 'Compare-Object'; diff = 'Compare-Object'; tee = 'Tee-Object'; sleep = 'Start-Sleep'; cat = 'Get-Content'; ls = 'Get-ChildItem'; cp = 'Copy-Item'; mv = 'Move-Item'; rm = 'Remove-Item'; rmdir = 'Remove-Item'

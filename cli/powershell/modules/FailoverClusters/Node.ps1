@@ -1,66 +1,8 @@
 # Commands that would reach the real computer or its network. A function comes before the cmdlet of its name.
 
-function Invoke-Command {
-    # With -ComputerName the block runs here, as if on that node.
-    [CmdletBinding(DefaultParameterSetName = 'Here')]
-    param(
-        [Parameter(Position = 0, Mandatory, ParameterSetName = 'There')] [Alias('Cn')] [string[]] $ComputerName,
-        [Parameter(Position = 0, Mandatory, ParameterSetName = 'Here')] [Parameter(Position = 1, ParameterSetName = 'There')] [scriptblock] $ScriptBlock,
-        [Parameter(ParameterSetName = 'There')] [string] $FilePath,
-        [Alias('Args')] [object[]] $ArgumentList = @(),
-        [Parameter(ValueFromPipeline, ParameterSetName = 'Here')] $InputObject,
-        [Parameter(ParameterSetName = 'Here')] [switch] $NoNewScope,
-        [Parameter(ParameterSetName = 'There')] $Credential,
-        [Parameter(ParameterSetName = 'There')] $Authentication,
-        [Parameter(ParameterSetName = 'There')] [switch] $HideComputerName
-    )
-    if ($PSCmdlet.ParameterSetName -eq 'Here') { return Microsoft.PowerShell.Core\Invoke-Command @PSBoundParameters }
-    if (-not $PSBoundParameters.ContainsKey('ErrorAction')) { $ErrorActionPreference = $PSCmdlet.GetVariableValue('ErrorActionPreference') }
-    if ($FilePath) { $ScriptBlock = [scriptblock]::Create((Get-Content -Raw -LiteralPath $FilePath -ErrorAction Stop)) }
-    if (-not $ScriptBlock) { throw 'Invoke-Command needs -ScriptBlock or -FilePath.' }
-    $block = Get-RemoteBlock $ScriptBlock $PSCmdlet
-    $here = $Session::Node
-    foreach ($computer in $ComputerName) {
-        $node = $Machine::Answering($computer)
-        if (-not $node) {
-            $silence = [Management.Automation.Remoting.PSRemotingTransportException]::new("Connecting to remote server $computer failed.")
-            $PSCmdlet.WriteError([Management.Automation.ErrorRecord]::new($silence, 'PSSessionStateBroken', 'OpenError', $computer))
-            continue
-        }
-        # The rest of the caller's pipeline runs on the caller's node, so all is collected first.
-        $arguments = @($ArgumentList | ForEach-Object { , (Copy-Serialized $_) })
-        $results = try {
-            $Session::Node = $node
-            & $block @arguments 2>&1 | ForEach-Object { if ($_ -is [Management.Automation.ErrorRecord]) { $_ } else { , (Copy-Serialized $_) } }
-        }
-        finally { $Session::Node = $here }
-        foreach ($result in $results) {
-            if ($result -is [Management.Automation.ErrorRecord]) { $PSCmdlet.WriteError($result) } else { $PSCmdlet.WriteObject($result) }
-        }
-    }
-}
-
-function Copy-Serialized($Value) {
-    # What crosses to another computer keeps its properties, but loses its methods and its link to the original.
-    if ($null -eq $Value -or $Value -is [string] -or $Value.GetType().IsPrimitive) { return $Value }
-    , [Management.Automation.PSSerializer]::Deserialize([Management.Automation.PSSerializer]::Serialize($Value, 1))
-}
-
-function Get-RemoteBlock([scriptblock] $Block, $Caller) {
-    # As on another computer, it has of the caller's variables only those with $using:.
-    $scope = [psmoduleinfo]::new($true)
-    $scope.SessionState.PSVariable.Set('WhatIfPreference', $false)
-    $scope.SessionState.PSVariable.Set('ErrorActionPreference', 'Continue')
-    $text = $Block.Ast.Extent.Text
-    $usings = @($Block.Ast.FindAll({ $args[0] -is [Management.Automation.Language.UsingExpressionAst] }, $true))
-    [array]::Reverse($usings)
-    foreach ($using in $usings) {
-        $name = [Management.Automation.Language.UsingExpressionAst]::ExtractUsingVariable($using).VariablePath.UserPath
-        $scope.SessionState.PSVariable.Set($name, (Copy-Serialized $Caller.GetVariableValue($name)))
-        $text = ([regex]'(?i)using:').Replace($text, '', 1, $using.Extent.StartOffset - $Block.Ast.Extent.StartOffset)
-    }
-    if (-not $usings) { $text = "$Block" } elseif ($Block.Ast.Parent) { $text = $text.Substring(1, $text.Length - 2) }
-    $scope.NewBoundScriptBlock([scriptblock]::Create($text))
+function Get-CallerPreference($Caller) {
+    # A cmdlet obeys the $ErrorActionPreference of its caller, but a function of a module does not see it.
+    $Caller.MyInvocation.BoundParameters['ErrorAction'] ?? $Caller.GetVariableValue('ErrorActionPreference')
 }
 
 function Start-Sleep {
@@ -87,6 +29,7 @@ function Get-Date {
 
 function Get-Process {
     [CmdletBinding()] param([Parameter(Position = 0)] [Alias('ProcessName')] [string[]] $Name = '*', [int[]] $Id)
+    $ErrorActionPreference = Get-CallerPreference $PSCmdlet
     # A script may look at itself.
     if ("$Id" -eq $PID) { return Microsoft.PowerShell.Management\Get-Process -Id $PID }
     foreach ($wanted in $(if ($Id) { $Id } else { $Name })) {
@@ -123,6 +66,7 @@ function Stop-Computer {
 
 function Test-Connection {
     [CmdletBinding()] param([Parameter(Position = 0, Mandatory)] [Alias('TargetName')] [string[]] $ComputerName, [int] $Count, [switch] $Quiet)
+    $ErrorActionPreference = Get-CallerPreference $PSCmdlet
     foreach ($computer in $ComputerName) {
         $answers = [bool] $Machine::Answering($computer)
         if ($Quiet) { $answers }
@@ -143,7 +87,10 @@ function Select-Xml {
     $files = @($args | Where-Object { $_ -is [string] -and $_ -match '^[C-Z]:\\' })
     if ($files) {
         $rest = @($args | Where-Object { $_ -isnot [string] -or $_ -notmatch '^([C-Z]:\\|-(Literal)?Path:?$)' })
-        Get-Content -Raw -Path $files | Microsoft.PowerShell.Utility\Select-Xml @rest
+        foreach ($file in $args -match '^-LiteralPath' ? (Get-Item -LiteralPath $files) : (Get-Item -Path $files)) {
+            $scratch = [Microsoft.FailoverClusters.PowerShell.ScratchFile]::Of($file.FullName)
+            try { Microsoft.PowerShell.Utility\Select-Xml -LiteralPath $scratch.Path @rest } finally { $scratch.Dispose() }
+        }
     }
     elseif ($MyInvocation.ExpectingInput) { $input | Microsoft.PowerShell.Utility\Select-Xml @args }
     else { Microsoft.PowerShell.Utility\Select-Xml @args }
@@ -157,10 +104,12 @@ function Get-FileHash {
         [Parameter(Position = 1)] [string] $Algorithm = 'SHA256', [IO.Stream] $InputStream
     )
     process {
+        $ErrorActionPreference = Get-CallerPreference $PSCmdlet
         $files = @($Path; $LiteralPath) -match '^[C-Z]:[\\/]'
         if (-not $files) { return Microsoft.PowerShell.Utility\Get-FileHash @PSBoundParameters }
         foreach ($file in $LiteralPath ? $files : (Get-Item -Path $files).FullName) {
-            $bytes = [IO.MemoryStream]::new([Microsoft.FailoverClusters.PowerShell.DriveProvider]::BytesOf($file))
+            try { $bytes = [IO.MemoryStream]::new([Microsoft.FailoverClusters.PowerShell.DriveProvider]::BytesOf($file)) }
+            catch { Write-Error -Exception $_.Exception.GetBaseException() -ErrorId FileReadError -Category ReadError; continue }
             $hash = Microsoft.PowerShell.Utility\Get-FileHash -InputStream $bytes -Algorithm $Algorithm
             $hash.Path = $file
             $hash

@@ -32,6 +32,7 @@ public abstract class NodeProvider : NavigationCmdletProvider
     {
         try { action(); }
         catch (Refusal refusal) { WriteError(new ErrorRecord(new IOException(refusal.Message), refusal.Id, refusal.Category, path)); }
+        catch (IOException failure) { WriteError(new ErrorRecord(failure, "IOError", ErrorCategory.WriteError, path)); }
     }
 
     protected void Change(string path, Action action)

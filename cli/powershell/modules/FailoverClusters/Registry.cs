@@ -12,7 +12,7 @@ using Microsoft.Win32;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// One key, with the members of Microsoft.Win32.RegistryKey that scripts use.
-public class RegistryItem(string node, string path)
+public class RegistryItem(string node, string path, bool isWritable = true)
 {
     internal const string Hive = "HKEY_LOCAL_MACHINE";
     private const string Version = @"SOFTWARE\Microsoft\Windows NT\CurrentVersion";
@@ -32,7 +32,9 @@ public class RegistryItem(string node, string path)
 
     internal bool Exists => Keys.Any(key => Paths.IsAtOrBelow(key, path));
     internal void Ask(string verb, string name = null, RegistryValueKind type = 0, string text = null) =>
-        Machine.On<Fields>([node], () => [Session.Ask(verb, new { key = path, name, type, text })]);
+        Machine.On<Fields>([node], () => isWritable
+            ? [Session.Ask(verb, new { key = path, name, type, text })]
+            : throw new UnauthorizedAccessException("Cannot write to the registry key."));
 
     public string Name => $@"{Hive}\{path}".TrimEnd('\\');
     public string[] Property => GetValueNames().Select(name => name == "" ? "(default)" : name).ToArray();
@@ -41,7 +43,7 @@ public class RegistryItem(string node, string path)
     public string[] GetSubKeyNames() => Paths.Children(Keys, path);
     public string[] GetValueNames() => Entries.Select(one => one.Text("Name")).ToArray();
     public RegistryValueKind GetValueKind(string name) => Enum.Parse<RegistryValueKind>(Entry(name).Text("Type"));
-    public RegistryItem OpenSubKey(string name, bool writable = false) => new RegistryItem(node, $@"{path}\{name}".Trim('\\')) is { Exists: true } key ? key : null;
+    public RegistryItem OpenSubKey(string name, bool writable = false) => new RegistryItem(node, $@"{path}\{name}".Trim('\\'), writable) is { Exists: true } key ? key : null;
     public override string ToString() => Name;
 
     public object GetValue(string name, object missing = null, RegistryValueOptions options = 0) => Entry(name)?.Text("Text") is not string text ? missing : GetValueKind(name) switch
@@ -98,7 +100,7 @@ public class RegistryProvider : NodeProvider, IDynamicPropertyCmdletProvider
 
     protected override bool ItemExists(string path) => Key(path).Exists;
     protected override bool IsItemContainer(string path) => ItemExists(path);
-    protected override object Item(string path) => Existing(path);
+    protected override object Item(string path) => Existing(path).OpenSubKey("");
     protected override string[] Children(string path) => Key(path).GetSubKeyNames();
 
     protected override void NewItem(string path, string type, object value) => Change(path, () =>
@@ -109,7 +111,7 @@ public class RegistryProvider : NodeProvider, IDynamicPropertyCmdletProvider
         if (ItemExists(path)) Key(path).Ask("delete-key");
         Key(path).Ask("create-key");
         if (value != null) Key(path).SetValue("", value);
-        GetItem(path);
+        WriteItemObject(Key(path), path, true);
     });
 
     protected override void RemoveItem(string path, bool recurse) => Change(path, () => Existing(path).Ask("delete-key"));
@@ -136,7 +138,9 @@ public class RegistryProvider : NodeProvider, IDynamicPropertyCmdletProvider
     {
         if (Existing(path).GetValue(Stored(name)) != null && !Force) throw new Refusal("The property already exists.", "System.IO.IOException", ErrorCategory.ResourceExists);
         Key(path).SetValue(Stored(name), value, string.IsNullOrEmpty(type) ? RegistryValueKind.Unknown : Enum.Parse<RegistryValueKind>(type, true));
-        GetProperty(path, [WildcardPattern.Escape(name)]);
+        var written = new PSObject();
+        written.Properties.Add(new PSNoteProperty(name, Key(path).GetValue(Stored(name))));
+        WritePropertyObject(written, path);
     });
 
     public void ClearProperty(string path, Collection<string> names) => Change(path, () => names.ToList().ForEach(name => Existing(path).SetValue(Stored(name), "")));

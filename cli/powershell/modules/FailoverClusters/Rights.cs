@@ -26,7 +26,7 @@ public static class Rights
     };
 
     private static IEnumerable<Fields> Grants(string path) =>
-        DriveProvider.Exists(path) ? DriveProvider.At(path).Where(one => one.ContainsKey("Account")) : throw NodeProvider.NotFound(path);
+        NodeDisk.Local.Exists(path) ? NodeDisk.Local.At(path).Where(one => one.ContainsKey("Account")) : throw NodeProvider.NotFound(path);
 
     /// Those of the folder, then those that it inherits from each folder above it.
     private static IEnumerable<(Fields Grant, bool IsInherited)> Entries(string path)

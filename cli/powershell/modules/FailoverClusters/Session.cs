@@ -12,6 +12,8 @@ public static class Session
 {
     /// Reading asks no more often than this: one Get-Item looks at the registry 25 times.
     private static readonly TimeSpan Freshness = TimeSpan.FromMilliseconds(50);
+    /// By default, each + of Base64 takes six characters, and a file could outgrow a request.
+    private static readonly JsonSerializerOptions Compact = new(JsonSerializerOptions.Default) { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
     private static readonly Stopwatch sinceAnswer = new();
     private static readonly object line = new();
     private static Process server;
@@ -37,11 +39,12 @@ public static class Session
         var start = new ProcessStartInfo(program, arguments)
         {
             WorkingDirectory = folder, RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true,
-            StandardOutputEncoding = System.Text.Encoding.UTF8,
+            StandardOutputEncoding = System.Text.Encoding.UTF8, StandardInputEncoding = new System.Text.UTF8Encoding(false),
         };
         server = Process.Start(start);
         complaints = server.StandardError.ReadToEndAsync();
         Mirror.Clear();
+        NodeStream.ForgetAll();
         sinceAnswer.Reset();
         began = DateTime.Now.AddMilliseconds(-Ask("sync").Number("clock"));
         if (string.IsNullOrEmpty(Node)) Node = Mirror.Nodes.OrderBy(node => node.State == ClusterNodeState.Down).First().Name;
@@ -76,7 +79,7 @@ public static class Session
             request["catch_up"] = Environment.GetEnvironmentVariable("CALLBOARD_CATCH_UP") ?? "";
             request["delay"] = Environment.GetEnvironmentVariable("CALLBOARD_SQL_DELAY") ?? "";
             if (Environment.GetEnvironmentVariable("CALLBOARD_SQL_FAULTS") is string faults) request["faults"] = faults;
-            using var document = JsonDocument.Parse(Exchange(request.ToJsonString()));
+            using var document = JsonDocument.Parse(Exchange(request.ToJsonString(Compact)));
             var answer = (Fields)Read(document.RootElement);
             sinceAnswer.Restart();
             if (answer.ContainsKey("clock")) lastClock = answer.Number("clock");

@@ -1,4 +1,4 @@
-// Gives scripts the module's classes in place of those of .NET that would reach a real domain or server.
+// Gives scripts the module's classes in place of those of .NET that would reach a real domain, server or disk.
 using System;
 using System.Collections;
 using System.Management.Automation;
@@ -20,6 +20,7 @@ public static class TypeNames
         var table = Table("TypeAccelerators", "builtinTypeAccelerators");
         void Add(string space, params Type[] types) => Array.ForEach(types, type => table[$"{space}.{type.Name}"] = table[$"System.{space}.{type.Name}"] = type);
         Add("Security.Principal", typeof(NTAccount), typeof(SecurityIdentifier));
+        Add("IO", typeof(NodeIO.File), typeof(NodeIO.Directory), typeof(NodeIO.DriveInfo));
         Add("DirectoryServices", typeof(DirectorySearcher));
         Add("Data.SqlClient", SqlClient);
         foreach (var type in SqlClient) table[$"Microsoft.Data.SqlClient.{type.Name}"] = table[type.Name] = type;

@@ -371,6 +371,10 @@ pub(crate) struct PlanInputsV1 {
     /// were approved without it keep their steps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) copies_packages: bool,
+    /// Whether the packages are also copied from passive nodes, and from a folder that has another display name
+    /// on another node. Plans that were approved without it keep their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) copies_from_all_nodes: bool,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ssis: Option<SsisChangeV1>,

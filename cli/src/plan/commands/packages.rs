@@ -49,7 +49,7 @@ pub(in crate::plan) fn describe_scripted(moved: &StoreMove, is_undo: bool, plan:
     let does = if is_undo {
         "deletes its unchanged copies, and names the rest"
     } else {
-        "copies each file, and compares its hash"
+        "copies each file, and compares its hash. Permissions on subfolders and files are not copied"
     };
     format!("The script {does}. Without it: {}", instruction(moved, is_undo, plan))
 }

@@ -6,6 +6,7 @@ pub(crate) mod folds;
 mod groups;
 mod objectives;
 mod origin;
+mod package_checks;
 mod packages;
 mod procedure;
 mod purpose;
@@ -67,7 +68,7 @@ impl PlanV1 {
         let cluster =
             |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
         let mut steps = steps::steps_to_json(plan, &origin, &objectives);
-        packages::add_checks(&mut steps, plan);
+        package_checks::add_to_steps(&mut steps, plan);
         let sql = sql::sql_to_json(plan, &steps);
         let reads_sql = sql.as_ref().is_some_and(|sql| !sql.instances.is_empty());
         let gate = &plan.safety_gate;
@@ -115,7 +116,10 @@ impl PlanV1 {
                     _ => None,
                 })
                 .collect(),
-            needs: facts::preconditions(plan, &origin),
+            needs: facts::preconditions(plan, &origin)
+                .into_iter()
+                .chain(package_checks::at_start(plan))
+                .collect(),
             sql,
             safeguards: safeguards::on_demand(Arc::clone(plan), reads_sql),
             purpose: purpose::describe(plan, &origin),

@@ -82,6 +82,7 @@ impl PlanInputsV1 {
             scenarios: Vec::new(),
             keeps_unread: false,
             copies_packages: false,
+            copies_from_all_nodes: false,
             makes_repairs: false,
             ssis: None,
             decisions: DecisionsV1::default(),
@@ -98,6 +99,7 @@ impl PlanInputsV1 {
             has_defaults_of_2022: true,
             keeps_unread: true,
             copies_packages: desired.has_ssis(),
+            copies_from_all_nodes: desired.has_ssis(),
             ..PlanInputsV1::for_patch_night(&current.without_unneeded_secrets(desired))
         }
     }
@@ -131,6 +133,7 @@ impl PlanInputsV1 {
     fn describe(&self, estate: &EmbeddedEstateV1) -> Result<ClusterDescription, Refusal> {
         let description = estate
             .to_cluster_description()?
+            .with_earlier_store_moves(!self.copies_from_all_nodes)
             .with_unread_as_absent(self.desired.is_some() && !self.keeps_unread);
         let is_earlier = self.desired.is_some() && !self.has_defaults_of_2022;
         Ok(if is_earlier { description.with_earlier_defaults() } else { description })

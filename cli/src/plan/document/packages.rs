@@ -1,54 +1,14 @@
-//! What any plan that stops or moves SSIS asks of other people, and its check that the packages have arrived.
+//! What any plan that stops or moves SSIS asks of other people.
 
 use callboard_sim::model::resource::ResourceKind;
-use callboard_validator::change::{LiveCluster, Setting, Value};
+use callboard_validator::change::LiveCluster;
 use callboard_validator::words::names::same_name;
 
 use super::{join_with_and, procedure};
-use crate::json::plan::{ScriptConditionV1, SimulatedPlanStepV1};
-use crate::plan::commands::packages::call_with_folders;
 use crate::plan::planner::Plan;
 use crate::plan::planner::differences::packages::describe_sources;
 use crate::plan::planner::step::SettingChange;
 use crate::text::phrases::singular_or_plural;
-
-/// Keeps the script from going on with an empty folder, whatever a person has confirmed.
-pub(super) fn add_checks(steps: &mut [SimulatedPlanStepV1], plan: &Plan) {
-    let steps_with = |fits: &dyn Fn(&SettingChange) -> bool| {
-        Vec::from_iter((0..plan.steps.len()).filter(|at| plan.steps[*at].step.changes.iter().any(fits)))
-    };
-    for moved in &plan.store_moves {
-        let Some(read) = call_with_folders("Read-Arrival", moved, plan) else { continue };
-        let check = || {
-            ScriptConditionV1::new(
-                format!("Packages in {}", moved.to),
-                "copied".to_owned(),
-                read.clone(),
-                None,
-            )
-        };
-        for at in steps_with(
-            &|change| matches!(&change.setting, Setting::PackagesCopied(own) if own.to == moved.to && !own.is_scripted),
-        ) {
-            steps[at].results.push(check());
-        }
-        for at in steps_with(&starts_ssis) {
-            steps[at].requires.push(check());
-        }
-    }
-}
-
-fn starts_ssis(change: &SettingChange) -> bool {
-    let after = &change.cluster_after;
-    match &change.setting {
-        Setting::State(name) => change.to == Value::ONLINE && procedure::is_ssis(after, name),
-        Setting::Service { node, service } => {
-            change.to == Value::RUNNING
-                && after.service(node, service).is_ok_and(|id| after.estate().is_ssis(id))
-        }
-        _ => false,
-    }
-}
 
 pub(super) fn preparations(plan: &Plan) -> Vec<String> {
     if plan.steps.is_empty()
@@ -123,6 +83,12 @@ fn lost_rights(plan: &Plan) -> Option<String> {
         if moved.has_unread_rights(before) {
             clauses.push(format!("the permissions of {} are not all known", describe_sources(moved)));
         }
+    }
+
+    let mut old_folders = plan.store_moves.iter().flat_map(|moved| &moved.from);
+    if old_folders.any(|old| old.volume.as_ref().is_none_or(|on| !before.is_without_packages(on, &old.path)))
+    {
+        clauses.push("permissions on subfolders and files are not copied".to_owned());
     }
     (!clauses.is_empty())
         .then(|| format!("Check who must keep access to the packages: {}.", clauses.join("; ")))

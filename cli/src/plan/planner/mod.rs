@@ -110,6 +110,8 @@ pub(crate) struct Plan {
     pub(crate) missing_copies: Vec<String>,
     /// The package folders that SSIS gets in place of others.
     pub(crate) store_moves: Vec<StoreMove>,
+    /// The old package folders that a stored plan of an earlier version has overlooked.
+    pub(crate) omitted_store_moves: Vec<StoreMove>,
     pub(crate) safety_gate: SafetyGate,
     pub(crate) kind: PlanKind,
     /// Whether each change cures a fault, which somebody may cure by hand first.
@@ -226,6 +228,7 @@ pub(crate) fn build_plan(
         overwritten_registry_edits: order.overwritten_edits,
         missing_copies: differences.missing_copies(),
         store_moves: differences.current.store_moves(&differences.desired),
+        omitted_store_moves: differences.current.omitted_store_moves(&differences.desired),
         manual_preparations: differences.manual_preparations,
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,

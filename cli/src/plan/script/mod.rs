@@ -48,7 +48,10 @@ const SAFEGUARD_FUNCTIONS: &str = include_str!("../../../powershell/apply/safegu
 const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.ps1");
 /// Groups of functions that any plan may call. A script has a group only if it calls one of its functions.
 const OPTIONAL_FUNCTIONS: &[&str] = &[
+    include_str!("../../../powershell/apply/package-checks.ps1"),
+    include_str!("../../../powershell/apply/package-rollback.ps1"),
     include_str!("../../../powershell/apply/package-copy.ps1"),
+    include_str!("../../../powershell/apply/package-transfer.ps1"),
     include_str!("../../../powershell/apply/package-folders.ps1"),
     include_str!("../../../powershell/apply/replica-faults.ps1"),
     include_str!("../../../powershell/apply/instance-faults.ps1"),
@@ -57,6 +60,7 @@ const OPTIONAL_FUNCTIONS: &[&str] = &[
     include_str!("../../../powershell/apply/stages.ps1"),
     include_str!("../../../powershell/apply/by-hand.ps1"),
     include_str!("../../../powershell/apply/files.ps1"),
+    include_str!("../../../powershell/apply/rights.ps1"),
     include_str!("../../../powershell/apply/registry.ps1"),
     include_str!("../../../powershell/apply/releases.ps1"),
     include_str!("../../../powershell/apply/services.ps1"),

@@ -20,6 +20,7 @@ mod plan_replicas;
 mod printed_commands;
 mod printed_sql;
 mod real_backend;
+mod real_files;
 mod round_trips;
 mod safeguards;
 mod scenario_laws;

@@ -3,6 +3,7 @@
 mod choice;
 pub mod configuration;
 mod files;
+mod moves;
 mod resources;
 mod rights;
 pub mod stores;

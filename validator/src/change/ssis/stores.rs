@@ -1,14 +1,15 @@
-//! Finds the package stores that a change moves.
+//! Finds the package stores that SSIS serves.
 
 use std::fmt;
 
-use callboard_sim::model::ids::{NodeId, ServiceId};
+use callboard_sim::model::ids::{NodeId, ResourceId, ServiceId};
 use callboard_sim::model::service::ServiceKind;
 use callboard_sim::model::ssis::{FolderStore, TopLevelFolder};
 use callboard_sim::model::storage::{self, StoreKind};
 use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion, ssis_versions_of_service};
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_sim::ssis::config_if_started_now;
+use callboard_sim::world::{LoadedSsisConfig, SsisConfigOrigin};
 
 use crate::change::object::{list_items, text_or_empty};
 use crate::change::{ClusterDescription, Key, Kind, LiveCluster, Setting, Volume, parent_of};
@@ -46,7 +47,7 @@ impl PackageFolder {
     }
 
     /// A disk keeps its folders under a new drive letter, and one that takes over a letter gets all its files.
-    fn is_same(&self, other: &PackageFolder) -> bool {
+    pub(super) fn is_same(&self, other: &PackageFolder) -> bool {
         let [one, another] = [self, other].map(|folder| canonical(&folder.path));
         match (&self.volume, &other.volume) {
             (Some(Volume::Disk(a)), Some(Volume::Disk(b))) => {
@@ -59,7 +60,11 @@ impl PackageFolder {
         }
     }
 
-    fn is_on_another_node_than(&self, other: &PackageFolder) -> bool {
+    pub(super) fn has_path_of(&self, other: &PackageFolder) -> bool {
+        canonical(&self.path) == canonical(&other.path)
+    }
+
+    pub(super) fn is_on_another_node_than(&self, other: &PackageFolder) -> bool {
         matches!((&self.volume, &other.volume), (Some(Volume::Local(a)), Some(Volume::Local(b))) if !same_name(a, b))
     }
 }
@@ -80,7 +85,13 @@ pub fn is_made_by_setup(path: &str) -> bool {
 pub(super) struct ServedFolder {
     pub(super) name: String,
     pub(super) folder: PackageFolder,
-    exists: bool,
+    pub(super) exists: bool,
+}
+
+impl ServedFolder {
+    pub(super) fn is_among(&self, all: &[ServedFolder]) -> bool {
+        all.iter().any(|other| other.folder.is_same(&self.folder))
+    }
 }
 
 impl ClusterDescription {
@@ -108,34 +119,9 @@ impl ClusterDescription {
 
 #[doc(hidden)]
 impl LiveCluster {
-    /// Pairs each folder that SSIS no longer serves in `desired` with those that take its place.
-    pub fn store_moves(&self, desired: &LiveCluster) -> Vec<StoreMove> {
-        let (old, new) = (self.served_folders(), desired.served_folders());
-        let has = |all: &[ServedFolder], one: &ServedFolder| {
-            all.iter().any(|other| other.folder.is_same(&one.folder))
-        };
-        let mut moves: Vec<StoreMove> = Vec::new();
-        for gone in old.iter().filter(|one| one.exists && !has(&new, one)) {
-            let reachable = || new.iter().filter(|one| !one.folder.is_on_another_node_than(&gone.folder));
-            let namesake = reachable().find(|one| same_name(&one.name, &gone.name));
-            let Some(heir) = namesake.or_else(|| reachable().find(|one| !has(&old, one))) else { continue };
-            let mut heirs = Vec::from_iter(reachable().filter(|one| one.name == heir.name));
-            // Another SSIS service may have a folder of the same name.
-            if heirs.iter().any(|one| !has(&old, one)) {
-                heirs.retain(|one| !has(&old, one));
-            }
-            for ServedFolder { folder: to, .. } in heirs {
-                match moves.iter_mut().find(|known| known.to == *to) {
-                    Some(known) => known.from.push(gone.folder.clone()),
-                    None => moves.push(StoreMove {
-                        from: vec![gone.folder.clone()],
-                        to: to.clone(),
-                        is_scripted: false,
-                    }),
-                }
-            }
-        }
-        moves
+    /// Whether SSIS serves a package folder now, or would if it started.
+    pub fn serves_folder(&self, folder: &PackageFolder) -> bool {
+        self.served_folders().iter().any(|one| one.folder.is_same(folder))
     }
 
     /// Names the msdb databases that SSIS serves.
@@ -171,10 +157,52 @@ impl LiveCluster {
             estate.is_ssis(*service) && (owners.is_empty() || owners.contains(&node))
         };
         estate.services.ids().filter(serves).flat_map(move |service| {
-            let loaded = world.services[service].and_then(|running| running.loaded);
-            let loaded = loaded.unwrap_or_else(|| config_if_started_now(estate, world, service).0);
+            let loaded = self.configuration_of(service);
             estate.configuration(loaded.content).folders.iter().map(move |folder| (service, folder))
         })
+    }
+
+    /// Returns the configuration that an SSIS service has loaded, or would load if it started now.
+    fn configuration_of(&self, service: ServiceId) -> LoadedSsisConfig {
+        let world = self.simulation.world();
+        let loaded = world.services[service].and_then(|running| running.loaded);
+        loaded.unwrap_or_else(|| config_if_started_now(self.estate(), world, service).0)
+    }
+
+    /// Returns the local folders that clustered SSIS serves after a failover to each of the other nodes.
+    pub(super) fn folders_of_passive_nodes(&self) -> Vec<ServedFolder> {
+        let estate = self.estate();
+        let mut listed = Vec::new();
+        for resource in estate.intended.iter().map(|ssis| ssis.resource) {
+            let owner = self.simulation.world().owner_of(estate, resource);
+            let passive_nodes = estate.cluster.nodes.ids().filter(|node| *node != owner);
+            for service in passive_nodes.filter_map(|node| estate.service_of(resource, node)) {
+                let loaded = self.configuration_after_failover(resource, service);
+                listed.extend(estate.configuration(loaded.content).folders.iter().map(|one| (service, one)));
+            }
+        }
+
+        let mut folders = self.locate_folders(listed);
+        folders.retain(|one| matches!(one.folder.volume, Some(Volume::Local(_))));
+        folders
+    }
+
+    /// Returns the configuration that the service of a passive node loads when it gets the SSIS resource.
+    fn configuration_after_failover(&self, resource: ResourceId, service: ServiceId) -> LoadedSsisConfig {
+        let estate = self.estate();
+        let own = self.configuration_of(service);
+        let owner = self.simulation.world().owner_of(estate, resource);
+        let Some(active) = estate.service_of(resource, owner).map(|one| self.configuration_of(one)) else {
+            return own;
+        };
+        let SsisConfigOrigin::Configured(file) = active.source else { return own };
+
+        // The owner's file comes along if it is shared, and a checkpoint or the node's own registry names it.
+        let is_shared = !matches!(estate.files[file].volume, storage::Volume::Local(_));
+        let name = &estate.resources[resource].name;
+        let has_checkpoint = self.description.checkpoints().any(|(of, ..)| same_name(of, name));
+        let is_named = matches!(own.source, SsisConfigOrigin::BuiltIn { tried, .. } if tried == Some(file));
+        if is_shared && (has_checkpoint || is_named) { active } else { own }
     }
 
     pub(super) fn volume_by_name(&self, volume: storage::Volume) -> Option<Volume> {
@@ -188,9 +216,17 @@ impl LiveCluster {
     }
 
     pub(super) fn served_folders(&self) -> Vec<ServedFolder> {
+        self.locate_folders(self.top_level_folders())
+    }
+
+    /// Finds the volume and path of each file system folder that a service lists.
+    fn locate_folders<'a>(
+        &self,
+        listed: impl IntoIterator<Item = (ServiceId, &'a TopLevelFolder)>,
+    ) -> Vec<ServedFolder> {
         let estate = self.estate();
         let mut all: Vec<ServedFolder> = Vec::new();
-        for (service, TopLevelFolder { name, store }) in self.top_level_folders() {
+        for (service, TopLevelFolder { name, store }) in listed {
             let service = &estate.services[service];
             let (FolderStore::FileSystem { folder: Some(folder), .. }, ServiceKind::Ssis(version)) =
                 (store, &service.kind)

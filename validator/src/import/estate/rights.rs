@@ -73,7 +73,7 @@ fn parse_access_mask(right: &str) -> u32 {
 }
 
 /// Converts an access mask to the names of rights in an estate. Permission to create files counts as Write,
-/// because it is enough to save a package.
+/// because it is enough to save a package. `Get-Letters` in the change script must follow the same rule.
 fn right_names_for_mask(mask: u32) -> BTreeSet<&'static str> {
     let has = |needed: u32| mask & needed == needed;
     if has(FULL_CONTROL_MASK & !SYNCHRONIZE_MASK) {

@@ -74,7 +74,9 @@ impl Differences {
     /// Returns a sentence for each copy that a stored plan has no step for.
     pub(in crate::plan::planner) fn missing_copies(&self) -> Vec<String> {
         let missing = self.store_moves.iter().filter(|_| !self.copies_stores());
+        let omitted = self.current.omitted_store_moves(&self.desired);
         missing
+            .chain(&omitted)
             .map(|moved| {
                 format!(
                     "Copy the packages from {} to {} as soon as that folder exists: no step does.",

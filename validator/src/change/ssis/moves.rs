@@ -1,0 +1,111 @@
+//! Decides which new package folder gets the packages of each old one.
+
+use super::stores::{PackageFolder, ServedFolder, StoreMove};
+use crate::change::{ClusterDescription, LiveCluster};
+use crate::words::names::same_name;
+
+#[doc(hidden)]
+impl ClusterDescription {
+    /// Makes plans find the package folders as versions before 0.2.5 did, whose stored plans must keep their
+    /// commands. Those versions ignored passive nodes, and paired folders only by display name.
+    pub fn with_earlier_store_moves(self, has_earlier_store_moves: bool) -> ClusterDescription {
+        ClusterDescription { has_earlier_store_moves, ..self }
+    }
+}
+
+#[doc(hidden)]
+impl LiveCluster {
+    /// Pairs each folder that SSIS no longer serves in `desired` with those that take its place.
+    pub fn store_moves(&self, desired: &LiveCluster) -> Vec<StoreMove> {
+        if !self.description.has_earlier_store_moves {
+            return self.store_moves_of_all_nodes(desired);
+        }
+
+        let folders = FolderChange { old: self.served_folders(), new: desired.served_folders() };
+        let mut moves = Vec::new();
+        for old in &folders.old {
+            folders.successors(old, &old.name).for_each(|to| add_source(&mut moves, &old.folder, to));
+        }
+        moves
+    }
+
+    /// Returns the folders that a new plan would copy, and a stored plan of an earlier version does not.
+    pub fn omitted_store_moves(&self, desired: &LiveCluster) -> Vec<StoreMove> {
+        let planned = self.store_moves(desired);
+        let mut omitted = self.store_moves_of_all_nodes(desired);
+        for StoreMove { from, to, .. } in &mut omitted {
+            from.retain(|source| !planned.iter().any(|one| one.to == *to && one.from.contains(source)));
+        }
+        omitted.retain(|moved| !moved.from.is_empty());
+        omitted
+    }
+
+    fn store_moves_of_all_nodes(&self, desired: &LiveCluster) -> Vec<StoreMove> {
+        let mut folders = FolderChange { old: self.served_folders(), new: desired.served_folders() };
+        let mut moves = Vec::new();
+        for old in &folders.old {
+            let successors = folders.successors(old, folders.new_name_of(old));
+            successors.for_each(|to| add_source(&mut moves, &old.folder, to));
+        }
+
+        let active_count = folders.old.len();
+        folders.old.extend(self.folders_of_passive_nodes());
+        folders.new.extend(desired.folders_of_passive_nodes());
+        for old in &folders.old[active_count..] {
+            let PackageFolder { volume, path } = &old.folder;
+            let has_packages = volume.iter().any(|on| !self.description.package_files(on, path).is_empty());
+            for to in folders.successors(old, folders.new_name_of(old)) {
+                // Setup leaves an empty folder on every node, which is no reason for a step of its own.
+                if has_packages || moves.iter().any(|known| known.to == *to) {
+                    add_source(&mut moves, &old.folder, to);
+                }
+            }
+        }
+        moves
+    }
+}
+
+/// The package folders of SSIS before and after a change.
+struct FolderChange {
+    old: Vec<ServedFolder>,
+    new: Vec<ServedFolder>,
+}
+
+impl FolderChange {
+    /// Returns the display name under which users find an old folder after the change.
+    ///
+    /// N1 shows `D:\Fin` as "Finance", and N2 shows its own `D:\Fin` as "Fin". The shared configuration keeps
+    /// only "Finance", so that is the new name of both.
+    fn new_name_of<'a>(&'a self, old: &'a ServedFolder) -> &'a str {
+        let with_same_path = self.old.iter().filter(|other| other.folder.has_path_of(&old.folder));
+        let mut names = std::iter::once(old).chain(with_same_path).map(|one| &one.name);
+        names.find(|name| self.new.iter().any(|new| same_name(&new.name, name))).unwrap_or(&old.name)
+    }
+
+    /// Iterates over the folders that replace an old one: those called `name`, or else the first new one.
+    fn successors(&self, old: &ServedFolder, name: &str) -> impl Iterator<Item = &PackageFolder> {
+        let is_replaced = old.exists && !old.is_among(&self.new);
+        let is_added = |one: &&ServedFolder| !one.is_among(&self.old);
+        let mut found = Vec::from_iter(
+            self.new.iter().filter(|one| is_replaced && !one.folder.is_on_another_node_than(&old.folder)),
+        );
+
+        let namesake = found.iter().copied().find(|one| same_name(&one.name, name));
+        let chosen = namesake.or_else(|| found.iter().copied().find(is_added));
+        found.retain(|one| chosen.is_some_and(|chosen| one.name == chosen.name));
+
+        // Another SSIS service may have a folder of the same name.
+        if found.iter().any(is_added) {
+            found.retain(is_added);
+        }
+        found.into_iter().map(|one| &one.folder)
+    }
+}
+
+fn add_source(moves: &mut Vec<StoreMove>, from: &PackageFolder, to: &PackageFolder) {
+    match moves.iter_mut().find(|known| known.to == *to) {
+        Some(known) if known.from.contains(from) => {}
+        Some(known) => known.from.push(from.clone()),
+        None => moves.push(StoreMove { from: vec![from.clone()], to: to.clone(), is_scripted: false }),
+    }
+}
