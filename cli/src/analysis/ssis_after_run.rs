@@ -1,10 +1,15 @@
 //! Finds what has become of SSIS in a run: where it runs, what it has loaded, and who reaches its packages.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::clients::{RequestVerdict, ssis_service_on_node};
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::decisions::served::are_of_partner_replicas;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{ClientId, NodeId};
-use callboard_sim::model::verb::{Request, RequestAction, StoreName};
-use callboard_sim::second_hop::follow::decide_request;
+use callboard_sim::model::ids::{ClientId, NodeId, StoreId};
+use callboard_sim::model::verb::StoreName;
+use callboard_sim::second_hop::before_and_after::{FolderListing, list_each_folder};
+use callboard_sim::second_hop::listed::listed_folders;
 use callboard_sim::ssis::{EffectiveConfig, effective_config, running_service_and_config};
 use callboard_sim::world::{LoadedSsisConfig, World};
 
@@ -19,13 +24,26 @@ pub(crate) struct SsisAfterRun {
 pub(crate) struct PackageRequest {
     pub(crate) client: ClientId,
     pub(crate) store: StoreName,
-    pub(crate) before: RequestVerdict,
+    /// `None` if the earlier service did not have the folder.
+    pub(crate) before: Option<RequestVerdict>,
     pub(crate) after: RequestVerdict,
     pub(crate) assumes_dcom_access: bool,
-    /// Whether the store was Setup's own local folder, and no packages are known in it.
-    pub(crate) is_unused_default: bool,
+    /// The `ServerName` or `StorePath`, unless the kind of store says enough.
+    pub(crate) location: Option<String>,
+    pub(crate) substitute: Option<Substitute>,
+    /// Whether the estate leaves it open that the store exists.
+    pub(crate) is_unverified: bool,
     /// The nodes that answer before and after the run.
     nodes: [Option<NodeId>; 2],
+}
+
+/// The other store that a folder shows after the run, although its name or path is the same.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Substitute {
+    /// The local folder that Setup makes on each node, in which no packages are known.
+    SetupFolder,
+    MsdbOfOtherReplica,
+    Other,
 }
 
 /// Lists the services that have taken over from one on another node.
@@ -57,28 +75,61 @@ pub(crate) fn taken_over(estate: &Estate, before: &World, after: &World) -> Vec<
     services
 }
 
-/// Tries both stores for each client outside the cluster.
+/// Tries every folder for each client outside the cluster.
 fn package_requests(estate: &Estate, before: &World, after: &World) -> Vec<PackageRequest> {
     let mut requests = Vec::new();
     for client in estate.clients.ids().filter(|client| estate.clients[*client].node.is_none()) {
-        for store in [StoreName::Msdb, StoreName::FileSystem] {
-            let request = Request { store, action: RequestAction::List, package: None };
-            let [earlier, later] =
-                [before, after].map(|world| decide_request(estate, world, client, request).answer);
-            // The default folder has the same path on each node, but other packages.
-            let is_other_store = later.verdict == RequestVerdict::Allowed
-                && earlier.verdict == RequestVerdict::Allowed
-                && earlier.store != later.store;
+        let kinds = [StoreName::Msdb, StoreName::FileSystem].into_iter();
+        let listings = Vec::from_iter(
+            kinds.flat_map(|kind| list_each_folder((estate, before), (estate, after), client, kind)),
+        );
+        let first_node = listings.iter().find_map(|listing| listing.before.as_ref()?.node);
+
+        for FolderListing { before: earlier, after: later } in listings {
+            let stores = earlier.as_ref().and_then(|answer| answer.store).zip(later.store);
+            let substitute =
+                stores.and_then(|(old, new)| find_substitute(estate, old, new, later.request.store));
+            let is_unverified = later.store.is_some_and(|store| estate.stores[store].is_unverified);
+            let shows_other_packages = substitute.is_some() && later.verdict == RequestVerdict::Allowed;
             requests.push(PackageRequest {
                 client,
-                store,
-                before: earlier.verdict,
-                after: if is_other_store { RequestVerdict::WrongStore } else { later.verdict },
+                store: later.request.store,
+                before: earlier.map(|answer| answer.verdict),
+                after: if shows_other_packages { RequestVerdict::WrongStore } else { later.verdict },
                 assumes_dcom_access: later.dcom_not_stated,
-                is_unused_default: earlier.store.is_some_and(|store| estate.stores[store].is_unused_default),
-                nodes: [earlier.node, later.node],
+                location: later.location.filter(|_| later.is_one_of_several || is_unverified),
+                substitute,
+                is_unverified,
+                nodes: [first_node, later.node],
             });
         }
     }
     requests
+}
+
+fn find_substitute(estate: &Estate, old: StoreId, new: StoreId, kind: StoreName) -> Option<Substitute> {
+    Some(match kind {
+        _ if old == new => return None,
+        StoreName::Msdb if are_of_partner_replicas(estate, old, new) => Substitute::MsdbOfOtherReplica,
+        StoreName::FileSystem if estate.stores[old].is_unused_default => Substitute::SetupFolder,
+        StoreName::Msdb | StoreName::FileSystem => Substitute::Other,
+    })
+}
+
+/// Returns the msdb databases that SSIS lists and whose replica has stopped being the primary.
+pub(crate) fn msdbs_left_behind(estate: &Estate, before: &World, after: &World) -> BTreeSet<StoreId> {
+    let former_primaries = Vec::from_iter(
+        AvailabilityGroupView::all(estate, before)
+            .zip(AvailabilityGroupView::all(estate, after))
+            .filter(|(old, new)| old.primary() != new.primary())
+            .map(|(old, _)| estate.replicas[old.primary()].instance),
+    );
+    if former_primaries.is_empty() {
+        return BTreeSet::new();
+    }
+
+    let listed = listed_folders(estate).into_iter().filter_map(|folder| folder.store);
+    listed
+        .filter(|store| estate.stores[*store].instance().is_some_and(|one| former_primaries.contains(&one)))
+        .collect()
 }

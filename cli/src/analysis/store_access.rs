@@ -74,6 +74,9 @@ pub(crate) fn concerns_everybody(estate: &Estate, row: &Row) -> bool {
     match answer.verdict {
         _ if row.target == StoreTarget::Msdb(SqlTarget::Nothing) => !estate.intended.is_empty(),
         RequestVerdict::WrongStore | RequestVerdict::Unavailable => true,
+        RequestVerdict::Unknown if answer.store.is_some_and(|store| estate.stores[store].is_unverified) => {
+            true
+        }
         RequestVerdict::Unknown => answer.connect == ConnectOutcome::Ok && !estate.intended.is_empty(),
         RequestVerdict::Allowed
         | RequestVerdict::DeniedDoubleHop

@@ -14,13 +14,13 @@ use callboard_validator::words::names::same_name;
 use super::phrases::wording::format_nodes;
 use super::phrases::{risks, validation};
 use super::simulation::AssessedRun;
-use super::simulation::ssis_service::describe_ssis;
+use super::simulation::ssis_service::{describe_msdbs_left_behind, describe_ssis};
 use super::{Answer, Priority, Statement, checkup};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
-use crate::analysis::ssis_after_run::taken_over;
+use crate::analysis::ssis_after_run::{msdbs_left_behind, taken_over};
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::plan::{PlanV1, WarningWeight};
@@ -76,6 +76,8 @@ pub(crate) fn what_if_answer(
     answer.state(LabelV1::Assumed, workstation.clone().filter(|_| !clauses.is_empty()));
     answer.assumed.extend(workstation);
     answer.state_first(MAX_SSIS_SERVICES, LabelV1::Effect, clauses);
+    let left_behind = msdbs_left_behind(last_estate, &outcome.before, &outcome.run.last);
+    answer.state(LabelV1::Caution, describe_msdbs_left_behind(last_estate, &left_behind));
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
         answer.add(risks::describe_remaining_risk(estate, lost_nodes));
     }

@@ -64,6 +64,10 @@ pub struct RowV1 {
 /// The measurement of one criterion for one estate.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct CellV1 {
+    /// The result in words, which the text shows if the figures rest on an assumed load or package size.
+    #[serde(skip)]
+    #[doc(hidden)]
+    pub in_words: Option<String>,
     /// The main value in this cell of the comparison table, measured while all nodes are up.
     pub value: ValueV1,
     /// The unit of `value`: `verdict`, `% beyond capacity`, `bytes` or `ms` (of simulated time).

@@ -47,6 +47,10 @@ pub(crate) fn print_section(table: &ComparisonV1, name: &str, out: &mut dyn Writ
 }
 
 fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()> {
+    if let Some(words) = &cell.in_words {
+        return writeln!(out, "  {column:<10}  {}", printable(words));
+    }
+
     writeln!(out, "  {column:<10}  {}: {}", format_cell_value(cell), printable(&cell.detail))?;
     let mut printed = vec![cell.detail.as_str()];
     for parts in cell.parts.chunk_by(|one, next| one.when == next.when) {

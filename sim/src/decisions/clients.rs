@@ -9,7 +9,7 @@ use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
 use crate::model::service::ServiceKind;
 use crate::model::ssis::{FolderStore, SqlTarget, TopLevelFolder};
-use crate::model::storage::StoreKind;
+use crate::model::storage::{StoreHost, StoreKind};
 use crate::world::{Machine, ResourceState, RunningService, World};
 
 /// The outcome of a client's attempt to connect to the SSIS service.
@@ -136,6 +136,9 @@ pub struct Answer {
     pub unserved: Option<UnservedStore>,
     #[doc(hidden)]
     pub caveat: Option<Caveat>,
+    /// Whether the configuration has several folders of this kind, so that a message must say which one is meant.
+    #[doc(hidden)]
+    pub is_one_of_several: bool,
 }
 
 /// Where practice may differ from Microsoft's double-hop rule, which gives the verdict (`ssis:S-21`).
@@ -179,6 +182,21 @@ impl Answer {
         }
     }
 
+    /// Turns the answer into one for a folder that the loaded configuration lacks.
+    pub(crate) fn for_unlisted_folder(self, location: &str) -> Answer {
+        Answer {
+            verdict: RequestVerdict::WrongStore,
+            detail: "the loaded configuration does not list this folder",
+            rules: &["ssis:D-16"],
+            store: None,
+            location: Some(location.to_owned()),
+            anonymous: false,
+            caveat: None,
+            is_one_of_several: true,
+            ..self
+        }
+    }
+
     pub(crate) fn for_unknown_configuration(self) -> Answer {
         let detail = "the estate does not show the configuration that SSIS reads";
         Answer { verdict: RequestVerdict::Unknown, detail, rules: &[], ..self }
@@ -201,13 +219,13 @@ impl Answer {
 /// The cause of a request's result as a phrase for users, and the ids of the documented rules behind it.
 type CauseAndRuleIds = (&'static str, &'static [&'static str]);
 
-/// A running SQL Server instance that a client's request has reached.
-struct ReachedSqlInstance {
-    msdb_store: StoreId,
-    node: NodeId,
-    /// Whether the SSIS service and the SQL Server instance count as one (virtual) server, so that the user's
-    /// credentials need no second hop.
-    is_same_server_as_ssis: bool,
+/// The running server of a package store, as seen from the SSIS service.
+struct ReachedServer {
+    /// The node that runs the server; `None` outside the cluster.
+    node: Option<NodeId>,
+    /// Whether the server is known to be another (virtual) server than SSIS, so that the user's credentials need a
+    /// second hop.
+    is_separate: bool,
 }
 
 /// The SSIS package store (an msdb database or a folder) that a client's request is directed to.
@@ -220,6 +238,10 @@ pub enum RequestedStore {
     Instance(SqlTarget),
     /// The request goes to this package folder, whichever store SSIS is configured to use.
     Folder(StoreId),
+    /// The request goes to the top-level folder at this position in the loaded configuration.
+    Listed(usize),
+    /// The request goes to a top-level folder that leads to no store.
+    Nowhere,
 }
 
 impl RequestedStore {
@@ -233,7 +255,7 @@ impl RequestedStore {
 
     pub(crate) fn store(self) -> Option<StoreId> {
         match self {
-            RequestedStore::AsConfigured => None,
+            RequestedStore::AsConfigured | RequestedStore::Listed(_) | RequestedStore::Nowhere => None,
             RequestedStore::Instance(instance) => instance.store(),
             RequestedStore::Folder(store) => Some(store),
         }
@@ -277,6 +299,7 @@ pub fn evaluate_request_to_store(
         saved: None,
         unserved: None,
         caveat: None,
+        is_one_of_several: false,
     };
     RequestEvaluation { estate, world, requested_store: requested, answer }.evaluate_request()
 }
@@ -346,7 +369,12 @@ impl RequestEvaluation<'_> {
     }
 
     fn configured_package_folders(&self, running: RunningService) -> &[TopLevelFolder] {
-        running.loaded.map_or(&[], |loaded| &self.estate.configuration(loaded.content).folders)
+        let Some(loaded) = running.loaded else { return &[] };
+        let folders = &self.estate.configuration(loaded.content).folders;
+        if let RequestedStore::Listed(position) = self.requested_store {
+            return folders.get(position..=position).unwrap_or_default();
+        }
+        folders
     }
 
     /// Returns the SQL Server instances that the loaded SSIS configuration names, each with its `ServerName`.
@@ -360,19 +388,24 @@ impl RequestEvaluation<'_> {
     }
 
     fn evaluate_msdb_request(mut self, node: NodeId, service: ServiceId, running: RunningService) -> Answer {
-        let requested_target = match self.requested_store {
-            RequestedStore::Instance(target) => Some(target),
-            _ => None,
-        };
+        let instance_of = |target: SqlTarget| ssis::follow_listener(self.estate, self.world, target);
         let configured = self.configured_sql_instances(node, running);
-        let listed: Vec<_> = configured.iter().map(|(_, target)| (*target, target.store())).collect();
-        let intended = requested_target
-            .or_else(|| self.choose_folder_to_open(&listed, self.intended_sql_instance(service, running.by)));
-        let matching = configured.iter().find(|(_, target)| Some(*target) == intended);
+        let instances = configured.iter().map(|(_, target)| instance_of(*target));
+        let listed: Vec<_> = instances.map(|instance| (instance, instance.store())).collect();
+        let (requested_target, intended) = match self.requested_store {
+            RequestedStore::Instance(target) => (Some(target), Some(instance_of(target))),
+            RequestedStore::Listed(_) => (None, None),
+            RequestedStore::Nowhere => (Some(SqlTarget::Nothing), Some(SqlTarget::Nothing)),
+            RequestedStore::AsConfigured | RequestedStore::Folder(_) => {
+                (None, self.choose_folder_to_open(&listed, self.intended_sql_instance(service, running.by)))
+            }
+        };
+
+        let matching = configured.iter().find(|(_, target)| Some(instance_of(*target)) == intended);
         let (server_name, target) = match (matching.or(configured.first()), requested_target) {
-            (_, Some(requested_target)) => (matching.map(|(name, _)| name.clone()), requested_target),
-            (Some((name, target)), None) => (Some(name.clone()), *target),
-            (None, None) => {
+            (_, Some(requested_target)) if matching.is_none() => (None, requested_target),
+            (Some((name, target)), _) => (Some(name.clone()), *target),
+            (None, _) => {
                 return self.finish_with_verdict(
                     RequestVerdict::Unavailable,
                     "the loaded configuration lists no SQL Server folder",
@@ -381,8 +414,15 @@ impl RequestEvaluation<'_> {
             }
         };
         self.answer.location = server_name;
-        let ReachedSqlInstance { msdb_store: store, node: sql_node, is_same_server_as_ssis: same_server } =
-            match self.resolve_running_instance(target, service, running) {
+        let is_wrong_store = intended.is_some_and(|intended| intended != instance_of(target));
+        if is_wrong_store && matches!(target, SqlTarget::Unlisted { .. }) {
+            let detail =
+                "the loaded configuration names a SQL Server outside the estate, not the intended one";
+            return self.finish_with_verdict(RequestVerdict::Unavailable, detail, &["ssis:S-15", "ssis:M-2"]);
+        }
+
+        let (store, ReachedServer { node: sql_node, is_separate }) =
+            match self.resolve_running_instance(target, node, running) {
                 Ok(reached) => reached,
                 Err((detail, rules)) => {
                     return self.finish_with_verdict(RequestVerdict::Unavailable, detail, rules);
@@ -390,10 +430,10 @@ impl RequestEvaluation<'_> {
             };
         self.answer.store = Some(store);
         let client_node = self.estate.clients[self.answer.client].node;
-        let is_separate_computer = client_node != Some(node) && client_node != Some(sql_node);
-        if !same_server && is_separate_computer {
+        let is_separate_computer = client_node.is_none_or(|own| own != node && Some(own) != sql_node);
+        if is_separate && is_separate_computer {
             self.answer.anonymous = true;
-            let detail = if running.by.is_none() && sql_node == node {
+            let detail = if running.by.is_none() && sql_node == Some(node) {
                 self.answer.caveat = Some(Caveat::MayWorkOnActiveNode);
                 "SSIS outside the cluster and a clustered instance count as separate servers (double hop)"
             } else {
@@ -405,7 +445,7 @@ impl RequestEvaluation<'_> {
                 &["seed:039", "seed:040", "seed:041", "ssis:S-21"],
             );
         }
-        let allowed_because: CauseAndRuleIds = match (same_server, client_node == Some(node)) {
+        let allowed_because: CauseAndRuleIds = match (!is_separate, client_node == Some(node)) {
             (true, _) => {
                 ("SSIS and SQL Server count as one server (no double hop)", &["seed:014", "ssis:S-22"])
             }
@@ -415,20 +455,16 @@ impl RequestEvaluation<'_> {
                 &["seed:041", "ssis:S-21"],
             ),
         };
-        self.finish_request_at_store(
-            store,
-            intended.is_some_and(|intended| intended != target),
-            allowed_because,
-        )
+        self.finish_request_at_store(store, is_wrong_store, allowed_because)
     }
 
     /// Resolves a `ServerName` to a running instance, or explains why it is unavailable.
     fn resolve_running_instance(
         &self,
         target: SqlTarget,
-        service: ServiceId,
+        node: NodeId,
         running: RunningService,
-    ) -> Result<ReachedSqlInstance, CauseAndRuleIds> {
+    ) -> Result<(StoreId, ReachedServer), CauseAndRuleIds> {
         match target {
             SqlTarget::Nothing => Err((
                 "the SQL Server specified in the service configuration is not present or is not available",
@@ -440,11 +476,8 @@ impl RequestEvaluation<'_> {
             SqlTarget::Clustered { resource, store } => {
                 let group_of = |resource: ResourceId| self.estate.resources[resource].group;
                 let same_server = running.by.is_some_and(|by| group_of(by) == group_of(resource));
-                Ok(ReachedSqlInstance {
-                    msdb_store: store,
-                    node: self.world.owner_of(self.estate, resource),
-                    is_same_server_as_ssis: same_server,
-                })
+                let owner = self.world.owner_of(self.estate, resource);
+                Ok((store, ReachedServer { node: Some(owner), is_separate: !same_server }))
             }
             SqlTarget::Local { service: engine, .. }
                 if self.world.services[engine].is_none_or(|running| running.hung) =>
@@ -455,14 +488,40 @@ impl RequestEvaluation<'_> {
                 ))
             }
             SqlTarget::Local { service: engine, store } => {
-                let node = self.estate.services[engine].node;
-                Ok(ReachedSqlInstance {
-                    msdb_store: store,
-                    node,
-                    is_same_server_as_ssis: node == self.estate.services[service].node,
-                })
+                let sql_node = self.estate.services[engine].node;
+                Ok((store, ReachedServer { node: Some(sql_node), is_separate: sql_node != node }))
             }
+            SqlTarget::Listener { access_point, .. } if !self.world.serving(self.estate, access_point) => {
+                Err(("the listener in the configuration is not online", &["ssis:S-15", "ssis:M-2"]))
+            }
+            SqlTarget::Listener { .. } => self.resolve_running_instance(
+                ssis::follow_listener(self.estate, self.world, target),
+                node,
+                running,
+            ),
+            SqlTarget::Unlisted { store } => match self.reach_host(store, node, running) {
+                Some(server) => Ok((store, server)),
+                None => Err(("the server in the configuration is not online", &["ssis:S-15", "ssis:M-2"])),
+            },
         }
+    }
+
+    /// Finds the server of a folder or an unlisted msdb for the SSIS service on `node`. Returns `None` if it is down.
+    fn reach_host(&self, store: StoreId, node: NodeId, running: RunningService) -> Option<ReachedServer> {
+        let host = self.estate.stores[store].host.unwrap_or(StoreHost::Node(node));
+        let host_node = served::node_of_host(self.estate, self.world, host);
+        let role_of = |resource: ResourceId| self.estate.resources[resource].group;
+
+        let is_separate = match host {
+            StoreHost::Node(_) => host_node? != node,
+            // Two roles are two virtual servers, even on one node (`ssis:S-21`).
+            StoreHost::AccessPoint(name) => {
+                host_node? != node || running.by.is_some_and(|ssis| role_of(ssis) != role_of(name))
+            }
+            StoreHost::Outside => true,
+            StoreHost::Unknown => false,
+        };
+        Some(ReachedServer { node: host_node, is_separate })
     }
 
     /// Returns the SQL Server instance that the estate says an SSIS service should use: the one stated for
@@ -514,13 +573,15 @@ impl RequestEvaluation<'_> {
         let listed: Vec<_> = folders.iter().filter_map(|(_, store)| Some(((*store)?, *store))).collect();
         let intended = match self.requested_store {
             RequestedStore::Folder(store) => Some(store),
-            _ => self.choose_folder_to_open(
+            RequestedStore::Listed(_) | RequestedStore::Nowhere => None,
+            RequestedStore::AsConfigured | RequestedStore::Instance(_) => self.choose_folder_to_open(
                 &listed,
                 running.by.and_then(|resource| self.estate.intended_config(resource)?.store),
             ),
         };
         let matching = folders.iter().find(|(_, store)| store.is_some() && *store == intended);
         let requested_folder = match self.requested_store {
+            RequestedStore::Nowhere => Some((String::new(), None)),
             RequestedStore::Folder(store) if matching.is_none() => {
                 Some((folder_path(self.estate, store), Some(store)))
             }
@@ -542,25 +603,32 @@ impl RequestEvaluation<'_> {
                 &["ssis:S-16"],
             );
         };
-        self.access_folder(node, store, intended.is_some_and(|intended| intended != store))
+        self.access_folder(node, running, store, intended.is_some_and(|intended| intended != store))
     }
 
     /// Checks that the SSIS service on `node` can reach a package folder, and that the user may use it.
-    fn access_folder(mut self, node: NodeId, store: StoreId, is_wrong_store: bool) -> Answer {
+    fn access_folder(
+        mut self,
+        node: NodeId,
+        running: RunningService,
+        store: StoreId,
+        is_wrong_store: bool,
+    ) -> Answer {
         self.answer.store = Some(store);
-        let StoreKind::Folder { volume, exists, ref rights, .. } = self.estate.stores[store].kind else {
+        let StoreKind::Folder { volume, ref rights, .. } = self.estate.stores[store].kind else {
             unreachable!("lowering makes a folder store of every store path");
         };
-        if !exists || !self.world.can_read_volume(self.estate, node, volume) {
+        let is_readable =
+            !self.estate.stores[store].is_missing() && self.world.can_read_volume(self.estate, node, volume);
+        let Some(server) = self.reach_host(store, node, running).filter(|_| is_readable) else {
             return self.finish_with_verdict(
                 RequestVerdict::Unavailable,
                 "that node cannot reach the folder in StorePath",
                 &["ssis:S-13", "ssis:S-16"],
             );
-        }
-        if self.estate.stores[store].is_on_file_server()
-            && self.estate.clients[self.answer.client].node != Some(node)
-        {
+        };
+
+        if server.is_separate && self.estate.clients[self.answer.client].node != Some(node) {
             self.answer.anonymous = true;
             return self.finish_with_verdict(
                 RequestVerdict::DeniedDoubleHop,
@@ -592,6 +660,11 @@ impl RequestEvaluation<'_> {
         is_wrong_store: bool,
         allowed: CauseAndRuleIds,
     ) -> Answer {
+        if self.estate.stores[store].is_unverified && !is_wrong_store {
+            let detail = "the estate does not show whether this store exists";
+            return self.finish_with_verdict(RequestVerdict::Unknown, detail, allowed.1);
+        }
+
         let package = self.answer.request.package;
         if self.answer.request.action == RequestAction::Save {
             self.answer.saved = package.map(|package| (store, package));
@@ -685,7 +758,7 @@ fn find_ssis_service(
 fn folder_path(estate: &Estate, store: StoreId) -> String {
     match &estate.stores[store].kind {
         StoreKind::Folder { path, .. } => path.clone(),
-        StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) => String::new(),
+        StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) | StoreKind::UnlistedMsdb(_) => String::new(),
     }
 }
 

@@ -9,8 +9,8 @@ use crate::model::estate::Estate;
 use crate::model::ids::{ClientId, ContentId, NodeId, ResourceId, ServiceId, StoreId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
-use crate::model::ssis::FolderStore;
-use crate::model::storage::{StoreKind, Volume};
+use crate::model::ssis::{FolderStore, SqlTarget};
+use crate::model::storage::{StoreHost, StoreKind, Volume};
 use crate::world::{LoadedSsisConfig, World};
 
 /// Whether a store is served at the server name that a client uses.
@@ -42,6 +42,10 @@ pub enum UnservedCause {
     MissingFolder,
     /// The disk of the folder is not online on the node.
     DiskElsewhere,
+    /// `ServerName` now leads to another replica of an availability group, which has its own msdb.
+    OtherReplica,
+    /// `ServerName` means the node that runs SSIS, and the instance is on another node.
+    LocalInstance,
 }
 
 impl UnservedCause {
@@ -56,6 +60,10 @@ impl UnservedCause {
             }
             UnservedCause::LocalFolder => {
                 (RequestVerdict::WrongStore, "each node has its own package folder")
+            }
+            UnservedCause::OtherReplica => (RequestVerdict::WrongStore, "each replica has its own msdb"),
+            UnservedCause::LocalInstance => {
+                (RequestVerdict::WrongStore, "ServerName means the node that runs SSIS")
             }
             UnservedCause::MissingFolder | UnservedCause::DiskElsewhere => {
                 (RequestVerdict::Unavailable, "that node cannot reach the folder in StorePath")
@@ -94,21 +102,88 @@ impl<'a> ServedStores<'a> {
         else {
             return Serving::Unknown(node);
         };
-        let listed = (self.listed.entry(service))
-            .or_insert_with(|| listed_stores(estate, loaded.content, running.by, node).flatten().collect());
+        let folders = &estate.configuration(loaded.content).folders;
+        let listed = self.listed.entry(service).or_insert_with(|| {
+            folders
+                .iter()
+                .filter_map(|folder| store_of(estate, world, &folder.store, running.by, node))
+                .collect()
+        });
+
         match estate.stores[store].kind {
             StoreKind::Folder { volume: Volume::Local(home), .. } if home != node => {
                 unserved(UnservedCause::LocalFolder)
             }
-            _ if !listed.contains(&store) => unserved(UnservedCause::NotConfigured(loaded)),
-            StoreKind::Folder { exists: false, .. } => unserved(UnservedCause::MissingFolder),
+            _ if !listed.contains(&store) => unserved(why_unlisted(estate, loaded, listed, store)),
+            _ if estate.stores[store].is_missing() => unserved(UnservedCause::MissingFolder),
             StoreKind::Folder { volume, .. } if !world.can_read_volume(estate, node, volume) => {
                 unserved(UnservedCause::DiskElsewhere)
             }
-            StoreKind::Folder { .. } | StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) => {
-                Serving::Served
-            }
+            StoreKind::Folder { .. }
+            | StoreKind::ClusteredMsdb(_)
+            | StoreKind::LocalMsdb(_)
+            | StoreKind::UnlistedMsdb(_) => Serving::Served,
         }
+    }
+}
+
+/// Explains why a store is not among those that a service lists at the moment.
+fn why_unlisted(
+    estate: &Estate,
+    loaded: LoadedSsisConfig,
+    listed: &BTreeSet<StoreId>,
+    store: StoreId,
+) -> UnservedCause {
+    let folders = &estate.configuration(loaded.content).folders;
+    let mut targets = folders.iter().flat_map(|folder| folder.store.sql_targets());
+
+    match targets.find(|target| target.store() == Some(store)) {
+        Some(SqlTarget::Listener { .. }) => UnservedCause::OtherReplica,
+        Some(SqlTarget::Local { .. })
+            if listed.iter().any(|other| are_of_partner_replicas(estate, store, *other)) =>
+        {
+            UnservedCause::OtherReplica
+        }
+        Some(SqlTarget::Local { .. } | SqlTarget::Unlisted { .. }) => UnservedCause::LocalInstance,
+        Some(SqlTarget::Clustered { .. } | SqlTarget::Nothing) | None => UnservedCause::NotConfigured(loaded),
+    }
+}
+
+/// Iterates over the availability groups that have a replica on the instance of an msdb.
+pub fn groups_beside_msdb(estate: &Estate, store: StoreId) -> impl Iterator<Item = ResourceId> {
+    let instance = estate.stores[store].instance();
+    let replicas = estate.replicas.iter().filter(move |replica| Some(replica.instance) == instance);
+    replicas.map(|replica| replica.availability_group)
+}
+
+/// Whether two stores are the msdb databases of replicas in one availability group.
+pub fn are_of_partner_replicas(estate: &Estate, one: StoreId, other: StoreId) -> bool {
+    let groups = BTreeSet::from_iter(groups_beside_msdb(estate, one));
+    groups_beside_msdb(estate, other).any(|group| groups.contains(&group))
+}
+
+/// Returns the store that a folder leads to at the moment, for the SSIS service that `by` runs on a node.
+pub(crate) fn store_of(
+    estate: &Estate,
+    world: &World,
+    folder: &FolderStore,
+    by: Option<ResourceId>,
+    node: NodeId,
+) -> Option<StoreId> {
+    match folder {
+        FolderStore::FileSystem { folder, .. } => Some(folder.as_ref()?.on(node)),
+        FolderStore::SqlServer { .. } => {
+            ssis::follow_listener(estate, world, ssis::sql_target(estate, folder, by, node)?).store()
+        }
+    }
+}
+
+/// Returns the node that answers for the server of a store; `None` if that server is down or outside the cluster.
+pub(crate) fn node_of_host(estate: &Estate, world: &World, host: StoreHost) -> Option<NodeId> {
+    match host {
+        StoreHost::Node(node) => node_at(estate, world, NameTarget::Node(node)),
+        StoreHost::AccessPoint(name) => node_at(estate, world, NameTarget::NetworkName(name)),
+        StoreHost::Outside | StoreHost::Unknown => None,
     }
 }
 
@@ -118,8 +193,8 @@ pub(crate) fn has_unread_services(estate: &Estate, node: NodeId) -> bool {
         && estate.unknown.iter().any(|fact| fact.of == Object::Node(node) && fact.key == "service")
 }
 
-/// Iterates over the stores of a configuration as a node sees them. `None` is a `ServerName` that leads to no instance
-/// of the estate.
+/// Iterates over the stores of a configuration as a node sees them when a scenario starts. `None` is a `ServerName` at
+/// which nothing answers.
 pub fn listed_stores(
     estate: &Estate,
     content: ContentId,
@@ -153,7 +228,7 @@ pub fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> Option<C
         StoreKind::ClusteredMsdb(resource) | StoreKind::Folder { volume: Volume::Disk(resource), .. } => {
             name_beside(estate, resource).filter(|_| is_free && follows_role)
         }
-        StoreKind::Folder { volume: Volume::Share, .. } => None,
+        StoreKind::Folder { volume: Volume::Share, .. } | StoreKind::UnlistedMsdb(_) => None,
     };
     nearer.or(Some(usual))
 }

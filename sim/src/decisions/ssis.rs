@@ -1,6 +1,8 @@
 //! Decides which configuration an SSIS service reads, and whether it is the intended one. The service reads
 //! its registry entry and its file only at startup, and starts even if they are wrong.
 
+use super::availability::AvailabilityGroupView;
+use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
@@ -276,6 +278,21 @@ pub fn sql_target(
     });
     let seen = network_name.and_then(|name| on_network_name.iter().find(|(resource, _)| *resource == name));
     Some(seen.map_or(on_node[node], |(_, target)| *target))
+}
+
+/// Replaces a listener with the instance of the current primary replica. Any other target stays as it is.
+pub(crate) fn follow_listener(estate: &Estate, world: &World, target: SqlTarget) -> SqlTarget {
+    let SqlTarget::Listener { group, .. } = target else { return target };
+    let primary = estate.availability_group(group).and_then(|group| {
+        let instance = estate.replicas[AvailabilityGroupView { estate, world, group }.primary()].instance;
+        Some((instance, estate.stores.find(|store| store.instance() == Some(instance))?))
+    });
+
+    match primary {
+        Some((ReplicaInstance::Clustered(resource), store)) => SqlTarget::Clustered { resource, store },
+        Some((ReplicaInstance::StandAlone(service), store)) => SqlTarget::Local { service, store },
+        None => SqlTarget::Nothing,
+    }
 }
 
 fn config_refers_to_instance(

@@ -4,8 +4,8 @@ use crate::decisions::clients::{Answer, RequestVerdict};
 use crate::decisions::served::{ServedStores, Serving};
 use crate::model::estate::Estate;
 use crate::model::ids::{ClientId, NodeSet};
-use crate::model::verb::{Request, RequestAction, StoreName};
-use crate::second_hop::follow::decide_request;
+use crate::model::verb::{RequestAction, StoreName};
+use crate::second_hop::before_and_after::list_each_folder;
 use crate::second_hop::target::StoreTarget;
 use crate::world::World;
 
@@ -65,14 +65,16 @@ fn serving_afterwards(before: State<'_>, after: State<'_>) -> Vec<(ClientId, Ser
 fn new_refusals(before: State<'_>, after: State<'_>) -> Vec<Answer> {
     let mut refusals = Vec::new();
     for (id, client) in before.0.clients.pairs().filter(|(_, client)| !client.is_assumed) {
-        for store in [StoreName::Msdb, StoreName::FileSystem] {
-            let request = Request { action: RequestAction::List, store, package: None };
-            if decide_request(before.0, before.1, id, request).answer.verdict != RequestVerdict::Allowed {
-                continue;
-            }
-            let answer = decide_request(after.0, after.1, id, request).answer;
+        let kinds = [StoreName::Msdb, StoreName::FileSystem];
+        for listing in kinds.into_iter().flat_map(|kind| list_each_folder(before, after, id, kind)) {
+            let was_allowed = listing.before.is_some_and(|answer| answer.verdict == RequestVerdict::Allowed);
+            let answer = listing.after;
             let tries_elsewhere = client.has_assumed_server && answer.verdict == RequestVerdict::Unavailable;
-            if answer.verdict.is_refusal() && !tries_elsewhere {
+            if was_allowed
+                && answer.verdict.is_refusal()
+                && !tries_elsewhere
+                && refusals.last() != Some(&answer)
+            {
                 refusals.push(answer);
             }
         }

@@ -123,6 +123,12 @@ pub fn agent_service_name(instance: &str) -> String {
     if is_default_instance(instance) { "SQLSERVERAGENT".to_owned() } else { format!("SQLAgent${instance}") }
 }
 
+/// Returns the name to which clients of an instance connect: `HOST`, or `HOST\INSTANCE` for a named instance.
+#[doc(hidden)]
+pub fn server_name_of(host: &str, instance: &str) -> String {
+    if is_default_instance(instance) { host.to_owned() } else { format!(r"{host}\{instance}") }
+}
+
 fn is_default_instance(instance: &str) -> bool {
     instance.trim().eq_ignore_ascii_case("MSSQLSERVER")
 }

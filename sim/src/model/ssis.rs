@@ -3,6 +3,7 @@
 use super::ids::{ContentId, FileId, ResourceId, ServiceId, StoreId};
 use super::ids::{IdVec, NodeId};
 use super::storage::FolderPath;
+use super::verb::StoreName;
 
 /// The parsed content of an SSIS service configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -50,6 +51,9 @@ pub enum FolderStore {
         /// The SQL Server instance that `ServerName` resolves to for each network name that the SSIS service
         /// may see as its computer name (`UseNetworkName`).
         on_network_name: Vec<(ResourceId, SqlTarget)>,
+        /// The evident mistake in `ServerName`, if there is one.
+        #[doc(hidden)]
+        mistake: Option<NameMistake<ResourceId>>,
     },
     /// `FileSystemFolder`: the packages are files in a folder.
     FileSystem {
@@ -58,6 +62,66 @@ pub enum FolderStore {
         /// The package folder that `StorePath` resolves to; `None` for an empty path.
         folder: Option<FolderPath>,
     },
+}
+
+impl FolderStore {
+    /// Returns the `ServerName` or `StorePath`, as written in the file.
+    #[doc(hidden)]
+    pub fn location(&self) -> &str {
+        match self {
+            FolderStore::SqlServer { server_name, .. } => server_name,
+            FolderStore::FileSystem { store_path, .. } => store_path,
+        }
+    }
+
+    /// Returns the kind of store that a request for this folder names.
+    #[doc(hidden)]
+    pub fn kind(&self) -> StoreName {
+        match self {
+            FolderStore::SqlServer { .. } => StoreName::Msdb,
+            FolderStore::FileSystem { .. } => StoreName::FileSystem,
+        }
+    }
+
+    /// Whether `ServerName` leads to a failover cluster instance, whichever computer name the service has.
+    #[doc(hidden)]
+    pub fn names_instance(&self, sql: ResourceId) -> bool {
+        matches!(self.sql_targets().next(), Some(SqlTarget::Clustered { resource, .. }) if resource == sql)
+    }
+
+    /// Iterates over all that a `ServerName` can lead to, from any node and under any network name.
+    pub(crate) fn sql_targets(&self) -> impl Iterator<Item = SqlTarget> {
+        let targets = match self {
+            FolderStore::SqlServer { on_node, on_network_name, .. } => {
+                Some(on_node.iter().chain(on_network_name.iter().map(|(_, target)| target)))
+            }
+            FolderStore::FileSystem { .. } => None,
+        };
+        targets.into_iter().flatten().copied()
+    }
+}
+
+/// A mistake in a `ServerName`. A fix may overwrite no other name. `I` identifies a failover cluster instance.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum NameMistake<I> {
+    /// Nothing answers, and the name gives no hint which instance was meant, as with Setup's dot.
+    NoInstance,
+    /// Nothing answers, but the host or the instance name belongs to this instance.
+    PartOf(I),
+    /// The name is outside the estate, and one slip of the keyboard away from this instance.
+    TypoOf(I),
+}
+
+impl<I: Copy + PartialEq> NameMistake<I> {
+    /// Whether a fix may replace the name with `instance`. A typo in a further folder may be a real server.
+    pub fn may_become(self, instance: I, is_only_msdb_folder: bool) -> bool {
+        match self {
+            NameMistake::NoInstance => true,
+            NameMistake::PartOf(meant) => meant == instance,
+            NameMistake::TypoOf(meant) => meant == instance && is_only_msdb_folder,
+        }
+    }
 }
 
 /// The SQL Server instance that a `ServerName` resolves to.
@@ -77,15 +141,32 @@ pub enum SqlTarget {
         /// The SSIS package store in the SQL Server instance's msdb database.
         store: StoreId,
     },
-    /// No SQL Server instance of the estate has the configured `ServerName`.
+    /// The configured `ServerName` is empty, or leads to a part of the cluster that has no such instance.
     Nothing,
+    /// The listener of an availability group, which leads to the msdb of whichever replica is the primary.
+    Listener {
+        /// The network name or IP address resource that `ServerName` names.
+        access_point: ResourceId,
+        /// The resource of the availability group.
+        group: ResourceId,
+        /// The msdb of the replica that is the primary when a scenario starts.
+        store: StoreId,
+    },
+    /// An instance that the estate does not describe, and that may or may not exist.
+    Unlisted {
+        /// The SSIS package store in the SQL Server instance's msdb database.
+        store: StoreId,
+    },
 }
 
 impl SqlTarget {
     /// Returns the instance's msdb package store, if the instance exists.
     pub fn store(self) -> Option<StoreId> {
         match self {
-            SqlTarget::Clustered { store, .. } | SqlTarget::Local { store, .. } => Some(store),
+            SqlTarget::Clustered { store, .. }
+            | SqlTarget::Local { store, .. }
+            | SqlTarget::Listener { store, .. }
+            | SqlTarget::Unlisted { store } => Some(store),
             SqlTarget::Nothing => None,
         }
     }

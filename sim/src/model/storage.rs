@@ -1,5 +1,6 @@
 //! Volumes, files and package stores.
 
+use super::availability_group::ReplicaInstance;
 use super::client::Rights;
 use super::estate::Estate;
 use super::ids::{FileId, GroupId, IdVec, NodeId, PackageId, ResourceId, ServiceId, StoreId};
@@ -89,12 +90,65 @@ pub struct Store {
     /// Whether it is a folder of Setup into which the collector did not look.
     #[doc(hidden)]
     pub is_unread: bool,
+    /// The server of a file share or of an unlisted msdb; `None` for any other store.
+    #[doc(hidden)]
+    pub host: Option<StoreHost>,
+    /// Whether the estate leaves it open that the store exists.
+    #[doc(hidden)]
+    pub is_unverified: bool,
+}
+
+/// The server to which SSIS connects for a file share or an unlisted msdb.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[doc(hidden)]
+pub enum StoreHost {
+    Node(NodeId),
+    /// The node on which this network name or IP address is online.
+    AccessPoint(ResourceId),
+    /// A computer outside the cluster.
+    Outside,
+    /// Any computer, because the cluster's own names were not all collected.
+    Unknown,
+}
+
+/// A SQL Server instance that an SSIS configuration names and the estate does not describe.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct UnlistedInstance {
+    /// The host name or IP address.
+    pub computer: String,
+    pub instance: String,
+    pub port: Option<u16>,
+    /// A server name of the cluster that looks almost the same.
+    pub similar: Option<String>,
+}
+
+impl std::fmt::Display for UnlistedInstance {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&super::service::server_name_of(&self.computer, &self.instance))?;
+        self.port.map_or(Ok(()), |port| write!(f, ",{port}"))
+    }
 }
 
 impl Store {
     /// Whether it is a folder on another computer. Each node opens a Cluster Shared Volume by a local path.
     pub(crate) fn is_on_file_server(&self) -> bool {
-        matches!(&self.kind, StoreKind::Folder { volume: Volume::Share, path, .. } if path.trim_start().starts_with(['\\', '/']))
+        matches!(self.kind, StoreKind::Folder { .. }) && self.host.is_some()
+    }
+
+    /// Whether the store is a folder that is known not to exist.
+    pub(crate) fn is_missing(&self) -> bool {
+        matches!(self.kind, StoreKind::Folder { exists: false, .. }) && !self.is_unverified
+    }
+
+    /// Returns the SQL Server instance of the estate whose msdb this store is.
+    #[doc(hidden)]
+    pub fn instance(&self) -> Option<ReplicaInstance> {
+        match self.kind {
+            StoreKind::ClusteredMsdb(resource) => Some(ReplicaInstance::Clustered(resource)),
+            StoreKind::LocalMsdb(service) => Some(ReplicaInstance::StandAlone(service)),
+            StoreKind::Folder { .. } | StoreKind::UnlistedMsdb(_) => None,
+        }
     }
 }
 
@@ -116,6 +170,8 @@ pub enum StoreKind {
     ClusteredMsdb(ResourceId),
     /// The msdb database of a stand-alone instance.
     LocalMsdb(ServiceId),
+    /// The msdb database of an instance that the estate does not describe.
+    UnlistedMsdb(UnlistedInstance),
 }
 
 renamed! { Located => ResolvedPath }

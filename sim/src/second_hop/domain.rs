@@ -168,11 +168,17 @@ fn default_accounts(estate: &Estate) -> DefaultAccounts {
         expected.insert_or_merge(client.credentials.user.clone(), AccountKind::User, Vec::new(), None);
     }
     for store in estate.stores.iter() {
-        let StoreKind::Folder { volume: Volume::Share, path, .. } = &store.kind else { continue };
-        let Some(host) = names::file_server(path) else { continue };
-        let name = format!("{}$", host.split('.').next().unwrap_or(host));
+        let host = match &store.kind {
+            StoreKind::Folder { volume: Volume::Share, path, .. } => names::file_server(path),
+            StoreKind::UnlistedMsdb(server) => Some(server.computer.as_str()),
+            StoreKind::Folder { .. } | StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) => None,
+        };
+        let Some(host) = host else { continue };
+        let name = names::computer_account(host);
         if expected.get(&name).is_none() {
-            expected.insert_or_merge(name, AccountKind::Computer, names::host_spns(host, domain), None);
+            let assumed = matches!(store.kind, StoreKind::UnlistedMsdb(_))
+                .then(|| format!("SQL Server on `{host}` runs as the computer account"));
+            expected.insert_or_merge(name, AccountKind::Computer, names::host_spns(host, domain), assumed);
         }
     }
     expected

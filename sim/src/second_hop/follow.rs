@@ -5,8 +5,9 @@ use std::sync::Arc;
 use super::domain;
 use super::names;
 use super::target::StoreTarget;
-use crate::decisions::clients::{self, Answer, Caveat, ConnectOutcome, RequestVerdict};
-use crate::decisions::served::{ServedStores, Serving};
+use crate::decisions::clients::{self, Answer, Caveat, ConnectOutcome, RequestVerdict, RequestedStore};
+use crate::decisions::served::{ServedStores, Serving, node_of_host};
+use crate::decisions::ssis::follow_listener;
 use crate::delegation::hop::{Hop, MiddleService, SameMachine, TargetService};
 use crate::delegation::mode::KdcMode;
 use crate::delegation::play::{simulate_hop, simulate_local_connection, simulate_single_hop};
@@ -88,7 +89,18 @@ pub fn simulate_store_access(
 /// Decides a client's request to the store that SSIS has configured.
 #[doc(hidden)]
 pub fn decide_request(estate: &Estate, world: &World, client: ClientId, request: Request) -> StoreAccess {
-    let answer = clients::evaluate_client_request(estate, world, client, request);
+    decide_request_to(estate, world, client, request, RequestedStore::AsConfigured)
+}
+
+/// Decides a client's request to one of the stores of SSIS.
+pub(crate) fn decide_request_to(
+    estate: &Estate,
+    world: &World,
+    client: ClientId,
+    request: Request,
+    store: RequestedStore,
+) -> StoreAccess {
+    let answer = clients::evaluate_request_to_store(estate, world, client, request, store);
     let way = credential_path(estate, world, KdcMode::Windows, &answer);
     judge_logon(answer, way)
 }
@@ -232,6 +244,11 @@ fn store_target_service(
 ) -> Option<TargetService> {
     let domain = estate.domain.dns_name.as_deref();
     let node_name = |node: NodeId| estate.cluster.nodes[node].name.as_str();
+    let if_on_this_node = |store: StoreId| {
+        let local = SameMachine { local_protocol: true, own_name: true, loopback_check: false };
+        (node_of_host(estate, world, estate.stores[store].host?) == Some(node)).then_some(local)
+    };
+
     match target {
         StoreTarget::Msdb(SqlTarget::Clustered { resource, .. }) => {
             let ResourceKind::SqlServer { virtual_server_name, instance_name, identity, tcp_port, .. } =
@@ -257,10 +274,23 @@ fn store_target_service(
             );
             Some(TargetService { same_machine: (service.node == node).then_some(local), ..back })
         }
-        StoreTarget::Share(_) => {
+        StoreTarget::Msdb(listener @ SqlTarget::Listener { .. }) => store_target_service(
+            estate,
+            world,
+            StoreTarget::Msdb(follow_listener(estate, world, listener)),
+            node,
+        ),
+        StoreTarget::Msdb(SqlTarget::Unlisted { store }) => {
+            let StoreKind::UnlistedMsdb(server) = &estate.stores[store].kind else { return None };
+            let spn = names::requested_sql_spn(&server.computer, &server.instance, server.port, domain);
+            let back = TargetService::sql_server(names::computer_account(&server.computer), spn);
+            Some(TargetService { same_machine: if_on_this_node(store), ..back })
+        }
+        StoreTarget::Share(store) => {
             let host = target.file_server(estate)?;
-            let short = host.split('.').next().unwrap_or(&host);
-            Some(TargetService::file_server(format!("{short}$"), spn::file_server_spn(&host)))
+            let back =
+                TargetService::file_server(names::computer_account(&host), spn::file_server_spn(&host));
+            Some(TargetService { same_machine: if_on_this_node(store), ..back })
         }
         StoreTarget::Folder(store) => {
             let StoreKind::Folder { path, .. } = &estate.stores[store].kind else { return None };
@@ -268,7 +298,7 @@ fn store_target_service(
             let back = TargetService::file_server(format!("{}$", node_name(node)), path.clone());
             Some(TargetService { same_machine: Some(local), ..back })
         }
-        StoreTarget::Msdb(SqlTarget::Nothing) => None,
+        StoreTarget::Msdb(SqlTarget::Nothing) | StoreTarget::Broken(_) => None,
     }
 }
 

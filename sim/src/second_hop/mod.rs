@@ -1,11 +1,15 @@
 //! Decides which client can reach which SSIS package store, in two ways: by Microsoft's documentation of when
 //! a double hop fails, and by simulating a KDC. The two results are always kept separate (`delegation:D-77`).
 
+#[doc(hidden)]
+pub mod before_and_after;
 pub mod change;
 pub mod conditions;
 pub mod domain;
 pub mod follow;
 pub mod kdc_only;
+#[doc(hidden)]
+pub mod listed;
 pub mod names;
 pub mod placement;
 pub mod regroup;

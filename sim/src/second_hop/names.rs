@@ -55,6 +55,12 @@ pub fn requested_sql_spn(host: &str, instance: &str, port: Option<u16>, domain: 
     spn::sql_server_spn(&host, endpoint)
 }
 
+/// Returns the name of a host's computer account, such as `FS1$` for `FS1.contoso.com`.
+pub(crate) fn computer_account(host: &str) -> String {
+    let is_address = host.parse::<std::net::IpAddr>().is_ok();
+    format!("{}$", host.split('.').next().filter(|_| !is_address).unwrap_or(host))
+}
+
 /// Returns the server name in a UNC path.
 pub fn file_server(path: &str) -> Option<&str> {
     let rest = path.strip_prefix(r"\\")?;

@@ -1,10 +1,15 @@
 //! Assignments of roles to owner nodes, for testing a double hop after every possible failover.
 
+use std::collections::BTreeSet;
+
 use crate::decisions::placement;
+use crate::decisions::served::names_of_unclustered_ssis;
+use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
+use crate::model::ssis::SqlTarget;
 use crate::world::World;
 
 /// An assignment of owner nodes to a subset of the roles. By default, these are the roles that contain SSIS
@@ -26,7 +31,21 @@ impl RolePlacement {
     /// Lists every assignment of owner nodes to the roles with SSIS or SQL Server, starting with the one that
     /// the estate states. Returns `None` if there are more than `limit`.
     pub fn all(estate: &Estate, limit: usize) -> Option<Vec<RolePlacement>> {
-        RolePlacement::all_for_roles(estate, &roles_with_ssis_or_sql(estate), limit)
+        let all = RolePlacement::all_for_roles(estate, &roles_with_ssis_or_sql(estate), limit)?;
+        let possible =
+            all.into_iter().enumerate().filter(|(at, one)| *at == 0 || one.has_replica_on_each_owner(estate));
+        Some(possible.map(|(_, placement)| placement).collect())
+    }
+
+    /// Whether each availability group is placed on a node that runs one of its replicas.
+    fn has_replica_on_each_owner(&self, estate: &Estate) -> bool {
+        self.0.iter().all(|&(role, node)| {
+            let Some(group) = estate.availability_group_in_role(role) else { return true };
+            group.replicas.iter().any(|replica| match estate.replicas[*replica].instance {
+                ReplicaInstance::StandAlone(service) => estate.services[service].node == node,
+                ReplicaInstance::Clustered(sql) => self.owner(estate.resources[sql].group) == Some(node),
+            })
+        })
     }
 
     /// Lists every assignment of owner nodes to the given roles, starting with the one that the estate
@@ -70,6 +89,13 @@ impl RolePlacement {
         for (group, owner) in &self.0 {
             placed.groups[*group].owner_node = *owner;
         }
+        for group in &mut placed.availability_groups {
+            let role = estate.resources[group.resource].group;
+            let moved_to = self.owner(role).filter(|node| *node != estate.groups[role].owner_node);
+            if let Some(primary) = moved_to.and_then(|node| estate.replica_able_to_run_on(group, node)) {
+                group.initial_primary = primary;
+            }
+        }
         World::new(&Scenario::without_script(placed))
     }
 
@@ -83,14 +109,31 @@ impl RolePlacement {
     }
 }
 
-/// The groups that have an SSIS service or a SQL Server.
+/// Returns the network names whose move takes users to another SSIS service, or SSIS to another replica.
+fn names_on_the_way_to_packages(estate: &Estate) -> BTreeSet<ResourceId> {
+    if !estate.services.ids().any(|service| estate.is_ssis(service)) {
+        return BTreeSet::new();
+    }
+
+    let mut names = names_of_unclustered_ssis(estate);
+    let folders = estate.contents.ids().flat_map(|content| &estate.configuration(content).folders);
+    for target in folders.flat_map(|folder| folder.store.sql_targets()) {
+        if let SqlTarget::Listener { access_point, .. } = target {
+            names.insert(access_point);
+        }
+    }
+    names
+}
+
+/// Returns the roles that have an SSIS service or a SQL Server, or a name that leads to one of them.
 fn roles_with_ssis_or_sql(estate: &Estate) -> Vec<GroupId> {
+    let names = names_on_the_way_to_packages(estate);
     let matters = |resource: &ResourceId| match &estate.resources[*resource].kind {
         ResourceKind::SqlServer { .. } => true,
         ResourceKind::GenericService { installed, .. } => {
             installed.iter().flatten().any(|service| estate.is_ssis(*service))
         }
-        _ => false,
+        _ => names.contains(resource),
     };
     estate.groups.ids().filter(|group| estate.groups[*group].resources.iter().any(matters)).collect()
 }

@@ -1,12 +1,15 @@
 //! Finds the changes that make a denied SSIS request succeed in a way that Microsoft supports, by simulating
 //! each.
 
+use std::collections::BTreeSet;
+
 use super::domain;
 use super::follow::{CredentialPathKind, StoreAccess, simulate_store_access};
 use super::placement::RolePlacement;
 use super::regroup::with_ssis_in_sql_role;
 use super::target::StoreTarget;
 use crate::decisions::clients::{self, RequestVerdict};
+use crate::decisions::served::listed_stores;
 use crate::delegation::hop::Hop;
 use crate::delegation::mode::KdcMode;
 use crate::delegation::play::simulate_single_hop;
@@ -49,10 +52,15 @@ pub struct DeniedRequest<'a> {
 pub fn remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
     match denied.followed.answer.verdict {
         RequestVerdict::DeniedDoubleHop => {
-            [try_ssis_in_sql_role(denied), try_client_on_ssis_node(denied), try_ssis_on_client(denied)]
-                .into_iter()
-                .flatten()
-                .collect()
+            let mut all = Vec::from_iter(
+                [try_client_on_ssis_node(denied), try_ssis_on_client(denied)].into_iter().flatten(),
+            );
+            match try_ssis_in_sql_role(denied) {
+                Some((remedy, broken)) if broken.is_empty() => all.insert(0, remedy),
+                Some((remedy, broken)) => all.push(as_decision(denied.estate, remedy, &broken)),
+                None => {}
+            }
+            all
         }
         RequestVerdict::DeniedDcom => [try_granting_dcom_access(denied), try_client_on_ssis_node(denied)]
             .into_iter()
@@ -73,7 +81,12 @@ fn try_granting_folder_rights(denied: DeniedRequest<'_>) -> Option<Remedy> {
     rights[denied.client.index()] = Some(Rights { list_folders: true, read: true, write: true });
     let change = format!("grant the user's group List Folders, Read and Write on `{path}`");
     let followed = simulate_store_access(&changed, denied.world, denied.mode, denied.client, denied.target);
-    remedy_if_allowed(&followed, change, "use a domain group, because a node's own groups do not fail over")
+    remedy_if_allowed(
+        &changed,
+        &followed,
+        change,
+        "use a domain group, because a node's own groups do not fail over",
+    )
 }
 
 /// Tries granting the user DCOM access to the SSIS service on its node.
@@ -87,17 +100,20 @@ fn try_granting_dcom_access(denied: DeniedRequest<'_>) -> Option<Remedy> {
         changed.cluster.nodes[node].name
     );
     remedy_if_allowed(
+        &changed,
         &followed,
         change,
         "repeat this on every node, because the cluster does not copy these permissions (ssis:S-20)",
     )
 }
 
-/// Tries moving SSIS into the role of SQL Server, so that both are one virtual server.
-fn try_ssis_in_sql_role(denied: DeniedRequest<'_>) -> Option<Remedy> {
+/// Tries moving SSIS into the role of SQL Server, so that both are one virtual server. Also returns the stores that
+/// the client would lose.
+fn try_ssis_in_sql_role(denied: DeniedRequest<'_>) -> Option<(Remedy, Vec<StoreTarget>)> {
     let StoreTarget::Msdb(SqlTarget::Clustered { resource: sql, .. }) = denied.target else { return None };
     let node = denied.followed.answer.node?;
-    let ssis = clients::ssis_service_on_node(denied.estate, denied.world, node)?.1.by?;
+    let (_, running) = clients::ssis_service_on_node(denied.estate, denied.world, node)?;
+    let ssis = running.by?;
     let (changed, typed) = with_ssis_in_sql_role(denied.estate, ssis, sql)?;
     let group = changed.resources[ssis].group;
     let world = denied.placement.world(&changed);
@@ -107,7 +123,25 @@ fn try_ssis_in_sql_role(denied: DeniedRequest<'_>) -> Option<Remedy> {
         changed.resources[ssis].name, changed.groups[group].name, typed.name
     );
     let side_effects = "both then fail over together and compete for CPU and memory; with RestartAction 2, a failure of SSIS can also move SQL Server";
-    remedy_if_allowed(&followed, change, side_effects)
+    let remedy = remedy_if_allowed(&changed, &followed, change, side_effects)?;
+
+    let is_refused = |estate, world, target| {
+        simulate_store_access(estate, world, denied.mode, denied.client, target).answer.verdict.is_refusal()
+    };
+    let listed = BTreeSet::from_iter(
+        listed_stores(denied.estate, running.loaded?.content, running.by, node).flatten(),
+    );
+    let broken =
+        listed.into_iter().map(|store| StoreTarget::of_store(denied.estate, store)).filter(|other| {
+            is_refused(&changed, &world, *other) && !is_refused(denied.estate, denied.world, *other)
+        });
+    Some((remedy, broken.collect()))
+}
+
+/// Rewords a remedy that takes other stores away, so that nobody applies it without knowing that.
+fn as_decision(estate: &Estate, remedy: Remedy, broken: &[StoreTarget]) -> Remedy {
+    let names = Vec::from_iter(broken.iter().map(|store| store.name(estate))).join(" and ");
+    Remedy { change: format!("decide whether to {}; this breaks access to {names}", remedy.change), ..remedy }
 }
 
 /// Tries running the client on the node that runs the SSIS service.
@@ -130,7 +164,7 @@ fn try_client_on_ssis_node(denied: DeniedRequest<'_>) -> Option<Remedy> {
         ("the node whose SSIS service you connect to", "users must log on to a cluster node")
     };
     let change = format!("run Management Studio on {place}, for example through Remote Desktop");
-    remedy_if_allowed(&followed, change, side_effects)
+    remedy_if_allowed(&changed, &followed, change, side_effects)
 }
 
 /// Tries running an SSIS service on the user's own computer, configured for the same SQL Server instance.
@@ -153,8 +187,19 @@ fn try_ssis_on_client(denied: DeniedRequest<'_>) -> Option<Remedy> {
     })
 }
 
-fn remedy_if_allowed(followed: &StoreAccess, change: String, side_effects: &str) -> Option<Remedy> {
+fn remedy_if_allowed(
+    estate: &Estate,
+    followed: &StoreAccess,
+    change: String,
+    side_effects: &str,
+) -> Option<Remedy> {
     let answer = &followed.answer;
+    if answer.verdict == RequestVerdict::Unknown
+        && answer.store.is_some_and(|store| estate.stores[store].is_unverified)
+    {
+        return Some(Remedy { change, effect: format!("allowed, if the store exists; {side_effects}") });
+    }
+
     (answer.verdict == RequestVerdict::Allowed).then(|| Remedy {
         change,
         effect: format!("allowed: {} ({}); {side_effects}", answer.detail, answer.rules.join(", ")),

@@ -2,16 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use super::listed::{FolderRef, listed_folders};
 use super::names;
 use crate::decisions::clients::{self, Answer, RequestedStore};
-use crate::decisions::served::{listed_stores, server_for};
-use crate::decisions::ssis;
-use crate::model::client::NameTarget;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
-use crate::model::scenario::{Request, RequestAction, Scenario, StoreName};
-use crate::model::service::ServiceKind;
+use crate::model::scenario::{Request, RequestAction, StoreName};
+use crate::model::service::{ServiceKind, server_name_of};
 use crate::model::ssis::SqlTarget;
 use crate::model::storage::{StoreKind, Volume};
 use crate::world::World;
@@ -25,6 +23,8 @@ pub enum StoreTarget {
     Folder(StoreId),
     /// A folder on a file server.
     Share(StoreId),
+    /// A top-level folder whose `ServerName` or `StorePath` leads to no store.
+    Broken(FolderRef),
 }
 
 impl StoreTarget {
@@ -34,8 +34,9 @@ impl StoreTarget {
         let is_msdb = |store: &StoreId| !matches!(estate.stores[*store].kind, StoreKind::Folder { .. });
         let intended = estate.intended.iter().flat_map(|one| [one.sql.and_then(SqlTarget::store), one.store]);
         let mut stores: BTreeSet<StoreId> = intended.flatten().collect();
-        let configured = configured_stores(estate);
-        stores.extend(configured.iter().flatten());
+        let mut configured = listed_folders(estate);
+        configured.retain(|folder| folder.is_asked_for);
+        stores.extend(configured.iter().filter_map(|folder| folder.store));
         let has_msdb = stores.iter().any(is_msdb);
         if configured.is_empty() && !has_msdb {
             stores.extend(estate.stores.ids().filter(is_msdb));
@@ -47,12 +48,21 @@ impl StoreTarget {
             };
             stores.extend(estate.stores.ids().filter(exists));
         }
-        // Beside a known instance, another name is taken for a server outside the estate.
-        let unresolved =
-            (!has_msdb && configured.contains(&None)).then_some(StoreTarget::Msdb(SqlTarget::Nothing));
+
+        // Where no msdb answers at all, one target stands for all such folders.
+        let (as_one, mut broken): (Vec<_>, Vec<_>) = configured
+            .iter()
+            .filter(|listed| listed.store.is_none())
+            .map(|listed| listed.folder)
+            .partition(|folder| !has_msdb && folder.kind == StoreName::Msdb);
+        let mut seen = BTreeSet::new();
+        broken.retain(|folder| seen.insert(StoreTarget::Broken(*folder).name(estate)));
+
+        let unresolved = (!as_one.is_empty()).then_some(StoreTarget::Msdb(SqlTarget::Nothing));
         unresolved
             .into_iter()
             .chain(stores.into_iter().map(|store| StoreTarget::of_store(estate, store)))
+            .chain(broken.into_iter().map(StoreTarget::Broken))
             .collect()
     }
 
@@ -80,6 +90,7 @@ impl StoreTarget {
         match estate.stores[store].kind {
             StoreKind::ClusteredMsdb(resource) => StoreTarget::Msdb(SqlTarget::Clustered { resource, store }),
             StoreKind::LocalMsdb(service) => StoreTarget::Msdb(SqlTarget::Local { service, store }),
+            StoreKind::UnlistedMsdb(_) => StoreTarget::Msdb(SqlTarget::Unlisted { store }),
             StoreKind::Folder { .. } if estate.stores[store].is_on_file_server() => StoreTarget::Share(store),
             StoreKind::Folder { .. } => StoreTarget::Folder(store),
         }
@@ -90,10 +101,17 @@ impl StoreTarget {
     pub fn requested_store(self) -> (StoreName, RequestedStore) {
         match self {
             StoreTarget::Msdb(instance) => (StoreName::Msdb, RequestedStore::Instance(instance)),
+            StoreTarget::Broken(folder) => (folder.kind, RequestedStore::Nowhere),
             StoreTarget::Folder(store) | StoreTarget::Share(store) => {
                 (StoreName::FileSystem, RequestedStore::Folder(store))
             }
         }
+    }
+
+    /// Returns the id of the store; `None` if the target leads to none.
+    #[doc(hidden)]
+    pub fn store(self) -> Option<StoreId> {
+        self.requested_store().1.store()
     }
 
     /// Describes the package store for users, such as `msdb of SQL1`.
@@ -112,8 +130,8 @@ impl StoreTarget {
     #[doc(hidden)]
     pub fn noun(self) -> &'static str {
         match self {
-            StoreTarget::Msdb(_) => "msdb",
-            StoreTarget::Folder(_) => "folder",
+            StoreTarget::Msdb(_) | StoreTarget::Broken(FolderRef { kind: StoreName::Msdb, .. }) => "msdb",
+            StoreTarget::Folder(_) | StoreTarget::Broken(_) => "folder",
             StoreTarget::Share(_) => "share",
         }
     }
@@ -125,7 +143,7 @@ impl StoreTarget {
             StoreTarget::Msdb(SqlTarget::Clustered { resource, .. }) => {
                 match &estate.resources[resource].kind {
                     ResourceKind::SqlServer { virtual_server_name, instance_name, .. } => {
-                        format!("of {}", instance_display_name(virtual_server_name, instance_name))
+                        format!("of {}", server_name_of(virtual_server_name, instance_name))
                     }
                     _ => format!("of {}", estate.resources[resource].name),
                 }
@@ -135,11 +153,19 @@ impl StoreTarget {
                 let node = &estate.cluster.nodes[service.node].name;
                 match &service.kind {
                     ServiceKind::SqlServer { instance: name } => {
-                        format!("of {}", instance_display_name(node, name))
+                        format!("of {}", server_name_of(node, name))
                     }
                     _ => format!("of {node}"),
                 }
             }
+            StoreTarget::Msdb(SqlTarget::Listener { store, .. }) => {
+                return StoreTarget::of_store(estate, store).place(estate);
+            }
+            StoreTarget::Msdb(SqlTarget::Unlisted { store }) => {
+                let StoreKind::UnlistedMsdb(server) = &estate.stores[store].kind else { return None };
+                format!("of {server}")
+            }
+            StoreTarget::Broken(folder) => format!("listed as \"{}\"", folder.get(estate).name),
             StoreTarget::Folder(store) => match &estate.stores[store].kind {
                 StoreKind::Folder { volume: Volume::Local(node), .. } => {
                     format!("on {}", estate.cluster.nodes[*node].name)
@@ -159,88 +185,11 @@ impl StoreTarget {
     }
 }
 
-fn instance_display_name(host: &str, name: &str) -> String {
-    match name.eq_ignore_ascii_case("MSSQLSERVER") {
-        true => host.to_owned(),
-        false => format!(r"{host}\{name}"),
-    }
-}
-
 fn folder_path(estate: &Estate, store: StoreId) -> &str {
     match &estate.stores[store].kind {
         StoreKind::Folder { path, .. } => path,
         _ => "",
     }
-}
-
-/// Returns the stores of the configurations that count today, as [`listed_stores`] does.
-fn configured_stores(estate: &Estate) -> Vec<Option<StoreId>> {
-    if !estate.services.ids().any(|service| estate.is_ssis(service)) {
-        return Vec::new();
-    }
-    let world = World::new(&Scenario::without_script(estate.clone()));
-    if estate.intended.is_empty() {
-        return estate
-            .cluster
-            .nodes
-            .ids()
-            .flat_map(|node| unclustered_stores(estate, &world, node))
-            .collect();
-    }
-    let mut stores = Vec::new();
-    for intended in &estate.intended {
-        let resource = intended.resource;
-        let node = world.owner_of(estate, resource);
-        // Nobody wants the stores of a wrong configuration.
-        let content = match ssis::effective_config(estate, &world, resource) {
-            Some(ssis::EffectiveConfig::AsIntended) => {
-                ssis::running_service_and_config(estate, &world, resource).map(|(_, loaded)| loaded.content)
-            }
-            // But nobody names a share by accident.
-            Some(ssis::EffectiveConfig::WrongValues) => {
-                let loaded = ssis::running_service_and_config(estate, &world, resource).into_iter();
-                let named = loaded
-                    .flat_map(|(_, loaded)| listed_stores(estate, loaded.content, Some(resource), node))
-                    .flatten();
-                stores.extend(
-                    named
-                        .filter(|store| {
-                            matches!(StoreTarget::of_store(estate, *store), StoreTarget::Share(_))
-                        })
-                        .map(Some),
-                );
-                None
-            }
-            _ => intended.configuration_file.and_then(|file| world.files[file]),
-        };
-        stores.extend(
-            content.into_iter().flat_map(|content| listed_stores(estate, content, Some(resource), node)),
-        );
-    }
-    stores
-}
-
-/// Returns the stores of a node's own SSIS service for which clients come to that node, now or after a failover.
-fn unclustered_stores(estate: &Estate, world: &World, node: NodeId) -> Vec<Option<StoreId>> {
-    let running = clients::ssis_service_on_node(estate, world, node).map(|(service, _)| service);
-    let Some(service) = running.or_else(|| estate.services_on(node).find(|service| estate.is_ssis(*service)))
-    else {
-        return Vec::new();
-    };
-    let is_asked_for = |store: StoreId| {
-        let is_local = matches!(
-            estate.stores[store].kind,
-            StoreKind::LocalMsdb(_) | StoreKind::Folder { volume: Volume::Local(_), .. }
-        );
-        let mut servers = estate.clients.ids().filter_map(|client| server_for(estate, client, store));
-        servers.any(|server| match server.target {
-            NameTarget::Node(named) => named == node,
-            NameTarget::NetworkName(name) => !is_local || world.owner_of(estate, name) == node,
-            NameTarget::Nothing => true,
-        })
-    };
-    let (loaded, _) = ssis::config_if_started_now(estate, world, service);
-    listed_stores(estate, loaded.content, None, node).filter(|store| store.is_none_or(is_asked_for)).collect()
 }
 
 renamed! { Target => StoreTarget }

@@ -20,8 +20,8 @@ use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Action, Fault, Scenario};
-use crate::model::ssis::{FolderStore, ServiceConfig, SqlTarget};
-use crate::model::storage::{StoreKind, Volume};
+use crate::model::ssis::{ServiceConfig, SqlTarget};
+use crate::model::storage::{StoreHost, StoreKind, Volume};
 
 /// A partition of an estate's roles into sets whose random outcomes can affect each other.
 #[derive(Debug, Clone)]
@@ -261,18 +261,20 @@ fn resources_used_by_clients(estate: &Estate) -> Vec<ResourceId> {
         }
     }
     for store in estate.stores.iter() {
+        if let Some(StoreHost::AccessPoint(name)) = store.host {
+            used.push(name);
+        }
         if let StoreKind::Folder { volume, .. } = store.kind {
             used.extend(disk_of_volume(volume));
         }
     }
     for content in estate.contents.iter() {
         let ServiceConfig::Valid(configuration) = content else { continue };
-        for folder in &configuration.folders {
-            let FolderStore::SqlServer { on_node, on_network_name, .. } = &folder.store else { continue };
-            for target in on_node.iter().chain(on_network_name.iter().map(|(_, target)| target)) {
-                if let SqlTarget::Clustered { resource, .. } = target {
-                    used.push(*resource);
-                }
+        for target in configuration.folders.iter().flat_map(|folder| folder.store.sql_targets()) {
+            match target {
+                SqlTarget::Clustered { resource, .. } => used.push(resource),
+                SqlTarget::Listener { access_point, group, .. } => used.extend([access_point, group]),
+                SqlTarget::Local { .. } | SqlTarget::Unlisted { .. } | SqlTarget::Nothing => {}
             }
         }
     }

@@ -6,6 +6,7 @@ pub mod access;
 pub mod contention;
 pub mod measured_run;
 pub mod moving;
+mod needs;
 pub mod overlap;
 pub mod probe_clients;
 pub mod subject;

@@ -137,7 +137,10 @@ fn stand_alone_ssis_services(estate: &Estate) -> Vec<ServiceId> {
 fn sql_instance_used_by_ssis(estate: &Estate, ssis: &Ssis) -> Option<ResourceId> {
     let clustered = |target: SqlTarget| match target {
         SqlTarget::Clustered { resource, .. } => Some(resource),
-        SqlTarget::Local { .. } | SqlTarget::Nothing => None,
+        SqlTarget::Local { .. }
+        | SqlTarget::Listener { .. }
+        | SqlTarget::Unlisted { .. }
+        | SqlTarget::Nothing => None,
     };
     match ssis {
         Ssis::Clustered(resource) => clustered(estate.intended_config(*resource)?.sql?),

@@ -51,7 +51,7 @@ fn measure_transfer(
     let sql = answer.store.filter(|_| reached).and_then(|store| match estate.stores[store].kind {
         StoreKind::ClusteredMsdb(resource) => Some(world.owner_of(estate, resource)),
         StoreKind::LocalMsdb(service) => Some(estate.services[service].node),
-        StoreKind::Folder { .. } => None,
+        StoreKind::Folder { .. } | StoreKind::UnlistedMsdb(_) => None,
     });
     let over_the_wire = sql.is_some_and(|sql| sql != ssis);
     PackageTransfer {

@@ -13,6 +13,7 @@ mod tests;
 use super::Problem;
 use super::xml::XmlReader;
 use crate::source::{Located, Place, SourceId};
+use crate::words::names::same_name;
 use parser::ConfigurationParser;
 
 /// The settings in an SSIS configuration file.
@@ -75,6 +76,13 @@ impl FolderKind {
             FolderKind::FileSystem => "StorePath",
         }
     }
+}
+
+/// Returns `wanted` as the name of a new folder, with a number if another folder has that name.
+pub(crate) fn unused_folder_name(wanted: &str, folders: &[Folder]) -> String {
+    let mut names =
+        std::iter::once(wanted.to_owned()).chain((2..).map(|number| format!("{wanted} {number}")));
+    names.find(|name| folders.iter().all(|folder| !same_name(folder.title(), name))).unwrap_or_default()
 }
 
 /// Parses an SSIS configuration file. Returns no configuration if the service would reject the file, log

@@ -119,6 +119,9 @@ pub struct Finding {
     pub acknowledged: Option<String>,
     /// File edits that fix the problem. Empty if the rule has no automatic fix.
     pub suggestion: Vec<Edit>,
+    /// The work that the automatic fix leaves to a person, and without which it does harm.
+    #[doc(hidden)]
+    pub manual_step: Option<String>,
     /// The wrong facts that it reports; empty if its rule and object say it all. Read them with `causes`.
     #[doc(hidden)]
     pub stated_causes: Vec<CauseId>,
@@ -192,6 +195,7 @@ impl Finding {
             sources: code.documentation_ids.to_vec(),
             acknowledged: None,
             suggestion: Vec::new(),
+            manual_step: None,
             stated_causes: Vec::new(),
             flaw: None,
             stated_parts: Vec::new(),

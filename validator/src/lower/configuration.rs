@@ -1,92 +1,34 @@
-//! Converts SSIS configuration files to the simulator's model, resolving their server names and folders for
-//! each node.
-
-use std::collections::HashMap;
+//! Converts SSIS configuration files to the simulator's model, with each folder as the survey resolves it.
 
 use callboard_sim::model::ids::*;
-use callboard_sim::model::resource::{Resource, ResourceKind};
-use callboard_sim::model::service::{Service, ServiceKind};
 use callboard_sim::model::ssis::{
-    BUILT_IN_SERVER_NAME, BUILT_IN_STORE_PATH, Configuration, FolderStore, ServiceConfig, SqlTarget,
-    TopLevelFolder,
+    BUILT_IN_SERVER_NAME, BUILT_IN_STORE_PATH, Configuration, FolderStore, NameMistake, ServiceConfig,
+    SqlTarget, TopLevelFolder,
 };
+use callboard_sim::model::storage::StoreHost;
 
-use super::Lowering;
-use super::storage::{MsdbStores, is_clustered_instance};
+use super::storage::MsdbStores;
+use super::{Lowering, indexes_in_id_order};
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{FolderKind, ServiceConfiguration};
-use crate::survey::server_names::split_server_name;
-use crate::survey::{folded, same_name};
-use crate::words::names::DEFAULT_INSTANCE;
-
-/// Lookup tables for resolving a server name to a SQL Server instance.
-struct SqlInstanceLookup<'a> {
-    resources: &'a IdVec<ResourceId, Resource>,
-    msdb_stores: &'a MsdbStores,
-    /// The stand-alone SQL Server instances, by node and lowercase instance name.
-    stand_alone_instances: HashMap<(NodeId, String), ServiceId>,
-    /// The SQL Server failover cluster instances, by lowercase virtual server name.
-    clustered_instances: HashMap<String, Vec<ResourceId>>,
-    /// The network names that services use as their computer name (`UseNetworkName`).
-    service_network_names: Vec<ResourceId>,
-}
-
-impl<'a> SqlInstanceLookup<'a> {
-    fn new(
-        services: &IdVec<ServiceId, Service>,
-        resources: &'a IdVec<ResourceId, Resource>,
-        msdb: &'a MsdbStores,
-    ) -> Self {
-        let mut local = HashMap::new();
-        for (id, service) in services.pairs() {
-            if let ServiceKind::SqlServer { instance } = &service.kind {
-                local.entry((service.node, folded(instance))).or_insert(id);
-            }
-        }
-        let mut clustered: HashMap<String, Vec<ResourceId>> = HashMap::new();
-        let mut service_network_names = Vec::new();
-        for (id, resource) in resources.pairs() {
-            match &resource.kind {
-                ResourceKind::SqlServer { virtual_server_name, .. } => {
-                    clustered.entry(folded(virtual_server_name)).or_default().push(id);
-                }
-                ResourceKind::GenericService { network_name, .. } => {
-                    service_network_names.extend(*network_name);
-                }
-                _ => {}
-            }
-        }
-        SqlInstanceLookup {
-            resources,
-            msdb_stores: msdb,
-            stand_alone_instances: local,
-            clustered_instances: clustered,
-            service_network_names,
-        }
-    }
-}
+use crate::survey::package_stores::{Msdb, NameForm};
+use crate::survey::replicas::InstanceRef;
 
 impl Lowering<'_, '_> {
     /// Converts the content of every SSIS configuration file to the simulator's model. The first entry of the
     /// result holds the built-in defaults of SSIS.
-    pub(super) fn lower_configuration_files(
-        &mut self,
-        services: &IdVec<ServiceId, Service>,
-        resources: &IdVec<ResourceId, Resource>,
-        msdb: &MsdbStores,
-    ) -> IdVec<ContentId, ServiceConfig> {
-        let instances = SqlInstanceLookup::new(services, resources, msdb);
+    pub(super) fn lower_configuration_files(&mut self, msdb: &MsdbStores) -> IdVec<ContentId, ServiceConfig> {
         let files = self.interned_storage.ssis_configuration_files.clone();
-        let mut contents = vec![ServiceConfig::Valid(self.default_ssis_configuration(&instances))];
-        contents.extend(files.iter().map(|file| self.lower_configuration_file(file, &instances)));
+        let mut contents = vec![ServiceConfig::Valid(self.default_ssis_configuration(msdb))];
+        contents.extend(files.iter().map(|file| self.lower_configuration_file(file, msdb)));
         IdVec::from_vec(contents)
     }
 
-    fn default_ssis_configuration(&mut self, instances: &SqlInstanceLookup<'_>) -> Configuration {
+    fn default_ssis_configuration(&mut self, msdb: &MsdbStores) -> Configuration {
         let folders = vec![
             TopLevelFolder {
                 name: "MSDB".to_owned(),
-                store: self.sql_server_store(BUILT_IN_SERVER_NAME, instances),
+                store: self.sql_server_store(BUILT_IN_SERVER_NAME, msdb),
             },
             TopLevelFolder {
                 name: "File System".to_owned(),
@@ -96,15 +38,9 @@ impl Lowering<'_, '_> {
         Configuration { stop_executing_packages_on_shutdown: true, folders }
     }
 
-    fn lower_configuration_file(
-        &mut self,
-        file: &ConfigurationFile,
-        instances: &SqlInstanceLookup<'_>,
-    ) -> ServiceConfig {
+    fn lower_configuration_file(&mut self, file: &ConfigurationFile, msdb: &MsdbStores) -> ServiceConfig {
         match &file.configuration {
-            Some(configuration) => {
-                ServiceConfig::Valid(self.lower_ssis_configuration(configuration, instances))
-            }
+            Some(configuration) => ServiceConfig::Valid(self.lower_ssis_configuration(configuration, msdb)),
             None => {
                 let reason =
                     file.rejected_because().unwrap_or("it is not a service configuration").to_owned();
@@ -113,18 +49,14 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn lower_ssis_configuration(
-        &mut self,
-        read: &ServiceConfiguration,
-        instances: &SqlInstanceLookup<'_>,
-    ) -> Configuration {
+    fn lower_ssis_configuration(&mut self, read: &ServiceConfiguration, msdb: &MsdbStores) -> Configuration {
         let folders = read
             .folders
             .iter()
             .map(|folder| {
                 let location = folder.location.as_ref().map_or("", |location| &location.value);
                 let store = match folder.kind {
-                    FolderKind::SqlServer => self.sql_server_store(location.trim(), instances),
+                    FolderKind::SqlServer => self.sql_server_store(location.trim(), msdb),
                     // A path with a line break must not match any folder (SSIS021), so the break is replaced
                     // and not trimmed.
                     FolderKind::FileSystem => {
@@ -148,67 +80,70 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn sql_server_store(&self, server_name: &str, instances: &SqlInstanceLookup<'_>) -> FolderStore {
-        let (host, instance) = split_server_name(server_name);
-        let instance = instance.unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
-        let local =
-            [".", "(local)", "localhost", "127.0.0.1", "::1"].iter().any(|here| same_name(here, &host));
-        let fixed_target = match (local, self.survey.node(&host)) {
-            (true, _) => None,
-            (false, Some(named)) => Some(find_local_instance(instances, self.ids.nodes[named], &instance)),
-            (false, None) => Some(find_clustered_instance(instances, &host, server_name, &instance)),
-        };
-        let on_node =
-            |node: NodeId| fixed_target.unwrap_or_else(|| find_local_instance(instances, node, &instance));
-        let on_network_name = instances
-            .service_network_names
-            .iter()
-            .map(|name| {
-                let name = *name;
-                let ResourceKind::NetworkName { dns_name } = &instances.resources[name].kind else {
-                    unreachable!("only network names lend their name");
-                };
-                let target = match local {
-                    true => find_clustered_instance(instances, dns_name, server_name, &instance),
-                    false => on_node(NodeId::from_index(0)),
-                };
-                (name, target)
-            })
-            .collect();
-        FolderStore::SqlServer {
-            server_name: server_name.to_owned(),
-            on_node: (0..self.survey.nodes.len()).map(NodeId::from_index).map(on_node).collect(),
-            on_network_name,
+    fn sql_server_store(&mut self, server_name: &str, msdb: &MsdbStores) -> FolderStore {
+        let survey = self.survey;
+        let resolved = survey.resolve_server_name(server_name, None);
+
+        let mut on_node = IdVec::new();
+        for node in indexes_in_id_order(&self.ids.nodes) {
+            on_node.push(match resolved.msdb.on(node) {
+                // A node without SSIS never looks for its own instance, so no store has to stand for that.
+                Msdb::Unlisted(..)
+                    if resolved.form == NameForm::Local && survey.ssis_release_on(node).is_none() =>
+                {
+                    SqlTarget::Nothing
+                }
+                found => self.lower_msdb(found, msdb),
+            });
+        }
+
+        let mut on_network_name = Vec::new();
+        for name in survey.ssis_resources().into_iter().filter_map(|ssis| survey.service_network_name(ssis)) {
+            if let Some(found) = survey.resolve_server_name(server_name, Some(name)).msdb.same() {
+                on_network_name.push((self.ids.resources[name], self.lower_msdb(found, msdb)));
+            }
+        }
+
+        if self.interned_storage.may_rename_servers && resolved.form != NameForm::Local {
+            self.interned_storage.intern_unlisted_msdb(StoreHost::Outside, &resolved.as_written);
+        }
+
+        let mistake = resolved.mistake.map(|mistake| match mistake {
+            NameMistake::NoInstance => NameMistake::NoInstance,
+            NameMistake::PartOf(sql) => NameMistake::PartOf(self.ids.resources[sql]),
+            NameMistake::TypoOf(sql) => NameMistake::TypoOf(self.ids.resources[sql]),
+        });
+        FolderStore::SqlServer { server_name: server_name.to_owned(), on_node, on_network_name, mistake }
+    }
+
+    fn lower_msdb(&mut self, found: &Msdb, msdb: &MsdbStores) -> SqlTarget {
+        match *found {
+            Msdb::Instance(instance) => self.lower_instance_with_msdb(instance, msdb),
+            Msdb::Listener { access_point, group } => {
+                let primary = self.survey.initial_primary(group);
+                let store = primary.and_then(|one| self.lower_instance_with_msdb(one.instance, msdb).store());
+                let [access_point, group] = [access_point, group].map(|index| self.ids.resources[index]);
+                store.map_or(SqlTarget::Nothing, |store| SqlTarget::Listener { access_point, group, store })
+            }
+            Msdb::Unlisted(server, ref instance) => {
+                let host = self.lower_store_server(server);
+                SqlTarget::Unlisted { store: self.interned_storage.intern_unlisted_msdb(host, instance) }
+            }
+            Msdb::Absent(_) => SqlTarget::Nothing,
         }
     }
-}
 
-fn find_local_instance(instances: &SqlInstanceLookup<'_>, node: NodeId, instance: &str) -> SqlTarget {
-    match instances.stand_alone_instances.get(&(node, folded(instance))) {
-        Some(service) => {
-            SqlTarget::Local { service: *service, store: instances.msdb_stores.by_local_service[service] }
+    fn lower_instance_with_msdb(&self, instance: InstanceRef, msdb: &MsdbStores) -> SqlTarget {
+        match instance {
+            InstanceRef::Clustered(sql) => {
+                let resource = self.ids.resources[sql];
+                SqlTarget::Clustered { resource, store: msdb.by_clustered_instance[&resource] }
+            }
+            InstanceRef::StandAlone(node, service) => {
+                let service = self.ids.services[node][service];
+                let store = msdb.by_local_service.get(&service);
+                store.map_or(SqlTarget::Nothing, |store| SqlTarget::Local { service, store: *store })
+            }
         }
-        None => SqlTarget::Nothing,
-    }
-}
-
-/// Finds a failover cluster instance by host and instance name. If `server_name` has a port, the instance
-/// name is ignored.
-fn find_clustered_instance(
-    instances: &SqlInstanceLookup<'_>,
-    host: &str,
-    server_name: &str,
-    instance: &str,
-) -> SqlTarget {
-    let by_port = server_name.contains(',');
-    let is_match = |resource: &&ResourceId| {
-        by_port || is_clustered_instance(&instances.resources[**resource].kind, host, instance)
-    };
-    match instances.clustered_instances.get(&folded(host)).and_then(|named| named.iter().find(is_match)) {
-        Some(resource) => SqlTarget::Clustered {
-            resource: *resource,
-            store: instances.msdb_stores.by_clustered_instance[resource],
-        },
-        None => SqlTarget::Nothing,
     }
 }

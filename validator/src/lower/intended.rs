@@ -6,12 +6,11 @@ use callboard_sim::model::storage::ResolvedPath;
 
 use super::Lowering;
 use super::storage::MsdbStores;
-use crate::artefact::service_configuration::FolderKind;
 use crate::finding::Severity;
 use crate::reader::names::report_unknown_name;
 use crate::survey::files::{FileFacts, FileLocation, FolderFacts};
-use crate::survey::paths::{PathKind, file_name};
-
+use crate::survey::package_stores::{FileFolder, PathForm};
+use crate::survey::paths::{canonical, file_name};
 use crate::syntax::field::Field;
 
 impl Lowering<'_, '_> {
@@ -135,24 +134,22 @@ impl Lowering<'_, '_> {
     fn derive_package_folder(&self, ssis: usize) -> Option<String> {
         let own_disk = |folder: &&FolderFacts| matches!(folder.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let folders: Vec<&FolderFacts> = self.survey.folders.iter().filter(own_disk).collect();
-        let configured = self.derive_configuration_file(ssis).and_then(|file| {
-            let mut stores = file.content.as_ref()?.folders(FolderKind::FileSystem);
-            stores.find_map(|folder| Some(folder.location.as_ref()?.value.clone()))
+        let file = self.derive_configuration_file(ssis).and_then(|file| file.content.as_ref());
+        let configured = file.map_or_else(Vec::new, |file| {
+            self.survey.resolve_configuration(file, Some(ssis), Vec::new()).file_folders
         });
-        let comparable = |path: &str| path.trim_end_matches('\\').to_lowercase();
+
         // An export also lists the folder of the configuration file, and folders that SSIS has nothing to do with.
         if self.survey.is_collected() {
-            let is_usable = |path: &&String| match self.survey.path_kind(path) {
-                PathKind::Disk(_) => {
-                    folders.iter().any(|folder| comparable(&folder.path.value) == comparable(path))
-                }
-                PathKind::Unc | PathKind::ClusterStorage => self.survey.only_packages_folder(ssis).is_none(),
-                PathKind::Local | PathKind::Relative | PathKind::Empty => false,
+            let is_on_own_disk =
+                |one: &&FileFolder| folders.iter().any(|own| one.resolved.leads_to(&own.path.value));
+            let is_shared_instead = |one: &&FileFolder| {
+                matches!(one.resolved.form, PathForm::Share(_) | PathForm::SharedVolume)
+                    && self.survey.only_packages_folder(ssis).is_none()
             };
-            let evident = configured
-                .as_ref()
-                .filter(is_usable)
-                .cloned()
+            let evident = (configured.iter().find(is_on_own_disk))
+                .or_else(|| configured.iter().find(is_shared_instead))
+                .map(|one| one.written.value.clone())
                 .or_else(|| self.survey.usual_packages_folder(ssis));
             if evident.is_some() {
                 return evident;
@@ -163,8 +160,8 @@ impl Lowering<'_, '_> {
             .iter()
             .filter(|folder| file_name(&folder.path.value).eq_ignore_ascii_case("Packages"))
             .min_by_key(|folder| {
-                let path = Some(comparable(&folder.path.value));
-                (path != configured.as_deref().map(comparable), path)
+                let position = configured.iter().position(|one| one.resolved.leads_to(&folder.path.value));
+                (position.unwrap_or(usize::MAX), canonical(&folder.path.value))
             });
         let only = if folders.len() == 1 { folders.first() } else { None };
         // With two SSIS services in the role, only the configuration file shows which folder belongs to
@@ -173,6 +170,6 @@ impl Lowering<'_, '_> {
             .or(only)
             .filter(|_| self.survey.other_ssis_in_role(ssis).next().is_none())
             .map(|folder| folder.path.value.clone())
-            .or(configured)
+            .or_else(|| configured.first().map(|one| one.written.value.clone()))
     }
 }

@@ -52,7 +52,7 @@ use crate::finding::Severity;
 use crate::reader::Reader;
 use crate::source::Located;
 use crate::survey::Survey;
-use crate::survey::script::Script;
+use crate::survey::script::{Script, Step};
 use storage::InternedStorage;
 
 /// The ids that nodes, roles, resources and other objects have in the simulator's model, by their position in
@@ -251,7 +251,9 @@ impl Lowering<'_, '_> {
         if registry.exceeds_size_limit || self.interned_storage.exceeds_size_limit {
             return None;
         }
-        let mut contents = self.lower_configuration_files(&services, &resources, &msdb);
+        self.interned_storage.may_rename_servers =
+            script.lines.iter().any(|line| matches!(line.step, Step::Set(_)));
+        let mut contents = self.lower_configuration_files(&msdb);
         let configuration_paths =
             registry.value_data.iter().map(|data| self.resolve_configuration_path(data)).collect();
         let intended = self.lower_intended_configurations(&msdb);

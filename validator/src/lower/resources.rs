@@ -226,26 +226,15 @@ impl Lowering<'_, '_> {
                 }
                 ResourceKind::GenericService {
                     installed,
-                    network_name: self.service_network_name(index, document),
+                    network_name: self
+                        .survey
+                        .service_network_name(index)
+                        .map(|name| self.ids.resources[name]),
                     service_name,
                 }
             }
             _ => ResourceKind::Other,
         }
-    }
-
-    /// Returns the network name that a service sees as its computer name. That needs `UseNetworkName` and a
-    /// dependency on the name (`wsfc:W-GS-06`).
-    fn service_network_name(&self, index: usize, document: &ResourceDocument) -> Option<ResourceId> {
-        if !self.flag_or_default(&document.use_network_name, false) {
-            return None;
-        }
-        let providers =
-            self.survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
-        let name = providers
-            .into_iter()
-            .find(|provider| self.survey.resources[*provider].kind == ResourceType::NetworkName);
-        name.map(|name| self.ids.resources[name])
     }
 
     fn lower_restart_action(

@@ -1,17 +1,19 @@
 //! Assigns ids in the simulator's model to files, folders and SSIS package stores, by volume and normalized
 //! path.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use callboard_sim::model::client::Rights;
 use callboard_sim::model::ids::*;
-use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::{Service, ServiceKind};
 use callboard_sim::model::ssis::built_in_defaults;
-use callboard_sim::model::storage::{File, FilePath, FolderPath, ResolvedPath, Store, StoreKind, Volume};
+use callboard_sim::model::storage::{
+    File, FilePath, FolderPath, ResolvedPath, Store, StoreHost, StoreKind, UnlistedInstance, Volume,
+};
 
 use super::{Lowering, MAX_IDS_PER_KIND, indexes_in_id_order, push_within_id_limit};
 use crate::survey::files::{ConfigurationFile, FileLocation, FolderFacts};
+use crate::survey::package_stores::{ByNode, Existence, ResolvedFolder, StoreServer};
 use crate::survey::paths::{PathKind, canonical, expand, is_same_setup_path};
 use crate::survey::rights::ReadAccess;
 use crate::survey::script::{Script, Step};
@@ -31,8 +33,9 @@ pub(super) struct InternedStorage {
     pub(super) ssis_configuration_files: Vec<ConfigurationFile>,
     /// Whether the files, stores or packages exceed a size limit, so that the estate is rejected.
     pub(super) exceeds_size_limit: bool,
-    /// The nodes, disks and shares on which the estate lists at least one folder.
-    volumes_with_folders: BTreeSet<FileLocation>,
+    /// Whether a `set` step may take a name out of the estate. All versions of the estate must have the same stores.
+    pub(super) may_rename_servers: bool,
+    unlisted_msdb_ids: BTreeMap<String, StoreId>,
     file_ids: BTreeMap<(Volume, String), FileId>,
     folder_ids: BTreeMap<(Volume, String), StoreId>,
     content_ids_by_file_name: BTreeMap<String, ContentId>,
@@ -77,9 +80,24 @@ impl InternedStorage {
         let is_unused_default = matches!(kind, StoreKind::LocalMsdb(_));
         push_within_id_limit(
             &mut self.package_stores,
-            Store { kind, packages, is_unused_default, is_unread: false },
+            Store { kind, packages, is_unused_default, is_unread: false, host: None, is_unverified: false },
             &mut self.exceeds_size_limit,
         )
+    }
+
+    pub(super) fn intern_unlisted_msdb(&mut self, host: StoreHost, instance: &UnlistedInstance) -> StoreId {
+        let name = folded(&instance.to_string());
+        if let Some(known) = self.unlisted_msdb_ids.get(&name) {
+            return *known;
+        }
+
+        let id = self.add_package_store(StoreKind::UnlistedMsdb(instance.clone()), Vec::new());
+        let store = &mut self.package_stores[id];
+        store.host = Some(host);
+        store.is_unverified = true;
+        store.is_unused_default = matches!(host, StoreHost::Node(_));
+        self.unlisted_msdb_ids.insert(name, id);
+        id
     }
 
     fn intern_folder(&mut self, volume: Volume, path: &str, exists: bool, clients: usize) -> StoreId {
@@ -89,7 +107,14 @@ impl InternedStorage {
                 StoreKind::Folder { volume, path: path.to_owned(), exists, rights: vec![None; clients] };
             push_within_id_limit(
                 stores,
-                Store { kind, packages: Vec::new(), is_unused_default: false, is_unread: false },
+                Store {
+                    kind,
+                    packages: Vec::new(),
+                    is_unused_default: false,
+                    is_unread: false,
+                    host: None,
+                    is_unverified: false,
+                },
                 is_over_limit,
             )
         })
@@ -188,13 +213,13 @@ impl Lowering<'_, '_> {
             }
         }
         for folder in &self.survey.folders {
-            self.interned_storage.volumes_with_folders.insert(folder.at);
             let id = self.interned_storage.intern_folder(
                 self.lower_file_location(folder.at),
                 &folder.path.value,
                 true,
                 clients,
             );
+            self.interned_storage.package_stores[id].host = self.host_of_share(&folder.path.value);
             let stated = self.lower_folder_rights(folder);
             if let StoreKind::Folder { rights, .. } = &mut self.interned_storage.package_stores[id].kind {
                 *rights = stated;
@@ -275,74 +300,47 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Resolves a folder path to one shared folder, or to one on each node. A relative path starts at the
-    /// SSIS program folder.
+    /// Returns the store of a `StorePath`: one shared folder, or one on each node.
     pub(super) fn resolve_folder_path(&mut self, path: &str) -> Option<FolderPath> {
-        let clients = self.survey.clients.len();
-        Some(match self.survey.path_kind(path) {
-            PathKind::Empty => return None,
-            PathKind::Disk(disk) => {
-                let at = FileLocation::Disk(disk);
-                let exists = !self
-                    .survey
-                    .was_looked_for(at, path)
-                    .unwrap_or_else(|| self.interned_storage.volumes_with_folders.contains(&at));
-                ResolvedPath::Shared(self.interned_storage.intern_folder(
-                    self.lower_file_location(at),
-                    path,
-                    exists,
-                    clients,
-                ))
-            }
-            PathKind::Unc | PathKind::ClusterStorage => {
-                let exists = self
-                    .survey
-                    .share_containing(path)
-                    .is_some_and(|share| share.folder.is_empty() && share.file.is_empty())
-                    || self.survey.was_looked_for(FileLocation::Share, path) == Some(false);
-                ResolvedPath::Shared(self.interned_storage.intern_folder(
-                    Volume::Share,
-                    path,
-                    exists,
-                    clients,
-                ))
-            }
-            kind @ (PathKind::Local | PathKind::Relative) => {
-                let nodes = indexes_in_id_order(&self.ids.nodes);
-                ResolvedPath::PerNode(self.collect_per_node(|lowering, node| {
-                    let index = nodes[node.index()];
-                    let path = if kind == PathKind::Local {
-                        expand(path)
-                    } else {
-                        lowering.resolve_in_program_folder(index, path)
-                    };
-                    let exists =
-                        lowering.survey.was_looked_for(FileLocation::Local(index), &path) == Some(false);
-                    lowering.interned_storage.intern_folder(Volume::Local(node), &path, exists, clients)
-                }))
+        Some(match self.survey.resolve_store_path(path).folder? {
+            ByNode::Same(folder) => ResolvedPath::Shared(self.intern_resolved_folder(&folder)),
+            ByNode::Each(folders) => {
+                let nodes = indexes_in_id_order(&self.ids.nodes).into_iter();
+                ResolvedPath::PerNode(nodes.map(|node| self.intern_resolved_folder(&folders[node])).collect())
             }
         })
     }
 
-    /// Resolves a relative path such as `..\Packages` against the SSIS program folder `DTS\Binn` of a node.
-    fn resolve_in_program_folder(&self, node: usize, relative: &str) -> String {
-        let clustered =
-            self.survey.ssis_resources().first().and_then(|ssis| self.survey.intended_version(*ssis));
-        let installed = clustered.or_else(|| self.survey.ssis_release_on(node)).or(self.survey.sql);
-        let version = installed.unwrap_or(callboard_sim::model::version::SqlVersion::Sql2016);
-        let file = version.default_configuration_file();
-        let mut parts: Vec<&str> = file.split('\\').collect();
-        parts.pop();
-        for part in relative.split(['\\', '/']) {
-            match part {
-                "" | "." => {}
-                ".." => {
-                    parts.pop();
-                }
-                other => parts.push(other),
-            }
+    fn intern_resolved_folder(&mut self, folder: &ResolvedFolder) -> StoreId {
+        let volume = self.lower_file_location(folder.at);
+        let exists = folder.existence.counts_as_existing();
+        let id = self.interned_storage.intern_folder(volume, &folder.path, exists, self.survey.clients.len());
+
+        // An administrative share shows the packages of a folder that is listed under its local path.
+        if let Existence::Listed(index) = folder.existence
+            && self.survey.folders[index].at != folder.at
+        {
+            let names = self.survey.folders[index].packages.iter();
+            let packages = names.map(|name| self.interned_storage.intern_package(name)).collect();
+            self.interned_storage.package_stores[id].packages = packages;
         }
-        parts.join(r"\")
+
+        self.interned_storage.package_stores[id].host = self.host_of_share(&folder.path);
+        self.interned_storage.package_stores[id].is_unverified = folder.existence == Existence::Unverified;
+        id
+    }
+
+    fn host_of_share(&self, path: &str) -> Option<StoreHost> {
+        self.survey.server_of_share(path).map(|server| self.lower_store_server(server))
+    }
+
+    pub(super) fn lower_store_server(&self, server: StoreServer) -> StoreHost {
+        match server {
+            StoreServer::Node(node) => StoreHost::Node(self.ids.nodes[node]),
+            StoreServer::AccessPoint(resource) => StoreHost::AccessPoint(self.ids.resources[resource]),
+            StoreServer::Outside => StoreHost::Outside,
+            StoreServer::Unknown => StoreHost::Unknown,
+        }
     }
 }
 
@@ -351,16 +349,4 @@ impl Lowering<'_, '_> {
 pub(super) struct MsdbStores {
     pub(super) by_clustered_instance: BTreeMap<ResourceId, StoreId>,
     pub(super) by_local_service: BTreeMap<ServiceId, StoreId>,
-}
-
-/// Whether a resource is the SQL Server failover cluster instance with this virtual server name and instance
-/// name.
-pub(super) fn is_clustered_instance(kind: &ResourceKind, virtual_name: &str, instance: &str) -> bool {
-    match kind {
-        ResourceKind::SqlServer { virtual_server_name, instance_name, .. } => {
-            crate::survey::same_name(virtual_server_name, virtual_name)
-                && crate::survey::same_name(instance_name, instance)
-        }
-        _ => false,
-    }
 }

@@ -9,7 +9,7 @@ use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, FilesWithoutEstate, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::Survey;
-use crate::survey::server_names::split_server_name;
+use crate::survey::server_names::comparable_server_name;
 
 pub(super) static RULE: Rule = rule! {
     code: "SSIS032",
@@ -33,8 +33,17 @@ fn check_node_configurations(survey: &Survey, findings: &mut Findings<'_>) {
     let mut known: Vec<ConfiguredSqlInstances<'_>> = Vec::new();
     for node in survey.ssis_nodes() {
         let name = &survey.nodes[node].name;
-        match survey.stand_alone_configuration(node) {
-            Some(file) => known.push(ConfiguredSqlInstances::new(&name.value, file.place(), file)),
+        match survey.ssis_configurations().iter().find(|configuration| configuration.nodes.contains(&node)) {
+            Some(configuration) => {
+                let folders = configuration.msdb_folders.iter();
+                known.push(ConfiguredSqlInstances {
+                    source_name: &name.value,
+                    source_location: configuration.file.place(),
+                    instances: folders
+                        .map(|one| (one.resolved.identity.clone(), one.written.value.as_str()))
+                        .collect(),
+                });
+            }
             None => {
                 findings.not_checked(
                     &name.value,
@@ -70,16 +79,9 @@ impl<'a> ConfiguredSqlInstances<'a> {
     fn new(owner: &'a str, place: Place, file: &'a ConfigurationFile) -> Self {
         let names = file.folders(FolderKind::SqlServer).filter_map(|folder| folder.location.as_ref());
         let instances =
-            names.map(|name| (normalized_instance_name(&name.value), name.value.as_str())).collect();
+            names.map(|name| (comparable_server_name(&name.value), name.value.as_str())).collect();
         ConfiguredSqlInstances { source_name: owner, source_location: place, instances }
     }
-}
-
-/// Normalizes a SQL Server name for comparison.
-fn normalized_instance_name(server_name: &str) -> String {
-    let (host, instance) = split_server_name(server_name);
-    let instance = instance.map_or(String::new(), |instance| format!("\\{instance}"));
-    format!("{host}{instance}").to_lowercase()
 }
 
 fn report_missing_instances(known: &[ConfiguredSqlInstances<'_>], findings: &mut Findings<'_>) {

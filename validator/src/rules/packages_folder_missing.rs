@@ -2,9 +2,10 @@
 
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
-use crate::source::Place;
+use crate::survey::package_stores::{Existence, FileFolder, PathForm, ResolvedConfiguration};
 use crate::survey::stores::StoreFolder;
 use crate::survey::{ORIGINAL_PROCEDURE_PROFILE, Survey};
+use crate::syntax::nearest::join_names;
 
 pub(super) static RULE: Rule = rule! {
     code: "SSIS013",
@@ -27,23 +28,56 @@ pub(super) static RULE: Rule = rule! {
 const DOCUMENTED_FOLDER_NAME: &str = "Packages";
 
 fn check_package_folders(survey: &Survey, findings: &mut Findings<'_>) {
-    for resource in survey.ssis_resources() {
-        let stores = survey.store_folders(resource);
-        if stores
-            .iter()
-            .all(|store| store.folder.is_none() && !survey.would_list_folder(store.disk, store.path))
-        {
-            let name = &survey.resources[resource].name.value;
-            findings.not_checked(
-                name,
-                SkipReason::Unknown,
-                "the estate lists no folders on the disks of its role",
-            );
+    for ssis in survey.ssis_resources() {
+        let is_judged = |folder: &FileFolder| {
+            folder.resolved.shared().is_some_and(|one| one.existence != Existence::Assumed)
+        };
+        if !survey.configurations_of(Some(ssis)).flat_map(|one| &one.file_folders).any(is_judged) {
+            let why = "the estate lists no folders on the disks of its role";
+            findings.not_checked(&survey.resources[ssis].name.value, SkipReason::Unknown, why);
         }
-        let has_documented_name = stores.iter().any(|store| has_documented_folder_name(store));
-        for store in stores {
-            check_package_folder(survey, resource, &store, has_documented_name, findings);
+        check_folder_names(survey, ssis, findings);
+    }
+
+    for configuration in survey.ssis_configurations() {
+        let has_usual_folder =
+            configuration.resource.and_then(|ssis| survey.only_packages_folder(ssis)).is_some();
+        for folder in &configuration.file_folders {
+            // SSIS016 reports a path that is wrong whether or not its folder exists.
+            let is_wrong_path = match (folder.resolved.form, configuration.resource) {
+                (PathForm::Empty | PathForm::Quoted | PathForm::DriveRelative | PathForm::Variable, _)
+                | (PathForm::Local | PathForm::Relative, Some(_)) => true,
+                (PathForm::Disk(disk), Some(ssis)) => {
+                    let is_missing =
+                        folder.resolved.shared().is_some_and(|one| one.existence == Existence::Missing);
+                    has_usual_folder && is_missing || !survey.shares_group(disk, ssis)
+                }
+                (PathForm::SharedVolume | PathForm::Share(_), _) | (_, None) => false,
+            };
+            if !is_wrong_path {
+                check_existence(survey, configuration, folder, findings);
+            }
         }
+    }
+}
+
+fn check_folder_names(survey: &Survey, ssis: usize, findings: &mut Findings<'_>) {
+    let stores = survey.store_folders(ssis);
+    if stores.iter().any(has_documented_folder_name) {
+        return;
+    }
+
+    let is_strict = survey.profile_for(ssis) == Some(ORIGINAL_PROCEDURE_PROFILE);
+    for store in stores {
+        let Some(folder) = store.folder else { continue };
+        let message = format!(
+            "the package folder `{}` is not named `{DOCUMENTED_FOLDER_NAME}`, as in Microsoft's procedure",
+            store.path
+        );
+        findings
+            .report(store.path, folder.path.place, message)
+            .severity(if is_strict { Severity::Error } else { Severity::Info })
+            .help("any name works if `StorePath` matches; only the profile seed-strict requires `Packages`");
     }
 }
 
@@ -51,47 +85,66 @@ fn has_documented_folder_name(store: &StoreFolder<'_>) -> bool {
     store.folder.is_some() && store.name().eq_ignore_ascii_case(DOCUMENTED_FOLDER_NAME)
 }
 
-fn check_package_folder(
+fn check_existence(
     survey: &Survey,
-    ssis: usize,
-    store: &StoreFolder<'_>,
-    has_documented_name: bool,
+    configuration: &ResolvedConfiguration,
+    folder: &FileFolder,
     findings: &mut Findings<'_>,
 ) {
-    let disk = &survey.resources[store.disk].name;
-    match store.folder {
-        Some(folder) if !has_documented_name => {
-            let message = format!(
-                "the package folder `{}` is not named `{DOCUMENTED_FOLDER_NAME}`, as in Microsoft's procedure",
-                store.path
-            );
-            let strict = survey.profile_for(ssis) == Some(ORIGINAL_PROCEDURE_PROFILE);
-            let severity = if strict { Severity::Error } else { Severity::Info };
-            let help =
-                "any name works if `StorePath` matches; only the profile seed-strict requires `Packages`";
-            findings.report(store.path, folder.path.place, message).severity(severity).help(help);
-        }
-        Some(_) => {}
-        // A folder `Packages` exists elsewhere, so `StorePath` is wrong, which SSIS016 reports.
-        None if survey.only_packages_folder(ssis).is_some() => {}
-        None if !survey.would_list_folder(store.disk, store.path) => {}
-        None => {
-            let message = format!("the package folder `{}` does not exist on `{}`", store.path, disk.value);
-            let place: Place = store.place;
-            let finding = findings.report(store.path, place, message);
-            finding.help(missing_folder_help(survey, store)).add_related(disk.place, "the disk");
-        }
+    let path = &folder.written.value;
+    let nodes_where = |existence| {
+        let nodes =
+            configuration.nodes.iter().filter(|node| folder.resolved.existence_on(**node) == existence);
+        Vec::from_iter(nodes.map(|node| format!("`{}`", survey.nodes[*node].name.value)))
+    };
+    if !nodes_where(Existence::Unverified).is_empty() {
+        report_doubt(folder, findings);
+    }
+    let lacking = nodes_where(Existence::Missing);
+    if lacking.is_empty() {
+        return;
+    }
+
+    let missing_on = |place: &str| format!("the package folder `{path}` does not exist on {place}");
+    if let PathForm::Disk(disk) = folder.resolved.form {
+        let name = &survey.resources[disk].name;
+        findings
+            .report(path, folder.written.place, missing_on(&format!("`{}`", name.value)))
+            .help(missing_folder_help(survey, disk, path))
+            .add_related(name.place, "the disk");
+        return;
+    }
+
+    let (place, severity) = match folder.resolved.form {
+        PathForm::SharedVolume => ("a Cluster Shared Volume".to_owned(), Severity::Error),
+        PathForm::Share(_) => ("its share".to_owned(), Severity::Warning),
+        _ => (lacking.join(" and "), Severity::Warning),
+    };
+    findings
+        .report(path, folder.written.place, missing_on(&place))
+        .severity(severity)
+        .help("create the folder or correct `StorePath`; if the folder exists, list it in the estate");
+}
+
+fn report_doubt(folder: &FileFolder, findings: &mut Findings<'_>) {
+    let path = &folder.written.value;
+    let why = format!("the estate does not show whether the folder `{path}` exists");
+    findings.not_checked(path, SkipReason::Unknown, why);
+
+    if let Some(own) = folder.resolved.shared().and_then(|one| one.similar_server.as_ref()) {
+        let message = format!("the server of `{path}` is outside the estate, and looks like `{own}`");
+        findings.report(path, folder.written.place, message).severity(Severity::Warning).help(format!(
+            "if you meant `{own}`, correct `StorePath`; if not, list the share as a `[[share]]`"
+        ));
     }
 }
 
-fn missing_folder_help(survey: &Survey, store: &StoreFolder<'_>) -> String {
-    let there: Vec<&str> = survey.folders_on(store.disk).map(|folder| folder.path.value.as_str()).collect();
-    match there.is_empty() {
-        true => format!("create `{}` on the shared disk", store.path),
-        false => format!(
-            "create `{}` on the shared disk, or set `StorePath` to an existing folder ({})",
-            store.path,
-            there.join(", ")
-        ),
+fn missing_folder_help(survey: &Survey, disk: usize, path: &str) -> String {
+    let create = format!("create `{path}` on the shared disk");
+    let there = join_names(survey.folders_on(disk).map(|folder| folder.path.value.as_str()));
+    if there.is_empty() {
+        create
+    } else {
+        format!("{create}, or set `StorePath` to an existing folder ({there})")
     }
 }

@@ -1,14 +1,13 @@
 //! SSIS016: `StorePath` must be the full path of the package folder on a shared disk.
 
-use callboard_sim::impact::cause::{CauseId, CauseKind};
-
 use crate::artefact::configuration_file::ConfigurationFile;
-use crate::artefact::service_configuration::{Folder, FolderKind};
+use crate::artefact::service_configuration::FolderKind;
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
-use crate::survey::paths::{PathKind, Volumes, canonical, has_drive, kind};
+use crate::survey::package_stores::{Existence, FileFolder, PathForm, ResolvedConfiguration, StoreServer};
+use crate::survey::paths::{PathKind, Volumes, canonical, expand, kind};
 
 pub(super) static RULE: Rule = rule! {
     code: "SSIS016",
@@ -56,9 +55,10 @@ fn check_store_paths(survey: &Survey, findings: &mut Findings<'_>) {
             let name = &survey.resources[resource].name.value;
             findings.not_checked(name, SkipReason::Unknown, "its configuration file is not in the estate");
         }
-        for file in survey.shared_configurations(resource) {
-            check_configuration_file(survey, resource, file, findings);
-        }
+    }
+
+    for configuration in survey.ssis_configurations() {
+        check_configuration(survey, configuration, findings);
     }
 }
 
@@ -76,117 +76,191 @@ fn check_file_without_estate(file: &ConfigurationFile, findings: &mut Findings<'
     }
 }
 
-/// The severity, message and help for an unsuitable `StorePath`.
+/// The reason why a `StorePath` is unsuitable.
 struct PathProblem {
     severity: Severity,
-    message: String,
-    help: String,
+    /// The end of the message, which begins with the path.
+    predicate: String,
+    /// Whether a fix may change the path. Other services may use a share, or the disk of another role.
+    may_be_replaced: bool,
 }
 
-fn check_configuration_file(
+impl PathProblem {
+    fn replaceable(predicate: impl Into<String>) -> PathProblem {
+        PathProblem { severity: Severity::Error, predicate: predicate.into(), may_be_replaced: true }
+    }
+
+    fn for_a_person(severity: Severity, predicate: impl Into<String>) -> PathProblem {
+        PathProblem { severity, predicate: predicate.into(), may_be_replaced: false }
+    }
+}
+
+fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, findings: &mut Findings<'_>) {
+    let folders = &configuration.file_folders;
+    let is_unused = |path: &str| !folders.iter().any(|folder| folder.resolved.leads_to(path));
+    let problems: Vec<_> = match configuration.resource {
+        Some(ssis) => {
+            let usual = survey
+                .only_packages_folder(ssis)
+                .map(|path| UsualFolder { path, is_unused: is_unused(path) });
+            folders.iter().map(|folder| problem_in_role(survey, ssis, folder, usual)).collect()
+        }
+        None => {
+            let names = survey.access_points_of_unclustered_ssis();
+            folders.iter().map(|folder| problem_outside_cluster(survey, &names, folder)).collect()
+        }
+    };
+    let is_further_folder = configuration.resource.is_none() || problems.iter().any(Option::is_none);
+    // Two folders with one path would show the same packages, so only one folder can get the usual path.
+    let mut free_path = configuration
+        .resource
+        .and_then(|ssis| survey.usual_packages_folder(ssis))
+        .filter(|path| is_unused(path));
+
+    for (folder, problem) in folders.iter().zip(problems) {
+        let Some(problem) = problem else { continue };
+        let written = &folder.written;
+        let message = match folder.resolved.form {
+            PathForm::Empty => format!("`StorePath` {}", problem.predicate),
+            _ => format!("`StorePath` `{}` {}", written.value, problem.predicate),
+        };
+        let finding = findings
+            .report_about(Subject::File, &configuration.file.name, written.place, message)
+            .caused_by(configuration.causes(survey, RULE.code, &folder.title, &configuration.nodes))
+            .severity(if is_further_folder { Severity::Warning } else { problem.severity });
+
+        let Some(path) = free_path.take_if(|_| problem.may_be_replaced) else {
+            finding.help(advise_person(configuration, folder));
+            continue;
+        };
+        let nodes = if folder.resolved.shared().is_some() { "" } else { " on each node" };
+        let copy = may_have_packages(configuration, folder)
+            .then(|| format!("copy the packages from `{}`{nodes} to `{path}`", written.value));
+        let edit = match &copy {
+            Some(copy) => format!("{copy}, set `StorePath` to that folder"),
+            None => format!("set `StorePath` to `{path}`"),
+        };
+        finding.help(format!("{edit}, then {}", configuration.restart_advice()));
+        finding.suggest(Edit::element_text(written.place, &path)).manual_step = copy;
+    }
+}
+
+/// Whether a folder could hold packages. A typed estate rarely lists the local folders of its nodes.
+fn may_have_packages(configuration: &ResolvedConfiguration, folder: &FileFolder) -> bool {
+    matches!(folder.resolved.form, PathForm::Local | PathForm::Relative)
+        || configuration.nodes.iter().any(|node| folder.resolved.existence_on(*node) != Existence::Missing)
+}
+
+/// Returns the advice for a path that no automatic fix may change.
+fn advise_person(configuration: &ResolvedConfiguration, folder: &FileFolder) -> String {
+    const TARGET: &str = "a folder of their own on a shared disk of the role";
+    let restart = configuration.restart_advice();
+    match folder.resolved.form {
+        PathForm::Share(StoreServer::AccessPoint(_) | StoreServer::Outside | StoreServer::Unknown) => {
+            "use a folder on a shared disk of the role, or check who can reach it with `callboard hop`"
+                .to_owned()
+        }
+        _ if may_have_packages(configuration, folder) => {
+            format!("copy the packages to {TARGET}, set `StorePath` to its full path, then {restart}")
+        }
+        _ => format!(
+            "set `StorePath` to the full path of an existing folder, or remove the entry, then {restart}"
+        ),
+    }
+}
+
+/// The existing folder `Packages` on the disks of the SSIS role.
+#[derive(Clone, Copy)]
+struct UsualFolder<'a> {
+    path: &'a str,
+    /// Whether no `StorePath` of the file leads to the folder.
+    is_unused: bool,
+}
+
+fn problem_in_role(
     survey: &Survey,
     ssis: usize,
-    file: &ConfigurationFile,
-    findings: &mut Findings<'_>,
-) {
-    let located: Vec<&Folder> =
-        file.folders(FolderKind::FileSystem).filter(|folder| folder.location.is_some()).collect();
-    let path = |folder: &Folder| folder.location.as_ref().map_or("", |path| &path.value).to_owned();
-    let has_valid_path =
-        located.iter().any(|folder| store_path_problem(survey, ssis, &path(folder)).is_none());
-    let usual = survey.usual_packages_folder(ssis);
-    let cause = CauseId::new(CauseKind::Rule(RULE.code)).of(&survey.resources[ssis].name.value);
-    for folder in &located {
-        let Some(fault) = store_path_problem(survey, ssis, &path(folder)) else { continue };
-        let place = folder.location.as_ref().map_or(folder.place, |path| path.place);
-        let severity = if has_valid_path { fault.severity.min(Severity::Warning) } else { fault.severity };
-        let correct_path = usual.as_deref().filter(|_| !path(folder).trim().is_empty());
-        let help = match correct_path {
-            Some(correct_path) => {
-                format!("set `StorePath` to `{correct_path}`, then restart the SSIS resource")
-            }
-            None => fault.help,
-        };
-        findings
-            .report_about(Subject::File, &file.name, place, fault.message)
-            .caused_by([cause.clone().about(folder.title())])
-            .severity(severity)
-            .help(help)
-            .suggest(correct_path.map(|correct_path| Edit::element_text(place, correct_path)));
-    }
-}
-
-fn store_path_problem(survey: &Survey, ssis: usize, path: &str) -> Option<PathProblem> {
-    let error = |fact: String, help: &str| {
-        Some(PathProblem { severity: Severity::Error, message: fact, help: help.to_owned() })
-    };
-    let advice =
-        "set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource";
-    match survey.path_kind(path) {
-        _ if path.contains('"') => error(format!("`StorePath` `{path}` contains quotation marks"), advice),
-        PathKind::Empty => error("`StorePath` is empty".to_owned(), advice),
-        PathKind::Relative if has_drive(path.trim()) => error(
-            format!("`StorePath` `{path}` is relative, because it has no backslash after the drive letter"),
-            advice,
-        ),
-        PathKind::Relative => error(
-            format!("`StorePath` `{path}` is relative, so each node has its own package folder"),
-            advice,
-        ),
-        PathKind::Local => error(
-            format!(
-                "`StorePath` `{path}` is on a local disk ({}), so the packages do not fail over",
-                survey.describe_missing_volume(path)
-            ),
-            advice,
-        ),
-        PathKind::Unc => unc_path_problem(survey, path),
-        PathKind::ClusterStorage => None,
-        PathKind::Disk(disk) if !survey.shares_group(disk, ssis) => {
-            let disk = &survey.resources[disk].name.value;
-            error(format!("`StorePath` `{path}` is on `{disk}`, which is in another role"), advice)
+    folder: &FileFolder,
+    usual: Option<UsualFolder<'_>>,
+) -> Option<PathProblem> {
+    Some(match folder.resolved.form {
+        PathForm::Empty
+        | PathForm::Quoted
+        | PathForm::DriveRelative
+        | PathForm::Variable
+        | PathForm::Share(StoreServer::Node(_)) => problem_in_any_layout(survey, folder)?,
+        PathForm::Relative => {
+            PathProblem::replaceable("is relative, so each node has its own package folder")
         }
-        PathKind::Disk(disk) => wrong_folder_problem(survey, ssis, disk, path),
-    }
+        PathForm::Local => PathProblem::replaceable(format!(
+            "is on a local disk ({}), so the packages do not fail over",
+            survey.describe_missing_volume(&expand(&folder.written.value))
+        )),
+        PathForm::Share(_) => PathProblem::for_a_person(
+            Severity::Warning,
+            "is a network path, which Microsoft's procedure does not cover",
+        ),
+        PathForm::SharedVolume => return None,
+        PathForm::Disk(disk) if !survey.shares_group(disk, ssis) => {
+            let disk = &survey.resources[disk].name.value;
+            PathProblem::for_a_person(Severity::Error, format!("is on `{disk}`, which is in another role"))
+        }
+        PathForm::Disk(disk) => wrong_folder_problem(&survey.resources[disk].name.value, folder, usual?)?,
+    })
 }
 
-fn unc_path_problem(survey: &Survey, path: &str) -> Option<PathProblem> {
-    match survey.node_of_share(path) {
-        Some(node) => Some(PathProblem {
-            severity: Severity::Error,
-            message: format!(
-                "`StorePath` `{path}` is on the node `{}`, so the packages are unavailable when it fails",
-                survey.nodes[node].name.value
-            ),
-            help: "use a folder on a shared disk of the role".to_owned(),
-        }),
-        None => Some(PathProblem {
-            severity: Severity::Warning,
-            message: format!(
-                "`StorePath` `{path}` is a network path, which Microsoft's procedure does not cover"
-            ),
-            help: "use a folder on a shared disk of the role, or check who can reach it with `callboard hop`"
-                .to_owned(),
-        }),
-    }
-}
+/// Checks a folder of unclustered services, whose users connect to the network names in `names`.
+///
+/// A local folder is right for a single server. Where a failover leaves it behind, the simulation shows that.
+fn problem_outside_cluster(survey: &Survey, names: &[usize], folder: &FileFolder) -> Option<PathProblem> {
+    let PathForm::Disk(disk) = folder.resolved.form else { return problem_in_any_layout(survey, folder) };
+    let name = names.first().filter(|_| !names.iter().any(|name| survey.shares_group(*name, disk)))?;
 
-/// Detects a `StorePath` that points somewhere other than the role's existing `Packages` folder. If there is
-/// no such folder, rule SSIS013 reports that instead.
-fn wrong_folder_problem(survey: &Survey, ssis: usize, disk: usize, path: &str) -> Option<PathProblem> {
-    let is_or_holds = |folder: &str| {
-        let (folder, path) = (canonical(folder), canonical(path));
-        path.strip_prefix(&folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))
-    };
-    if survey.folders_on(disk).any(|folder| is_or_holds(&folder.path.value)) {
-        return None;
-    }
-    let missed = survey.only_packages_folder(ssis)?;
     let disk = &survey.resources[disk].name.value;
-    let fact = match canonical(path).len() {
-        2 => format!("`StorePath` `{path}` is the root of `{disk}`, not the folder `{missed}`"),
-        _ => format!("`StorePath` `{path}` does not exist on `{disk}`; the package folder is `{missed}`"),
+    let predicate = format!("is on `{disk}`, which does not move with `{}`", survey.host_name_of(*name)?);
+    Some(PathProblem::for_a_person(Severity::Warning, predicate))
+}
+
+fn problem_in_any_layout(survey: &Survey, folder: &FileFolder) -> Option<PathProblem> {
+    Some(match folder.resolved.form {
+        PathForm::Empty => PathProblem::for_a_person(Severity::Error, "is empty"),
+        PathForm::Quoted => PathProblem::replaceable("contains quotation marks"),
+        PathForm::DriveRelative => {
+            PathProblem::replaceable("is relative, because it has no backslash after the drive letter")
+        }
+        PathForm::Variable => PathProblem::for_a_person(
+            Severity::Error,
+            "is no full path, and callboard cannot tell where its variable leads",
+        ),
+        PathForm::Share(StoreServer::Node(node)) if survey.nodes.len() > 1 => {
+            let node = &survey.nodes[node].name.value;
+            let predicate = format!("is on the node `{node}`, so the packages are unavailable when it fails");
+            PathProblem::for_a_person(Severity::Error, predicate)
+        }
+        PathForm::Relative
+        | PathForm::Local
+        | PathForm::Disk(_)
+        | PathForm::SharedVolume
+        | PathForm::Share(_) => return None,
+    })
+}
+
+/// Detects a `StorePath` that points past the role's existing `Packages` folder. If there is no such folder, rule
+/// SSIS013 reports a missing one instead.
+fn wrong_folder_problem(disk: &str, folder: &FileFolder, usual: UsualFolder<'_>) -> Option<PathProblem> {
+    let resolved = folder.resolved.shared()?;
+    let missed = usual.path;
+    let is_root = canonical(&resolved.path).ends_with(':');
+
+    let predicate = match resolved.existence {
+        Existence::Listed(_) | Existence::Unverified => return None,
+        Existence::Implied | Existence::Assumed if !usual.is_unused => return None,
+        _ if is_root => format!("is the root of `{disk}`, not the folder `{missed}`"),
+        Existence::Implied | Existence::Assumed => format!("is not the package folder `{missed}`"),
+        Existence::Missing if usual.is_unused => {
+            format!("does not exist on `{disk}`; the package folder is `{missed}`")
+        }
+        Existence::Missing => format!("does not exist on `{disk}`"),
     };
-    let help = format!("set `StorePath` to `{missed}`");
-    Some(PathProblem { severity: Severity::Error, message: fact, help })
+    Some(PathProblem::replaceable(predicate))
 }

@@ -55,6 +55,9 @@ impl Survey {
             dependency_problems: Vec::new(),
             identifier_problems: OnceLock::new(),
             flaws: OnceLock::new(),
+            host_index: OnceLock::new(),
+            path_index: OnceLock::new(),
+            ssis_configurations: OnceLock::new(),
             default_possible_owners: PossibleOwnerNodes::default(),
             services_assumed_installed: BTreeSet::new(),
             keys_listed_as_unknown: BTreeSet::new(),
@@ -106,6 +109,7 @@ impl Survey {
             self.groups[role].owner = stated.and_then(|owner| self.resolve_node(owner, reader));
         }
         self.flaws = OnceLock::new();
+        self.ssis_configurations = OnceLock::new();
     }
 
     /// Finds the SSIS resources. Any beyond the maximum number of nodes in a cluster are reported and

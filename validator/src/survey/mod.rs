@@ -15,9 +15,11 @@ mod disks;
 pub mod files;
 pub(crate) mod flaws;
 mod heartbeats;
+mod hosts;
 pub(crate) mod identifiers;
 mod intent;
 pub(crate) mod keys;
+pub(crate) mod package_stores;
 mod partners;
 pub mod paths;
 pub mod placement;
@@ -156,6 +158,9 @@ pub struct Survey {
     dependency_problems: Vec<DependencyProblem>,
     identifier_problems: OnceLock<identifiers::IdentifierProblems>,
     flaws: OnceLock<flaws::Flaws>,
+    host_index: OnceLock<hosts::HostIndex>,
+    path_index: OnceLock<package_stores::PathIndex>,
+    ssis_configurations: OnceLock<Vec<package_stores::ResolvedConfiguration>>,
     default_possible_owners: PossibleOwnerNodes,
     /// The services that are assumed to be installed because the node's services were not read, as (node
     /// index, name).

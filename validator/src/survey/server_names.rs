@@ -1,6 +1,12 @@
 //! Parses and resolves SQL Server names, as in the `ServerName` of an SSIS configuration file.
 
-use super::{ResourceType, Survey, same_name};
+use callboard_sim::model::service::{instance_of_engine_service, server_name_of};
+
+use super::{ResourceType, Survey, folded, same_name};
+use crate::words::names::{DEFAULT_INSTANCE, strip_prefix_ignore_case};
+
+/// The names by which a computer refers to itself.
+pub(super) const LOCAL_HOST_NAMES: [&str; 5] = [".", "(local)", "localhost", "127.0.0.1", "::1"];
 
 /// The machine or address that the host part of a server name refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,7 +28,6 @@ impl Survey {
     /// Returns what a short host name or IP address refers to: a node, the cluster, an IP Address resource,
     /// the local computer or another host.
     pub fn host(&self, host: &str) -> Host {
-        const LOCAL_HOST_NAMES: [&str; 5] = [".", "(local)", "localhost", "127.0.0.1", "::1"];
         let cluster = self.document.cluster.name.text();
         let has_address = |resource: &usize| {
             let address = self.document.resource[*resource].value.address.text();
@@ -38,28 +43,68 @@ impl Survey {
     }
 }
 
+/// The parts of a server name such as `tcp:sql1.contoso.com\SALES,1433`.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct ServerName<'a> {
+    /// The host with its DNS suffix, or an IP address.
+    pub(super) host: &'a str,
+    pub(super) instance: Option<&'a str>,
+    pub(super) port: Option<u16>,
+}
+
+impl<'a> ServerName<'a> {
+    pub(super) fn parse(written: &'a str) -> ServerName<'a> {
+        let written = written.trim();
+        let mut protocols = ["tcp:", "np:", "lpc:", "admin:"].into_iter();
+        let name = protocols.find_map(|prefix| strip_prefix_ignore_case(written, prefix)).unwrap_or(written);
+
+        // A named pipe looks like `\\HOST\pipe\MSSQL$INSTANCE\sql\query`.
+        if let Some((host, pipe)) = name.strip_prefix(r"\\").and_then(|path| path.split_once('\\'))
+            && strip_prefix_ignore_case(pipe, r"pipe\").is_some()
+        {
+            return ServerName {
+                host,
+                instance: pipe.split('\\').find_map(instance_of_engine_service),
+                port: None,
+            };
+        }
+
+        let (name, port) =
+            name.split_once(',').map_or((name, None), |(name, port)| (name, port.trim().parse().ok()));
+        let (host, instance) =
+            name.split_once('\\').map_or((name, None), |(host, instance)| (host, Some(instance.trim())));
+        ServerName { host: host.trim(), instance, port }
+    }
+
+    /// Returns the host without its DNS suffix.
+    pub(super) fn short_host(self) -> &'a str {
+        let is_whole = self.host == "." || self.host.parse::<std::net::IpAddr>().is_ok();
+        self.host.split('.').next().filter(|_| !is_whole).unwrap_or(self.host)
+    }
+
+    pub(super) fn instance_or_default(self) -> &'a str {
+        self.instance.unwrap_or(DEFAULT_INSTANCE)
+    }
+}
+
 /// Splits a server name into short host name and instance. The protocol prefix, port and DNS suffix are
 /// dropped.
 pub fn split_server_name(server_name: &str) -> (String, Option<String>) {
-    let trimmed = server_name.trim();
-    let without_protocol = ["tcp:", "np:", "lpc:", "admin:"]
-        .iter()
-        .find_map(|prefix| {
-            trimmed
-                .get(..prefix.len())
-                .filter(|start| start.eq_ignore_ascii_case(prefix))
-                .map(|_| &trimmed[prefix.len()..])
-        })
-        .unwrap_or(trimmed);
-    let without_port = without_protocol.split(',').next().unwrap_or(without_protocol);
-    let (host, instance) = match without_port.split_once('\\') {
-        Some((host, instance)) => (host, Some(instance.trim().to_owned())),
-        None => (without_port, None),
-    };
-    let host = host.trim();
-    let is_address = host.parse::<std::net::IpAddr>().is_ok();
-    let short = if is_address || host == "." { host } else { host.split('.').next().unwrap_or(host) };
-    (short.to_owned(), instance)
+    let name = ServerName::parse(server_name);
+    (name.short_host().to_owned(), name.instance.map(str::to_owned))
+}
+
+/// Whether a server name means the computer that reads it, as `.` and `localhost\SALES` do.
+pub(crate) fn is_local_server_name(server_name: &str) -> bool {
+    let host = ServerName::parse(server_name).short_host();
+    LOCAL_HOST_NAMES.iter().any(|local| same_name(local, host))
+}
+
+/// Returns one spelling for the forms of a server name that mean the same in any estate.
+pub(crate) fn comparable_server_name(server_name: &str) -> String {
+    let name = ServerName::parse(server_name);
+    let host = if is_local_server_name(server_name) { "." } else { name.short_host() };
+    folded(&server_name_of(host, name.instance_or_default()))
 }
 
 /// Whether `server_name` refers to the SQL Server instance `instance` at the network name `name`.

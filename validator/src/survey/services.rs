@@ -6,7 +6,6 @@ use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 use super::files::{ConfigurationFile, FileFacts};
 use super::registry::RegistryValue;
 use super::{Survey, folded};
-use crate::artefact::service_configuration::FolderKind;
 
 pub use crate::words::accounts::same_account;
 
@@ -56,22 +55,10 @@ impl Survey {
         })
     }
 
-    /// Returns the failover cluster instances that the unclustered SSIS services list, in the order of their files.
-    pub(crate) fn instances_of_unclustered_ssis(&self) -> Vec<usize> {
-        let files = self.ssis_nodes().into_iter().filter_map(|node| self.stand_alone_configuration(node));
-        let mut instances = Vec::new();
-        for name in
-            files.flat_map(|file| file.folders(FolderKind::SqlServer)).flat_map(|folder| &folder.location)
-        {
-            instances.extend(self.find_sql_server(&name.value).filter(|sql| !instances.contains(sql)));
-        }
-        instances
-    }
-
     /// Returns the failover cluster instance whose name leads to an unclustered SSIS service, if possible one that
     /// the service lists.
     pub(crate) fn instance_beside_unclustered_ssis(&self) -> Option<usize> {
-        let listed = self.instances_of_unclustered_ssis();
+        let listed = self.listed_instances(None);
         let nodes = self.ssis_nodes();
         let instances = self.sql_servers().iter().map(|(sql, ..)| *sql);
         instances

@@ -11,7 +11,6 @@ use super::registry::{CheckpointFacts, RegistryValue};
 use super::server_names::server_name_matches;
 use super::unknown::EstateTableRef;
 use super::{NodeFacts, ResourceType, SsisNameProfile, Survey, same_name, ssis_profile_for_release};
-use crate::artefact::service_configuration::FolderKind;
 use crate::document::estate::IntendedSsisConfigDocument;
 use crate::source::Located;
 use crate::syntax::nearest::nearest;
@@ -259,7 +258,7 @@ impl Survey {
     }
 
     /// Returns the SQL Server whose msdb an SSIS resource should serve: the stated one, the one in its role,
-    /// the only one, or the first that its configuration names.
+    /// the first that its configuration names, or else the only one unless the configuration names another server.
     pub fn sql_server_for_ssis(&self, ssis: usize) -> Option<usize> {
         let servers = self.sql_servers();
         if let Some(intended) =
@@ -268,20 +267,15 @@ impl Survey {
             return self.find_sql_server(intended);
         }
         let own = servers.iter().find(|(sql, ..)| self.resources[*sql].group == self.resources[ssis].group);
-        let only = if servers.len() == 1 { servers.first() } else { None };
-        own.or(only)
+        let only = || servers.first().filter(|_| servers.len() == 1 && !self.has_chosen_server(Some(ssis)));
+        own.or_else(only)
             .map(|(resource, ..)| *resource)
             .or_else(|| self.configured_sql_servers(ssis).first().copied())
     }
 
     /// Returns the SQL Server resources that the configuration of an SSIS resource names, in file order.
     pub fn configured_sql_servers(&self, ssis: usize) -> Vec<usize> {
-        let folders = self.shared_configurations(ssis).flat_map(|file| file.folders(FolderKind::SqlServer));
-        let mut named: Vec<usize> = Vec::new();
-        for server_name in folders.filter_map(|folder| folder.location.as_ref()) {
-            named.extend(self.find_sql_server(&server_name.value).filter(|sql| !named.contains(sql)));
-        }
-        named
+        self.listed_instances(Some(ssis))
     }
 
     /// Returns the two (key, value name) pairs under which the registry can hold the path of the SSIS

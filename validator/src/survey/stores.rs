@@ -3,9 +3,9 @@
 use callboard_sim::model::registry::is_at_or_below;
 
 use super::files::{FileFacts, FileLocation, FolderFacts};
-use super::paths::{PathKind, canonical, file_name, unc_host};
+use super::package_stores::StoreServer;
+use super::paths::{PathKind, canonical, file_name};
 use super::{ResourceType, Survey};
-use crate::artefact::service_configuration::FolderKind;
 use crate::document::estate::ShareDocument;
 use crate::source::Place;
 
@@ -34,20 +34,21 @@ impl Survey {
     /// Returns each package folder (`StorePath`) in an SSIS resource's shared configuration that is on a disk
     /// of its role.
     pub fn store_folders(&self, ssis: usize) -> Vec<StoreFolder<'_>> {
-        let mut stores: Vec<StoreFolder<'_>> = Vec::new();
-        let folders = self.shared_configurations(ssis).flat_map(|file| file.folders(FolderKind::FileSystem));
-        for path in folders.filter_map(|folder| folder.location.as_ref()) {
-            match self.path_kind(&path.value) {
-                PathKind::Disk(disk) if self.shares_group(disk, ssis) => stores.push(StoreFolder {
-                    disk,
-                    path: &path.value,
-                    place: path.place,
-                    folder: self.folder_containing(disk, &path.value),
-                }),
-                _ => {}
-            }
-        }
-        stores
+        self.folders_on_clustered_disks(ssis).filter(|store| self.shares_group(store.disk, ssis)).collect()
+    }
+
+    fn folders_on_clustered_disks(&self, ssis: usize) -> impl Iterator<Item = StoreFolder<'_>> {
+        self.configurations_of(Some(ssis)).flat_map(|one| &one.file_folders).filter_map(|configured| {
+            let resolved = configured.resolved.shared()?;
+            let FileLocation::Disk(disk) = resolved.at else { return None };
+            let folder = self.folder_containing(disk, &resolved.path);
+            Some(StoreFolder {
+                disk,
+                path: &configured.written.value,
+                place: configured.written.place,
+                folder,
+            })
+        })
     }
 
     /// Finds the deepest listed folder on a disk that equals or contains `path`.
@@ -90,11 +91,6 @@ impl Survey {
         self.folders_on(disk).next().is_some()
     }
 
-    /// Whether the estate would list a folder of a disk if it existed.
-    pub(crate) fn would_list_folder(&self, disk: usize, path: &str) -> bool {
-        self.was_looked_for(FileLocation::Disk(disk), path).unwrap_or_else(|| self.folders_are_known(disk))
-    }
-
     /// Returns the folder in which Microsoft's procedure keeps the packages of an SSIS resource: the listed one, or else
     /// the one beside its configuration file if the collector has not looked for that.
     pub(crate) fn usual_packages_folder(&self, ssis: usize) -> Option<String> {
@@ -108,8 +104,7 @@ impl Survey {
 
     /// Returns the cluster node that is the server of a UNC path, if any.
     pub fn node_of_share(&self, path: &str) -> Option<usize> {
-        let host = unc_host(path)?;
-        self.node(host.split('.').next().unwrap_or(&host))
+        if let StoreServer::Node(node) = self.server_of_share(path)? { Some(node) } else { None }
     }
 
     /// Explains, for a validation message, that the drive letter of a path belongs to no clustered disk.
@@ -146,13 +141,9 @@ impl Survey {
             if let FileLocation::Disk(disk) = file.at {
                 need(disk, "configuration file");
             }
-            for folder in file.content.iter().flat_map(|content| content.folders(FolderKind::FileSystem)) {
-                if let Some(path) = &folder.location
-                    && let PathKind::Disk(disk) = self.path_kind(&path.value)
-                {
-                    need(disk, "packages");
-                }
-            }
+        }
+        for store in self.folders_on_clustered_disks(ssis) {
+            need(store.disk, "packages");
         }
         needed
     }

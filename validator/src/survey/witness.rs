@@ -1,10 +1,7 @@
 //! The computer that serves the share of a file share witness.
 
-use std::net::IpAddr;
-
 use super::paths::unc_host;
-use super::server_names::{Host, split_server_name};
-use super::{ResourceType, Survey, same_name};
+use super::server_names::split_server_name;
 
 /// A part of the cluster that hosts a file share, so that the share fails with it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,48 +26,6 @@ pub(crate) fn unc_server_name(path: &str) -> Option<String> {
         Some(address) => address.replace('-', ":"),
         None => split_server_name(&host).0,
     })
-}
-
-impl Survey {
-    /// Finds a file server, named as by [`unc_server_name`], among the nodes, network names and IP addresses
-    /// of the cluster.
-    pub(crate) fn find_share_server(&self, server: &str) -> Option<ShareServer> {
-        let address = server.parse::<IpAddr>().ok();
-        let answers = |resource: &usize| {
-            let document = &self.document.resource[*resource].value;
-            let is_named = |name: &str| same_name(&split_server_name(name).0, server);
-            match self.resources[*resource].kind {
-                ResourceType::NetworkName | ResourceType::DistributedNetworkName => {
-                    is_named(document.dns_name.text().unwrap_or(&self.resources[*resource].name.value))
-                }
-                ResourceType::IpAddress => {
-                    address.is_some()
-                        && document.address.text().and_then(|own| own.trim().parse().ok()) == address
-                }
-                _ => false,
-            }
-        };
-        let is_node = |node: &usize| same_name(&split_server_name(&self.nodes[*node].name.value).0, server);
-        let by_address =
-            || self.node_addresses().find(|(_, own)| Some(*own) == address).map(|(node, _)| node);
-        if let Some(node) = (0..self.nodes.len()).find(is_node).or_else(by_address) {
-            return Some(ShareServer::Node(node));
-        }
-        if let Some(resource) = (0..self.resources.len()).find(answers) {
-            return Some(ShareServer::ClientAccessPoint(resource));
-        }
-        let is_core =
-            |name: &usize| self.resources[*name].group.is_some_and(|role| self.groups[role].is_core());
-        match self.host(server) {
-            Host::Here => Some(ShareServer::Localhost),
-            Host::Cluster => Some(
-                self.resources_of_type(ResourceType::NetworkName)
-                    .find(is_core)
-                    .map_or(ShareServer::ClusterName, ShareServer::ClientAccessPoint),
-            ),
-            Host::Node(_) | Host::Address(_) | Host::Other => None,
-        }
-    }
 }
 
 #[cfg(test)]

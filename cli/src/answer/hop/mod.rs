@@ -5,6 +5,7 @@ pub(crate) mod error;
 pub(crate) mod package_stores;
 pub(crate) mod ssis_error;
 pub(crate) mod statements;
+mod store_notes;
 mod store_path;
 pub(crate) mod tables;
 

@@ -11,7 +11,7 @@ use callboard_sim::model::verb::RequestAction;
 use callboard_sim::second_hop::table::Row;
 use callboard_sim::second_hop::target::StoreTarget;
 
-use crate::answer::phrases::packages::{advise_ssis_plan, describe_why_unserved, ssis_layout};
+use crate::answer::phrases::packages::{advise_on_unserved, describe_why_unserved, setting_of, ssis_layout};
 use crate::answer::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
@@ -74,10 +74,16 @@ pub(crate) fn package_store_access_answer(
     };
     let mut answer = Answer::new(verdict.saying(clauses.remove(0)));
     let label = if blocked.is_empty() { LabelV1::Result } else { LabelV1::Problem };
+    let stores = BTreeSet::from_iter(blocked.iter().map(|(_, hop)| hop.target.clone()));
+    let hides_a_store = clauses.len() > MAX_LISTED_ITEMS && stores.len() > 1;
     answer.state_first(MAX_LISTED_ITEMS - 1, label, clauses);
+    answer
+        .state(LabelV1::Result, hides_a_store.then(|| format!("this affects {}", join_list(stores, "and"))));
+    let mut explained = None;
     if let Some((_, first)) = blocked.first() {
         let row = rows.iter().zip(&result.hops).find(|(_, hop)| std::ptr::eq(*hop, *first));
         if let Some((row, _)) = row {
+            explained = row.followed.answer.unserved.map(|unserved| unserved.cause);
             add_cause(&mut answer, path, estate, row);
             answer.state(LabelV1::Note, row.followed.answer.caveat.map(|caveat| caveat.clause().to_owned()));
             super::store_path::add_path(&mut answer, estate, row, first);
@@ -85,6 +91,7 @@ pub(crate) fn package_store_access_answer(
         add_fixes(&mut answer, first);
     }
     answer.table = access_table(&pairs, is_node);
+    super::store_notes::add_store_notes(&mut answer, estate, rows, explained);
     add_unknown_settings(&mut answer, estate, result);
     answer.assumed.clone_from(&result.assumed);
     answer.basis = simulation_disclaimer(path);
@@ -129,9 +136,15 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
     let reply = &denied.followed.answer;
     let lacks_instance =
         denied.target == StoreTarget::Msdb(SqlTarget::Nothing) && reply.connect == ConnectOutcome::Ok;
+    let leads_nowhere = denied.target.store().is_none() && reply.connect == ConnectOutcome::Ok;
     let cause = match (reply.unserved, reply.verdict, reply.request.action) {
         (Some(unserved), ..) => &describe_why_unserved(estate, unserved),
         _ if lacks_instance => "ServerName in MsDtsSrvr.ini.xml names no SQL Server instance of this cluster",
+        _ if leads_nowhere => {
+            let StoreTarget::Broken(folder) = denied.target else { return };
+            let location = folder.get(estate).store.location();
+            &format!("{} \"{location}\" in MsDtsSrvr.ini.xml leads to no store", setting_of(folder.kind))
+        }
         (_, RequestVerdict::DeniedDoubleHop, _) => {
             "SSIS can't pass on the user's credentials, and Microsoft does not support delegation for \
              it; scheduled packages still run"
@@ -152,10 +165,14 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
     if lacks_instance && ssis_layout(estate) == Some("not-clustered") {
         let clause = "choose a layout: outside the cluster, a correct ServerName still leaves the double hop";
         answer.suggest(Priority::Fix, clause, format!("compare {}", quote_argument(path)));
-    } else if (reply.unserved.is_some() || lacks_instance)
-        && let Some(advice) = advise_ssis_plan(path, estate)
-    {
-        answer.add(advice.claiming_next(Priority::Fix));
+    } else if let Some(unserved) = reply.unserved {
+        answer.add(advise_on_unserved(path, estate, unserved.cause).claiming_next(Priority::Fix));
+    } else if leads_nowhere {
+        answer.suggest(
+            Priority::Fix,
+            "see how to correct the folder",
+            format!("validate {}", quote_argument(path)),
+        );
     }
 }
 

@@ -21,7 +21,7 @@ pub(crate) fn with_message(
     let denied = requests.iter().find(|request| request.outcome != RequestVerdict::Allowed);
     let mut answer = match error {
         Some(SsisError::DoubleHop)
-            if denied.is_some_and(|one| one.outcome == RequestVerdict::DeniedDoubleHop) =>
+            if requests.iter().any(|one| one.outcome == RequestVerdict::DeniedDoubleHop) =>
         {
             return simulated;
         }

@@ -2,6 +2,7 @@
 
 use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::verb::StoreName;
 use callboard_sim::record_text::source_text;
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_validator::change::ssis::Layout;
@@ -31,6 +32,25 @@ pub(crate) fn describe_assumed_users(estate: &Estate) -> Option<String> {
     })
 }
 
+/// Returns the element of the configuration file that says where a kind of store is.
+pub(crate) fn setting_of(kind: StoreName) -> &'static str {
+    match kind {
+        StoreName::Msdb => "ServerName",
+        StoreName::FileSystem => "StorePath",
+    }
+}
+
+/// Names a top-level folder by its `ServerName` or `StorePath`, or only by its kind if no `location` is given.
+pub(crate) fn describe_folder(kind: StoreName, location: Option<&str>) -> String {
+    match (kind, location) {
+        (_, Some("")) => format!("the folder with an empty {}", setting_of(kind)),
+        (StoreName::Msdb, Some(server)) => format!("msdb of \"{server}\""),
+        (StoreName::Msdb, None) => "msdb".to_owned(),
+        (StoreName::FileSystem, Some(path)) => format!("folder {path}"),
+        (StoreName::FileSystem, None) => "the file system".to_owned(),
+    }
+}
+
 pub(crate) fn describe_unserved(estate: &Estate, unserved: UnservedStore) -> String {
     let store = StoreTarget::of_store(estate, unserved.store).name(estate);
     format!("SSIS on {} does not serve the packages in {store}", format_node(estate, unserved.node))
@@ -41,14 +61,17 @@ pub(crate) fn describe_why_unserved(estate: &Estate, unserved: UnservedStore) ->
     match unserved.cause {
         UnservedCause::NoService => format!("no SSIS service runs on {node}"),
         UnservedCause::NotConfigured(loaded) => {
-            let setting = match StoreTarget::of_store(estate, unserved.store) {
-                StoreTarget::Msdb(_) => "ServerName",
-                StoreTarget::Folder(_) | StoreTarget::Share(_) => "StorePath",
-            };
+            let setting = setting_of(StoreTarget::of_store(estate, unserved.store).requested_store().0);
             format!("SSIS on {node} has another {setting}, from {}", source_text(estate, loaded))
         }
         UnservedCause::LocalFolder => {
             format!("StorePath is on a local disk, so {node} has a folder of its own")
+        }
+        UnservedCause::OtherReplica => {
+            "each replica has its own msdb, and ServerName then leads to another replica".to_owned()
+        }
+        UnservedCause::LocalInstance => {
+            format!("ServerName means the node that runs SSIS, and that instance is not on {node}")
         }
         UnservedCause::MissingFolder => "the folder in StorePath does not exist".to_owned(),
         UnservedCause::DiskElsewhere => format!("the disk in StorePath is not online on {node}"),
@@ -69,4 +92,31 @@ pub(crate) fn advise_ssis_plan(path: &str, estate: &Estate) -> Option<Statement>
     let layout = ssis_layout(estate)?;
     let plan = CommandV1::callboard(format!("plan {} --change ssis --ssis {layout}", quote_argument(path)));
     Some(Statement::to_do("plan the same SSIS configuration for every node").with_commands([plan]))
+}
+
+/// Says how a store that a node does not serve becomes available there.
+pub(crate) fn advise_on_unserved(path: &str, estate: &Estate, cause: UnservedCause) -> Statement {
+    let by_hand = match cause {
+        UnservedCause::OtherReplica => {
+            return Statement::to_do(
+                "deploy the packages to every replica, or keep them in a store that fails over",
+            );
+        }
+        UnservedCause::LocalInstance => {
+            return Statement::to_do(
+                "keep the packages in a store that fails over, or name their node in ServerName",
+            );
+        }
+        UnservedCause::MissingFolder => return Statement::to_do("create the folder, or correct StorePath"),
+        UnservedCause::DiskElsewhere if estate.intended.is_empty() => {
+            return Statement::to_do("connect to SSIS by a network name in the role of that disk");
+        }
+        UnservedCause::NoService | UnservedCause::NotConfigured(_) => {
+            "run SSIS on every node, with the same configuration"
+        }
+        UnservedCause::LocalFolder | UnservedCause::DiskElsewhere => {
+            "copy the packages to every node, or keep them on shared storage"
+        }
+    };
+    advise_ssis_plan(path, estate).unwrap_or_else(|| Statement::to_do(by_hand))
 }

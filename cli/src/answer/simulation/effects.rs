@@ -233,9 +233,7 @@ impl AssessedRun<'_> {
         answer.state(LabelV1::Problem, [format!("afterwards {}", join_list(replies, "and"))]);
         if let Some(unserved) = refusals.iter().find_map(|one| one.unserved) {
             answer.state(LabelV1::Cause, [packages::describe_why_unserved(estate, unserved)]);
-            if let Some(advice) = packages::advise_ssis_plan(self.path, estate) {
-                return answer.add(advice);
-            }
+            return answer.add(packages::advise_on_unserved(self.path, estate, unserved.cause));
         }
         let hop = CommandV1::callboard(format!("hop {}", quote_argument(self.path)));
         answer.add(Statement::to_do("see what would give the client access").with_commands([hop]));

@@ -8,7 +8,7 @@ use callboard_sim::world::World;
 
 use super::side_effects::describe_not_working;
 use crate::answer::broken_chains;
-use crate::answer::phrases::packages::describe_unserved;
+use crate::answer::phrases::packages::{describe_folder, describe_unserved};
 use crate::answer::phrases::wording::{self, format_node, format_resource, format_role};
 use crate::answer::phrases::{actions, data_loss, failure_causes};
 use crate::plan::document::Wording;
@@ -89,7 +89,12 @@ pub(super) fn describe_lost_access(estate: &Estate, reply: &ClientAnswer) -> Str
 
 pub(super) fn describe_reply(estate: &Estate, reply: &ClientAnswer) -> String {
     let client = display_host(&estate.clients[reply.client].name);
-    let request = actions::describe_request(estate, reply.request);
+    let request = match reply.location.as_deref().filter(|_| reply.is_one_of_several) {
+        Some(location) => {
+            format!("list the packages in {}", describe_folder(reply.request.store, Some(location)))
+        }
+        None => actions::describe_request(estate, reply.request),
+    };
     let result = match reply.verdict {
         RequestVerdict::Allowed => format!("client {client} can {request}"),
         RequestVerdict::Unknown => format!("it is unknown whether client {client} can {request}"),

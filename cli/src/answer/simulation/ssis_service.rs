@@ -1,12 +1,20 @@
 //! Says what has become of SSIS in a run.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::StoreId;
 use callboard_sim::model::verb::StoreName;
 use callboard_sim::record_text::source_text;
+use callboard_sim::second_hop::target::StoreTarget;
 use callboard_sim::ssis::EffectiveConfig;
 
-use crate::analysis::ssis_after_run::{PackageRequest, SsisAfterRun};
+use crate::analysis::ssis_after_run::{PackageRequest, SsisAfterRun, Substitute};
+use crate::answer::phrases::packages::describe_folder;
+use crate::text::phrases::join_list;
+
+const MAX_FOLDERS: usize = 8;
 
 /// Returns `None` for a wrong or unknown configuration, which the answer gives as the reason for its verdict.
 pub(crate) fn describe_ssis(estate: &Estate, service: &SsisAfterRun) -> Option<String> {
@@ -27,23 +35,41 @@ pub(crate) fn describe_ssis(estate: &Estate, service: &SsisAfterRun) -> Option<S
             if is_assumed { " if DCOM admits them" } else { "" }
         ));
     }
-    failed.sort_by_key(|request| request.before == request.after);
-    for (store, name) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
-        let first = failed.iter().find(|request| request.store == store);
-        clauses.extend(first.map(|request| describe_failure(estate, request, name)));
+
+    // Each folder is named once, for a client whose result has changed if there is one.
+    failed.sort_by_key(|request| (request.store != StoreName::Msdb, request.before == Some(request.after)));
+    let mut seen = BTreeSet::new();
+    failed.retain(|request| seen.insert((request.store == StoreName::Msdb, &request.location)));
+    clauses.extend(failed.iter().take(MAX_FOLDERS).map(|request| describe_failure(estate, request)));
+    if failed.len() > MAX_FOLDERS {
+        clauses.push(format!("`callboard hop` lists {} more", failed.len() - MAX_FOLDERS));
     }
     Some(clauses.join("; "))
 }
 
-fn describe_failure(estate: &Estate, request: &PackageRequest, store: &str) -> String {
-    if request.is_unused_default && request.after == RequestVerdict::WrongStore {
-        return "each node has Setup's own package folder, so packages saved there would not follow"
-            .to_owned();
-    }
-    format!(
-        "packages in {store} from {}: {}{}",
-        estate.clients[request.client].name,
-        request.after.human_readable(),
-        if request.before == request.after { ", as before" } else { "" }
-    )
+fn describe_failure(estate: &Estate, request: &PackageRequest) -> String {
+    let store = describe_folder(request.store, request.location.as_deref());
+    let result = match (request.after, request.substitute) {
+        (RequestVerdict::WrongStore, Some(Substitute::SetupFolder)) => {
+            return "each node has Setup's own package folder, so packages saved there would not follow"
+                .to_owned();
+        }
+        (RequestVerdict::WrongStore, Some(Substitute::MsdbOfOtherReplica)) => {
+            return format!("{store} shows the packages of another replica");
+        }
+        (verdict, _) => verdict.human_readable(),
+    };
+
+    let client = &estate.clients[request.client].name;
+    let unchanged = if request.before == Some(request.after) { ", as before" } else { "" };
+    let doubt = if request.is_unverified { " (callboard cannot tell whether it exists)" } else { "" };
+    format!("packages in {store}{doubt} from {client}: {result}{unchanged}")
+}
+
+/// Says that the packages in some msdb databases do not follow their availability group.
+pub(crate) fn describe_msdbs_left_behind(estate: &Estate, stores: &BTreeSet<StoreId>) -> Option<String> {
+    let names =
+        join_list(stores.iter().map(|store| StoreTarget::of_store(estate, *store).name(estate)), "and");
+    (!stores.is_empty())
+        .then(|| format!("each replica has its own msdb, so SSIS packages in {names} do not fail over"))
 }

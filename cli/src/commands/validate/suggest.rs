@@ -1,6 +1,6 @@
 //! `validate --suggest` and `--write`: prints or applies automatic fixes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use callboard_validator::artefact::text::{decode, encode};
@@ -74,6 +74,9 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
         singular_or_plural(with_suggestion, "has", "have"),
         count_with_noun(files.len(), "file")
     )?;
+    for step in BTreeSet::from_iter(findings().filter_map(|finding| finding.manual_step.as_ref())) {
+        writeln!(io.err, "before you use the corrected file, {}", printable(step))?;
+    }
     if files.is_empty() && findings().any(|finding| finding.code.starts_with("SYN")) {
         writeln!(io.err, "fix the SYN findings by hand first")?;
     } else if !files.is_empty() {

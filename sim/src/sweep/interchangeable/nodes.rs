@@ -7,7 +7,7 @@ use crate::model::ids::*;
 use crate::model::promise::Condition;
 use crate::model::service::ServiceKind;
 use crate::model::ssis::{FolderStore, ServiceConfig};
-use crate::model::storage::{StoreKind, Volume};
+use crate::model::storage::{StoreHost, StoreKind, Volume};
 use crate::world::World;
 use crate::world::event::Event;
 
@@ -62,7 +62,8 @@ fn has_local_data(estate: &Estate, node: NodeId) -> bool {
         .services
         .iter()
         .any(|service| service.node == node && matches!(service.kind, ServiceKind::SqlServer { .. }));
-    files || folders || engines
+    let shares = estate.stores.iter().any(|store| store.host == Some(StoreHost::Node(node)));
+    files || folders || engines || shares
 }
 
 fn have_equal_settings(estate: &Estate, one: NodeId, other: NodeId) -> bool {

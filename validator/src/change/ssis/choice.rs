@@ -6,8 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::registry::is_at_or_below;
 use callboard_sim::model::resource::ResourceKind;
-use callboard_sim::model::service::ServiceKind;
-use callboard_sim::model::ssis::FolderStore;
+use callboard_sim::model::service::{ServiceKind, server_name_of};
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
 use super::{Disk, Layout, OWN_DISK, Obstacle, Request};
@@ -27,15 +26,7 @@ pub(super) struct Instance<'a> {
 
 impl Instance<'_> {
     pub(super) fn server_name(self) -> String {
-        if same_name(self.name, "MSSQLSERVER") {
-            self.host.to_owned()
-        } else {
-            format!(r"{}\{}", self.host, self.name)
-        }
-    }
-
-    pub(super) fn answers_to(self, server_name: &str) -> bool {
-        server_name_matches(server_name, self.host, self.name)
+        server_name_of(self.host, self.name)
     }
 }
 
@@ -164,7 +155,7 @@ fn choose_instance<'a>(cluster: &'a LiveCluster, request: Request<'_>) -> Result
         request.names_a_disk() && disks_of(cluster, one.role).iter().any(|disk| request.admits(disk))
     };
     let is_served = |one: &Instance<'_>| {
-        cluster.top_level_folders().any(|(_, folder)| matches!(&folder.store, FolderStore::SqlServer { server_name, .. } if one.answers_to(server_name)))
+        cluster.top_level_folders().any(|(_, folder)| folder.store.names_instance(one.id))
     };
     let has_ssis = |one: &Instance<'_>| {
         estate
@@ -174,7 +165,11 @@ fn choose_instance<'a>(cluster: &'a LiveCluster, request: Request<'_>) -> Result
     };
     let chosen = match request.sql_role {
         Some(given) => single(&|one| same_name(one.role, given)).or_else(|| {
-            single(&|one| same_name(one.host, given) || same_name(one.name, given) || one.answers_to(given))
+            single(&|one| {
+                same_name(one.host, given)
+                    || same_name(one.name, given)
+                    || server_name_matches(given, one.host, one.name)
+            })
         }),
         None => single(&|_| true)
             .or_else(|| single(&has_named_disk))

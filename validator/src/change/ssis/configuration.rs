@@ -4,7 +4,6 @@ use quick_xml::escape::partial_escape;
 
 use crate::artefact::service_configuration::{self, Folder, FolderKind};
 use crate::source::Place;
-use crate::words::names::same_name;
 
 const END_OF_FOLDERS: &str = "</TopLevelFolders";
 
@@ -85,11 +84,7 @@ pub(super) fn remove_folder(text: &mut String, folder: &Folder) {
 /// Adds a folder at the end, with a number if its name is taken.
 pub(super) fn add_folder(text: &mut String, kind: FolderKind, wanted: &str, location: &str) {
     let Some(end) = text.rfind(END_OF_FOLDERS) else { return };
-    let known = folders(text);
-    let mut names =
-        std::iter::once(wanted.to_owned()).chain((2..).map(|number| format!("{wanted} {number}")));
-    let name =
-        names.find(|name| known.iter().all(|folder| !same_name(name_of(folder), name))).unwrap_or_default();
+    let name = service_configuration::unused_folder_name(wanted, &folders(text));
     let element = kind.location_element();
     let lines = [
         format!("  <Folder xsi:type=\"{}\">", kind.type_name()),

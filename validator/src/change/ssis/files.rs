@@ -2,20 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::model::service::ServiceKind;
 use serde_json::{Value as Json, json};
 
 use super::choice::{Choice, disk_with};
-use super::configuration::{
-    self, add_folder, folders, location_of, name_of, remove_folder, set_location, usual_name,
-};
+use super::configuration::{self, add_folder, folders, location_of, name_of, set_location, usual_name};
 use super::{Disk, Layout, Obstacle, default_account, package_folder, shared_configuration};
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::change::object::{find_or_insert_table, list_items, text_or_empty};
 use crate::change::{ClusterDescription, Key, Kind, RegistryData, Setting, TextFile, Value, Volume};
 use crate::survey::Survey;
 use crate::survey::paths::{canonical, has_drive, is_in_cluster_storage, unc_host};
-use crate::survey::server_names::split_server_name;
 use crate::words::names::same_name;
 
 impl Choice<'_> {
@@ -185,34 +181,6 @@ impl Choice<'_> {
             }
         }
         Ok(merged.unwrap_or_else(|| TextFile { text: configuration::of_setup(), is_utf16: false }))
-    }
-
-    /// Makes a file name the instance. Without any SQL Server, Setup's folder for msdb could only give an error.
-    fn set_server(&self, text: &mut String) {
-        let is_of_node = |server: &str| {
-            let host = split_server_name(server).0;
-            let mut own =
-                ["", ".", "localhost", "(local)"].into_iter().chain(self.instance.map(|sql| sql.host));
-            own.any(|own| same_name(own, &host)) || self.cluster.description().has(Kind::Node, &host)
-        };
-        let estate = self.cluster.estate();
-        let has_engine = estate.services.iter().any(|one| matches!(one.kind, ServiceKind::SqlServer { .. }))
-            || estate.resources.iter().any(|one| one.is_availability_group());
-        if let Some(sql) = self.instance {
-            set_main_folder(
-                text,
-                FolderKind::SqlServer,
-                &sql.server_name(),
-                |server| sql.answers_to(server),
-                is_of_node,
-            );
-        } else if !has_engine {
-            for folder in folders(text).iter().rev() {
-                if folder.kind == FolderKind::SqlServer && is_of_node(location_of(folder)) {
-                    remove_folder(text, folder);
-                }
-            }
-        }
     }
 
     /// Makes a file name the instance and a folder on the disk. Its other folders move there too, if they are local or

@@ -6,6 +6,7 @@ mod files;
 mod moves;
 mod resources;
 mod rights;
+mod servers;
 pub mod stores;
 
 use callboard_sim::model::version::SqlVersion;

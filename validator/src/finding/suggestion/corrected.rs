@@ -77,6 +77,13 @@ fn key_overwritten_by_edit(edit: &EstateEdit) -> Option<(EstateTable, &'static s
     }
 }
 
+/// Returns the line break and indentation before a place that begins a line, so that an insertion gets its own line.
+fn line_break_before(text: &str, place: Place) -> &str {
+    let before = &text[..place.span().start];
+    let previous = before.trim_end_matches([' ', '\t']).strip_suffix('\n');
+    previous.map_or("", |previous| &before[previous.trim_end_matches('\r').len()..])
+}
+
 fn apply_file_edits(text: &str, edits: &[&Edit]) -> Option<String> {
     let mut places: Vec<(Place, &str)> = edits
         .iter()
@@ -89,7 +96,8 @@ fn apply_file_edits(text: &str, edits: &[&Edit]) -> Option<String> {
     let mut text = text.to_owned();
     for (place, with) in places {
         text.get(place.span())?;
-        text.replace_range(place.span(), with);
+        let separator = if place.span().is_empty() { line_break_before(&text, place) } else { "" };
+        text.replace_range(place.span(), &format!("{with}{separator}"));
     }
     if edits.iter().any(|edit| matches!(edit, Edit::Unescape(_))) {
         text = text.replace(r"\<", "<");

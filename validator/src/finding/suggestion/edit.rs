@@ -120,6 +120,14 @@ impl Edit {
         Edit::Text { place, with: format!("\"{escaped}\"") }
     }
 
+    /// Creates an edit that adds a folder for msdb to a configuration file, before the folder that starts at `next`.
+    pub(crate) fn add_msdb_folder(next: Place, title: &str, server_name: &str) -> Edit {
+        let [title, server_name] = [title, server_name].map(quick_xml::escape::partial_escape);
+        let elements = format!("<Name>{title}</Name><ServerName>{server_name}</ServerName>");
+        let with = format!(r#"<Folder xsi:type="SqlServerFolder">{elements}</Folder>"#);
+        Edit::Text { place: Place { end: next.start, ..next }, with }
+    }
+
     /// Creates an edit that replaces the text of an XML element in a configuration file.
     pub fn element_text(place: Place, text: &str) -> Edit {
         let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");

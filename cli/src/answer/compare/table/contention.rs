@@ -23,6 +23,10 @@ pub(super) fn overload_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let figures =
         if uses_default_loads(estate) { assumed_load_inputs() } else { configured_load_inputs(measured) };
     CellV1 {
+        in_words: uses_default_loads(estate).then(|| {
+            let placement = describe_placement(measured, &measured.contention[0], 0);
+            format!("{placement}; for figures, state `capacity` and `load`")
+        }),
         value: match lacks_capacity(&measured.contention[0]) {
             true => ValueV1::Word("unknown".into()),
             false => ValueV1::Number(measured.contention[0].worst()),

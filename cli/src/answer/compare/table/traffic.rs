@@ -18,6 +18,11 @@ pub(super) fn traffic_cell(measured: &TradeOffMeasurements) -> CellV1 {
         carried.iter().flat_map(move |carried| transfer_measurements(estate, &when, carried))
     });
     CellV1 {
+        in_words: estate
+            .transfer
+            .package_size
+            .assumed
+            .then(|| describe_without_size(estate, &measured.traffic[0])),
         value: traffic_cell_value(&measured.traffic[0]),
         unit: "bytes",
         assumed: is_traffic_assumed(measured),
@@ -73,6 +78,17 @@ fn transfer_measurements(estate: &Estate, when: &str, carried: &PackageTransfer)
         None => {
             vec![part(ValueV1::Word("unavailable".to_owned()), "bytes", carried.answer.detail.to_owned())]
         }
+    }
+}
+
+fn describe_without_size(estate: &Estate, carried: &[PackageTransfer]) -> String {
+    match largest_transfer(carried) {
+        Some(PackageTransfer { ssis, sql: Some(sql), .. }) if ssis != sql => {
+            let ends =
+                format!("SSIS on {} and msdb on {}", node_name(estate, *ssis), node_name(estate, *sql));
+            format!("each package crosses the network between {ends}; for figures, state `package-size`")
+        }
+        _ => describe_traffic(estate, carried),
     }
 }
 

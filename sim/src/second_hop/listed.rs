@@ -1,0 +1,139 @@
+//! Finds the top-level folders that the SSIS services list today, and those of them that clients ask for.
+
+use crate::decisions::clients;
+use crate::decisions::served::{server_for, store_of};
+use crate::decisions::ssis::{self, EffectiveConfig};
+use crate::model::client::NameTarget;
+use crate::model::estate::Estate;
+use crate::model::ids::*;
+use crate::model::scenario::{Scenario, StoreName};
+use crate::model::ssis::{FolderStore, IntendedConfig, SqlTarget, TopLevelFolder};
+use crate::model::storage::{StoreKind, Volume};
+use crate::world::World;
+
+/// The address of a top-level folder among the configurations of an estate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FolderRef {
+    content: ContentId,
+    position: usize,
+    pub kind: StoreName,
+}
+
+impl FolderRef {
+    pub fn get(self, estate: &Estate) -> &TopLevelFolder {
+        &estate.configuration(self.content).folders[self.position]
+    }
+}
+
+/// A top-level folder of the SSIS service on one node.
+#[derive(Debug, Clone, Copy)]
+pub struct ListedFolder {
+    pub folder: FolderRef,
+    pub node: NodeId,
+    /// The store behind the folder; `None` if the folder leads nowhere from any node.
+    pub store: Option<StoreId>,
+    /// Whether a client comes to this node for the folder.
+    pub is_asked_for: bool,
+}
+
+/// Lists the folders of each clustered SSIS service on its owner node, or else those of every node's own service.
+pub fn listed_folders(estate: &Estate) -> Vec<ListedFolder> {
+    if !estate.services.ids().any(|service| estate.is_ssis(service)) {
+        return Vec::new();
+    }
+
+    let world = World::new(&Scenario::without_script(estate.clone()));
+    if estate.intended.is_empty() {
+        estate.cluster.nodes.ids().flat_map(|node| of_unclustered_service(estate, &world, node)).collect()
+    } else {
+        estate.intended.iter().flat_map(|intended| of_clustered_service(estate, &world, intended)).collect()
+    }
+}
+
+fn of_configuration(
+    estate: &Estate,
+    world: &World,
+    content: ContentId,
+    by: Option<ResourceId>,
+    node: NodeId,
+) -> Vec<ListedFolder> {
+    let store = |folder: &FolderStore| {
+        let others =
+            estate.services.ids().filter(|one| estate.is_ssis(*one)).map(|one| estate.services[one].node);
+        std::iter::once(node).chain(others).find_map(|node| store_of(estate, world, folder, by, node))
+    };
+    let listed = |(position, folder): (usize, &TopLevelFolder)| ListedFolder {
+        folder: FolderRef { content, position, kind: folder.store.kind() },
+        node,
+        store: store(&folder.store),
+        is_asked_for: true,
+    };
+    estate.configuration(content).folders.iter().enumerate().map(listed).collect()
+}
+
+fn of_clustered_service(estate: &Estate, world: &World, intended: &IntendedConfig) -> Vec<ListedFolder> {
+    let resource = intended.resource;
+    let content = match ssis::effective_config(estate, world, resource) {
+        Some(EffectiveConfig::AsIntended | EffectiveConfig::WrongValues) => {
+            ssis::running_service_and_config(estate, world, resource).map(|(_, loaded)| loaded.content)
+        }
+        // Nobody wants the stores of a file that SSIS has loaded by mistake.
+        _ => intended.configuration_file.and_then(|file| world.files[file]),
+    };
+    let Some(content) = content else { return Vec::new() };
+    let mut folders =
+        of_configuration(estate, world, content, Some(resource), world.owner_of(estate, resource));
+
+    // An empty folder in the place of the intended store is one fault, which the request for that store shows.
+    let has_no_packages = |one: &ListedFolder| {
+        one.store.map(|store| &estate.stores[store]).is_none_or(|store| {
+            store.is_missing() || store.is_unused_default && one.folder.kind == StoreName::FileSystem
+        })
+    };
+    for (kind, wanted) in
+        [(StoreName::Msdb, intended.sql.and_then(SqlTarget::store)), (StoreName::FileSystem, intended.store)]
+    {
+        if wanted.is_some()
+            && folders.iter().all(|one| one.store != wanted)
+            && let Some(at) = folders.iter().position(|one| one.folder.kind == kind && has_no_packages(one))
+        {
+            folders.remove(at);
+        }
+    }
+    folders
+}
+
+fn of_unclustered_service(estate: &Estate, world: &World, node: NodeId) -> Vec<ListedFolder> {
+    let running = clients::ssis_service_on_node(estate, world, node).map(|(service, _)| service);
+    let Some(service) = running.or_else(|| estate.services_on(node).find(|service| estate.is_ssis(*service)))
+    else {
+        return Vec::new();
+    };
+
+    let (loaded, _) = ssis::config_if_started_now(estate, world, service);
+    let mut folders = of_configuration(estate, world, loaded.content, None, node);
+    for folder in &mut folders {
+        folder.is_asked_for = estate.clients.ids().any(|client| asks_for(estate, world, client, folder));
+    }
+    folders
+}
+
+/// Whether a client comes to a node for a folder: today, or after a failover if all nodes can share the store.
+fn asks_for(estate: &Estate, world: &World, client: ClientId, folder: &ListedFolder) -> bool {
+    let is_shared = folder.store.is_some_and(|store| {
+        !matches!(
+            estate.stores[store].kind,
+            StoreKind::LocalMsdb(_) | StoreKind::Folder { volume: Volume::Local(_), .. }
+        )
+    });
+    let server = match folder.store {
+        Some(store) => server_for(estate, client, store),
+        None => estate.clients[client].connects_to.clone(),
+    };
+
+    server.is_some_and(|server| match server.target {
+        NameTarget::Node(named) => named == folder.node,
+        NameTarget::NetworkName(name) => is_shared || world.owner_of(estate, name) == folder.node,
+        NameTarget::Nothing => true,
+    })
+}

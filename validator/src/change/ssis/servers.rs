@@ -1,0 +1,74 @@
+//! The msdb folders of an SSIS layout. A folder whose server exists, or may exist, is never changed.
+
+use std::collections::BTreeMap;
+
+use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::service::ServiceKind;
+use callboard_sim::model::ssis::{FolderStore, NameMistake};
+
+use super::choice::Choice;
+use super::configuration::{
+    add_folder, folders, location_of, name_of, remove_folder, set_location, usual_name,
+};
+use crate::artefact::service_configuration::{Folder, FolderKind};
+use crate::words::names::same_name;
+
+/// An msdb folder of a file, with the meaning that its `ServerName` has in the cluster today.
+struct MsdbFolder<'a> {
+    folder: Folder,
+    store: &'a FolderStore,
+    mistake: Option<NameMistake<ResourceId>>,
+}
+
+impl Choice<'_> {
+    /// Makes a file name the instance. Without any SQL Server, Setup's folder for msdb could only give an error.
+    pub(super) fn set_server(&self, text: &mut String) {
+        let all = self.msdb_folders(text);
+        let Some(sql) = self.instance else {
+            if !self.has_engine() {
+                all.iter()
+                    .rev()
+                    .filter(|one| one.mistake.is_some())
+                    .for_each(|one| remove_folder(text, &one.folder));
+            }
+            return;
+        };
+        if all.iter().any(|one| one.store.names_instance(sql.id)) {
+            return;
+        }
+
+        let title = usual_name(FolderKind::SqlServer);
+        let replaceable = all
+            .iter()
+            .filter(|one| one.mistake.is_some_and(|mistake| mistake.may_become(sql.id, all.len() == 1)));
+        match replaceable.min_by_key(|one| !same_name(name_of(&one.folder), title)) {
+            Some(one) => set_location(text, &one.folder, &sql.server_name()),
+            None => add_folder(text, FolderKind::SqlServer, title, &sql.server_name()),
+        }
+    }
+
+    fn has_engine(&self) -> bool {
+        let estate = self.cluster.estate();
+        estate.services.iter().any(|one| matches!(one.kind, ServiceKind::SqlServer { .. }))
+            || estate.resources.iter().any(|one| one.is_availability_group())
+    }
+
+    /// Looks the folders of a file up in the model, which has those of every file of the cluster and those of Setup.
+    fn msdb_folders(&self, text: &str) -> Vec<MsdbFolder<'_>> {
+        let estate = self.cluster.estate();
+        let mut known = BTreeMap::new();
+        for folder in estate.contents.ids().flat_map(|content| &estate.configuration(content).folders) {
+            if let FolderStore::SqlServer { server_name, mistake, .. } = &folder.store {
+                known.insert(server_name.as_str(), (&folder.store, *mistake));
+            }
+        }
+
+        let written = folders(text).into_iter().filter(|folder| folder.kind == FolderKind::SqlServer);
+        written
+            .filter_map(|folder| {
+                let (store, mistake) = *known.get(location_of(&folder).trim())?;
+                Some(MsdbFolder { folder, store, mistake })
+            })
+            .collect()
+    }
+}
