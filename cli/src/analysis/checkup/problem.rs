@@ -34,6 +34,8 @@ pub(crate) struct Problem {
     pub(crate) shared_fix: Option<usize>,
     /// Whether its harm outlasts the fix plan, because another problem is left to a person.
     pub(crate) outlasts_plan: bool,
+    /// Whether its fix would open automatic failover to a node on which an accepted cause breaks the role.
+    pub(crate) meets_accepted_cause: bool,
 }
 
 impl Problem {
@@ -49,6 +51,7 @@ impl Problem {
             is_repetition: false,
             shared_fix: None,
             outlasts_plan: false,
+            meets_accepted_cause: false,
         }
     }
 

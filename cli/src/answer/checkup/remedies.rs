@@ -34,6 +34,11 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
     match &problem.remedy {
         Remedy::Change(cure) | Remedy::Decision(cure) => {
             describe_fixes(estate, &cure.edits, described);
+            if problem.meets_accepted_cause {
+                let harm = "the role then fails over to a node on which an accepted cause breaks it; for an unused \
+                            login or job, set `needed = false` in the estate file";
+                described.price.push(harm.to_owned());
+            }
             described.result = Some(describe_result(estate, problem.lead(), cure));
         }
         Remedy::Witness => {

@@ -269,7 +269,9 @@ fn add_accepted_causes(answer: &mut Answer, document: &PlanV1) {
         answer.extend_headline(&checkup::accepted::count_for_headline([accepted]));
     }
     if !document.gate.open && !accepted.causes.is_empty() {
-        answer.state(LabelV1::Note, ["accepting a cause does not unblock a plan".to_owned()]);
+        let note =
+            "accepting a cause does not unblock a plan; for an unused login or job, `needed = false` does";
+        answer.state(LabelV1::Note, [note.to_owned()]);
     }
 }
 

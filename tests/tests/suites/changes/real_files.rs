@@ -17,7 +17,10 @@ fn run(change: &Change, script: &str) {
 }
 
 fn run_table(kind_of_node: &str) {
-    let change = Change::between("node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]", "");
+    let change = Change::between(
+        "windows-server = '2022'\nnode = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]",
+        "",
+    );
     let script =
         format!("$ErrorActionPreference = 'Continue'; & $env:TESTS/nodes/run-table.ps1 {kind_of_node}");
     holds(&change, &script);

@@ -11,6 +11,7 @@ mod delegation;
 mod delegation_laws;
 mod error_laws;
 mod errors;
+mod every_store;
 mod evidence;
 mod hop_estate;
 mod hop_programs;

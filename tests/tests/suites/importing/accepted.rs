@@ -207,7 +207,25 @@ fn a_fix_plan_opens_no_automatic_failover_to_a_replica_with_an_accepted_fault() 
         "{}",
         said.out
     );
-    assert_says(&said, 0, &["1 accepted", "needs a manual fix"]);
+    assert_says(&said, 0, &["1 accepted", "needs a manual fix", "an accepted cause breaks it"]);
+}
+
+#[test]
+fn the_fix_for_a_new_fault_does_not_undo_an_accepted_manual_failover() {
+    let estate = pair(&["Archive"], &[]).replace(
+        "'SYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'",
+        "'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'",
+    );
+    let files = Change::between(&estate, "");
+    files.write(FILE, MANUAL_ARCHIVE);
+
+    for said in [report(&files, "@current.toml"), files.plan("--change fix").0] {
+        assert!(
+            said.out.contains("synchronous commit") && !said.out.contains("to automatic"),
+            "{}",
+            said.out
+        );
+    }
 }
 
 #[test]

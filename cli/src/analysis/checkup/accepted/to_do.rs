@@ -16,7 +16,7 @@ use super::Review;
 use crate::analysis::checkup::candidates::corrections;
 use crate::analysis::checkup::causes::Cause;
 use crate::analysis::checkup::effects::Suspect;
-use crate::analysis::checkup::{Checkup, Exam, Fix, Problem, Remedy, Symptom, repairs, repetitions};
+use crate::analysis::checkup::{Checkup, Exam, Fix, Problem, Reach, Remedy, Symptom, repairs, repetitions};
 
 impl Review {
     /// Returns the checkup as a to-do list, without what is accepted. Tables and verdicts need the whole checkup.
@@ -29,6 +29,7 @@ impl Review {
         self.mark(&mut exam.findings);
         let open = checkup.problems.iter().enumerate().filter(|(at, _)| !self.accepts_problem(*at));
         let mut problems = Vec::from_iter(open.map(|(_, problem)| self.open_part_of(problem, &exam.estate)));
+        self.keep_accepted_causes(checkup, &mut problems);
         self.forget_accepted_gaps(&mut exam.estate, &problems);
 
         // A problem that has stood for others may be gone from the list.
@@ -37,7 +38,7 @@ impl Review {
         Cow::Owned(Checkup { exam, problems, fixed: None })
     }
 
-    /// Removes the accepted logins and other objects from a problem that lists all that a replica lacks.
+    /// Removes the accepted settings, logins and other objects from a problem that has open ones too.
     fn open_part_of(&self, problem: &Problem, estate: &Estate) -> Problem {
         let is_open = |gap: &Gap| !self.accepts(&CauseId::from_gap(gap));
         let mut symptoms = problem.symptoms.clone();
@@ -50,10 +51,55 @@ impl Review {
             }
         }
 
+        let is_accepted_setting = |symptom: &Symptom| {
+            let causes = symptom.causes(estate);
+            matches!(symptom, Symptom::Setting(_))
+                && !causes.is_empty()
+                && causes.iter().all(|id| self.accepts(id))
+        };
+        if !symptoms.iter().all(is_accepted_setting) {
+            symptoms.retain(|symptom| !is_accepted_setting(symptom));
+        }
+
         let mut open = Problem::new(estate, symptoms, problem.remedy.clone());
         open.is_ended_by_ssis_plan = problem.is_ended_by_ssis_plan;
         open.outlasts_plan = problem.outlasts_plan;
         open
+    }
+
+    /// Takes the edits that would end an accepted cause out of the cures of the open problems.
+    ///
+    /// A cure that needs such an edit is left to the owner: N2 cannot become automatic while it stays asynchronous.
+    /// So is a cure that would let a role fail over to a node on which an accepted cause breaks it.
+    fn keep_accepted_causes(&self, checkup: &Checkup, open: &mut [Problem]) {
+        let estate = &checkup.exam.estate;
+        let mut accepted = checkup.causes().all;
+        accepted.retain(|cause| self.accepts(&cause.id));
+        let forbidden = self.corrections_of_accepted(checkup, &accepted);
+        let obstacles = Suspect::among(estate, accepted.iter().map(|cause| cause.symptom));
+        let needs_forbidden_edit =
+            |edit: &Fix| matches!(edit, Fix::Automatic(id) if forbidden.contains(&Fix::Synchronous(*id)));
+
+        for problem in open {
+            problem.meets_accepted_cause = opens_failover_to_obstacle(estate, problem, &obstacles);
+            let victim = problem.lead().victim(estate);
+            let (Remedy::Change(cure) | Remedy::Decision(cure)) = &mut problem.remedy else { continue };
+            let allowed = Vec::from_iter(cure.edits.iter().filter(|edit| !forbidden.contains(edit)).cloned());
+            if allowed.is_empty() || allowed.iter().any(needs_forbidden_edit) {
+                leave_to_owner(problem);
+                continue;
+            }
+
+            // The simulated result had the accepted causes fixed too.
+            let shares_role = obstacles.iter().any(|fact| fact.victim == victim);
+            if allowed.len() < cure.edits.len() || cure.reach == Reach::Together && shares_role {
+                cure.reach = Reach::Partial;
+            }
+            cure.edits = allowed;
+            if problem.meets_accepted_cause {
+                leave_to_owner(problem);
+            }
+        }
     }
 
     /// Keeps the fix for the open gaps of a replica from copying the accepted ones too.
@@ -80,33 +126,13 @@ impl Review {
 
     /// Returns the to-do list with the estate that a fix plan aims at, in which every accepted cause remains.
     ///
-    /// The cures were found together, so the rest is simulated again. A problem whose cure works only with that of an
-    /// accepted cause is left to the owner. For example, N2 cannot become automatic while it stays asynchronous.
+    /// The cures were found together, so the rest is simulated again.
     pub(crate) fn to_fix(&self, checkup: Checkup, stated: &ClusterDescription, stop: &AtomicBool) -> Checkup {
         if self.accepts_nothing() {
             return checkup;
         }
 
-        let estate = &checkup.exam.estate;
-        let mut accepted = checkup.causes().all;
-        accepted.retain(|cause| self.accepts(&cause.id));
-        let forbidden = self.corrections_of_accepted(&checkup, &accepted);
-        let obstacles = Suspect::among(estate, accepted.iter().map(|cause| cause.symptom));
-
         let mut open = self.to_do(&checkup).into_owned();
-        for problem in &mut open.problems {
-            let is_unsafe = opens_failover_to_obstacle(estate, problem, &obstacles);
-            let Remedy::Change(cure) = &mut problem.remedy else { continue };
-            let allowed = Vec::from_iter(cure.edits.iter().filter(|edit| !forbidden.contains(edit)).cloned());
-            let is_shortened = allowed.len() < cure.edits.len();
-            let still_works = || apply(stated, estate, &allowed, &checkup.exam, stop).is_some();
-            if is_unsafe || allowed.is_empty() || is_shortened && !still_works() {
-                leave_to_owner(problem);
-            } else {
-                cure.edits = allowed;
-            }
-        }
-
         let is_planned = |problem: &&mut Problem| matches!(problem.remedy, Remedy::Change(_));
         let planned = Vec::from_iter(open.problems.iter_mut().filter(is_planned));
         let edits = Vec::from_iter(planned.iter().flat_map(|problem| problem.fixes()).cloned());
