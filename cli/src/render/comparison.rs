@@ -48,7 +48,11 @@ pub(crate) fn print_section(table: &ComparisonV1, name: &str, out: &mut dyn Writ
 
 fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()> {
     if let Some(words) = &cell.in_words {
-        return writeln!(out, "  {column:<10}  {}", printable(words));
+        writeln!(out, "  {column:<10}  {}", printable(words))?;
+        return cell
+            .conditions
+            .iter()
+            .try_for_each(|condition| writeln!(out, "    - {}", printable(condition)));
     }
 
     writeln!(out, "  {column:<10}  {}: {}", format_cell_value(cell), printable(&cell.detail))?;

@@ -19,7 +19,7 @@ use crate::check;
 use crate::document::keys::{Key, TableKind};
 use crate::finding::{Finding, Report, Severity};
 use crate::source::files::{Files, MemoryFiles};
-use crate::source::text::{Encoding, declared_encoding_span, encode};
+use crate::source::text::{Encoding, encode};
 use crate::survey::DEFAULT_NETWORK_NAME;
 use crate::survey::paths::canonical;
 use crate::syntax::to_toml_string;
@@ -317,15 +317,7 @@ impl EstateWriter<'_> {
     }
 
     fn add_text_file(&mut self, file: &TextFile) -> Json {
-        let mut text = file.text.clone();
-        // The file is written as UTF-8 or UTF-16, so its XML declaration must not name a code page.
-        // `Read-TextFile` in the change script follows the same rule.
-        let is_unicode = |name: &str| name.starts_with(['u', 'U']) && !name.eq_ignore_ascii_case("us-ascii");
-        if let Some(name) =
-            declared_encoding_span(&text).filter(|name| !text.is_ascii() && !is_unicode(&text[name.clone()]))
-        {
-            text.replace_range(name, "utf-8");
-        }
+        let text = file.unicode_text();
         self.add_file(
             "ini.xml",
             encode(&text, if file.is_utf16 { Encoding::Utf16Le } else { Encoding::Utf8 }),

@@ -11,6 +11,7 @@ use super::registry::RegistryData;
 use super::releases::Software;
 use super::replicas::ReplicaTask;
 use crate::document::keys::{Key, SettingEffect};
+use crate::source::text::declared_encoding_span;
 use crate::survey::dependencies;
 use crate::words::names::same_name;
 
@@ -266,6 +267,21 @@ pub struct TextFile {
     pub is_utf16: bool,
 }
 
+impl TextFile {
+    /// Returns the text as a plan stores and compares it. A plan writes UTF-8 or UTF-16, so the XML declaration must
+    /// not name a code page. `Read-TextFile` in the change script follows the same rule.
+    pub(super) fn unicode_text(&self) -> String {
+        let mut text = self.text.clone();
+        let is_unicode = |name: &str| name.starts_with(['u', 'U']) && !name.eq_ignore_ascii_case("us-ascii");
+        if let Some(name) =
+            declared_encoding_span(&text).filter(|name| !text.is_ascii() && !is_unicode(&text[name.clone()]))
+        {
+            text.replace_range(name, "utf-8");
+        }
+        text
+    }
+}
+
 /// The value of a [`Setting`]. Its `Display` text equals what the PowerShell script that `plan` generates
 /// reads from a real cluster.
 #[derive(Debug, Clone, PartialEq)]
@@ -382,8 +398,8 @@ impl fmt::Display for Value {
             Value::Witness(Witness::Share(None), _) => "a share".to_owned(),
             Value::Witness(Witness::Cloud, _) => "a cloud witness".to_owned(),
             Value::File(file) => {
-                let hash =
-                    hmac_sha256::Hash::hash(file.text.lines().collect::<Vec<_>>().join("\n").as_bytes());
+                let unicode = file.unicode_text();
+                let hash = hmac_sha256::Hash::hash(unicode.lines().collect::<Vec<_>>().join("\n").as_bytes());
                 hash[..6].iter().fold("content ".to_owned(), |text, byte| format!("{text}{byte:02X}"))
             }
             Value::Data(data) => data.text.clone(),

@@ -23,20 +23,30 @@ fn may_show_problem(warning: &Finding) -> bool {
         || SIGNS_OF_PROBLEMS.into_iter().any(|sign| warning.implies(sign))
 }
 
+/// Returns a finding as it would be without its acknowledgment.
+fn restore(finding: &Finding) -> Finding {
+    Finding {
+        severity: if finding.is_acknowledged_warning { Severity::Warning } else { finding.severity },
+        acknowledged: None,
+        ..finding.clone()
+    }
+}
+
 impl Checkup {
     /// Lists the warnings that `[[acknowledge]]` has turned into notes.
     pub(crate) fn acknowledged_warnings(&self) -> impl Iterator<Item = &Finding> {
         self.exam.findings.iter().filter(|finding| finding.is_acknowledged_warning)
     }
 
+    /// Splits the acknowledged warnings into those that may stand for a problem, and those that are only advice.
+    pub(crate) fn split_acknowledged(&self) -> (Vec<&Finding>, Vec<&Finding>) {
+        self.acknowledged_warnings().partition(|finding| may_show_problem(&restore(finding)))
+    }
+
     /// Examines the estate as if it acknowledged nothing; `None` if that could show no further problem.
     pub(crate) fn without_acknowledgments(&self, stop: &AtomicBool) -> Option<Checkup> {
-        let restore = |finding: &Finding| Finding {
-            severity: if finding.is_acknowledged_warning { Severity::Warning } else { finding.severity },
-            acknowledged: None,
-            ..finding.clone()
-        };
-        if !self.acknowledged_warnings().any(|finding| may_show_problem(&restore(finding))) {
+        let (serious, _) = self.split_acknowledged();
+        if serious.is_empty() {
             return None;
         }
 

@@ -1,6 +1,6 @@
 //! Words what the owner has accepted or acknowledged, and why an entry accepts nothing.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::cause::CauseId;
 
@@ -14,6 +14,7 @@ use crate::answer::{Answer, Statement, unquote};
 use crate::json::accepted::{AcceptancesV1, AcceptedCauseV1, RejectedEntryV1};
 use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
+use crate::text::phrases::{join_list, quoted_name};
 
 /// Words one cause of a warning.
 pub(crate) fn describe_warning(code: &str, message: &str) -> String {
@@ -153,19 +154,30 @@ pub(crate) fn add_rejected(answer: &mut Answer, clusters: &[&AcceptancesV1]) {
     }
 }
 
-/// Names the warnings that `[[acknowledge]]` covers.
+/// Names the warnings that `[[acknowledge]]` covers. Mere advice shares one line, which leaves room for the failures.
 pub(crate) fn add_acknowledged(answer: &mut Answer, checkup: &Checkup) {
     let estate = &checkup.exam.estate;
-    let lines = naming::fold(
-        estate,
-        &Vec::from_iter(checkup.acknowledged_warnings()),
-        |finding| role_of_finding(estate, finding),
-        |naming, finding| {
-            let reason = finding.acknowledged.as_deref().unwrap_or_default();
-            format!("{}; the whole rule is acknowledged: {reason}", unquote(&naming.finding(finding)))
-        },
-    );
-    add_verbatim(answer, LabelV1::Accepted, lines);
+    let (serious, advice) = checkup.split_acknowledged();
+    let [serious_lines, advice_lines] = [&serious, &advice].map(|findings| {
+        naming::fold(
+            estate,
+            findings,
+            |finding| role_of_finding(estate, finding),
+            |naming, finding| {
+                let reason = finding.acknowledged.as_deref().unwrap_or_default();
+                format!("{}; the whole rule is acknowledged: {reason}", unquote(&naming.finding(finding)))
+            },
+        )
+    });
+
+    add_verbatim(answer, LabelV1::Accepted, serious_lines);
+    if !advice.is_empty() {
+        let rules = BTreeSet::from_iter(advice.iter().map(|finding| finding.code.to_owned()));
+        let objects = BTreeSet::from_iter(advice.iter().map(|finding| quoted_name(&finding.object)));
+        let clause =
+            format!("{} on {}, by [[acknowledge]]", join_list(rules, "and"), join_list(objects, "and"));
+        answer.add(Statement::verbatim(LabelV1::Accepted, clause).with_details(advice_lines));
+    }
 }
 
 /// Adds lines that quote a user's reason or a file name, which must stay as they are written.

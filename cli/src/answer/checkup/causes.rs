@@ -6,13 +6,13 @@ use callboard_sim::verdict::diagnosis::Defect;
 use super::naming::{self, Naming};
 use super::{describe_problem, word_problem};
 use crate::analysis::checkup::causes::{Cause, Part};
-use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
+use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_call;
 use crate::answer::model::unquote;
 use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
 use crate::json::parts::LineV1;
-use crate::text::fixes::name_replica;
+use crate::text::fixes::{Names, name_replica};
 use crate::text::phrases::display_host;
 use crate::text::side_effects::describe_gaps;
 use crate::text::takeover::describe_flaw;
@@ -74,7 +74,18 @@ pub(super) fn describe_cause(exam: &Exam, estate: &Naming<'_>, cause: &Cause<'_>
         }
         (Part::Whole | Part::Flaw(_) | Part::Database(_), symptom) => {
             let described = describe_alone(exam, estate, symptom.clone());
-            described.cause.unwrap_or(described.summary)
+            let Some(clause) = described.cause else { return described.summary };
+
+            // The clause for a mode names only the server, which may have a replica of each group.
+            let is_mode = matches!(
+                symptom,
+                Symptom::Setting(WrongSetting::ManualFailover(_) | WrongSetting::Asynchronous(_))
+            );
+            match symptom.role(&exam.estate).filter(|_| is_mode && exam.estate.availability_groups.len() > 1)
+            {
+                Some(role) => format!("{clause} in {}", estate.role_name(role)),
+                None => clause,
+            }
         }
     }
 }

@@ -100,9 +100,9 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
 }
 
 /// Returns whether only its size keeps a script from running in Configuration Manager. A plan with T-SQL or
-/// confirmations cannot run there at any size.
+/// manual steps is not meant to run there.
 pub(crate) fn outgrows_configuration_manager(plan: &PlanV1, script: &str) -> bool {
-    script.len() >= SIZE_LIMIT && !has_work(plan)
+    script.len() >= SIZE_LIMIT && !has_work(plan) && !plan.steps.iter().any(|step| step.is_manual())
 }
 
 /// Returns the SHA-256 of the unsigned script.

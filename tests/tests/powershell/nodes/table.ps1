@@ -113,7 +113,10 @@ Row 'copy: odd names' '8' { $oddNames | ForEach-Object { Put "$d\old\$_" $_ }; T
 Row 'copy: brackets and a final backslash in the roots' '1' { Put "$d\o[1]\a.dtsx"; Test-Trip (Find-PackageFolder N2 "$d\o[1]\") (Find-PackageFolder N2 "$d\n[1]") }
 Row 'copy: into a subfolder of the old folder' '1' { Put "$d\old\a.dtsx"; Test-Trip $old (Find-PackageFolder N2 "$d\old\new") }
 Row 'copy: hidden and read-only' '1' { Put "$d\old\a.dtsx"; There { (Get-Item -LiteralPath $args[0]).Attributes = 'Hidden, ReadOnly' } "$d\old\a.dtsx"; Test-Trip }
-Row 'copy: to this computer' '1' { Put "$d\old\a.dtsx" 0; Test-Trip $old (Find-PackageFolder $env:COMPUTERNAME "$d\new") }
+Row 'copy: to this computer' '1' {
+    Put "$d\other.txt" one $env:COMPUTERNAME      # the mock knows a local drive only once it holds something
+    Put "$d\old\a.dtsx" 0; Test-Trip $old (Find-PackageFolder $env:COMPUTERNAME "$d\new")
+}
 Row 'copy: from this computer' '1' { Put "$d\old\a.dtsx" one $env:COMPUTERNAME; Test-Trip (Find-PackageFolder $env:COMPUTERNAME "$d\old") }
 Row 'copy: the longest path' '1' { Put "$d\old\s\".PadRight(259, 'a'); Test-Trip }
 Row 'copy: after a kill' '1' { Put "$d\old\a.dtsx"; Put "$d\new\s\$(Get-PartialName)"; Put "$d\new\a.dtsx.callboard-0123456789ab.tmp"; Copy-Package $old $new; @(Get-Listing $new).Count }

@@ -53,14 +53,14 @@ function Test-Layout([string]$Drive, [string]$Options) {
     if (-not $Shadow.Nodes.Count) { Start-Shadow }
     Reset-RealNode
 
-    # The large package is on the node that does not have the disk, so it crosses the network.
+    # A step may move the disk. With a large package on each node, one of them crosses the network.
     $owner = "$(Invoke-Command $Nodes { if (Test-Path "${using:Drive}:\") { $env:COMPUTERNAME } })"
     $other = @($Nodes -ne $owner)[0]
-    Add-Package $owner @{ 'Load.dtsx' = 200KB; 'Night\Deep\Empty.dtsx' = 0; 'Rates.xlsx' = 9 }
+    Add-Package $owner @{ 'Load.dtsx' = 200KB; 'Night\Deep\Empty.dtsx' = 0; 'Rates.xlsx' = 9; 'Medium.dtsx' = 3MB }
     Add-Package $other @{ 'Load.dtsx' = 200KB; 'Old [1]\Café ''$=%20;注文.dtsx' = 7; 'Night\Large.dtsx' = 20MB; 'Zero.dtsx' = 0 }
     $originals = Get-Listing $OldFolder
     $configured = Get-ConfiguredFile
-    Assert-Same $originals.Count 6
+    Assert-Same $originals.Count 7
 
     function Complete-Change {
         $null = Invoke-Apply 0 '^DONE'

@@ -101,7 +101,7 @@ fn a_problem_is_new_again_on_another_group_and_after_its_entry_ends() {
     assert_says(&week(1, &["Archive"]), 0, &["SAME", "; 1 accepted", "NOTHING TO FIX", FILE, "change 4711"]);
     assert_says(&week(2, &["Archive", "Sales"]), 1, &["WORSE", "; 1 accepted", "Sales"]);
     assert_says(&week(3, &["Archive", "Sales"]), 1, &["WORSE", ":1: this entry expired on 2024-10-18"]);
-    assert_says(&files.run("diff @w2 @w3"), 1, &["WORSE", "Archive"]);
+    assert_says(&files.run("diff @w2 @w3"), 0, &["WORSE", "Archive"]);
 
     files.write(FILE, &format!("{}\n{MANUAL_ARCHIVE}", files.read(FILE)));
     assert_says(&week(4, &["Archive"]), 0, &["BETTER", "another entry accepts"]);
@@ -245,6 +245,11 @@ fn a_scenario_tolerates_an_accepted_finding_but_not_its_outage() {
     let files = Change::between(&pair(&["Archive"], &[]), "");
     files.run("what-if @current.toml lose N2 --save-scenario @secondary.toml");
     files.run("what-if @current.toml lose N1 --save-scenario @primary.toml");
+    // A saved scenario tolerates the findings of its day.
+    let mut scenario: toml::Table = files.read("secondary.toml").parse().unwrap();
+    scenario.remove("tolerate");
+    scenario["expect"].as_table_mut().unwrap().remove("tolerate");
+    files.write("secondary.toml", &scenario.to_string());
     assert_says(&files.run("run @secondary.toml --fail-on warning"), 1, &["CLU042"]);
 
     accept(&files, "current.toml", "");

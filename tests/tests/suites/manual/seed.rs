@@ -114,9 +114,9 @@ fn seed_022_in_one_group_nothing_is_on_the_wire() {
 #[test]
 fn seed_023_in_different_groups_packages_go_over_the_wire_until_one_node_has_both() {
     let (_, different) = cells(&compared(), "3");
-    assert!(different.contains("5 MB in 0.052 s between SSIS on N2 and msdb on N1"), "{different}");
+    assert!(different.contains("crosses the network between SSIS on N2 and msdb on N1"), "{different}");
     assert!(different.contains("changes after the loss of N1"), "{different}");
-    assert!(different.contains("(assumed)"), "{different}");
+    assert!(!different.contains(" MB"), "{different}");
 }
 
 /// The steps of the documented procedure that a plan carries out, in its order, and the state of each of the four tasks.

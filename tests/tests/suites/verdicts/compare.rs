@@ -158,9 +158,8 @@ fn stated_loads_and_links_are_not_assumed() {
         assert_eq!(cell(&assumed, row, column)["assumed"], true);
     }
     let text = compare(&[&read(K2), &read(K2D)], &["-v"]).out;
-    for shown in ["13 % beyond capacity (assumed)", "link-speed = 1000000000 bits/s (assumed)"] {
-        assert!(text.contains(shown), "{shown}");
-    }
+    assert!(text.contains("for figures, state `capacity` and `load`"), "{text}");
+    assert!(!text.contains('%') && !text.contains(" MB"), "{text}");
 }
 
 /// Row 4 rests on the dependency, not on the group (T6).

@@ -9,11 +9,11 @@ END
 sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\}`/HASH/' | grep HASH
 #> Hash to approve: HASH
-#> SHA-256 of the unsigned `apply.ps1` of callboard 0.2.4: HASH
+#> SHA-256 of the unsigned `apply.ps1` of callboard 0.2.5: HASH
 echo "cluster.name = 'SHOPCLU'" | tee -a now.toml >> desired.toml
 callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\}`/HASH/' | grep HASH
 #> Cluster SHOPCLU. Hash to approve: HASH
-#> SHA-256 of the unsigned `apply.ps1` of callboard 0.2.4: HASH
+#> SHA-256 of the unsigned `apply.ps1` of callboard 0.2.5: HASH
 
 ## The check list of a closed gate has its reasons and no steps, and an override makes the verdict conditional
 cat > now.toml <<'END'
@@ -39,12 +39,12 @@ callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollb
 #> ## Rollback steps
 #> ### Roll back step 9: drain it again
 #> - [ ] Before: Roles on N1 other than G: none
+#> - [ ] Before: Node N2: Up
+#> - [ ] Before: Node N3: Up
 #> - [ ] **Do:** Node N1: Up -> Paused. Failover Cluster Manager: Nodes, N1, Pause, Drain Roles. Or run:
 #> ```powershell
 #> Get-ClusterNode -Name 'N1' | Suspend-ClusterNode -Drain -Wait
 #> ```
-#> ### Roll back step 8: none: the plan does not know which updates were installed (--update names one)
-#> - [ ] Before: Roles on N1: none
 
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml

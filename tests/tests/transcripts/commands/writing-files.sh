@@ -94,25 +94,10 @@ take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i 's/SQLV1/OLDSQL/' k2d/MsDtsSrvr.ini.xml
 cp k2d.toml twin.toml
 callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
-#> --- ./k2d/MsDtsSrvr.ini.xml
-#> +++ ./k2d/MsDtsSrvr.ini.xml
-#> @@ -5,7 +5,7 @@
-#> -      <ServerName>OLDSQL</ServerName>
-#> +      <ServerName>SQLV1</ServerName>
-#> 2 of 4 findings have an automatic fix, 1 file to change
-#> this changes only the files; `callboard explain CODE` shows how to change the cluster
-#> [exit 1]
+#> 0 of 2 findings have an automatic fix, 0 files to change
 sed -i 's/SQLV1/SQLV2/' twin.toml
 callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
-#> note: two estates need different changes to k2d/MsDtsSrvr.ini.xml; the first is used
-#> --- ./k2d/MsDtsSrvr.ini.xml
-#> +++ ./k2d/MsDtsSrvr.ini.xml
-#> @@ -5,7 +5,7 @@
-#> -      <ServerName>OLDSQL</ServerName>
-#> +      <ServerName>SQLV1</ServerName>
-#> 2 of 4 findings have an automatic fix, 1 file to change
-#> this changes only the files; `callboard explain CODE` shows how to change the cluster
-#> [exit 1]
+#> 0 of 2 findings have an automatic fix, 0 files to change
 
 ## A patch quotes a file name as git does where it has unusual characters
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2

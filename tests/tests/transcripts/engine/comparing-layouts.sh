@@ -15,8 +15,8 @@ service = [{ name = 'Spooler' }, { name = 'MsDtsServer130', start-type = 'Manual
 END
 callboard compare stand-alone.toml shipped:k2d -v | grep -A2 '^2 load'
 #> 2 load above node capacity
-#>   same        13 % beyond capacity (assumed): SSIS and SQL Server share N1: the load of SQL Server and the SSIS service is 18 cpu on N1, which has 16; the load of SQL Server and the SSIS service is 18 memory on N1, which has 16
-#>               before: N1 18 of 16 cpu, 18 of 16 memory (SQL Server and the SSIS service); N2 6 of 16 cpu, 6 of 16 memory (the SSIS service)
+#>   same        SSIS and SQL Server share N1; for figures, state `capacity` and `load`
+#>   different   SSIS is on N2, SQL Server on N1; for figures, state `capacity` and `load`
 
 ## Without a client outside the cluster one is assumed
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -49,4 +49,4 @@ callboard compare k2.toml shipped:k2d -v | grep -m1 'before: client'
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/^"SQL Server Agent" = "5s"/"SQL Server Agent" = "30s"/' k2.toml
 callboard compare k2.toml shipped:k2d | grep '^SSIS is offline'
-#> SSIS is offline when it moves                      52 s            22 s
+#> SSIS is offline when it moves             52 s       22 s

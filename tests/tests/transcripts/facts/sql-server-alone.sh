@@ -151,7 +151,6 @@ create_script > create.sql && first && check
 create_script | sed '/N2/ s/AUTOMATIC/MANUAL/' > create.sql && first > /dev/null && check
 #> FIX NEEDED  1 problem in imported/estate.toml: Sales cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC (CLU042)
 #> Warning  CLU042 imported/estate.toml:39: `Sales` cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC
-#> Fix      set replica DR1 of Sales to automatic failover (or acknowledge CLU042, if this is intended):
 
 ## A script whose lines end in CR alone is read like any other
 { printf '%s\n' '-- By the wizard' ':Connect N2'; create_script; } > plain.sql && callboard import plain.sql -o plain > /dev/null

@@ -89,6 +89,7 @@ grep -m 1 -F '[x]' checklist.md
 #>
 #> Note     the page for the change board has the SHA-256 of this script:
 #>            callboard report plan.json
+#>          the script is too long for Configuration Manager, which takes 50,000 characters
 #>
 #> Next     right before the change, test the cluster as it is then:
 #>          1 write the collector, and copy it to a node with apply.ps1:
@@ -129,11 +130,13 @@ chmod +x powershell
 run() { callboard apply plan.json --backend powershell --powershell ./powershell "$@"; }
 run
 #> Warning: the collector failed (Access is denied.), so today's cluster was not checked.
+#> To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file with --current.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> error: nothing was changed: nobody is here to agree; add --yes, or preview with --what-if
 #> [exit 2]
 run --yes --step
 #> Warning: the collector failed (Access is denied.), so today's cluster was not checked.
+#> To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file with --current.
 #> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed.
 #> Run the same command with --what-if: it shows how far the plan has come.
 #> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -Step
@@ -165,6 +168,7 @@ printf '%s\n' '#!/bin/sh' 'case "$*" in *-Json*) cat result.json ;; esac' > powe
 chmod +x powershell
 callboard apply plan.json --backend powershell --powershell ./powershell --what-if
 #> Warning: the collector failed without a message, so today's cluster was not checked.
+#> To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file with --current.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> Nothing was changed.
 #> Step 1, preview: Drain N2

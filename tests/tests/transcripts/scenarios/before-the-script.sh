@@ -6,7 +6,7 @@ callboard plan pair.toml moved.toml --scenarios s.toml -o plan.json > /dev/null
 printf '%s\n' '#!/bin/sh' 'case "$*" in *" -All "*) exec tail -f /dev/null ;; *) touch started ;; esac' > powershell; chmod +x powershell
 callboard apply plan.json --backend powershell --powershell ./powershell --collect-timeout 1 --yes --format json | grep scenario; ls started
 #> Warning: the collector timed out after 1 s (--collect-timeout), so today's cluster was not checked, and the plan's scenarios did not run on it.
-#>     "Warning: the collector timed out after 1 s (--collect-timeout), so today's cluster was not checked, and the plan's scenarios did not run on it."
+#>     "Warning: the collector timed out after 1 s (--collect-timeout), so today's cluster was not checked, and the plan's scenarios did not run on it.",
 #> started
 
 ## Redo stops the start of a patch, and not its middle

@@ -57,7 +57,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: 2 installations and restarts; how long that takes is not estimated.
-#> Hash to approve: 5d4aa9b80637f2e7246308688d551532763acf6d67c7ccb9c13c0475e08c970c
+#> Hash to approve: d2f98d1528973a67c4985686d465563862e09711e72111fbc88e605ca686e8a5
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        Afterwards G runs on N2. The plan does not move it back.
 #>
@@ -79,6 +79,7 @@ callboard apply plan.json --backend script
 #> The script is apply.ps1, with checklist.md and ansible.yml beside it.
 #> The page for the change board has the SHA-256 of this script: callboard report plan.json
 #> Right before the change, test the cluster as it is then. (1) Write the collector, and copy it to a node with apply.ps1: `callboard import --collector -o collect.ps1`. (2) Take a fresh export there, in Windows PowerShell: `.\collect.ps1 -All`. (3) Test that export, with the approved hash: `callboard gate plan.json --approved HASH --current EXPORT --script apply.ps1`. (4) After a GO, preview the script on the node: `.\apply.ps1 -WhatIf`.
+#> The script is too long for Configuration Manager, which takes 50,000 characters.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 
 ## An import names the files that it wrote

@@ -110,7 +110,7 @@ head -c 16777216 /dev/zero | callboard serve shipped:ag2
 
 ## Older modules of callboard are replaced, and Microsoft's of the same name are not
 callboard serve --module modules
-#> Wrote modules/CimCmdlets/CimCmdlets.psd1 and 33 more files.
+#> Wrote modules/CimCmdlets/CimCmdlets.psd1 and 41 more files.
 #> In PowerShell 7: $env:CALLBOARD_CLUSTER = 'estate.toml'; Import-Module FOLDER/modules/FailoverClusters
 echo "@{ Author = 'callboard'; ModuleVersion = '0.0.1' }" > modules/FailoverClusters/FailoverClusters.psd1
 echo '# older' > modules/FailoverClusters/FailoverClusters.psm1

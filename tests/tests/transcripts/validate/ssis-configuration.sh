@@ -3,7 +3,7 @@
 ## Only a package folder on another server is a double hop, not one on a node or on the role's own name
 configuration c.xml server=SQLV1 'store=\\N1\ssis' 'store=\\isv1.contoso.example\ssis' 'store=\\SQLV1\ssis'
 check DEL002 shipped:k2d "change.resource = [{ name = 'Disk P', file = [{ path = 'P:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }] }]"
-#> Warning  DEL002 c.xml:6: users on C1 cannot open the packages in `\\SQLV1\ssis`: `SSIS` cannot pass credentials to `sqlv1` (double hop)
+#> Warning  DEL002 c.xml:6: users on C1 cannot open the packages in `\\SQLV1\ssis`: `SSIS` cannot pass credentials to `sqlv1` (double hop); callboard cannot tell whether that share exists
 #> Fix      use a folder on a shared disk of the role, or run Management Studio on the node that owns SSIS
 
 ## Outside the cluster, only a remote client of a node with SSIS meets the double hop
@@ -24,11 +24,13 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', i
 #> Error    SSIS015 c.xml:6: `ServerName` `N2` is the node `N2`, which does not move with SQL Server; expected `SQLV1`
 #> Error    SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
 #> Error    SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
+#> Warning  SSIS015 c.xml:5: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
+#> Note     for information only: SSIS015 (-v)
 
 ## The address of SQL Server is a warning, any other address of the cluster an error
 configuration c.xml server=192.0.2.10 server=192.0.2.11
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }]"
-#> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` is not the SQL Server that SSIS serves; expected `SQLV1`
+#> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` leads to `Backup IP`, where no SQL Server listens; expected `SQLV1`
 #> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 #> Warning  SSIS015 c.xml:3: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
 #> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
@@ -42,7 +44,7 @@ change.resource = [
     { name = 'SSIS', use-network-name = 1 },
 ]
 END
-#> Error    SSIS015 c.xml:3: `ServerName` `.` means the node that runs SSIS; expected `SQLV1`
+#> Error    SSIS015 c.xml:3: `ServerName` `.` leads to `ISV1`, where no SQL Server listens; expected `SQLV1`
 #> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## A configuration without a folder for SQL Server is an error
@@ -62,6 +64,8 @@ change.node = [
 change.resource = [{ name = 'DWH', type = 'SQL Server', group = 'SQLG', virtual-server-name = 'SQLV2', instance-name = 'DWH' }]
 END
 #> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`
+#> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
+#> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N2`, which has no stand-alone instance `MSSQL$DWH`
 #> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
 #> Error    SSIS015 c.xml:4: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
 #> Fix      list one folder for each instance, with its network name, then restart the SSIS service
@@ -88,13 +92,13 @@ check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry 
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'
 check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Warning  SSIS016 c.xml:5: `StorePath` `S:Packages` is relative, because it has no backslash after the drive letter
-#> Fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
+#> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
 #> Warning  SSIS016 c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
-#> Fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
+#> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
 #> Warning  SSIS016 c.xml:7: `StorePath` is empty
-#> Fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
+#> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
 #> Warning  SSIS016 c.xml:8: `StorePath` `\\?\UNC\FS1\ssis` is a network path, which Microsoft's procedure does not cover
-#> Fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
+#> Fix      use a folder on a shared disk of the role, or check who can reach it with `callboard hop`
 
 ## A folder without a store path is reported once, as a damaged file
 configuration c.xml server=SQLV1 store=
@@ -111,10 +115,10 @@ with_folders() {
 }
 with_folders
 #> Warning  SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#> Fix      set `StorePath` to `s:\packages`, then restart the SSIS resource
+#> Fix      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
 with_folders "{ path = 'S:\Old\Packages' }"
 #> Warning  SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#> Fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
+#> Fix      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
 
 ## A package folder is not called missing on a disk that lists no folders
 configuration c.xml server=SQLV1 'store=T:\Packages'
@@ -144,7 +148,7 @@ END
 #> Error    SSIS017 n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\120\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
 #> Fix      set the entry to the full path of the file on the shared disk on every node
 #> Error    SSIS016 c.xml:4: `StorePath` `D:\Old` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#> Fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
+#> Fix      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
 #> Unknown  the facts needed to check 1 rule fully (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1

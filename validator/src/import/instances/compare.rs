@@ -167,7 +167,7 @@ impl<'a> Comparison<'a> {
                 None if side.shows_absence => wrong.push((side, Difference::Missing)),
                 None => {}
                 Some(copy) if compares_details && copy.has_other_detail(right) => {
-                    wrong.push((side, Difference::Differs))
+                    wrong.push((side, Difference::Differs));
                 }
                 Some(copy) if copy.is_disabled() => wrong.push((side, Difference::Disabled)),
                 Some(_) if is_disputed(side) && is_undisputed_somewhere => {

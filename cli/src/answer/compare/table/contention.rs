@@ -103,12 +103,12 @@ fn node_losses_affecting_load(measured: &TradeOffMeasurements) -> Vec<String> {
     let mut conditions = Vec::new();
     for (index, after) in measured.contention.iter().enumerate().skip(1) {
         if (after.share_a_node, after.worst()) != (before.share_a_node, before.worst()) {
-            conditions.push(format!(
-                "changes {}: {}, {} % above capacity",
-                node_loss_label_with_time(estate, &measured.courses[index]),
-                describe_placement(measured, after, index),
-                after.worst()
-            ));
+            let when = node_loss_label_with_time(estate, &measured.courses[index]);
+            let mut condition = format!("changes {when}: {}", describe_placement(measured, after, index));
+            if !uses_default_loads(estate) {
+                condition += &format!(", {} % above capacity", after.worst());
+            }
+            conditions.push(condition);
         }
     }
     if conditions.is_empty() {

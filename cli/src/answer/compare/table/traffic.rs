@@ -127,7 +127,9 @@ fn traffic_caveats(measured: &TradeOffMeasurements) -> Vec<String> {
         let after = traffic_cell_value(carried);
         if after != before {
             let when = node_loss_label_with_time(estate, run);
-            conditions.push(format!("changes {when}: {}", describe_traffic(estate, carried)));
+            let describe =
+                if estate.transfer.package_size.assumed { describe_without_size } else { describe_traffic };
+            conditions.push(format!("changes {when}: {}", describe(estate, carried)));
         }
     }
     if conditions.is_empty() {
