@@ -7,6 +7,7 @@
 $Deviations = @{
     MovedRoles  = @()       # roles that stay on another node than planned
     MovedGroups = @()       # their availability groups
+    IsAway      = $false    # true if one of them is not on its original node
     ResetModes  = @()       # steps whose mode somebody has set back, although later steps may need it
     HasLeftOut  = $false    # true once a rollback has left out a step, because its node is down
     IsFirstRun  = $false    # true if the progress file records no change
@@ -124,8 +125,8 @@ function Register-Deviation([hashtable]$Setting, [string]$Kind) {
         $role = $Setting.What -replace '^Owner node of '
         $Deviations.MovedRoles += $role
         $Deviations.MovedGroups += $Steps | Where-Object { $_.Group -and (Test-Same $_.Role $role) } | ForEach-Object { $_.Group }
-        $note = "$role was moved to $($Setting.Now) outside this script, and stays there."
-        if ($Undo -and -not (Test-Same $Setting.Now $Setting.Course[0].From)) { $Run.Kept += $note } else { $Run.Notes += $note }
+        $Run.Notes += "$role was moved to $($Setting.Now) outside this script, and stays there."
+        if (-not (Test-Same $Setting.Now $Setting.Course[0].From)) { $Deviations.IsAway = $true }
     }
 }
 

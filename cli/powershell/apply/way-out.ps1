@@ -48,7 +48,7 @@ function Get-WayOut([hashtable[]]$Changed) {
     }
 
     if ($Undo -and $Run.IsStranded) { $safe += @(Get-SafeStep $Run.Position) }
-    if ($safe) { 'Until then, these changes are safe to reverse by hand, in this order:'; $safe }
+    if ($safe) { 'Until then, with the roles where they are now, these changes are safe to reverse by hand, in this order:'; $safe }
     elseif ($Undo -and $Run.IsStranded -and -not $held) { 'Until then, no step is known to be safe to reverse by itself.' }
     $held
 }
@@ -109,10 +109,13 @@ function Format-LostVoter([string[]]$Said) {
 }
 
 function Complete-Rollback {
-    # Gathers the last lines of a rollback. Ends the run, and returns true, if the steps of a node that is down were left out.
+    # Gathers the last lines of a rollback. Ends the run, and returns true, if a deviation keeps a setting from its original value.
     if ($Plan.HasWork) { Add-Copy }
     Add-Readiness
-    if (-not $Deviations.HasLeftOut) { return $false }
+    if (-not $Deviations.HasLeftOut) {
+        if ($Deviations.IsAway) { Write-End "UNDONE$($Run.Caveat). Every change of this script is reversed, but a role has moved meanwhile.", (Get-Summary) }
+        return $Deviations.IsAway
+    }
 
     $Run.Position = Get-RecordedPosition
     $changed = @(Find-Changed | Where-Object { $_.IsLeftOut })
