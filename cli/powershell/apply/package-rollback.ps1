@@ -44,7 +44,7 @@ function Remove-PackageCopy([hashtable[]]$From, [hashtable]$To, [switch]$IsNewFo
         $Run.Details = $kept | Sort-Object | ForEach-Object { "  $_" }
         Request-Person "These files in $($To.Name) were saved since the copy, or their originals have changed. Copy those that you need to $old. Then move them out of $($To.Path)."
     }
-    if ($kept) { $Run.Notes += "Only $($To.Path) has these versions, and SSIS no longer serves it: $(Join-Sorted $kept). Copy those that you need to $old." }
+    if ($kept) { $Run.Notes += "Only $($To.Path) has these versions: $(Join-Sorted $kept). If SSIS no longer serves it, copy those that you need to $old." }
     @($Progress.Marks.Keys) -like "$(Get-CopyKey $copyStep)*" | ForEach-Object { $Progress.Marks.Remove($_) }
 }
 

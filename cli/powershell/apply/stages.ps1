@@ -8,6 +8,13 @@ function Assert-Rollback([int]$Made) {
         Stop-Run 1 "This step was the point of no return, so nothing is rolled back: $($passed.NoWayBack)."
     }
     if ($Plan.HasWork -and $Made -gt 0) { Assert-SqlAccess }
+
+    # A rollback must not stop a working service if a silent node would then keep it from being finished.
+    $stop = $Changes | Where-Object { $_.Number -le $Made -and $_.To -in 'Online', 'Running' -and $_.Setting.Now -eq $_.To } | Select-Object -Last 1
+    $stuck = $Changes | Where-Object { $_.Number -lt $stop.Number -and $_.Undo -and $_.Setting.Problem -and -not $_.Step.Kind } | Select-Object -Last 1
+    if ($stuck -and $Run.SilentNodes -and -not $Step) {
+        Stop-Run 3 "The rollback would begin an outage that it cannot end. Bring back $($Run.SilentNodes -join ' and ') first. $($stuck.Setting.Problem)"
+    }
 }
 
 function Find-Changed([switch]$AsPlanned) {

@@ -67,7 +67,7 @@ pub struct CellV1 {
     /// The result in words, which the text shows if the figures rest on an assumed load or package size.
     #[serde(skip)]
     #[doc(hidden)]
-    pub in_words: Option<String>,
+    pub in_words: Option<CellInWords>,
     /// The main value in this cell of the comparison table, measured while all nodes are up.
     pub value: ValueV1,
     /// The unit of `value`: `verdict`, `% beyond capacity`, `bytes` or `ms` (of simulated time).
@@ -143,3 +143,11 @@ impl<T> ValuePerEstateV1<T> {
 
 renamed! { ColumnsV1 => ValuePerEstateV1, InputV1 => MeasurementInputV1, PartV1 => MeasurementDetailV1 }
 renamed! { table => crate::comparison }
+
+/// The texts of a cell without its assumed figures.
+#[derive(Debug, Clone, PartialEq)]
+#[doc(hidden)]
+pub struct CellInWords {
+    pub detail: String,
+    pub conditions: Vec<String>,
+}

@@ -48,8 +48,8 @@ pub(crate) fn print_section(table: &ComparisonV1, name: &str, out: &mut dyn Writ
 
 fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()> {
     if let Some(words) = &cell.in_words {
-        writeln!(out, "  {column:<10}  {}", printable(words))?;
-        return cell
+        writeln!(out, "  {column:<10}  {}", printable(&words.detail))?;
+        return words
             .conditions
             .iter()
             .try_for_each(|condition| writeln!(out, "    - {}", printable(condition)));

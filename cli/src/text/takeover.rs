@@ -68,6 +68,9 @@ pub(crate) fn describe_objection(estate: &Estate, objection: &Objection) -> Stri
         Objection::StaysOffline => "the role stays offline when its owner node fails".to_owned(),
         Objection::WrongConfiguration(service) => format!("{} loads the wrong configuration", name(*service)),
         Objection::PackagesUnserved(_) => "SSIS does not serve the same packages".to_owned(),
+        Objection::ClientsRefused if estate.call_graph.calls.is_empty() => {
+            "clients lose access to packages at a failover".to_owned()
+        }
         Objection::ClientsRefused => "authentication through the role breaks at a failover".to_owned(),
     }
 }

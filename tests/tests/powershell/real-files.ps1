@@ -129,3 +129,11 @@ function Test-Encoding([int] $Count) {
     Assert-Same ((Test-Path 'E:\SSIS\Finance\Close.dtsx'), ("$(icacls 'E:\SSIS\Finance')" -match 'Orders')) 'True True'
     Invoke-Apply 0 '^UNDONE' -Undo
 }
+
+function Test-RollbackWithoutNode([string] $Layout) {
+    Set-Layout $Layout
+    Stop-Computer ERPDB02 -Force
+    Start-Sleep 60
+    Invoke-Apply 3 'Bring back ERPDB02' -Undo
+    Assert-Same (Get-ClusterResource | Where-Object ResourceType -eq 'Generic Service').State Online
+}

@@ -41,7 +41,7 @@ fn check_own_network_name(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&name.value, name.place, message)
             .help(format!(
-                "add an IP Address and a Network Name for SSIS alone, or {}: Microsoft's pages differ",
+                "add an IP Address and a Network Name for SSIS alone, or {}",
                 survey.how_to_accept(RULE.code)
             ))
             .add_related(survey.resources[sql].name.place, "the SQL Server of the role");

@@ -135,7 +135,11 @@ impl FileCheck<'_> {
             (NameMistake::NoInstance, [(only, ..)]) => *only,
             (NameMistake::NoInstance, _) => self.intended?,
         };
-        mistake.may_become(meant, self.configuration.msdb_folders.len() == 1).then_some(meant)
+
+        // Beside a folder for that instance, `N1\TOOLS` means another one, which a typed estate may have left out.
+        let means_another = lists_instance(self.configuration, meant) && folder.resolved.has_instance_name();
+        let is_only_folder = self.configuration.msdb_folders.len() == 1;
+        (mistake.may_become(meant, is_only_folder) && !means_another).then_some(meant)
     }
 
     fn report_fault(&self, folder: &MsdbFolder, fault: &NameFault<'_>, findings: &mut Findings<'_>) {

@@ -156,6 +156,13 @@ fn advise(estate: &Naming<'_>, fact: &Symptom) -> Option<String> {
     }
 }
 
+/// Returns the advice for refused clients. `hop` simulates fixes for a chain of calls, but only explains an SSIS folder.
+fn advise_on_refusal(estate: &Estate) -> String {
+    let for_ssis =
+        "see with `callboard hop` which folder fails; move its packages to a store that fails over with SSIS";
+    if estate.call_graph.calls.is_empty() { for_ssis } else { HOP_ADVICE }.to_owned()
+}
+
 /// Says what a person must provide or find out where no candidate works.
 fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
     let of_fact = problem.facts(estate).first().and_then(|(_, fact)| advise(estate, fact));
@@ -164,7 +171,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         let step = if store.cause == UnservedCause::NoService {
             "install and start SSIS on every node, with the same configuration"
         } else {
-            "give SSIS the same configuration on every node"
+            "give SSIS the same configuration on every node, and move local packages to a shared store"
         };
         return step.to_owned();
     }
@@ -187,7 +194,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
                 Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
                     fixes::describe(estate, &Fix::Provide(address))
                 }
-                Obstacle::Objection(Objection::ClientsRefused) => help.unwrap_or(HOP_ADVICE.to_owned()),
+                Obstacle::Objection(Objection::ClientsRefused) => help.unwrap_or(advise_on_refusal(estate)),
                 Obstacle::Objection(_) => help.unwrap_or(format!("set {node} up like the role's owner node")),
                 Obstacle::Replica(..) => help.unwrap_or(format!("allow the role's resources on {node}")),
                 Obstacle::ResourceFails(_)
@@ -204,7 +211,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         Symptom::Finding(_) | Symptom::Defect(_) | Symptom::Setting(_) => None,
     };
     let of_harm = harm.and_then(|harm| match (harm.victim, &harm.damage) {
-        (_, Damage::BrokenChain(_) | Damage::Refusal) if help.is_none() => Some(HOP_ADVICE.to_owned()),
+        (_, Damage::BrokenChain(_) | Damage::Refusal) if help.is_none() => Some(advise_on_refusal(estate)),
         (HarmedObject::Cluster, _) => {
             Some("add a server, so that quorum survives any single failure".to_owned())
         }

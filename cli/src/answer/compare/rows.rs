@@ -60,12 +60,14 @@ pub(super) fn all(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> 
     };
     let has_figures = |row: &RowV1| row.cells.named().any(|(_, cell)| cell.in_words.is_none());
 
+    let [heading, advantage] = if super::describe_other_stores(columns).is_some() {
+        ["Clients can use the measured msdb", "clients can manage packages in the measured msdb"]
+    } else {
+        ["Clients can manage packages in msdb", "clients can manage packages in msdb"]
+    };
+
     vec![
-        Row {
-            heading: "Clients can manage packages in msdb",
-            advantage: "clients can manage packages in msdb",
-            cells: with_figures(access, |_, cell| figure(cell)),
-        },
+        Row { heading, advantage, cells: with_figures(access, |_, cell| figure(cell)) },
         Row {
             heading: "Cluster resources that SSIS needs",
             advantage: "SSIS needs fewer cluster resources",

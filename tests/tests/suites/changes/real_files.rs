@@ -33,7 +33,6 @@ fn slow_the_table_of_node_operations_holds_on_the_mock() {
 }
 
 #[test]
-#[cfg(target_os = "linux")]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_table_of_node_operations_holds_on_real_powershell() {
     run_table("linux");
@@ -145,4 +144,27 @@ fn the_script_of_a_stored_plan_names_the_omitted_passive_node_and_a_new_plan_cop
     let script = change.read("apply.ps1");
     assert!(copy_command(&script).contains(r"-Node 'N2' -Path 'D:\ETL'"));
     assert!(!script.contains("Read-OmittedFolder -From"));
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_rollback_leaves_ssis_running_while_a_node_that_it_needs_is_down() {
+    run(&erp(&[TWO_FOLDERS]), &format!("Test-RollbackWithoutNode '{SAME}'"));
+}
+
+#[test]
+fn a_folder_that_only_the_passive_node_serves_is_copied_too() {
+    let estate = "tests/tests/fixtures/ssis-shared-on-one-node/estate.toml";
+    let said = callboard_tests::callboard(&[
+        "plan",
+        estate,
+        "--change",
+        "ssis",
+        "--ssis",
+        "same-role",
+        "--format",
+        "json",
+    ]);
+    let plan: serde_json::Value = said.out.parse().unwrap();
+    assert!(plan["steps"].to_string().contains(r"C:\\Fin"), "{}", said.err);
 }

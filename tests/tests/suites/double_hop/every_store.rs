@@ -29,3 +29,10 @@ fn an_export_gets_the_same_answers_about_its_folders_as_the_typed_estate() {
     let Some(pwsh) = powershell::or_skip("exports of SSIS configurations") else { return };
     assert_script_passes("exports.py", &[pwsh.get_program().to_str().unwrap()]);
 }
+
+#[test]
+fn a_plan_keeps_ssis_in_its_role_although_its_file_names_only_another_instance() {
+    let estate = "tests/tests/fixtures/ssis-names-other-instance/estate.toml";
+    let said = callboard_tests::callboard(&["plan", estate, "--change", "ssis", "--ssis", "same-role"]);
+    assert!(said.out.starts_with("READY") && !said.out.contains("role DW"), "{}", said.out);
+}

@@ -173,8 +173,8 @@ fn choose_instance<'a>(cluster: &'a LiveCluster, request: Request<'_>) -> Result
         }),
         None => single(&|_| true)
             .or_else(|| single(&has_named_disk))
-            .or_else(|| single(&is_served))
-            .or_else(|| single(&has_ssis)),
+            .or_else(|| single(&has_ssis))
+            .or_else(|| single(&is_served)),
     };
     chosen.ok_or_else(|| Obstacle::Instance(all.iter().map(|one| one.role.to_owned()).collect()))
 }

@@ -54,7 +54,13 @@ impl LiveCluster {
         for old in &folders.old[active_count..] {
             let PackageFolder { volume, path } = &old.folder;
             let has_packages = volume.iter().any(|on| !self.description.package_files(on, path).is_empty());
-            for to in folders.successors(old, folders.new_name_of(old)) {
+            // If the shared configuration has no place for a folder, its packages go to the first one.
+            let mut names =
+                std::iter::once(folders.new_name_of(old)).chain(folders.new.first().map(|one| &*one.name));
+            let Some(name) = names.find(|name| folders.successors(old, name).next().is_some()) else {
+                continue;
+            };
+            for to in folders.successors(old, name) {
                 // Setup leaves an empty folder on every node, which is no reason for a step of its own.
                 if has_packages || moves.iter().any(|known| known.to == *to) {
                     add_source(&mut moves, &old.folder, to);

@@ -75,6 +75,11 @@ pub(crate) enum Absence {
 }
 
 impl ResolvedServerName {
+    /// Whether the name asks for a named instance.
+    pub(crate) fn has_instance_name(&self) -> bool {
+        !same_name(&self.as_written.instance, DEFAULT_INSTANCE)
+    }
+
     /// Returns the failover cluster instance that the name reaches.
     pub(crate) fn clustered_instance(&self) -> Option<usize> {
         self.msdb.same()?.clustered_instance()

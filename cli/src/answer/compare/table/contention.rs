@@ -10,7 +10,7 @@ use callboard_sim::trade_off::contention::{
 use callboard_sim::trade_off::subject::Ssis;
 
 use super::{assumptions_used_by_runs, node_loss_label, node_loss_label_with_time, node_name, node_names};
-use crate::json::comparison::{CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
+use crate::json::comparison::{CellInWords, CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
 
 /// Builds the table cell for load above capacity. Its value is the worst overload without a fault; its
 /// individual measurements cover every node in every simulated run.
@@ -25,7 +25,10 @@ pub(super) fn overload_cell(measured: &TradeOffMeasurements) -> CellV1 {
     CellV1 {
         in_words: uses_default_loads(estate).then(|| {
             let placement = describe_placement(measured, &measured.contention[0], 0);
-            format!("{placement}; for figures, state `capacity` and `load`")
+            CellInWords {
+                detail: format!("{placement}; for figures, state `capacity` and `load`"),
+                conditions: node_losses_affecting_load(measured, false),
+            }
         }),
         value: match lacks_capacity(&measured.contention[0]) {
             true => ValueV1::Word("unknown".into()),
@@ -34,7 +37,7 @@ pub(super) fn overload_cell(measured: &TradeOffMeasurements) -> CellV1 {
         unit: "% beyond capacity",
         assumed: figures.iter().any(|figure| figure.assumed),
         detail: describe_overload(measured),
-        conditions: node_losses_affecting_load(measured),
+        conditions: node_losses_affecting_load(measured, true),
         inputs: append_run_assumptions(measured, figures),
         parts: parts.collect(),
     }
@@ -98,14 +101,14 @@ fn describe_placement(measured: &TradeOffMeasurements, contention: &Contention, 
 
 /// Lists the node losses that change the load above the nodes' capacity, or change whether SSIS and SQL
 /// Server share a node.
-fn node_losses_affecting_load(measured: &TradeOffMeasurements) -> Vec<String> {
+fn node_losses_affecting_load(measured: &TradeOffMeasurements, has_figures: bool) -> Vec<String> {
     let (estate, before) = (measured.estate(), &measured.contention[0]);
     let mut conditions = Vec::new();
     for (index, after) in measured.contention.iter().enumerate().skip(1) {
         if (after.share_a_node, after.worst()) != (before.share_a_node, before.worst()) {
             let when = node_loss_label_with_time(estate, &measured.courses[index]);
             let mut condition = format!("changes {when}: {}", describe_placement(measured, after, index));
-            if !uses_default_loads(estate) {
+            if has_figures {
                 condition += &format!(", {} % above capacity", after.worst());
             }
             conditions.push(condition);

@@ -7,7 +7,7 @@ use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::traffic::PackageTransfer;
 
 use super::{assumptions_used_by_runs, node_loss_label, node_loss_label_with_time, node_name};
-use crate::json::comparison::{CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
+use crate::json::comparison::{CellInWords, CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
 
 /// Builds the table cell for network traffic. Its value is the bytes per package load or save without a
 /// fault; its individual measurements cover every simulated run.
@@ -18,16 +18,15 @@ pub(super) fn traffic_cell(measured: &TradeOffMeasurements) -> CellV1 {
         carried.iter().flat_map(move |carried| transfer_measurements(estate, &when, carried))
     });
     CellV1 {
-        in_words: estate
-            .transfer
-            .package_size
-            .assumed
-            .then(|| describe_without_size(estate, &measured.traffic[0])),
+        in_words: estate.transfer.package_size.assumed.then(|| CellInWords {
+            detail: describe_without_size(estate, &measured.traffic[0]),
+            conditions: traffic_caveats(measured, describe_without_size),
+        }),
         value: traffic_cell_value(&measured.traffic[0]),
         unit: "bytes",
         assumed: is_traffic_assumed(measured),
         detail: describe_traffic(estate, &measured.traffic[0]),
-        conditions: traffic_caveats(measured),
+        conditions: traffic_caveats(measured, describe_traffic),
         inputs: traffic_measurement_inputs(measured),
         parts: all.collect(),
     }
@@ -119,7 +118,10 @@ fn format_size(bytes: u64) -> String {
     format!("{} {name}", bytes / unit)
 }
 
-fn traffic_caveats(measured: &TradeOffMeasurements) -> Vec<String> {
+fn traffic_caveats(
+    measured: &TradeOffMeasurements,
+    describe: fn(&Estate, &[PackageTransfer]) -> String,
+) -> Vec<String> {
     let estate = measured.estate();
     let before = traffic_cell_value(&measured.traffic[0]);
     let mut conditions = Vec::new();
@@ -127,8 +129,6 @@ fn traffic_caveats(measured: &TradeOffMeasurements) -> Vec<String> {
         let after = traffic_cell_value(carried);
         if after != before {
             let when = node_loss_label_with_time(estate, run);
-            let describe =
-                if estate.transfer.package_size.assumed { describe_without_size } else { describe_traffic };
             conditions.push(format!("changes {when}: {}", describe(estate, carried)));
         }
     }
