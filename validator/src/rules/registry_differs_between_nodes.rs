@@ -85,7 +85,7 @@ fn check_registry_settings(survey: &Survey, findings: &mut Findings<'_>) {
                     }
                     _ => format!("{text}, and no checkpoint of `{name}` covers it"),
                 };
-                findings.report(name, place, message).only_for("", &key.to_string()).help(format!(
+                findings.report(name, place, message).only_for("", key).help(format!(
                     "make `{key}` the same on every possible owner, or add it as a registry checkpoint"
                 ));
             }

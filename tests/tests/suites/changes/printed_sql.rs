@@ -63,6 +63,8 @@ fn in_script(script: &str) -> Vec<String> {
     let examples = [
         ("$(Format-SqlText $Group)", "N'G'"),
         ("$(Format-SqlText $Server)", "N'S'"),
+        ("$(Format-SqlText $Source)", "N'S'"),
+        ("$(Format-SqlText $s.Group)", "N'G'"),
         ("$(Format-SqlText $Database)", "N'D'"),
         ("$(Format-SqlName $database.name)", "[D]"),
         ("$($missing -join \"', '\")", "CONNECT SQL"),

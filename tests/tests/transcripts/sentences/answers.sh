@@ -39,7 +39,7 @@ callboard validate shipped:k2
 #> Warning: SSIS001 shipped:estates/k2.toml:106: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> Fix: run SSIS on each node outside the cluster, or accept it with [[acknowledge]] rule = "SSIS001"
 #> Warning: SSIS027 shipped:estates/k2.toml:106: `SSIS` has no network name of its own. Microsoft asks for one in the role of `SQL Server`.
-#> Fix: add an IP Address and a Network Name for SSIS alone, or acknowledge SSIS027: Microsoft's pages differ
+#> Fix: add an IP Address and a Network Name for SSIS alone, or acknowledge SSIS027
 #> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
 #> Fix: check your licenses; include passive nodes, and nodes that only run packages
 #> SSIS029 shipped:estates/k2.toml:106: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
@@ -79,7 +79,6 @@ callboard apply plan.json --backend script
 #> The script is apply.ps1, with checklist.md and ansible.yml beside it.
 #> The page for the change board has the SHA-256 of this script: callboard report plan.json
 #> Right before the change, test the cluster as it is then. (1) Write the collector, and copy it to a node with apply.ps1: `callboard import --collector -o collect.ps1`. (2) Take a fresh export there, in Windows PowerShell: `.\collect.ps1 -All`. (3) Test that export, with the approved hash: `callboard gate plan.json --approved HASH --current EXPORT --script apply.ps1`. (4) After a GO, preview the script on the node: `.\apply.ps1 -WhatIf`.
-#> The script is too long for Configuration Manager, which takes 50,000 characters.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 
 ## An import names the files that it wrote

@@ -117,7 +117,7 @@ fn list_entries<'a>(document: &'a DeTable<'a>) -> Vec<Result<&'a Spanned<DeValue
         match value.get_ref().as_array().filter(|_| key.get_ref() == "accept") {
             Some(tables) => all.extend(tables.iter().map(Ok)),
             None => {
-                all.push(Err(Mistake::new(key.span(), "it must begin with the line [[accept]]".to_owned())))
+                all.push(Err(Mistake::new(key.span(), "it must begin with the line [[accept]]".to_owned())));
             }
         }
     }
