@@ -16,7 +16,7 @@ END
 callboard compare stand-alone.toml shipped:k2d -v | grep -A2 '^2 load'
 #> 2 load above node capacity
 #>   same        SSIS and SQL Server share N1; for figures, state `capacity` and `load`
-#>   different   SSIS is on N2, SQL Server on N1; for figures, state `capacity` and `load`
+#>     - stays the same after the loss of any one node
 
 ## Without a client outside the cluster one is assumed
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2

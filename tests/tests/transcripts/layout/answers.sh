@@ -80,15 +80,18 @@ callboard report shipped:contoso
 #> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>              with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Data         if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
-#> Accepted     Integration Services is clustered (resource "Import service"), which Microsoft does not recommend (SSIS001); the whole rule is acknowledged: packages must stay manageable after a failover
-#>              "Import service" has no network name of its own. Microsoft asks for one in the role of "Finance SQL Server". (SSIS027); the whole rule is acknowledged: clients reach SSIS by the name of SQL Server
+#> Accepted     SSIS001 and SSIS027 on "Import service", by [[acknowledge]]
 #> Note         the primary's log grows while a replica is down; free space was not checked
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
-#> FAILURE       RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
-#> SQL1 is lost  Online, but not working  until you act   none
-#> ... and 8 more rows (-v)
+#> FAILURE                                   RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
+#> SQL1 is lost                              Online, but not working  until you act   none
+#> site "Head office" is lost                forced failover to SQL3  until you act   about 4 s
+#> SQL2 is lost                              automatic                about 35 s      none
+#> SQL3, the witness or site Branch is lost  automatic                none            none
+#> network "Head office LAN" fails           forced failover to SQL3  until you act   about 25 s
+#> ... and 4 more rows (-v)
 #>
 #> Next         plan the fix:
 #>                callboard plan shipped:contoso --change fix

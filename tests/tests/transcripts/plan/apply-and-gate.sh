@@ -89,7 +89,6 @@ grep -m 1 -F '[x]' checklist.md
 #>
 #> Note     the page for the change board has the SHA-256 of this script:
 #>            callboard report plan.json
-#>          the script is too long for Configuration Manager, which takes 50,000 characters
 #>
 #> Next     right before the change, test the cluster as it is then:
 #>          1 write the collector, and copy it to a node with apply.ps1:
