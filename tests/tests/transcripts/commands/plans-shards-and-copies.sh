@@ -35,7 +35,7 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 #> yes-if: 1 step, no outage, takes about 1 s, can be rolled back
 
 ## A check list has no commands to undo a step that has no way back
-callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollback.*step/,$p' | grep -v '^$' | head -9
+callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollback.*step/,$p' | grep -v '^$' | head -11
 #> ## Rollback steps
 #> ### Roll back step 9: drain it again
 #> - [ ] Before: Roles on N1 other than G: none
@@ -45,6 +45,8 @@ callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollb
 #> ```powershell
 #> Get-ClusterNode -Name 'N1' | Suspend-ClusterNode -Drain -Wait
 #> ```
+#> ### Roll back step 8: none: the plan does not know which updates were installed (--update names one)
+#> - [ ] Before: Roles on N1: none
 
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml

@@ -91,13 +91,28 @@ callboard validate estate.toml --suggest
 
 ## Two estates that share a file get one patch, and a warning if they need different ones
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-sed -i 's/SQLV1/OLDSQL/' k2d/MsDtsSrvr.ini.xml
+sed -i 's/SQLV1/localhost/' k2d/MsDtsSrvr.ini.xml
 cp k2d.toml twin.toml
 callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
-#> 0 of 2 findings have an automatic fix, 0 files to change
+#> --- ./k2d/MsDtsSrvr.ini.xml
+#> +++ ./k2d/MsDtsSrvr.ini.xml
+#> @@ -5,7 +5,7 @@
+#> -      <ServerName>localhost</ServerName>
+#> +      <ServerName>SQLV1</ServerName>
+#> 2 of 4 findings have an automatic fix, 1 file to change
+#> this changes only the files; `callboard explain CODE` shows how to change the cluster
+#> [exit 1]
 sed -i 's/SQLV1/SQLV2/' twin.toml
 callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
-#> 0 of 2 findings have an automatic fix, 0 files to change
+#> note: two estates need different changes to k2d/MsDtsSrvr.ini.xml; the first is used
+#> --- ./k2d/MsDtsSrvr.ini.xml
+#> +++ ./k2d/MsDtsSrvr.ini.xml
+#> @@ -5,7 +5,7 @@
+#> -      <ServerName>localhost</ServerName>
+#> +      <ServerName>SQLV1</ServerName>
+#> 2 of 4 findings have an automatic fix, 1 file to change
+#> this changes only the files; `callboard explain CODE` shows how to change the cluster
+#> [exit 1]
 
 ## A patch quotes a file name as git does where it has unusual characters
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
