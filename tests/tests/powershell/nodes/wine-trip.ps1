@@ -56,7 +56,7 @@ function Test-Layout([string]$Drive, [string]$Options) {
     # A step may move the disk. With a large package on each node, one of them crosses the network.
     $owner = "$(Invoke-Command $Nodes { if (Test-Path "${using:Drive}:\") { $env:COMPUTERNAME } })"
     $other = @($Nodes -ne $owner)[0]
-    Add-Package $owner @{ 'Load.dtsx' = 200KB; 'Night\Deep\Empty.dtsx' = 0; 'Rates.xlsx' = 9; 'Medium.dtsx' = 3MB }
+    Add-Package $owner @{ 'Load.dtsx' = 200KB; 'Night\Deep\Empty.dtsx' = 0; 'Rates.xlsx' = 9; 'Medium.dtsx' = 7MB }
     Add-Package $other @{ 'Load.dtsx' = 200KB; 'Old [1]\Café ''$=%20;注文.dtsx' = 7; 'Night\Large.dtsx' = 20MB; 'Zero.dtsx' = 0 }
     $originals = Get-Listing $OldFolder
     $configured = Get-ConfiguredFile
