@@ -53,15 +53,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut problems = Answer::default();
     let columns = match &args.different {
         None => measure_layouts(args, &mut problems, io)?,
-        Some(different) => ValuePerEstateV1 {
-            same: measure_estate(&args.same, &mut problems, io)?,
-            different: measure_estate(different, &mut problems, io)?,
-            standalone: args
-                .standalone
-                .as_ref()
-                .map(|path| measure_estate(path, &mut problems, io))
-                .transpose()?,
-        },
+        Some(different) => {
+            let same = measure_estate(&args.same, None, &mut problems, io)?;
+            let mut beside = |path: &Path| measure_estate(path, Some(&same), &mut problems, io);
+            ValuePerEstateV1 {
+                different: beside(different)?,
+                standalone: args.standalone.as_deref().map(beside).transpose()?,
+                same,
+            }
+        }
     };
     let table = table(&columns);
     let answer = answer::compare::comparison_answer(&columns, &table, problems);
@@ -79,11 +79,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Reads one estate and simulates it for the comparison. Adds the problems that it has even without a fault
 /// to `problems`.
-fn measure_estate(path: &Path, problems: &mut Answer, io: &mut Io<'_>) -> Result<Column, Error> {
+fn measure_estate(
+    path: &Path,
+    first: Option<&Column>,
+    problems: &mut Answer,
+    io: &mut Io<'_>,
+) -> Result<Column, Error> {
     let path = inputs::resolve_estate(path, io)?;
     let (estate, report) = read_estate(&path, io)?;
     answer::phrases::existing_problems::add_problems_of_estate(problems, &path, &estate, &report);
-    measure(path, &estate)
+    measure(path, &estate, first)
 }
 
 /// Simulates one cluster in each layout, as `plan --change ssis` would leave it.
@@ -103,14 +108,19 @@ fn measure_layouts(
     let (same, own) = (set_up(Layout::SameRole, unnamed)?, set_up(Layout::OwnRole, request)?);
     let outside = set_up(Layout::NotClustered, unnamed)?;
     answer::compare::own_cluster::add_choices(remarks, &path, &cluster, request, [&same, &own, &outside]);
-    let column = |setup: ssis::Setup| {
-        measure(path.clone(), LiveCluster::new(setup.desired, ClusterDescription::default())?.estate())
+    let column = |setup: ssis::Setup, first: Option<&Column>| {
+        measure(path.clone(), LiveCluster::new(setup.desired, ClusterDescription::default())?.estate(), first)
     };
-    Ok(ValuePerEstateV1 { same: column(same)?, different: column(own)?, standalone: Some(column(outside)?) })
+    let same = column(same, None)?;
+    Ok(ValuePerEstateV1 {
+        different: column(own, Some(&same))?,
+        standalone: Some(column(outside, Some(&same))?),
+        same,
+    })
 }
 
-fn measure(path: String, estate: &Estate) -> Result<Column, Error> {
-    match TradeOffMeasurements::of(estate) {
+fn measure(path: String, estate: &Estate, first: Option<&Column>) -> Result<Column, Error> {
+    match TradeOffMeasurements::beside(estate, first.map(|column| &column.measured)) {
         Ok(measured) => Ok(Column { path, measured }),
         Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: describe_missing_component(lacks) }),
     }

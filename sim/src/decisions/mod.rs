@@ -4,6 +4,8 @@
 pub mod affinity;
 pub mod availability;
 pub mod clients;
+#[doc(hidden)]
+pub mod double_hop;
 pub mod eligibility;
 pub mod placement;
 pub mod polls;

@@ -54,6 +54,9 @@ pub enum FolderStore {
         /// The evident mistake in `ServerName`, if there is one.
         #[doc(hidden)]
         mistake: Option<NameMistake<ResourceId>>,
+        /// The port in `ServerName`, if the estate does not confirm that the instance listens on it.
+        #[doc(hidden)]
+        assumed_port: Option<u16>,
     },
     /// `FileSystemFolder`: the packages are files in a folder.
     FileSystem {

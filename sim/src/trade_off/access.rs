@@ -9,7 +9,7 @@ use super::subject::MeasuredPair;
 use crate::decisions::clients::Answer;
 use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
-use crate::second_hop::follow::decide_request;
+use crate::second_hop::follow::decide_request_to;
 use crate::world::Machine;
 
 /// The location of a client relative to SSIS and SQL Server.
@@ -72,7 +72,9 @@ pub fn measure_msdb_access(
                 (false, false) => ClientLocation::OtherNode,
             },
         };
-        let answer = decide_request(estate, world, client, request).answer;
+        let answer =
+            decide_request_to(estate, world, client, request, subject.requested_store(estate, world, client))
+                .answer;
         let same = (location, answer.connect.name(), answer.verdict.name(), answer.detail);
         let access = MsdbAccess { seat: location, clients: Vec::new(), answer };
         by_answer.entry(same).or_insert(access).clients.extend(clients_alike);

@@ -55,7 +55,20 @@ pub struct TradeOffMeasurements {
 impl TradeOffMeasurements {
     /// Runs the simulations that measure msdb access, node load, package traffic, failures and moves.
     pub fn of(estate: &Estate) -> Result<TradeOffMeasurements, MissingComponent> {
-        let subject = MeasuredPair::of(estate)?;
+        TradeOffMeasurements::beside(estate, None)
+    }
+
+    /// Measures an estate for a comparison with `first`, with the same instance of SQL Server if SSIS lists it.
+    #[doc(hidden)]
+    pub fn beside(
+        estate: &Estate,
+        first: Option<&TradeOffMeasurements>,
+    ) -> Result<TradeOffMeasurements, MissingComponent> {
+        let mut subject = MeasuredPair::of(estate)?;
+        if let Some(first) = first {
+            subject.prefer_instance(estate, &first.seats.estate.resources[first.subject.sql].name);
+        }
+
         // Access depends on where a client sits, and the clients of an estate cover only some places. So
         // every run uses a copy with a client at each.
         let probes = ProbeClients::of(estate, &subject);

@@ -1,11 +1,12 @@
 //! Selects the SSIS service and the SQL Server instance to measure.
 
+use crate::decisions::clients::{RequestedStore, node_at, ssis_service_on_node};
 use crate::decisions::ssis;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
-use crate::model::ssis::SqlTarget;
+use crate::model::ssis::{FolderStore, SqlTarget};
 use crate::world::{Machine, World};
 
 /// The component, SSIS or SQL Server, that an estate lacks, so that their placement cannot be measured.
@@ -83,6 +84,26 @@ impl MeasuredPair {
         })
     }
 
+    /// Measures the instance with this resource name instead, if SSIS lists it too.
+    pub(super) fn prefer_instance(&mut self, estate: &Estate, name: &str) {
+        let Some(at) = self.other_sql.iter().position(|sql| estate.resources[*sql].name == name) else {
+            return;
+        };
+        let world = World::new(&Scenario::without_script(estate.clone()));
+        let mut nodes = self.ssis_nodes(estate, &world).iter();
+        if nodes.any(|node| position_of_folder(estate, &world, node, self.other_sql[at]).is_some()) {
+            std::mem::swap(&mut self.sql, &mut self.other_sql[at]);
+        }
+    }
+
+    /// Returns the folder that a client must open to reach the measured instance.
+    pub(super) fn requested_store(&self, estate: &Estate, world: &World, client: ClientId) -> RequestedStore {
+        let node =
+            estate.clients[client].connects_to.as_ref().and_then(|name| node_at(estate, world, name.target));
+        let position = node.and_then(|node| position_of_folder(estate, world, node, self.sql));
+        position.map_or(RequestedStore::AsConfigured, RequestedStore::Listed)
+    }
+
     /// The nodes on which SSIS works.
     pub fn ssis_nodes(&self, estate: &Estate, world: &World) -> NodeSet {
         match &self.ssis {
@@ -119,6 +140,14 @@ impl MeasuredPair {
             Ssis::StandAlone(_) => false,
         }
     }
+}
+
+/// Finds the folder of an instance in the configuration that SSIS has loaded on a node, if that has several msdb folders.
+fn position_of_folder(estate: &Estate, world: &World, node: NodeId, sql: ResourceId) -> Option<usize> {
+    let (_, running) = ssis_service_on_node(estate, world, node)?;
+    let folders = &estate.configuration(running.loaded?.content).folders;
+    let servers = folders.iter().filter(|folder| matches!(folder.store, FolderStore::SqlServer { .. }));
+    folders.iter().position(|folder| folder.store.names_instance(sql)).filter(|_| servers.count() > 1)
 }
 
 /// The SSIS services that run outside the cluster: no cluster resource controls them.

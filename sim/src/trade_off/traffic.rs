@@ -35,18 +35,24 @@ pub fn measure_transfers(
 ) -> Vec<PackageTransfer> {
     let nodes = subject.ssis_nodes(&probes.estate, &run.last);
     let both = |node| [RequestAction::Load, RequestAction::Save].map(|action| (node, action));
-    nodes.iter().flat_map(both).map(|(node, action)| measure_transfer(probes, run, node, action)).collect()
+    nodes
+        .iter()
+        .flat_map(both)
+        .map(|(node, action)| measure_transfer(probes, subject, run, node, action))
+        .collect()
 }
 
 fn measure_transfer(
     probes: &ProbeClients,
+    subject: &MeasuredPair,
     run: &MeasuredRun,
     ssis: NodeId,
     action: RequestAction,
 ) -> PackageTransfer {
     let (estate, world) = (&probes.estate, &run.last);
     let request = Request { action, store: StoreName::Msdb, package: None };
-    let answer = clients::evaluate_client_request(estate, world, probes.local[ssis], request);
+    let store = subject.requested_store(estate, world, probes.local[ssis]);
+    let answer = clients::evaluate_request_to_store(estate, world, probes.local[ssis], request, store);
     let reached = matches!(answer.verdict, RequestVerdict::Allowed | RequestVerdict::WrongStore);
     let sql = answer.store.filter(|_| reached).and_then(|store| match estate.stores[store].kind {
         StoreKind::ClusteredMsdb(resource) => Some(world.owner_of(estate, resource)),

@@ -113,7 +113,13 @@ impl Lowering<'_, '_> {
             NameMistake::PartOf(sql) => NameMistake::PartOf(self.ids.resources[sql]),
             NameMistake::TypoOf(sql) => NameMistake::TypoOf(self.ids.resources[sql]),
         });
-        FolderStore::SqlServer { server_name: server_name.to_owned(), on_node, on_network_name, mistake }
+        FolderStore::SqlServer {
+            server_name: server_name.to_owned(),
+            on_node,
+            on_network_name,
+            mistake,
+            assumed_port: resolved.assumed_port,
+        }
     }
 
     fn lower_msdb(&mut self, found: &Msdb, msdb: &MsdbStores) -> SqlTarget {

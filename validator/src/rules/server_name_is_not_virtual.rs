@@ -181,7 +181,12 @@ impl FileCheck<'_> {
         let restart = self.configuration.restart_advice();
         finding
             .help(format!("{addition}, then {restart}; keep `{}` if it has packages", folder.written.value))
-            .suggest(Edit::add_msdb_folder(folder.start_tag, &unused_folder_name("MSDB", all), &wanted));
+            .suggest(Edit::add_folder(
+                folder.start_tag,
+                FolderKind::SqlServer,
+                &unused_folder_name("MSDB", all),
+                &wanted,
+            ));
     }
 
     fn report<'f>(

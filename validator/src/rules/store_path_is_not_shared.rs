@@ -1,7 +1,7 @@
 //! SSIS016: `StorePath` must be the full path of the package folder on a shared disk.
 
 use crate::artefact::configuration_file::ConfigurationFile;
-use crate::artefact::service_configuration::FolderKind;
+use crate::artefact::service_configuration::{FolderKind, unused_folder_name};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -117,6 +117,7 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
         .and_then(|ssis| survey.usual_packages_folder(ssis))
         .filter(|path| is_unused(path));
 
+    let mut unlisted = unlisted_packages_folder(survey, configuration);
     for (folder, problem) in folders.iter().zip(problems) {
         let Some(problem) = problem else { continue };
         let written = &folder.written;
@@ -129,6 +130,17 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             .caused_by(configuration.causes(survey, RULE.code, &folder.title, &configuration.nodes))
             .severity(if is_further_folder { Severity::Warning } else { problem.severity });
 
+        if let Some(path) = unlisted.take() {
+            let all = configuration.file.configuration.as_ref().map_or(&[][..], |file| &file.folders);
+            let title = unused_folder_name("File System", all);
+            finding.message += &format!(", and the role's own folder `{path}` is not listed");
+            finding.help(format!(
+                "add a folder whose `StorePath` is `{path}`, then {}",
+                configuration.restart_advice()
+            ));
+            finding.suggest(Edit::add_folder(folder.start_tag, FolderKind::FileSystem, &title, path));
+            continue;
+        }
         let Some(path) = free_path.take_if(|_| problem.may_be_replaced) else {
             finding.help(advise_person(configuration, folder));
             continue;
@@ -143,6 +155,20 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
         finding.help(format!("{edit}, then {}", configuration.restart_advice()));
         finding.suggest(Edit::element_text(written.place, &path)).manual_step = copy;
     }
+}
+
+/// Returns the `Packages` folder of the role, if SSIS is meant to serve it but lists only file shares.
+fn unlisted_packages_folder<'a>(
+    survey: &'a Survey,
+    configuration: &ResolvedConfiguration,
+) -> Option<&'a str> {
+    let ssis = configuration.resource?;
+    let path = survey.only_packages_folder(ssis)?;
+    let is_stated =
+        survey.intended_configuration_for(ssis).is_some_and(|one| one.store_path.text().is_some());
+    let is_other_share =
+        |one: &FileFolder| matches!(one.resolved.form, PathForm::Share(_)) && !one.resolved.leads_to(path);
+    (!is_stated && configuration.file_folders.iter().all(is_other_share)).then_some(path)
 }
 
 /// Whether a folder could hold packages. A typed estate rarely lists the local folders of its nodes.

@@ -1,7 +1,6 @@
 //! Words the remedy of a mistake, with its simulated result and its price.
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
-use callboard_sim::decisions::served::UnservedCause;
 use callboard_sim::impact::fix::{Fix, Need, Repair};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
@@ -13,7 +12,7 @@ use callboard_validator::finding::how_to_accept;
 use super::defects::HOP_ADVICE;
 use super::naming::Naming;
 use crate::analysis::checkup::{Cure, Problem, Reach, Remedy, Symptom, for_gaps};
-use crate::answer::phrases::packages::ssis_layout;
+use crate::answer::phrases::packages::{describe_how_to_serve, ssis_layout};
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::format_node;
 use crate::json::checkup::{ProblemV1, RemedyV1};
@@ -168,12 +167,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
     let of_fact = problem.facts(estate).first().and_then(|(_, fact)| advise(estate, fact));
     let help = of_fact.or_else(|| problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause));
     if let Some(store) = problem.lead().unserved().filter(|_| help.is_none()) {
-        let step = if store.cause == UnservedCause::NoService {
-            "install and start SSIS on every node, with the same configuration"
-        } else {
-            "give SSIS the same configuration on every node, and move local packages to a shared store"
-        };
-        return step.to_owned();
+        return describe_how_to_serve(estate, store.cause).to_owned();
     }
     let harm = match problem.lead() {
         Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {

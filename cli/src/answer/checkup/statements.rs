@@ -92,7 +92,9 @@ fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
 }
 
 fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
-    let (listed, rest) = one.further_causes.split_at(one.further_causes.len().min(MAX_LISTED - 1));
+    let further =
+        Vec::from_iter(one.further_causes.iter().filter(|cause| Some(*cause) != one.cause.as_ref()).cloned());
+    let (listed, rest) = further.split_at(further.len().min(MAX_LISTED - 1));
     let count = (!rest.is_empty()).then(|| format!("and {} more like it", rest.len()));
     first.with_remarks(listed.iter().cloned().chain(count)).with_details(rest.iter().cloned())
 }

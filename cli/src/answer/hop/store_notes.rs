@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::decisions::served::{UnservedCause, groups_beside_msdb};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::StoreId;
+use callboard_sim::model::ssis::FolderStore;
 use callboard_sim::model::storage::{StoreKind, UnlistedInstance};
 use callboard_sim::second_hop::listed::listed_folders;
 use callboard_sim::second_hop::table::Row;
@@ -32,6 +33,7 @@ pub(super) fn add_store_notes(
         answer.state(LabelV1::Note, [note.to_owned()]);
     }
     answer.state(LabelV1::NotChecked, describe_other_folders(estate));
+    answer.state(LabelV1::NotChecked, describe_assumed_ports(estate));
 }
 
 fn add_unverified_stores(answer: &mut Answer, estate: &Estate, stores: &BTreeSet<StoreId>) {
@@ -73,4 +75,17 @@ fn describe_other_folders(estate: &Estate) -> Option<String> {
         }
     }
     (!names.is_empty()).then(|| format!("{}, where no client connects today", join_list(names, "and")))
+}
+
+fn describe_assumed_ports(estate: &Estate) -> BTreeSet<String> {
+    let folders = listed_folders(estate).into_iter().filter(|one| one.is_asked_for);
+    let clauses = folders.filter_map(|one| {
+        let FolderStore::SqlServer { server_name, assumed_port: Some(port), .. } =
+            &one.folder.get(estate).store
+        else {
+            return None;
+        };
+        Some(format!("whether the instance of {server_name} listens on port {port}; state its `tcp-port`"))
+    });
+    clauses.collect()
 }

@@ -94,29 +94,34 @@ pub(crate) fn advise_ssis_plan(path: &str, estate: &Estate) -> Option<Statement>
     Some(Statement::to_do("plan the same SSIS configuration for every node").with_commands([plan]))
 }
 
-/// Says how a store that a node does not serve becomes available there.
-pub(crate) fn advise_on_unserved(path: &str, estate: &Estate, cause: UnservedCause) -> Statement {
-    let by_hand = match cause {
+/// Says how a person makes a store available on a node that does not serve it.
+pub(crate) fn describe_how_to_serve(estate: &Estate, cause: UnservedCause) -> &'static str {
+    match cause {
         UnservedCause::OtherReplica => {
-            return Statement::to_do(
-                "deploy the packages to every replica, or keep them in a store that fails over",
-            );
+            "deploy the packages to every replica, or keep them in a store that fails over"
         }
         UnservedCause::LocalInstance => {
-            return Statement::to_do(
-                "keep the packages in a store that fails over, or name their node in ServerName",
-            );
+            "keep the packages in a store that fails over, or name their node in ServerName"
         }
-        UnservedCause::MissingFolder => return Statement::to_do("create the folder, or correct StorePath"),
+        UnservedCause::MissingFolder => "create the folder, or correct StorePath",
         UnservedCause::DiskElsewhere if estate.intended.is_empty() => {
-            return Statement::to_do("connect to SSIS by a network name in the role of that disk");
+            "connect to SSIS by a network name in the role of that disk"
         }
-        UnservedCause::NoService | UnservedCause::NotConfigured(_) => {
-            "run SSIS on every node, with the same configuration"
-        }
+        UnservedCause::NoService => "install and start SSIS on every node, with the same configuration",
+        UnservedCause::NotConfigured(_) => "give SSIS the same configuration on every node",
         UnservedCause::LocalFolder | UnservedCause::DiskElsewhere => {
             "copy the packages to every node, or keep them on shared storage"
         }
+    }
+}
+
+/// Advises the plan that makes a node serve a store, or else the manual step.
+pub(crate) fn advise_on_unserved(path: &str, estate: &Estate, cause: UnservedCause) -> Statement {
+    let can_be_planned = match cause {
+        UnservedCause::OtherReplica | UnservedCause::LocalInstance | UnservedCause::MissingFolder => false,
+        UnservedCause::DiskElsewhere => !estate.intended.is_empty(),
+        UnservedCause::NoService | UnservedCause::NotConfigured(_) | UnservedCause::LocalFolder => true,
     };
-    advise_ssis_plan(path, estate).unwrap_or_else(|| Statement::to_do(by_hand))
+    let plan = advise_ssis_plan(path, estate).filter(|_| can_be_planned);
+    plan.unwrap_or_else(|| Statement::to_do(describe_how_to_serve(estate, cause)))
 }

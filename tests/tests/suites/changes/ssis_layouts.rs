@@ -239,3 +239,37 @@ fn a_service_that_may_not_read_its_file_gets_the_right_and_a_restart() {
     assert!(titles.contains(&r"Set the rights of NT SERVICE\MsDtsServer150 in E:\SSIS"), "{titles:#?}");
     assert_eq!(titles.last(), Some(&"Bring SSIS online"));
 }
+
+/// Returns the cluster of `erp.json`, whose SSIS lists one more SQL Server folder after Setup's.
+fn with_second_server(first: &str, second: &str) -> Change {
+    let change = erp(&[]);
+    let folder = format!(
+        r#"<Folder xsi:type="SqlServerFolder"><Name>ERP</Name><ServerName>{second}</ServerName></Folder>"#
+    );
+    let file = change.read("local.ini.xml").replace(">.<", &format!(">{first}<"));
+    change.write("local.ini.xml", &file.replace("</TopLevelFolders>", &(folder + "</TopLevelFolders>")));
+    change
+}
+
+#[test]
+fn a_layout_plan_keeps_a_share_and_removes_the_dead_folder_of_setup() {
+    let change = with_second_server(".", "ERPSQL");
+    change.write("local.ini.xml", &change.read("local.ini.xml").replace(r"..\Packages", r"\\FS1\etl"));
+
+    let (_, plan) = change.plan(SAME);
+    let mut files = plan["origin"]["desired"].as_object().unwrap().values().filter_map(Value::as_str);
+    let shared = files.find(|text| text.contains("<StorePath>E:")).unwrap();
+    assert!(shared.contains(r"\\FS1\etl") && !shared.contains(">.<"), "{shared}");
+}
+
+#[test]
+fn compare_measures_the_instance_of_the_cluster_although_another_server_is_listed_first() {
+    let said = with_second_server("HRBOX", "ERPSQL").run("compare @current.toml").out;
+    assert!(said.starts_with("TRADE-OFF") && !said.contains("unavailable"), "{said}");
+}
+
+#[test]
+fn hop_names_a_port_that_the_estate_does_not_confirm() {
+    let said = with_second_server("HRBOX", "ERPSQL,1533").run("hop @current.toml").out;
+    assert!(said.contains("listens on port 1533"), "{said}");
+}

@@ -249,7 +249,7 @@ impl Choice<'_> {
     }
 }
 
-/// Unless a folder `is_right`, changes that of Setup, or else the first that `may_be_replaced`, or else adds one.
+/// Unless a folder `is_right`, changes one that `may_be_replaced`, preferably Setup's, or else adds one.
 fn set_main_folder(
     text: &mut String,
     kind: FolderKind,
@@ -261,8 +261,8 @@ fn set_main_folder(
     if all.iter().any(|folder| is_right(location_of(folder))) {
         return;
     }
-    let of_setup = all.iter().find(|folder| same_name(name_of(folder), usual_name(kind)));
-    match of_setup.or_else(|| all.iter().find(|folder| may_be_replaced(location_of(folder)))) {
+    let replaceable = all.iter().filter(|folder| may_be_replaced(location_of(folder)));
+    match replaceable.min_by_key(|folder| !same_name(name_of(folder), usual_name(kind))) {
         Some(folder) => set_location(text, folder, location),
         None => add_folder(text, kind, usual_name(kind), location),
     }

@@ -8,7 +8,7 @@ use callboard_sim::model::ssis::{FolderStore, NameMistake};
 
 use super::choice::Choice;
 use super::configuration::{
-    add_folder, folders, location_of, name_of, remove_folder, set_location, usual_name,
+    add_folder, folders, location_of, name_of, of_setup, remove_folder, set_location, usual_name,
 };
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::words::names::same_name;
@@ -18,6 +18,12 @@ struct MsdbFolder<'a> {
     folder: Folder,
     store: &'a FolderStore,
     mistake: Option<NameMistake<ResourceId>>,
+}
+
+impl MsdbFolder<'_> {
+    fn is_from_setup(&self) -> bool {
+        folders(&of_setup()).iter().any(|own| location_of(own) == location_of(&self.folder).trim())
+    }
 }
 
 impl Choice<'_> {
@@ -34,6 +40,12 @@ impl Choice<'_> {
             return;
         };
         if all.iter().any(|one| one.store.names_instance(sql.id)) {
+            // Where Setup's folder leads nowhere, it has no packages, and could only give an error.
+            let dead = all
+                .iter()
+                .rev()
+                .filter(|one| one.mistake == Some(NameMistake::NoInstance) && one.is_from_setup());
+            dead.for_each(|one| remove_folder(text, &one.folder));
             return;
         }
 

@@ -1,5 +1,6 @@
 //! The file edits that make up an automatic fix.
 
+use crate::artefact::service_configuration::FolderKind;
 use crate::source::{Place, SourceId};
 
 /// A change to one file, as part of an automatic fix.
@@ -120,11 +121,12 @@ impl Edit {
         Edit::Text { place, with: format!("\"{escaped}\"") }
     }
 
-    /// Creates an edit that adds a folder for msdb to a configuration file, before the folder that starts at `next`.
-    pub(crate) fn add_msdb_folder(next: Place, title: &str, server_name: &str) -> Edit {
-        let [title, server_name] = [title, server_name].map(quick_xml::escape::partial_escape);
-        let elements = format!("<Name>{title}</Name><ServerName>{server_name}</ServerName>");
-        let with = format!(r#"<Folder xsi:type="SqlServerFolder">{elements}</Folder>"#);
+    /// Creates an edit that adds a top-level folder to a configuration file, before the folder at `next`.
+    pub(crate) fn add_folder(next: Place, kind: FolderKind, title: &str, location: &str) -> Edit {
+        let [title, location] = [title, location].map(quick_xml::escape::partial_escape);
+        let element = kind.location_element();
+        let elements = format!("<Name>{title}</Name><{element}>{location}</{element}>");
+        let with = format!(r#"<Folder xsi:type="{}">{elements}</Folder>"#, kind.type_name());
         Edit::Text { place: Place { end: next.start, ..next }, with }
     }
 

@@ -1,5 +1,7 @@
 //! Finds the stores that are on another (virtual) server than the SSIS service that a user connects to (`ssis:S-21`).
 
+use callboard_sim::decisions::double_hop::StoreSide;
+
 use super::{Msdb, ResolvedConfiguration, StoreServer};
 use crate::survey::replicas::InstanceRef;
 use crate::survey::witness::ShareServer;
@@ -24,6 +26,14 @@ pub(crate) enum DoubleHop {
     Always,
     /// Only while SSIS and the store are on different nodes.
     WhileApart,
+}
+
+/// The placements that SSIS and a store can have.
+#[derive(Clone, Copy, PartialEq)]
+enum Placements {
+    SameNode,
+    DifferentNodes,
+    Either,
 }
 
 impl DoubleHop {
@@ -87,18 +97,18 @@ impl Survey {
         msdb: &Msdb,
     ) -> Option<DoubleHop> {
         match *msdb {
-            Msdb::Instance(InstanceRef::Clustered(sql)) => {
-                let is_in_its_role =
-                    matches!(entry, EntryPoint::Resource(ssis) if self.shares_group(ssis, sql));
-                (!is_in_its_role).then_some(DoubleHop::Always)
-            }
+            Msdb::Instance(InstanceRef::Clustered(sql)) => self.double_hop(
+                entry,
+                StoreSide::ClusteredInstance(self.resources[sql].group),
+                Placements::Either,
+            ),
             Msdb::Instance(InstanceRef::StandAlone(home, _)) => {
                 let connects_there = entry == EntryPoint::Nearest && self.ssis_release_on(home).is_some();
                 self.double_hop_to_server(entry, node, StoreServer::Node(home)).filter(|_| !connects_there)
             }
             Msdb::Listener { access_point, .. } => {
-                let hop = self.double_hop_to_server(entry, node, StoreServer::AccessPoint(access_point));
-                hop.map(|_| DoubleHop::WhileApart)
+                // A listener leads to the instance of a node.
+                self.double_hop(entry, StoreSide::Computer, self.placements_of(entry, access_point))
             }
             Msdb::Unlisted(server, _) => self.double_hop_to_server(entry, node, server),
             Msdb::Absent(_) => None,
@@ -112,18 +122,38 @@ impl Survey {
         node: usize,
         server: StoreServer,
     ) -> Option<DoubleHop> {
-        match (server, entry) {
-            (StoreServer::Unknown, _) => None,
-            (StoreServer::Node(home), _) if home == node => None,
-            (StoreServer::AccessPoint(name), EntryPoint::Resource(own) | EntryPoint::AccessPoint(own))
-                if self.shares_group(name, own) =>
-            {
-                None
+        let (side, placements) = match server {
+            StoreServer::Unknown => return None,
+            StoreServer::Outside => (StoreSide::Computer, Placements::DifferentNodes),
+            StoreServer::Node(home) if home == node => (StoreSide::Computer, Placements::SameNode),
+            StoreServer::Node(_) if matches!(entry, EntryPoint::Node(_)) => {
+                (StoreSide::Computer, Placements::DifferentNodes)
             }
-            (StoreServer::Outside, _)
-            | (StoreServer::Node(_), EntryPoint::Node(_))
-            | (StoreServer::AccessPoint(_), EntryPoint::Resource(_)) => Some(DoubleHop::Always),
-            (StoreServer::Node(_) | StoreServer::AccessPoint(_), _) => Some(DoubleHop::WhileApart),
+            StoreServer::Node(_) => (StoreSide::Computer, Placements::Either),
+            StoreServer::AccessPoint(name) => {
+                (StoreSide::AccessPoint(self.resources[name].group), self.placements_of(entry, name))
+            }
+        };
+        self.double_hop(entry, side, placements)
+    }
+
+    fn placements_of(&self, entry: EntryPoint, access_point: usize) -> Placements {
+        let move_together = matches!(entry, EntryPoint::Resource(own) | EntryPoint::AccessPoint(own) if self.shares_group(access_point, own));
+        if move_together { Placements::SameNode } else { Placements::Either }
+    }
+
+    /// Applies the simulator's rule to the best and the worst placement.
+    fn double_hop(
+        &self,
+        entry: EntryPoint,
+        side: StoreSide<Option<usize>>,
+        placements: Placements,
+    ) -> Option<DoubleHop> {
+        let role =
+            if let EntryPoint::Resource(ssis) = entry { Some(self.resources[ssis].group) } else { None };
+        if side.is_separate_from(role, placements != Placements::DifferentNodes) {
+            return Some(DoubleHop::Always);
         }
+        side.is_separate_from(role, placements == Placements::SameNode).then_some(DoubleHop::WhileApart)
     }
 }
