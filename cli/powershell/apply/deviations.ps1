@@ -112,6 +112,10 @@ function Resolve-Position([hashtable[]]$Settings) {
         $distance = Measure-Distance $wrong $Settings
         if ($null -eq $least -or $distance -lt $least) { $least = $distance; $Result.differences = $wrong; $Run.Nearest = $point }
     }
+    # Once the applications were tested, a role belongs at home, and must not be sent to the DR site again.
+    foreach ($d in $Result.differences | Where-Object { $Plan.IsDrTest -and $Test.Pause.Mark -and $_.setting -like 'Owner node of *' }) {
+        $d.expected = $byName[$d.setting].Course[0].From
+    }
     if ($Progress.Marks.finished) { $Run.Nearest = 0 } elseif ($recorded) { $Run.Nearest = $recorded }
 }
 

@@ -34,6 +34,8 @@ function Find-FailoverRisk([hashtable]$s, [switch]$IsAdvice) {
     foreach ($server in $partners) {
         $node = if (Test-Same $server $s.Server) { $s.Node } else { $server.Split('\')[0] }
         if ($IsAdvice -or -not $s.AcceptsNewer) { Find-NewerVersion $server $primary }
+        # The plan has rehearsed the maintenance around a mode that is new.
+        if (-not $IsAdvice -and -not (Test-Restoring $s)) { continue }
         if (Test-InMaintenance $node) { New-Fault "$node is in the middle of its update" "finish the work on $node, and resume it" }
         elseif (($IsAdvice -or (Test-NodeDown $node)) -and (Test-MayBeUpgraded $node) -and -not ($primary -and (Get-MajorVersion $server))) {
             New-Fault "$server may run a newer version of SQL Server, and does not answer" "start $server"
@@ -74,14 +76,14 @@ function Use-Primary([hashtable]$Work, [string]$Group) {
 function Enter-ModeStep([hashtable]$s, [bool]$IsCurrent) {
     $work = if ($Undo) { $s.Changes[0].UndoWork } else { $s.Changes[0].Work }
     if ($Deviations.MovedGroups -contains $s.Group) { Use-Primary $work $s.Group }
-    if (-not $IsCurrent -or -not (Test-Restoring $s)) { return }
+    if (-not $IsCurrent) { return }
 
     $action = @($work.Sql)[0]
     if ($action.Is -eq 'AUTOMATIC') {
         $Run.Details = @(Find-FailoverRisk $s | ForEach-Object { Format-Fault $_ })
         if ($Run.Details) { Stop-Run 3 "Automatic failover is not safe yet, so $($s.Server) keeps manual failover." }
     }
-    if ($action.Is -eq 'ASYNCHRONOUS_COMMIT') {
+    if ($action.Is -eq 'ASYNCHRONOUS_COMMIT' -and (Test-Restoring $s)) {
         $Run.Details = @(Find-CommitRisk $s | ForEach-Object { Format-Fault $_ })
         if (-not $Run.Details) { return }
         # The other replicas take part after all, so the step waits for them.

@@ -286,7 +286,7 @@ function Find-Position($Settings) {
     # Returns how many changes are made. Ends the run if the cluster fits no point of the plan.
     Read-All $Settings
     $Run.IsRead = $true
-    if ($Plan.HasWayOut) { Skip-UpdatedNode }
+    if ($Plan.HasWayOut) { Assert-Primary; Skip-UpdatedNode }
     $fitting = @()
     $least = $null
     foreach ($point in $Run.Earliest..$Changes.Count) {
@@ -400,7 +400,7 @@ function Write-Stop([string]$Why) {
     # The readers take an exit code as the order to stop. One that fails here must not hide the reason for the stop.
     $exit, $Result.exit = $Result.exit, 0
     if ($Plan.Targets) { try { $lines += @(Get-WayBack) } catch { $lines += "Cannot read the way back: $_" } }
-    if ($Plan.HasWayOut) { $lines += @(Format-LostVoter $lines) }
+    if ($Plan.HasWayOut) { $lines = @(Add-Outage $lines) }
     if ($isStarted) {
         $lines += $summary + "Now:              $(Get-Standing)"
         if ($Run.IsRead -and (-not $isTurn -or $Plan.IsDrTest)) { $lines += Get-Placement }
@@ -474,9 +474,9 @@ function Get-Title {
 function Get-Standing {
     $text = "$($Run.Position) of $($Changes.Count) changes are made."
     if ($Run.IsWithin) { $text += if ($Undo) { ' One may be partly rolled back.' } else { ' One more may be partly made.' } }
-    # Whatever stopped the step may have done more, so the rehearsed state must not pass for a reading.
+    # The rehearsed state must not pass for a reading.
     $last = $Steps | Where-Object { $_.Changes[-1].Number -le $Run.Position } | Select-Object -Last 1
-    if ($last) { "$text Expected after step $($last.Id): $($last.Now) Get-ClusterResource shows the real state." } else { $text }
+    if ($last -and -not $Run.Outage) { "$text Expected after step $($last.Id): $($last.Now) Get-ClusterResource shows the real state." } else { $text }
 }
 
 # ---- The console and the log -------------------------------------------------

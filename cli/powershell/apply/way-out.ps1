@@ -87,7 +87,11 @@ function Get-FailbackAdvice([hashtable]$s, [bool]$IsTemporary) {
         if (-not (Test-Same $now $fact.Is)) { $reasons += "$($fact.What) is $(if ($now) { $now } else { 'unknown' })" }
     }
 
-    if ($reasons) { @{ Remark = "Later:            $($s.Role) cannot move back to $($target.Node) now: $($reasons[0])." } }
+    if ($reasons) {
+        $other = if ($Plan.IsDrTest -and $s.Group -and (Test-NodeDown $target.Node)) { Find-ReadyReplica $s.Group }
+        $offer = if ($other) { "Optional:         if $other has the logins and jobs, it can take $($s.Role) until then. $(Format-Failover $s.Group $other)" }
+        @{ Remark = @("Later:            $($s.Role) cannot move back to $($target.Node) now: $($reasons[0])."; $offer) }
+    }
     elseif ($IsTemporary) { @{ Command = $target.Command } }
     else { @{ Remark = "Optional:         $($s.Role) can stay where it is. Moving it back interrupts it: $($target.Command)" } }
 }

@@ -83,7 +83,22 @@ pub(crate) fn precautions(names: &dyn Names, fixes: &[Fix]) -> Vec<String> {
     };
 
     let opened = fixes.iter().filter(|fix| !chooses_target(fix)).flat_map(|fix| fix.opened_upgrades(estate));
-    distinct(opened.map(describe))
+    distinct(
+        opened.map(describe).chain(fixes.iter().filter_map(|fix| before_automatic_failover(estate, fix))),
+    )
+}
+
+/// Returns the step that must come before a replica gets automatic failover, if versions differ or may differ.
+fn before_automatic_failover(estate: &Estate, fix: &Fix) -> Option<String> {
+    let Fix::Automatic(_) = fix else { return None };
+    match fix.safety(estate) {
+        Safety::Irreversible(_) => Some("keep manual failover until all replicas are upgraded".to_owned()),
+        Safety::Decision(Concern::UnreadVersion(replica)) => Some(format!(
+            "start {}, and check that all replicas have the same major version",
+            display_host(&estate.replicas[replica].server_name)
+        )),
+        Safety::Routine | Safety::Decision(_) => None,
+    }
 }
 
 fn distinct(clauses: impl Iterator<Item = String>) -> Vec<String> {
@@ -259,6 +274,10 @@ pub(crate) fn side_effects(estate: &Estate, fixes: &[Fix]) -> Vec<String> {
 
 fn side_effect(estate: &Estate, fix: &Fix) -> Option<String> {
     let clause: &str = match (fix, fix.safety(estate)) {
+        (Fix::Automatic(_), Safety::Irreversible(node)) => &format!(
+            "if you do not wait, a failover to {} upgrades the databases for good",
+            node_name(estate, node)
+        ),
         (_, Safety::Irreversible(node)) => {
             &format!("a failover to {} then upgrades the databases for good", node_name(estate, node))
         }

@@ -413,6 +413,15 @@ impl Estate {
         of_instance.union(self.cluster.nodes.ids().filter(is_newer).collect())
     }
 
+    /// Returns whether a replica starts with an older major version than its primary, and so receives nothing.
+    #[doc(hidden)]
+    pub fn is_older_than_primary(&self, replica: ReplicaId) -> bool {
+        let release = |id| self.release_of_replica(id, self.replica_nodes(id).iter().next()?);
+        let group = self.availability_group(self.replicas[replica].availability_group);
+        release(replica).is_some()
+            && release(replica) < group.and_then(|group| release(group.initial_primary))
+    }
+
     pub(crate) fn release_of_replica(&self, replica: ReplicaId, node: NodeId) -> Option<SqlVersion> {
         self.replicas[replica].release.or_else(|| self.sql_release_on(node))
     }

@@ -282,3 +282,52 @@ function Test-AccountRow {
     $owner = '0x01'; Assert-Same @(Find-ObjectFault Orders N2 login).Count 0
     $owner = 'sid of N1'; Assert-Same (Find-ObjectFault Orders N2 login).Problem 'the login monitor has a different SID on N2, and Orders needs it'
 }
+
+function Stop-Primary([string] $Survivor) {
+    $primary = (Get-Role).OwnerNode.Name
+    $env:COMPUTERNAME = $Survivor
+    Stop-Computer $primary -Force; Start-Sleep 300
+}
+
+function Test-LostPrimary([string] $Successor) {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 '^YOUR TURN'
+    Stop-Primary $Successor
+
+    $result = Invoke-Once
+    Assert-End $result 3 "(?s)^STOPPED[^\n]*\nOutage: +Orders is offline(?!.*Nothing is offline).*On ${Successor}: "
+    $null = Invoke-Advice $result.message; Start-Sleep 300
+    Assert-Same ((Get-Role).OwnerNode.Name, (Get-Role).State) "$Successor Online"
+}
+
+function Test-LostActiveNode {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 '^YOUR TURN'
+    $paused = (Get-ClusterNode | Where-Object State -EQ Paused).Name
+    Stop-Primary $paused
+
+    $result = Invoke-Once
+    Assert-End $result 3 '^STOPPED.*\nOutage: +SQLG is offline'
+    $null = Invoke-Expression ($result.message -split "`n" -like 'To end it:*' -replace '.*upgraded: ')[0]; Start-Sleep 300
+    Assert-Same ((Get-Role).OwnerNode.Name, (Get-Role).State) "$paused Online"
+}
+
+function Test-OtherHomeNode {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 'Test the applications'
+    Stop-Node N1
+    Assert-End (Invoke-Once -Undo) 3 'Optional: .*On N2: '
+
+    Move-Role N2; Start-Node N1
+    $result = Invoke-Once
+    Assert-End $result 3 'To move Orders back to N1'
+    $null = Invoke-Advice $result.message
+    Assert-End (Invoke-Trip -RunSql) 0 '^DONE\.'
+}
+
+function Test-UpgradeAfterFixPlan {
+    Open-Trip
+    Install-SqlServer N2 2025; Start-Sleep 3600
+    Assert-End (Invoke-Once) 3 'N2 runs a newer version'
+    Assert-Same (Get-Automatic) N1
+}

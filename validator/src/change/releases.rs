@@ -6,7 +6,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::engine_service_name;
@@ -285,6 +285,14 @@ impl LiveCluster {
         }
         let host = &estate.cluster.nodes[node].name;
         let service = service.ok_or_else(|| format!("{host} has no replica on the instance {name}"))?;
+        let is_on_instance =
+            |id: &ReplicaId| estate.replicas[*id].instance == ReplicaInstance::StandAlone(service);
+        let left_behind = Vec::from_iter(estate.replicas.ids().filter(is_on_instance).filter(|id| {
+            estate.is_older_than_primary(*id)
+                && self.description.gets_no_data(estate, *id)
+                && estate.stalls(*id).is_empty()
+        }));
+
         self.simulate(|simulation| {
             simulation.stop_service(service);
             simulation.wait(SETUP_TIME);
@@ -292,7 +300,19 @@ impl LiveCluster {
         self.commit_releases(&releases)?;
         // Setup ends well even if the instance then does not start.
         let _ = self.simulate(|simulation| simulation.start_service(service));
-        Ok(())
+        left_behind.into_iter().try_for_each(|id| self.let_catch_up(id, node))
+    }
+
+    /// Ends the stated NOT SYNCHRONIZING of a replica that got no data only because its version was older.
+    fn let_catch_up(&mut self, id: ReplicaId, node: NodeId) -> Result<(), Refusal> {
+        let replica = &self.estate().replicas[id];
+        let availability_group = replica.availability_group;
+        let group = &self.estate().resources[availability_group].name;
+
+        let mut next = self.snapshot();
+        next.set_replica_value(group, &replica.server_name, Key::SynchronizationState.name(), Json::Null);
+        self.commit_description(next)?;
+        self.start_action(&Action::ResumeReplica { availability_group, node })
     }
 
     fn upgrade_clustered_instances(&mut self, node: NodeId, release: SqlVersion) -> Result<(), Refusal> {

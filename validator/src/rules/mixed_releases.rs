@@ -21,7 +21,8 @@ pub(super) static RULE: Rule = rule! {
     implies: [BreaksFailover],
 };
 
-const HELP: &str = "finish the upgrade: `callboard plan` gives the remaining steps";
+const HELP: &str =
+    "finish the upgrade; for the steps, give `callboard plan` a desired estate with the new version";
 
 fn check_windows(survey: &Survey, findings: &mut Findings<'_>) {
     let Some(level) = survey.windows else { return };

@@ -57,7 +57,11 @@ pub(crate) fn describe(checkup: &Checkup, review: &Review) -> Option<Acceptances
         Vec::from_iter(file.mistakes.iter().cloned().map(|(place, text)| at(place, text, false)));
     for (entry, rejection) in &review.rejected {
         let is_unused = matches!(rejection, Rejection::Unused | Rejection::Superseded);
-        rejected.push(at(entry.location.clone(), describe_rejection(*rejection, &cluster), is_unused));
+        let mut text = describe_rejection(*rejection, &cluster);
+        if let (Rejection::Expired(_), Some(cause)) = (rejection, texts.get(&entry.fact)) {
+            text += &format!(": {cause}");
+        }
+        rejected.push(at(entry.location.clone(), text, is_unused));
     }
     rejected.sort_by_key(|entry| entry.line);
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::fix::Fix;
+use callboard_sim::impact::fix::{Fix, Need};
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
@@ -215,7 +215,8 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
         Defect::NodePaused(node) => fixes::describe(estate, &Fix::resume_node(estate, *node)),
         Defect::WitnessOffline(_) => "check that every node reaches the witness, and bring it online".to_owned(),
-        Defect::ReplicaWithoutData(replica) => format!(
+        Defect::ReplicaWithoutData(replica) if estate.is_older_than_primary(*replica) => { fixes::describe(estate, &Fix::Provide(Need::Upgrade(*replica))) }
+Defect::ReplicaWithoutData(replica) => format!(
             "find out why {} is not synchronizing: check connected_state_desc in \
              sys.dm_hadr_availability_replica_states and suspend_reason_desc in \
              sys.dm_hadr_database_replica_states",

@@ -37,10 +37,11 @@ const WORK_FUNCTIONS: [&str; 4] = [
     include_str!("../../../powershell/apply/modes.ps1"),
 ];
 /// The functions that finish a disturbed run, or leave it in a safe state.
-const WAY_OUT_FUNCTIONS: [&str; 3] = [
+const WAY_OUT_FUNCTIONS: [&str; 4] = [
     include_str!("../../../powershell/apply/deviations.ps1"),
     include_str!("../../../powershell/apply/course.ps1"),
     include_str!("../../../powershell/apply/way-out.ps1"),
+    include_str!("../../../powershell/apply/outages.ps1"),
 ];
 const RESUME_FUNCTIONS: &str = include_str!("../../../powershell/apply/resume.ps1");
 const FIX_FUNCTIONS: &str = include_str!("../../../powershell/apply/repairs.ps1");

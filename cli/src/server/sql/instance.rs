@@ -139,7 +139,10 @@ impl Instance {
             None => Some(false),
         };
         match is_hung {
-            None => refuse(self.not_found(), format!("the instance {name} does not run")),
+            None => refuse(
+                self.not_found(),
+                format!("the server was not found or was not accessible: the instance {name} does not run"),
+            ),
             Some(true) => refuse(errors::TIMEOUT, format!("the instance {name} does not answer in time")),
             Some(false) => Ok(()),
         }

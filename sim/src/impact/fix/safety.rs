@@ -32,6 +32,8 @@ pub enum Concern {
     /// Tasks are not collected.
     StartupTask,
     RestartPending,
+    /// It would open automatic failover to this replica, whose instance was stopped and may be in an upgrade.
+    UnreadVersion(ReplicaId),
 }
 
 impl Fix {
@@ -66,6 +68,7 @@ impl Fix {
                 let mut pair = awaited.union(estate.replica_nodes(*replica)).iter();
                 pair.any(|node| is_remote_from_role(group, node)).then_some(Concern::Distance)
             }
+            Fix::Automatic(replica) => find_unread_version(estate, *replica).map(Concern::UnreadVersion),
             Fix::Vote(node) => {
                 let mut voters = estate.cluster.weighted_nodes().iter();
                 voters.all(|voter| !are_near(estate, voter, *node)).then_some(Concern::Distance)
@@ -92,7 +95,6 @@ impl Fix {
                 Some(Concern::TradeOff)
             }
             Fix::ResetOwners(_)
-            | Fix::Automatic(_)
             | Fix::FailoverThreshold(..)
             | Fix::RestartAndFailOver(_)
             | Fix::AutoStart(_)
@@ -110,6 +112,25 @@ fn secondaries_of(estate: &Estate, changed: ReplicaId, has_mode: impl Fn(Replica
     };
     let secondaries = group.replicas.iter().filter(|one| **one != changed && has_mode(**one));
     secondaries.flat_map(|one| estate.replica_nodes(*one).iter()).collect()
+}
+
+/// Finds an end of the new automatic failover whose version was not collected, because its instance did not run.
+fn find_unread_version(estate: &Estate, changed: ReplicaId) -> Option<ReplicaId> {
+    let group = estate.availability_group(estate.replicas[changed].availability_group)?;
+    let is_read = |id: &ReplicaId| estate.replicas[*id].product_version.is_some();
+    if !group.replicas.iter().any(is_read) {
+        return None;
+    }
+
+    let takes_part = |id: &ReplicaId| {
+        [changed, group.initial_primary].contains(id)
+            || changed == group.initial_primary && estate.replicas[*id].modes.is_automatic()
+    };
+    let is_silent = |id: &ReplicaId| {
+        estate.replicas[*id].health.is_instance_stopped
+            || estate.replica_nodes(*id).iter().all(|node| !estate.cluster.nodes[node].starts_up)
+    };
+    group.replicas.iter().copied().find(|id| takes_part(id) && is_silent(id) && !is_read(id))
 }
 
 fn may_have_startup_task(estate: &Estate, node: NodeId, name: &str) -> bool {

@@ -232,3 +232,42 @@ fn the_checklist_of_a_failback_waits_only_for_its_target() {
     assert!(!may_go_on("back to N1", "N1"));
     assert!(!may_go_on("over to N3", "N2"));
 }
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn an_outage_during_a_change_comes_first_with_the_command_that_ends_it() {
+    let test = of_group(DR_TEST);
+    assert_cases(&[
+        ("Test-LostPrimary N2", &of_group(PATCH)),
+        ("Test-LostPrimary N1", &test),
+        ("Test-OtherHomeNode", &test),
+        ("Test-LostActiveNode", &Change::of("k2", "", "").handed_over(PATCH)),
+    ]);
+}
+
+const MANUAL_PARTNER: &str = "replica = [{ name = 'N2', failover-mode = 'MANUAL' }]";
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn gate_and_script_refuse_automatic_failover_to_a_replica_that_was_upgraded_after_the_plan() {
+    let upgraded = Group.with(&[MANUAL_PARTNER, "replica = [{ name = 'N2', sql-server = '2025' }]"]);
+    let change = Change::between(&Group.with(&[MANUAL_PARTNER]), &upgraded).handed_over("--change fix");
+    let (_, plan) = change.plan("--change fix");
+
+    let said = change.run(&format!(
+        "gate @plan.json --approved {} --current @desired.toml",
+        plan["hash"].as_str().unwrap()
+    ));
+    assert!(said.err.contains("No go") && said.err.contains("N2"), "{said:?}");
+    assert_cases(&[("Test-UpgradeAfterFixPlan", &change)]);
+}
+
+#[test]
+fn a_fix_plan_gives_no_automatic_failover_to_a_replica_whose_version_could_not_be_read() {
+    let read = "replica = [{ name = 'N1', product-version = '15.0.2000.5' }]";
+    let stopped = "node = [{ name = 'N2', service = [{ name = 'MSSQLSERVER', stopped = true }] }]";
+
+    let (said, plan) =
+        Change::between(&Group.with(&[MANUAL_PARTNER, read, stopped]), "").plan("--change fix");
+    assert!(!plan["steps"].to_string().contains("N2 of Orders AG to automatic"), "{}", said.out);
+}

@@ -12,6 +12,7 @@ use callboard_sim::impact::SideEffect;
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::{ConditionState, Gravity, Readiness};
 use callboard_sim::model::flaw::TakeoverCondition;
+use callboard_validator::change::Setting;
 use callboard_validator::change::{ClusterDescription, LiveCluster, Refusal};
 use callboard_validator::words::names::same_name;
 
@@ -25,6 +26,7 @@ use super::gate::reasons::{
 use super::health::healthy_replicas;
 use super::position::Position;
 use super::rehearsal::conditions::StepCondition;
+use super::rehearsal::routine::find_newer_automatic_secondary;
 use super::step::PlanStep;
 use super::{Plan, SimulatedStep};
 use crate::analysis::checkup::causes::State;
@@ -70,6 +72,9 @@ impl Recheck {
         let today = Replay::of(plan, remaining, cluster)?;
         let mut news = today.gate;
         news.hard_blockers.extend(find_new_upgrades(remaining, &today.steps));
+        if news.hard_blockers.is_empty() {
+            news.hard_blockers.extend(find_opened_upgrade(remaining, &today.steps));
+        }
         novelty::drop_approved(&mut news, &plan.safety_gate);
         // What the plan's estate never looked for is no news, and is listed with the faults.
         news.warnings.retain(|one| needs_approval(one) || !is_first_read(one, &faults));
@@ -194,6 +199,25 @@ fn find_new_upgrades(approved: &[SimulatedStep], today: &[PlanStep]) -> Vec<Hard
         }
     }
     blockers
+}
+
+/// Finds a mode or a repair that would leave automatic failover open to a replica that was upgraded after the approval.
+fn find_opened_upgrade(approved: &[SimulatedStep], today: &[PlanStep]) -> Option<HardPlanBlocker> {
+    let planned = approved.last()?.step.cluster_after();
+    let end = today.get(approved.len() - 1)?.cluster_after();
+    let touches = |step: &PlanStep, group: &str| {
+        let setting = &step.last_change().setting;
+        matches!(setting, Setting::Repair(_))
+            || matches!(setting, Setting::ReplicaTaskDone(task) if same_name(&task.availability_group, group))
+    };
+
+    let groups = end.estate().resources.iter().filter(|one| one.is_availability_group());
+    groups.map(|group| &group.name).find_map(|group| {
+        let node = find_newer_automatic_secondary(end, group)?.to_owned();
+        let is_new = find_newer_automatic_secondary(planned, group).is_none();
+        (is_new && today.iter().any(|step| touches(step, group)))
+            .then(|| HardPlanBlocker::NoFailback { role: end.description().role_of(group).to_owned(), node })
+    })
 }
 
 /// Finds the replicas for which the script would wait in vain. One that only has to catch up is not among them.

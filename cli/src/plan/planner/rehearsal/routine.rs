@@ -40,18 +40,23 @@ pub(crate) fn routine_of(step: &PlanStep, initial: &LiveCluster) -> Option<Routi
                 group: group.clone(),
                 server: task.replica.clone(),
                 node: view.estate.cluster.nodes[view.replica_node(id)].name.clone(),
-                accepts_newer_version: has_newer_automatic_secondary(initial, group),
+                accepts_newer_version: [initial, &change.cluster_after]
+                    .iter()
+                    .any(|cluster| find_newer_automatic_secondary(cluster, group).is_some()),
             }))
         }
         _ => None,
     }
 }
 
-fn has_newer_automatic_secondary(cluster: &LiveCluster, group: &str) -> bool {
-    let Some(view) = cluster.availability_group(group) else { return false };
-    let Some(current) = view.release(view.primary()) else { return false };
-    view.secondaries()
-        .any(|id| view.world.replica(id).modes.is_automatic() && view.release(id) > Some(current))
+/// Returns the node of a secondary that has automatic failover, and a newer major version than its primary.
+pub(crate) fn find_newer_automatic_secondary<'a>(cluster: &'a LiveCluster, group: &str) -> Option<&'a str> {
+    let view = cluster.availability_group(group)?;
+    let current = view.release(view.primary())?;
+    let newer = view
+        .secondaries()
+        .find(|id| view.world.replica(*id).modes.is_automatic() && view.release(*id) > Some(current))?;
+    Some(&view.estate.cluster.nodes[view.replica_node(newer)].name)
 }
 
 /// A routine step as it runs forward or back.
