@@ -1,8 +1,10 @@
 //! The recovery that `what-if` prints for a single fault, as far as the table of a report needs it.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::chain::WhatIfSequence;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeId;
+use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::verb::{Action, StartKind};
 use callboard_sim::verdict::AssessmentOptions;
 use callboard_sim::verdict::recovery::Way;
@@ -55,9 +57,28 @@ impl KeyStep {
     }
 }
 
+/// The best recovery from one fault, with the roles that it leaves offline while the lost part stays lost.
+#[derive(Clone)]
+pub(super) struct BestRecovery {
+    pub(super) step: KeyStep,
+    pub(super) left_offline: BTreeSet<GroupId>,
+}
+
+impl BestRecovery {
+    fn of(ways_out: &WaysOut) -> BestRecovery {
+        let ways = || ways_out.recovery.iter().flat_map(|one| &one.ways);
+        let mut left_offline = BTreeSet::from_iter(ways().flat_map(|way| &way.restores).copied());
+        left_offline.extend(ways_out.recovery.iter().flat_map(|one| &one.unrestored));
+        for role in ways().filter(|way| !way.path.needs_repair()).flat_map(|way| &way.restores) {
+            left_offline.remove(role);
+        }
+        BestRecovery { step: KeyStep::of(ways_out), left_offline }
+    }
+}
+
 pub(crate) struct FaultRecoveries<'a> {
     estate: &'a Estate,
-    known: Vec<(Action, KeyStep)>,
+    known: Vec<(Action, BestRecovery)>,
     searches_left: usize,
 }
 
@@ -70,20 +91,22 @@ impl<'a> FaultRecoveries<'a> {
     /// Keeps the result of a what-if of one fault.
     pub(crate) fn record(&mut self, what_if: &WhatIfSequence, ways_out: &WaysOut) {
         if let [only] = &what_if.scenario.script[..] {
-            self.known.push((only.action.clone(), KeyStep::of(ways_out)));
+            self.known.push((only.action.clone(), BestRecovery::of(ways_out)));
         }
     }
 
-    pub(super) fn key_step(&mut self, fault: &Action) -> KeyStep {
-        if let Some((_, step)) = self.known.iter().find(|(known, _)| known == fault) {
-            return *step;
+    pub(super) fn best(&mut self, fault: &Action) -> BestRecovery {
+        if let Some((_, best)) = self.known.iter().find(|(known, _)| known == fault) {
+            return best.clone();
         }
-        let Some(left) = self.searches_left.checked_sub(1) else { return KeyStep::Other };
+        let Some(left) = self.searches_left.checked_sub(1) else {
+            return BestRecovery { step: KeyStep::Other, left_offline: BTreeSet::new() };
+        };
         self.searches_left = left;
         let mut trial = Trial::new(self.estate.clone());
         trial.set_up([fault], Pace::Together);
         let (outcome, assessment) = trial
             .assess(AssessmentOptions { roles_with_doubtful_failover: &[], skips_further_failures: true });
-        KeyStep::of(&WaysOut::of_what_if(trial.what_if(), &outcome, &assessment))
+        BestRecovery::of(&WaysOut::of_what_if(trial.what_if(), &outcome, &assessment))
     }
 }

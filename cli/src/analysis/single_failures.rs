@@ -23,7 +23,7 @@ use callboard_sim::verdict::trial::Harm;
 use callboard_sim::world::World;
 
 use super::checkup::Exam;
-use super::fault_recoveries::{FaultRecoveries, KeyStep};
+use super::fault_recoveries::{BestRecovery, FaultRecoveries, KeyStep};
 use super::sweep::SweepResult;
 
 /// The way in which service returns after a failure, from the best to the worst.
@@ -57,6 +57,8 @@ pub(crate) struct FailureRow<'a, T> {
     /// The other components, in the model of the sweep. A row has either these or `losses`.
     pub(crate) components: Vec<&'a Component<'a, T>>,
     pub(crate) recovery: RecoveryMode,
+    /// The roles that the recovery does not bring back, in the model of the sweep.
+    pub(crate) left_offline: BTreeSet<GroupId>,
     /// The longest outage that ends by itself.
     pub(crate) downtime: Millis,
     pub(crate) data: DataRisk,
@@ -86,8 +88,13 @@ pub(crate) fn list<'a, T>(
         // The loss of the witness or of an idle server must not share the downtime of a failover.
         let is_unnoticed =
             scope == Scope::Losses && new.recovery == RecoveryMode::Automatic && new.downtime == Millis::ZERO;
-        let key = (scope, Reverse(new.recovery), Reverse(new.data), is_unnoticed);
-        let empty = FailureRow { losses: Vec::new(), components: Vec::new(), ..new };
+        let key = (scope, Reverse(new.recovery), Reverse(new.data), is_unnoticed, new.left_offline.clone());
+        let empty = FailureRow {
+            losses: Vec::new(),
+            components: Vec::new(),
+            left_offline: new.left_offline.clone(),
+            ..new
+        };
         let row: &mut FailureRow<'a, T> = rows.entry(key).or_insert(empty);
         row.losses.append(&mut new.losses);
         row.components.append(&mut new.components);
@@ -101,15 +108,25 @@ pub(crate) fn list<'a, T>(
         let noticed = loss.outages.iter().filter(|hit| !exam.estate.groups[hit.role].is_available_storage);
         let downtime = passing.chain(noticed.filter_map(|hit| hit.downtime())).max().unwrap_or_default();
         let mut recovery = recovery_of_loss(loss);
+        let mut left_offline = BTreeSet::new();
         if let RecoveryMode::Manual(step) = &mut recovery
             && let Some(fault) = sweep.vocabulary.script.iter().find(|one| is_own(&one.action))
         {
-            *step = recoveries.key_step(&fault.action);
+            let best = recoveries.best(&fault.action);
+            *step = best.step;
+            left_offline = best.left_offline;
         }
         let data = risks.data_at_risk(recovery, &is_own);
         add(
             Scope::Losses,
-            FailureRow { losses: vec![&loss.fault], components: Vec::new(), recovery, downtime, data },
+            FailureRow {
+                losses: vec![&loss.fault],
+                components: Vec::new(),
+                recovery,
+                left_offline,
+                downtime,
+                data,
+            },
         );
     }
     for part in components {
@@ -125,13 +142,15 @@ pub(crate) fn list<'a, T>(
         }
         let is_own = |fault: &Action| faults_of(part).any(|own| own == fault);
         let mut recovery = recovery_of_component(part.survives, harm);
+        let mut left_offline = BTreeSet::new();
         let mut data = risks.data_at_risk(recovery, &is_own);
         // The faults of a component need different steps, so its row names only one that costs data.
         if let RecoveryMode::Manual(step) = &mut recovery
             && let Some(fault) = risks.costliest_fault(&is_own)
-            && let forced @ KeyStep::ForcedFailover(_) = recoveries.key_step(fault)
+            && let best @ BestRecovery { step: KeyStep::ForcedFailover(_), .. } = recoveries.best(fault)
         {
-            *step = forced;
+            *step = best.step;
+            left_offline = best.left_offline;
         } else if is_data_disk(estate, worst) {
             // A sweep watches only services, so it misses a disk that stays lost while they restart without it.
             recovery = RecoveryMode::Manual(KeyStep::Other);
@@ -139,7 +158,10 @@ pub(crate) fn list<'a, T>(
         }
         let needs_person = matches!(recovery, RecoveryMode::Manual(_));
         let scope = if needs_person { Scope::OneKind(part.kind) } else { Scope::AnyKind };
-        add(scope, FailureRow { losses: Vec::new(), components: vec![part], recovery, downtime, data });
+        add(
+            scope,
+            FailureRow { losses: Vec::new(), components: vec![part], recovery, left_offline, downtime, data },
+        );
     }
     rows.into_values().collect()
 }
@@ -225,6 +247,19 @@ impl Risks<'_> {
         own.max_by_key(|(loss, _)| *loss).map(|(_, fault)| fault)
     }
 
+    /// Whether one of the faults takes the primary of a group whose replicas were not read.
+    fn loses_unread_primary(&self, is_own: &dyn Fn(&Action) -> bool) -> bool {
+        let Scenario { estate, script, .. } = &self.sweep.vocabulary;
+        let unread = estate
+            .resources
+            .pairs()
+            .filter(|(id, one)| one.is_availability_group() && estate.availability_group(*id).is_none());
+        let mut owners = unread.map(|(_, group)| estate.groups[group.group].owner_node);
+        owners.any(|owner| {
+            script.iter().any(|step| is_own(&step.action) && lost_nodes(estate, &step.action).contains(owner))
+        })
+    }
+
     /// Returns the data that the recovery from those faults loses.
     fn data_at_risk(&self, recovery: RecoveryMode, is_own: &dyn Fn(&Action) -> bool) -> DataRisk {
         if self.stranding.iter().any(|(_, fault)| is_own(fault)) {
@@ -235,7 +270,9 @@ impl Risks<'_> {
         let lost = |one: &AvailabilityGroupDowntime| unjoined_databases(&self.sweep.vocabulary.estate, one);
         let worst = own.iter().max_by_key(|one| (lost(one).len(), one.data_loss));
         let has_groups = self.sweep.vocabulary.estate.resources.iter().any(|one| one.is_availability_group());
-        let is_open = self.is_uncertain || has_groups && recovery == RecoveryMode::Unknown;
+        let is_open = self.is_uncertain
+            || self.loses_unread_primary(is_own)
+            || has_groups && recovery == RecoveryMode::Unknown;
         let least = if is_open { DataLoss::Unknown } else { DataLoss::None };
         let mut loss = worst.map_or(least, |one| one.data_loss.max(least));
         // The sweep may have ended before it came to this fault.

@@ -46,6 +46,7 @@ pub(crate) fn sorted_findings(reports: &[Report]) -> Vec<(String, &Finding, &Rep
 pub(crate) struct ListedFinding<'a> {
     pub(crate) file_location: String,
     pub(crate) finding: &'a Finding,
+    report: &'a Report,
     /// A summary of the other findings of the same rule, which the text output omits.
     pub(crate) omitted_findings_summary: Option<String>,
 }
@@ -95,6 +96,7 @@ pub(crate) fn listed_findings(reports: &[Report]) -> Vec<ListedFinding<'_>> {
         .map(|(at, more)| ListedFinding {
             file_location: findings[at].0.clone(),
             finding: findings[at].1,
+            report: findings[at].2,
             omitted_findings_summary: more,
         })
         .collect()
@@ -105,29 +107,31 @@ pub(crate) fn severity_label(severity: Severity) -> &'static str {
     if severity == Severity::Info { "note" } else { severity.name() }
 }
 
-/// `examined` is the only file, if it is an estate that was examined.
+/// `examined` has the problems of each file that is an estate, in the order of `names`.
 pub(crate) fn validation_answer(
     names: &[String],
     reports: &[Report],
-    examined: Option<&ExaminedFile>,
+    examined: &[Option<ExaminedFile>],
     acceptances: &[&AcceptancesV1],
 ) -> AnswerV1 {
-    let problems = examined.map(|file| &file.problems);
+    let by_file = problems_by_file(names, examined);
+    let problems = by_file.iter().map(|(_, own)| own.clone()).reduce(ProblemsV1::merged);
     let findings = sorted_findings(reports);
     let files = match names {
         [one] => one.clone(),
         _ => count_with_noun(names.len(), "file"),
     };
-    let mut answer = Answer::new(headline(reports, problems, &files));
+    let mut answer = Answer::new(headline(reports, problems.as_ref(), &files));
     for (name, profile) in
         names.iter().zip(reports).filter_map(|(name, report)| Some((name, report.profile?)))
     {
         let note = format!("{name} is checked against the names and keys of profile {profile}");
         answer.add(Statement::verbatim(LabelV1::Note, note));
     }
-    if let Some(problems) = problems {
-        checkup::add_problems(&mut answer, &files, problems, checkup::Form::BesideFindings);
+    for (name, own) in &by_file {
+        checkup::add_problems(&mut answer, name, own, checkup::Form::BesideFindings);
     }
+    answer.problems = problems;
     show_findings(&mut answer, reports, examined);
     answer.extend_headline(&checkup::accepted::count_for_headline(acceptances.iter().copied()));
     checkup::accepted::add_causes(&mut answer, acceptances);
@@ -179,6 +183,22 @@ pub(crate) fn validation_answer(
     answer.finish()
 }
 
+/// Pairs each examined file with its problems. Among several files, each problem names its own.
+fn problems_by_file<'a>(
+    names: &'a [String],
+    examined: &[Option<ExaminedFile>],
+) -> Vec<(&'a String, ProblemsV1)> {
+    let all = names.iter().zip(examined).filter_map(|(name, file)| {
+        let mut problems = file.as_ref()?.problems.clone();
+        for problem in problems.lists_mut().flatten().filter(|_| names.len() > 1) {
+            problem.summary += &format!(" (in {name})");
+            problem.text += &format!(" (in {name})");
+        }
+        Some((name, problems))
+    });
+    all.collect()
+}
+
 fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> Headline {
     let count = |severity| -> usize { reports.iter().map(|report| report.count(severity)).sum() };
     let counted = |severity| count_with_noun(count(severity), severity_label(severity));
@@ -207,11 +227,11 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
 }
 
 /// Shows each finding with its fix. Beside errors or warnings, notes are only counted.
-fn show_findings(answer: &mut Answer, reports: &[Report], examined: Option<&ExaminedFile>) {
+fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<ExaminedFile>]) {
     let listed = listed_findings(reports);
     let has_worse = listed.iter().any(|one| one.finding.severity > Severity::Info);
     let mut lines = Vec::new();
-    for ListedFinding { file_location, finding, omitted_findings_summary } in listed {
+    for ListedFinding { file_location, finding, report, omitted_findings_summary } in listed {
         let label = match finding.severity {
             Severity::Error => LabelV1::Error,
             Severity::Warning => LabelV1::Warning,
@@ -223,7 +243,9 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: Option<&Exam
         let say = |label, text: &str| Statement::verbatim(label, text).weighing(weight).without_advice();
         lines.push(say(label, &format!("{} {file_location}: {}", finding.code, finding.message)));
         lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
-        let fixes = examined.map_or_else(Vec::new, |file| file.fixes_of(finding));
+        let file = reports.iter().zip(examined).find(|(own, _)| std::ptr::eq(*own, report));
+        let fixes =
+            file.and_then(|(_, file)| file.as_ref()).map_or_else(Vec::new, |file| file.fixes_of(finding));
         match &finding.acknowledged {
             Some(reason) => lines.push(say(LabelV1::Accepted, reason)),
             // The answer lists each accepted cause with its reason.
@@ -279,9 +301,20 @@ fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) 
             "read more about the first finding",
             format!("explain {}", worst.code),
         );
+    } else if let Some((name, _)) = names.iter().zip(reports).find(|(_, report)| is_chain(report)) {
+        answer.suggest(
+            Priority::Look,
+            "see whether the user's logon gets through",
+            format!("hop {}", quote_argument(name)),
+        );
     } else if let Some((name, report)) = only
         && report.estate.is_some()
     {
         answer.suggest(Priority::Look, "see whether it would survive a failure", format!("report {name}"));
     }
+}
+
+/// Whether a file has a chain of calls without a cluster. Only `hop` judges such a file.
+fn is_chain(report: &Report) -> bool {
+    report.estate.is_none() && report.model_for_call_analysis().is_some()
 }

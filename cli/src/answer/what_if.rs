@@ -120,7 +120,7 @@ pub(crate) fn scenario_title(
     outcome: &WhatIfSequenceOutcome,
     assessment: &Assessment,
 ) -> String {
-    let mut good = Assessment { verdict: Verdict::Yes, ..assessment.clone() };
+    let mut good = Assessment { verdict: Verdict::Yes, wait: None, ..assessment.clone() };
     // Line 1 gives a long downtime, which a title must not pin.
     good.effects.interrupted_roles.clear();
     let script = chain.script(&outcome.starts);

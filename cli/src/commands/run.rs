@@ -125,7 +125,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         RunsFormat::Text => write(AnswerFormat::Text)?,
         RunsFormat::Json => write(AnswerFormat::Json)?,
         RunsFormat::Brief => write(AnswerFormat::Brief)?,
-        RunsFormat::Junit => junit_of_runs::write(&outcomes, &unreadable, io.out)?,
+        RunsFormat::Junit => junit_of_runs::write_with_seed(&outcomes, &unreadable, args.seed, io.out)?,
         RunsFormat::Html => {
             let (page, parts) = render_runs_page(&outcomes, &unreadable, args.seed);
             render::parts::announce_verdict(&parts, io)?;

@@ -10,7 +10,7 @@ use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::Verb;
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
-use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, MissingEvidence, Verdict};
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
@@ -115,6 +115,8 @@ enum FailCondition {
     AtRisk,
     /// The result depends on a missing fact or a random choice.
     Unknown,
+    /// The verdict is NO, for whatever reason.
+    No,
 }
 
 const EXAMPLES: &str = "Examples:
@@ -183,7 +185,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         .and_then(|one| plan_patch(io.files.as_ref(), &name, one));
     let is_shown = args.format != WhatIfFormat::Lines;
     let needs_checkup = assessment.as_ref().is_some_and(|assessment| {
-        is_patch_night || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
+        is_patch_night
+            || assessment.wait.is_some()
+            || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
     });
     let is_affordable = Checkup::is_affordable(&chain.scenario.estate);
     let mut checkup = if is_shown && needs_checkup && is_affordable { check_up(&name, io) } else { None };
@@ -264,20 +268,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         _ => {}
     }
     out.flush()?;
-    let matches_fail_on = |concerns: CiFailureConditions| {
+    let matches_fail_on = |assessment: &Assessment| {
+        let concerns = assessment.ci_failure_conditions();
         args.fail_on.iter().any(|concern| match concern {
             FailCondition::Offline => concerns.is_anything_offline,
             FailCondition::Wrong => concerns.has_wrong_configuration,
             FailCondition::DataLoss => concerns.may_lose_data,
             FailCondition::AtRisk => concerns.is_anything_at_risk,
             FailCondition::Unknown => concerns.is_result_uncertain,
+            FailCondition::No => assessment.verdict == Verdict::No,
         })
     };
-    Ok(if assessment.is_some_and(|one| matches_fail_on(one.ci_failure_conditions())) {
-        Exit::Failed
-    } else {
-        Exit::Ok
-    })
+    Ok(if assessment.as_ref().is_some_and(matches_fail_on) { Exit::Failed } else { Exit::Ok })
 }
 
 /// Refuses a name under which the scenario would not be found in its folder, or would not find its estate.
@@ -335,10 +337,12 @@ pub(super) fn assess_outcome(
     let suspects = findings::roles_with_unsimulated_problems(&chain.scenario.estate, &report.findings);
     let options =
         AssessmentOptions { roles_with_doubtful_failover: &suspects, skips_further_failures: skips_risks };
-    match seed {
+    let mut assessment = match seed {
         None => Assessment::from_step_chain(chain, outcome, &mut Nominal, options),
         Some(seed) => Assessment::from_step_chain(chain, outcome, &mut Seeded::new(seed), options),
-    }
+    };
+    assessment.judge_waits(chain, outcome);
+    assessment
 }
 
 /// Fails with the corrected command line if the user put the verb before the estate.

@@ -73,7 +73,7 @@ fn rule_category(code: &str) -> &'static str {
     match code.trim_end_matches(|c: char| c.is_ascii_digit()) {
         "SSIS" => "SSIS",
         "DEL" => "Delegation",
-        "CLU" => "Cluster",
+        "CLU" | "PROBLEM" => "Cluster",
         "EXP" => "Expectation",
         _ => "Syntax",
     }

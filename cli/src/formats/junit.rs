@@ -2,11 +2,11 @@
 
 use std::io::{self, Write};
 
-use callboard_validator::finding::{Finding, NotChecked, Report};
+use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 use callboard_validator::rule::{Check, Rule};
-use callboard_validator::rules::RULES;
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
+use super::problems::{PROBLEM, all_rules};
 use super::{SourcePosition, ValidationResults, rule_heading, strip_dot_slash};
 use crate::text::{printable, printable_lines};
 
@@ -28,7 +28,7 @@ pub(super) fn write_report(report: &quick_junit::Report, out: &mut dyn Write) ->
 
 fn file_test_suite(name: &str, report: &Report, checked: ValidationResults<'_>) -> TestSuite {
     let mut suite = TestSuite::new(printable(name));
-    suite.add_test_cases(RULES.iter().filter_map(|rule| rule_test_case(rule, name, report, checked)));
+    suite.add_test_cases(all_rules().filter_map(|rule| rule_test_case(rule, name, report, checked)));
     if suite.test_cases.is_empty() {
         // Build servers treat a suite without test cases as an error.
         suite.add_test_case(new_test_case("nothing to report", name, TestCaseStatus::success()));
@@ -48,7 +48,9 @@ fn rule_test_case(
     let skipped: Vec<&NotChecked> = report.not_checked.iter().filter(|one| one.code == rule.code).collect();
     let (accepted, open): (Vec<&Finding>, Vec<&Finding>) =
         found.iter().partition(|one| one.accepted.is_some());
-    let failing = open.iter().copied().find(|finding| finding.severity >= checked.fail_on);
+    // `--fail-on warning` does not fail for a problem.
+    let threshold = if rule.code == PROBLEM.code { Severity::Error } else { checked.fail_on };
+    let failing = open.iter().copied().find(|finding| finding.fails_at(threshold));
 
     let status = match failing {
         Some(finding) => {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use crate::analysis::outcome::{Outcome, SimulationResult};
+use crate::answer::runs::{list_run_warnings, list_test_warnings};
 use callboard_sim::judge::Judgement;
 use callboard_sim::run::step_limit;
 use callboard_validator::finding::{Finding, Report, Severity};
@@ -17,13 +18,23 @@ use crate::text::printable;
 /// Writes the results of scenarios as JUnit XML. A scenario that could not be simulated is a JUnit error, not
 /// a failure.
 pub fn write(outcomes: &[Outcome], unreadable: &[(String, Report)], out: &mut dyn Write) -> io::Result<()> {
+    write_with_seed(outcomes, unreadable, None, out)
+}
+
+/// Writes the same for scenarios that were simulated with a seed.
+pub(crate) fn write_with_seed(
+    outcomes: &[Outcome],
+    unreadable: &[(String, Report)],
+    seed: Option<u64>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let mut junit = quick_junit::Report::new("callboard run");
-    junit.add_test_suites(outcomes.iter().map(scenario_test_suite));
+    junit.add_test_suites(outcomes.iter().map(|outcome| scenario_test_suite(outcome, seed)));
     junit.add_test_suites(unreadable.iter().map(|(path, report)| unreadable_file_suite(path, report)));
     write_report(&junit, out)
 }
 
-fn scenario_test_suite(outcome: &Outcome) -> TestSuite {
+fn scenario_test_suite(outcome: &Outcome, seed: Option<u64>) -> TestSuite {
     let mut suite = TestSuite::new(printable(outcome.title()));
     let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
     for (number, judgement) in outcome.judgements().into_iter().enumerate() {
@@ -54,6 +65,18 @@ fn scenario_test_suite(outcome: &Outcome) -> TestSuite {
             TestCaseStatus::skipped(),
         ));
     }
+
+    // Build servers show the output of a test case, and few show that of a suite.
+    let warnings = list_test_warnings(outcome)
+        .chain(list_run_warnings(outcome, seed))
+        .map(|text| format!("warning: {text}"));
+    let lines = Vec::from_iter(
+        warnings.chain(outcome.context.not_checked.iter().map(|text| format!("not checked: {text}"))),
+    );
+    if !lines.is_empty() {
+        suite.test_cases[0].set_system_out(escape_multiline_xml(&lines.join("\n")));
+    }
+
     suite
 }
 

@@ -7,6 +7,7 @@ pub mod junit;
 pub mod junit_of_runs;
 pub mod lines;
 pub(crate) mod patch;
+pub(crate) mod problems;
 pub mod sarif;
 
 use callboard_validator::finding::{Finding, Report, Severity};
@@ -66,7 +67,7 @@ impl<'a> ValidationResults<'a> {
 
 /// Writes the findings in the given format.
 pub fn write(format: FindingsFormat, checked: ValidationResults<'_>, io: &mut Io<'_>) -> Result<(), Error> {
-    let answer = answer::findings::validation_answer(checked.names, checked.reports, None, &[]);
+    let answer = answer::findings::validation_answer(checked.names, checked.reports, &[], &[]);
     write_with_answer(format, checked, &answer, Detail::Short, io)
 }
 

@@ -52,6 +52,24 @@ pub(crate) enum StatusV1 {
 }
 
 impl ProblemsV1 {
+    /// Iterates over all lists of problems, including the folded ones.
+    pub(crate) fn lists_mut(&mut self) -> impl Iterator<Item = &mut Vec<ProblemV1>> {
+        let folded = self.folded.iter_mut().flat_map(|folded| [&mut folded.broken_now, &mut folded.mistakes]);
+        [&mut self.broken_now, &mut self.mistakes].into_iter().chain(folded)
+    }
+
+    /// Adds the problems of another cluster.
+    pub(crate) fn merged(mut self, other: ProblemsV1) -> ProblemsV1 {
+        self.folded = None;
+        self.broken_now.extend(other.broken_now);
+        self.mistakes.extend(other.mistakes);
+        self.undecided.extend(other.undecided);
+        self.other_warnings += other.other_warnings;
+        self.other_side.extend(other.other_side);
+        self.not_compared = self.not_compared.or(other.not_compared);
+        self
+    }
+
     /// Returns what is broken now, and the mistakes, as answers show them.
     pub(crate) fn shown(&self) -> [&Vec<ProblemV1>; 2] {
         self.folded
@@ -92,6 +110,11 @@ impl ProblemsV1 {
 }
 
 impl ProblemV1 {
+    /// Returns false for a problem that is just a finding, without a fault or another cause behind it.
+    pub(crate) fn says_more_than_findings(&self) -> bool {
+        !self.has_own_finding || !self.faults.is_empty() || self.cause.is_some()
+    }
+
     /// Returns whether `plan --change fix` cures it.
     pub(crate) fn is_planned(&self) -> bool {
         self.remedy == RemedyV1::Change

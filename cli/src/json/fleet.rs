@@ -168,6 +168,9 @@ pub(crate) struct ClusterReadingV1 {
 /// An estimate of how long a primary can keep its log for a replica.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct LogFullV1 {
+    /// Whether the time is below the assumption `tolerable-absence`.
+    #[serde(skip)]
+    pub(crate) is_short: bool,
     /// The time at the average rate; null if no rate is known.
     pub(crate) minutes: Option<u64>,
     /// The time at the rate of the busiest hour; null if that is not known.

@@ -60,6 +60,9 @@ pub enum BlockV1 {
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[schemars(rename = "AnswerLineV1")]
 pub struct LineV1 {
+    /// Whether the line only adds to the one above it.
+    #[serde(skip)]
+    pub(crate) is_remark: bool,
     /// The kind of idea.
     pub label: LabelV1,
     /// The idea in words; empty if the commands or the steps say it all.

@@ -141,6 +141,9 @@ impl VerdictReasonV1 {
                 &[role_id_to_object(lost.impact.role)],
             );
         }
+        for wait in assessment.long_waits() {
+            add(RoleOffline, Some("waits-for-repair"), &[role_id_to_object(wait.role)]);
+        }
         for (service, (on, effective)) in &effects.lasting_consequences.wrong_starts {
             add(
                 WrongConfiguration,

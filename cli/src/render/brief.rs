@@ -77,11 +77,11 @@ fn in_sentences(answer: &AnswerV1) -> io::Result<String> {
 fn reasons(parts: &PartsV1) -> Vec<&LineV1> {
     use LabelV1::*;
     let labels: &[LabelV1] = match parts.tone {
-        ToneV1::Bad => &[Problem, Error, Cause],
+        ToneV1::Bad => &[Problem, Error, Cause, Warning],
         ToneV1::Unknown => &[Unknown, Caution, Problem, Warning],
-        ToneV1::Caution => &[Risk, Warning, Problem, Cause],
-        ToneV1::Neutral => &[Cause, Caution],
-        ToneV1::Good => &[],
+        ToneV1::Caution => &[Caution, Risk, Warning, Problem, Cause],
+        ToneV1::Neutral => &[Cause, Caution, Problem, Warning],
+        ToneV1::Good => &[Caution, Warning],
     };
     let reasons = parts.lines().filter(|line| labels.contains(&line.label) && line.commands.is_empty());
     let losses = parts.lines().filter(|line| matches!(line.label, Data | Outage));

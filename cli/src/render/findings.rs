@@ -24,7 +24,7 @@ pub(crate) const SECTION_NAMES: &[&str] = &["sources", "skipped", super::entries
 
 /// Prints the result of validation: the totals, then each finding with its fix, the most severe first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    print_findings(&short::validation_answer(names, reports, None, &[]), Detail::Short, io)
+    print_findings(&short::validation_answer(names, reports, &[], &[]), Detail::Short, io)
 }
 
 pub(crate) fn print_findings(answer: &AnswerV1, detail: Detail, io: &mut Io<'_>) -> io::Result<()> {

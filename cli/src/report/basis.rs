@@ -28,6 +28,9 @@ pub(super) struct PromiseResultV1 {
     pub(super) held: Option<bool>,
     /// The faults that break the promise, such as `not if N1 loses power`.
     broken_by: Option<String>,
+    /// Why a role of the promise would not work although it is Online; missing if there is no such reason.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    not_working: Option<String>,
 }
 
 impl PromiseResultV1 {
@@ -35,12 +38,17 @@ impl PromiseResultV1 {
     pub(super) fn from_sweep(swept: &SweepResult, result: &SweepV1) -> Vec<PromiseResultV1> {
         let estate = &swept.vocabulary.estate;
         let mut breaches: BTreeMap<usize, String> = answer::sweep::describe_broken_promises(swept).collect();
+        let incomplete = answer::phrases::existing_problems::describe_incomplete_replicas(estate);
         let promises = estate.promises.iter().zip(&result.promises).enumerate();
         promises
             .map(|(index, (promise, judged))| PromiseResultV1 {
                 text: wording::describe_promise(estate, promise),
                 held: judged.held,
                 broken_by: breaches.remove(&index),
+                not_working: incomplete
+                    .iter()
+                    .find(|(role, _)| promise.is_about(estate, *role))
+                    .map(|(_, clause)| clause.clone()),
             })
             .collect()
     }
@@ -89,7 +97,7 @@ impl ReportLimitsV1 {
         let checked = answer::findings::validation_answer(
             std::slice::from_ref(&swept.path),
             std::slice::from_ref(report),
-            None,
+            &[],
             &[],
         );
         let types = report

@@ -163,7 +163,8 @@ impl EstateReportV1 {
         let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table);
         let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
 
-        let mut row = Row::of_cluster(estate, &checkup, &diagnosis.problems, &top).with_headroom(&outlook);
+        let mut row =
+            Row::of_cluster(estate, &checkup, &diagnosis.problems, &top).with_headroom(estate, &outlook);
         row.add_acknowledged(&checkup, stop);
         if let Some(review) = review {
             row.add_accepted(&checkup, review, accepted.clone());

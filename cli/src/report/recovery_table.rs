@@ -27,7 +27,7 @@ pub(super) fn draw(exam: &Exam, estate: &Estate, rows: &[Row<'_>], outlook: &Out
     let cells = |row: &Row<'_>| {
         vec![
             describe_failures(exam, estate, row),
-            describe_recovery(estate, row.recovery),
+            describe_recovery(estate, row.recovery) + &describe_left_offline(estate, row),
             describe_downtime(row) + &describe_short_log(&exam.estate, row, outlook).unwrap_or_default(),
             describe_data(row.data),
         ]
@@ -73,6 +73,17 @@ fn describe_recovery(estate: &Estate, recovery: RecoveryMode) -> String {
             KeyStep::BringBack => "manual: bring it back".to_owned(),
         },
         RecoveryMode::NotWorking => "Online, but not working".to_owned(),
+    }
+}
+
+fn describe_left_offline(estate: &Estate, row: &Row<'_>) -> String {
+    let roles =
+        row.left_offline.iter().map(|role| &estate.groups[*role]).filter(|role| !role.is_available_storage);
+    let names = Vec::from_iter(roles.map(|role| quoted_name(&role.name)));
+    match names.len() {
+        0 => String::new(),
+        1 => format!("; {} stays offline", names[0]),
+        _ => format!("; {} stay offline", name_few(names, "and")),
     }
 }
 

@@ -25,6 +25,10 @@ pub(crate) fn describe_unmeasured() -> String {
 pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
     let limit = headroom.limit().describe(quoted_name);
     let Some(time) = headroom.time() else {
+        if !headroom.left_out.is_empty() {
+            return format!("the time until a log on {server} is full was not checked");
+        }
+
         return format!("{server} has room for {} more of log, until {limit}", describe_size(headroom.room));
     };
     let peak = headroom.describe_peak().map(|peak| format!(" ({peak} at the peak rate)")).unwrap_or_default();
@@ -35,6 +39,9 @@ pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
 pub(crate) fn describe_basis(headroom: &Headroom) -> String {
     let basis = match headroom.time() {
         Some(_) => format!("an estimate from {}, if nothing else grows", headroom.describe_basis()),
+        None if !headroom.left_out.is_empty() => {
+            "an estimate needs the size and the rate of every log".to_owned()
+        }
         None => "the time was not checked: an estimate needs a day of log backups or of uptime".to_owned(),
     };
     if headroom.left_out.is_empty() {

@@ -71,6 +71,7 @@ cause_kinds! {
     NotSynchronizing "not-synchronizing",
     Lag "lag",
     Redo "redo",
+    LogFull "log-full",
     BrokenLink "distributed-link",
     // Effects, which stand for their cause where no fact explains them.
     Outage "outage",

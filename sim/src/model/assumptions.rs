@@ -175,6 +175,8 @@ assumption_table! {
         "how long the redo of a synchronous replica may take before `report` counts that as broken";
     TolerableAbsence "tolerable-absence" (Millis::hours(4)), "ag:AG-132",
         "how long the logs must have room while a replica is down; less is a warning";
+    TolerableWait "tolerable-wait" (Millis::minutes(15)), "ag:AG-132",
+        "how long a role may wait for the end of a fault before `what-if` answers no";
 }
 
 impl Assumption {

@@ -1,7 +1,8 @@
 //! The promises of an estate, and the faults that they cover.
 
-use super::expectation::StateExpectation;
-use super::ids::ClientId;
+use super::estate::Estate;
+use super::expectation::{StateExpectation, Subject};
+use super::ids::{ClientId, GroupId};
 use super::scenario::Request;
 use super::time::Millis;
 
@@ -17,6 +18,25 @@ pub struct Promise {
     pub within: Option<Millis>,
     /// The faults after which the promise must hold.
     pub after: CoveredFaults,
+}
+
+impl Promise {
+    /// Whether one of its conditions needs this role.
+    #[doc(hidden)]
+    pub fn is_about(&self, estate: &Estate, role: GroupId) -> bool {
+        let is_about_role = |condition: &Condition| match condition {
+            Condition::Is(state) => match state.subject {
+                Subject::Group(group) => group == role,
+                Subject::Resource(resource) => estate.resources[resource].group == role,
+                Subject::Node(_) => false,
+            },
+            Condition::Can { .. } => {
+                estate.intended.iter().any(|ssis| estate.resources[ssis.resource].group == role)
+            }
+        };
+
+        self.conditions.iter().any(is_about_role)
+    }
 }
 
 /// One condition of a [`Promise`].

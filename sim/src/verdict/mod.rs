@@ -21,6 +21,7 @@ mod evaluated;
 #[doc(hidden)]
 pub mod expectations;
 mod failures;
+mod filled_logs;
 mod fixes;
 mod locations;
 mod missing_evidence;
@@ -34,6 +35,8 @@ mod unread;
 mod witness_site;
 
 pub use absences::{Absence, ReplicaAbsence};
+#[doc(hidden)]
+pub use assessment::waits::{Wait, WaitingRole};
 pub use assessment::{Assessment, AssessmentOptions, CiFailureConditions, DecidingRandomChoice, Verdict};
 pub use causes::OfflineCause;
 pub use chain_sweep::{CallChainBreak, CallChainSweep};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::model::service::engine_service_name;
+use callboard_sim::model::service::{agent_service_name, engine_service_name};
 use callboard_sim::model::unknown::{WarnedState, WarningKind};
 
 use super::hosts::host_of_server_name;
@@ -98,8 +98,10 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
             ));
         }
     }
-    for agent in
-        inventory.objects_of_kind(ObjectKind::Service).into_iter().filter(|one| is_stopped_agent(one))
+    for agent in inventory
+        .objects_of_kind(ObjectKind::Service)
+        .into_iter()
+        .filter(|one| is_stopped_agent(inventory, one))
     {
         notes.push_stated_fault(
             &agent.facts["State"].at,
@@ -135,12 +137,26 @@ fn report_lost_networks(inventory: &Inventory, notes: &mut Notes) {
     }
 }
 
-/// The estate shows an Agent that is not set to start by itself, and the cluster starts that of its instances.
-pub(super) fn is_stopped_agent(service: &InventoryObject) -> bool {
+/// Whether an Agent is stopped that should run: it starts automatically, or its replica has a job for log backups.
+/// The cluster starts the Agent of a clustered instance, so that of a passive node never counts.
+pub(super) fn is_stopped_agent(inventory: &Inventory, service: &InventoryObject) -> bool {
     let name = folded(service.name());
+    let takes_log_backups = |replica: &&InventoryObject| {
+        let instance = replica.name().split_once('\\').map_or(DEFAULT_INSTANCE, |(_, name)| name);
+        let agent = inventory
+            .get(ObjectKind::Service, &[host_of_server_name(replica.name()), &agent_service_name(instance)]);
+        agent.is_some_and(|agent| agent.names == service.names)
+            && replica.list_fact("log-backup-jobs").is_some_and(|jobs| !jobs.is_empty())
+    };
+
     (name == "sqlserveragent" || name.starts_with("sqlagent$"))
-        && service.text_fact("start-type") == Some("Automatic")
         && is_stopped(service)
+        && match service.text_fact("start-type") {
+            Some("Automatic") => true,
+            // The start type already shows this fault.
+            Some("Disabled") => false,
+            Some(_) | None => inventory.objects_of_kind(ObjectKind::Replica).iter().any(takes_log_backups),
+        }
 }
 
 pub(super) fn awaits_restart(node: &InventoryObject) -> bool {

@@ -17,15 +17,19 @@ use callboard_sim::model::time::Millis;
 use super::Lowering;
 use crate::document::keys::{Key, ValueType};
 use crate::document::replica::ReplicaDocument;
+use crate::finding::Severity;
 use crate::source::Located;
 use crate::survey::ResourceType;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts, parse_sql_keyword};
+use crate::survey::space;
 use crate::syntax::field::Field;
 
 impl Lowering<'_, '_> {
     /// Adds the availability groups to the simulator's model of the cluster, which must otherwise be
     /// complete.
     pub(super) fn add_availability_groups(&mut self, estate: &mut Estate) {
+        self.report_unusable_sizes();
+
         let survey = self.survey;
         let mut groups: Vec<usize> = survey.resources_of_type(ResourceType::AvailabilityGroup).collect();
         groups.sort_by_key(|index| self.ids.resources[*index]);
@@ -255,6 +259,23 @@ impl Lowering<'_, '_> {
         }
     }
 
+    fn report_unusable_sizes(&mut self) {
+        let document = &self.survey.document;
+        let mut faults = Vec::new();
+        for group in document.resource.iter().filter(|one| !one.value.log_file.is_empty()) {
+            space::read_logs(&group.value, &mut faults);
+        }
+        for replica in &document.replica {
+            space::check_disks(&replica.value, &mut faults);
+        }
+
+        for (place, message) in faults {
+            self.reader.report("SYN003", "log space", place, message).severity(Severity::Warning).help(
+                "correct the entry: sizes are in MB, and each volume of a replica has its own `file-set`",
+            );
+        }
+    }
+
     fn lower_replica_health(&mut self, facts: &ReplicaFacts, document: &ReplicaDocument) -> ReplicaHealth {
         self.check_keyword(Key::EndpointCertificate, &document.endpoint_certificate);
         let checked = document.checked.iter().map(|word| Field::of(word.clone()));
@@ -274,7 +295,7 @@ impl Lowering<'_, '_> {
             send_queue: document.send_queue.value().copied(),
             log_reuse_waits: names(&document.log_reuse_waits),
             held_logs: names(&document.held_logs),
-            disk_space: crate::survey::space::disks_of(document),
+            disk_space: space::disks_of(document),
             reported_role: parse_sql_keyword(self.reader, &document.reported_role, ReportedRole::NAMED),
             endpoint_fault: parse_sql_keyword(self.reader, &document.endpoint_fault, EndpointFault::NAMED),
             is_instance_stopped: self.survey.is_instance_stopped(facts),

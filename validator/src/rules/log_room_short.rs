@@ -32,10 +32,14 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
     for (subject, flaws) in by_subject {
         let (deadline, headroom) = &survey.flaws().space.deadlines[&subject];
         let nodes = BTreeSet::from_iter(flaws.iter().map(|flaw| &survey.nodes[flaw.at.node].name.value));
+        let when = if deadline.time.0 == 0 {
+            "at any moment".to_owned()
+        } else {
+            format!("{} after another replica is lost (estimated)", headroom.describe_time(deadline.time))
+        };
         let message = format!(
-            "with {} as the primary, writes can stop {} after another replica is lost (estimated): {}",
+            "with {} as the primary, writes can stop {when}: {}",
             Vec::from_iter(nodes.iter().map(|node| quote(node))).join(" or "),
-            headroom.describe_time(deadline.time),
             deadline.limit.describe(quote)
         );
         let group = &survey.resources[flaws[0].at.resource].name.value;

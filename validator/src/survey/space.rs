@@ -8,6 +8,7 @@ use super::folded;
 use crate::document::estate::ResourceDocument;
 use crate::document::replica::ReplicaDocument;
 use crate::document::space::{DEFAULT_FILE_SET, DiskSpaceDocument, LogFileDocument};
+use crate::source::{Located, Place};
 use crate::syntax::field::Field;
 
 fn number(field: &Field<u32>) -> Option<u64> {
@@ -18,43 +19,95 @@ pub(super) fn file_set(field: &Field<u32>) -> u32 {
     field.value().copied().unwrap_or(DEFAULT_FILE_SET)
 }
 
+/// An entry that cannot be used or is ambiguous, with a message that names its key.
+pub(crate) type EntryFault = (Place, String);
+
+fn required(field: &Field<u32>, key: &str) -> Result<u64, String> {
+    number(field).ok_or_else(|| format!("`{key}` is missing"))
+}
+
 pub(super) fn logs_of(group: &ResourceDocument) -> GroupLogs {
-    let mut by_database: BTreeMap<String, Vec<&LogFileDocument>> = BTreeMap::new();
+    read_logs(group, &mut Vec::new())
+}
+
+pub(crate) fn read_logs(group: &ResourceDocument, faults: &mut Vec<EntryFault>) -> GroupLogs {
+    let mut by_database: BTreeMap<String, Vec<&Located<LogFileDocument>>> = BTreeMap::new();
     for file in &group.log_file {
         by_database
             .entry(folded(file.value.database_name.text().unwrap_or_default()))
             .or_default()
-            .push(&file.value);
+            .push(file);
     }
     let names: Vec<&str> = match group.databases.value() {
         Some(listed) => listed.iter().map(|name| name.value.as_str()).collect(),
-        None => by_database.values().filter_map(|files| files[0].database_name.text()).collect(),
+        None => by_database.values().filter_map(|files| files[0].value.database_name.text()).collect(),
     };
+
     let mut logs = GroupLogs::default();
     for name in names {
-        match by_database.get(&folded(name)).and_then(|files| to_log(name, files)) {
+        let log = by_database.remove(&folded(name)).and_then(|files| {
+            let log = to_log(name, &files, faults);
+            log.map_err(|why| {
+                faults.push((files[0].place, format!("the log of `{name}` is not checked: {why}")));
+            })
+            .ok()
+        });
+        match log {
             Some(log) => logs.read.push(log),
             None => logs.unread.push(name.to_owned()),
         }
     }
+
+    for file in by_database.values().map(|files| files[0]) {
+        let why = file
+            .value
+            .database_name
+            .text()
+            .map_or("is missing".to_owned(), |name| format!("`{name}` is not in `databases`"));
+        faults.push((file.place, format!("a log file is not checked: its `database-name` {why}")));
+    }
     logs
 }
 
-fn to_log(database: &str, tables: &[&LogFileDocument]) -> Option<DatabaseLog> {
+fn to_log(
+    database: &str,
+    tables: &[&Located<LogFileDocument>],
+    faults: &mut Vec<EntryFault>,
+) -> Result<DatabaseLog, String> {
     let mut log = DatabaseLog { database: database.to_owned(), ..DatabaseLog::default() };
     let mut used = None;
-    for table in tables {
+    for Located { value: table, place } in tables {
         log.files.push(LogFile {
-            size: number(&table.size_mb)?,
+            size: required(&table.size_mb, "size-mb")?,
             max_size: number(&table.max_size_mb),
-            growth: number(&table.growth_mb)?,
+            growth: required(&table.growth_mb, "growth-mb")?,
             file_set: file_set(&table.file_set),
         });
+        let rate = to_rate(table);
+        if rate.is_none() && number(&table.mb_per_day).or(number(&table.peak_mb_per_hour)).is_some() {
+            faults.push((
+                *place,
+                format!("the rate of `{database}` is not used: check `mb-per-day` and `peak-mb-per-hour`"),
+            ));
+        }
+        if used.and(number(&table.used_mb)).is_some() || log.rate.and(rate).is_some() {
+            faults.push((
+                *place,
+                format!("only the first `used-mb` and `mb-per-day` of `{database}` count, for its whole log"),
+            ));
+        }
         used = used.or(number(&table.used_mb));
-        log.rate = log.rate.or(to_rate(table));
+        log.rate = log.rate.or(rate);
     }
-    log.used = used?;
-    log.is_plausible().then_some(log)
+
+    log.used = used.ok_or("`used-mb` is missing")?;
+    if log.is_plausible() {
+        Ok(log)
+    } else if log.used > log.size() {
+        Err("`used-mb` exceeds `size-mb`".to_owned())
+    } else {
+        Err("`size-mb` is 0 or above `max-size-mb`, or it or `growth-mb` exceeds 2 TB".to_owned())
+    }
 }
 
 fn to_rate(table: &LogFileDocument) -> Option<LogRate> {
@@ -68,15 +121,26 @@ fn to_rate(table: &LogFileDocument) -> Option<LogRate> {
 }
 
 pub(crate) fn disks_of(replica: &ReplicaDocument) -> Vec<DiskSpace> {
-    replica.disk_space.iter().filter_map(|table| to_disk(&table.value)).collect()
+    replica.disk_space.iter().filter_map(|table| to_disk(&table.value).ok()).collect()
 }
 
-pub(super) fn to_disk(table: &DiskSpaceDocument) -> Option<DiskSpace> {
+pub(super) fn to_disk(table: &DiskSpaceDocument) -> Result<DiskSpace, String> {
     let disk = DiskSpace {
         file_set: file_set(&table.file_set),
-        mount_point: table.volume_mount_point.text()?.to_owned(),
-        total: number(&table.total_mb)?,
-        free: number(&table.free_mb)?,
+        mount_point: table.volume_mount_point.text().ok_or("`volume-mount-point` is missing")?.to_owned(),
+        total: required(&table.total_mb, "total-mb")?,
+        free: required(&table.free_mb, "free-mb")?,
     };
-    disk.is_plausible().then_some(disk)
+    if disk.is_plausible() { Ok(disk) } else { Err("`total-mb` is 0 or less than `free-mb`".to_owned()) }
+}
+
+pub(crate) fn check_disks(replica: &ReplicaDocument, faults: &mut Vec<EntryFault>) {
+    let mut by_set = BTreeMap::new();
+    for table in &replica.disk_space {
+        let fault = match to_disk(&table.value) {
+   Ok(DiskSpace { file_set, mount_point, .. }) => by_set.insert(file_set, mount_point.clone()).map(|other| format!("`{other}` and `{mount_point}` both have `file-set` {file_set}, so the fuller one counts")),
+   Err(why) => Some(format!("a volume is not checked: {why}")),
+  };
+        faults.extend(fault.map(|text| (table.place, text)));
+    }
 }

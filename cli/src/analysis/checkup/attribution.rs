@@ -83,12 +83,13 @@ impl RunHarms {
     pub(crate) fn new(estate: &Estate, assessment: &Assessment, end: &World) -> RunHarms {
         let names = Names(estate);
         let chance = assessment.deciding_random_choice.as_ref();
-        let mut outcomes: Vec<&RunEffects> = vec![&assessment.effects];
+        let mut outcomes = vec![(&assessment.effects, end)];
+        outcomes.extend(assessment.wait.iter().map(|wait| (&wait.unrepaired.effects, &wait.state)));
         if let Some(worse) = chance.and_then(|chance| chance.harmful_outcome_effects.as_ref()) {
-            outcomes.push(worse);
+            outcomes.push((worse, end));
         }
         let mut harms = RunHarms { keys: Vec::new(), roles: BTreeSet::new(), scope: None };
-        for effects in outcomes {
+        for (effects, end) in outcomes {
             let objects = effects.harmed_objects(estate);
             let stops = objects.contains(&HarmedObject::Cluster);
             for object in objects {

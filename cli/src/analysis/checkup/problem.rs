@@ -179,8 +179,8 @@ fn likeness(estate: &Estate, symptom: &Symptom) -> Likeness {
         NoPermissions => CauseId::new(cause.kind).on(&cause.server),
         Flaw(_) | Objection(_) | PackagesUnserved | NoAddress | NotPossibleOwner | ManualFailover
         | RequiredSecondaries | NoAutoStart | AntiAffinity | Unsupported | NodeDown | NodePaused
-        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | BrokenLink | Outage
-        | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
+        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull | BrokenLink
+        | Outage | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
             CauseId::new(cause.kind)
         }
     };

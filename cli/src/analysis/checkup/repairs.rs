@@ -32,6 +32,7 @@ pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
         | Defect::WrongConfiguration(..)
         | Defect::BrokenChains(_)
         | Defect::BrokenLink(..)
+        | Defect::LogFull(..)
         | Defect::ReplicaBehind(_)
         | Defect::ReplicaFarBehind(_)
         | Defect::LongRedo(_) => Vec::new(),

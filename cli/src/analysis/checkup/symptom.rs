@@ -204,6 +204,7 @@ fn victim_of_defect(estate: &Estate, defect: &Defect) -> Option<HarmedObject> {
         Defect::ReplicaWithoutData(replica)
         | Defect::ReplicaBehind(replica)
         | Defect::ReplicaFarBehind(replica)
+        | Defect::LogFull(replica, _)
         | Defect::LongRedo(replica) => estate.replicas[*replica].availability_group,
         Defect::BrokenChains(_) | Defect::NodeDown(_) | Defect::NodePaused(_) => return None,
     };

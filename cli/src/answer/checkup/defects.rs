@@ -13,6 +13,7 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::{Defect, cannot_commit};
 use callboard_validator::words::names::same_name;
 
+use super::full_logs;
 use super::naming::Naming;
 use super::remedies;
 use crate::analysis::checkup::causes::failed_beside;
@@ -62,6 +63,8 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
     }
     if let Defect::Offline(..) = defect {
         problem.command = Some("Get-ClusterLog -TimeSpan 60".to_owned());
+    } else if let Defect::LogFull(primary, log) = defect {
+        problem.cause = full_logs::describe_cause(&estate.replicas[*primary], log);
     } else if let Defect::NodePaused(node) = defect {
         remedies::describe_fixes(estate, &[Fix::resume_node(estate, *node)], problem);
     } else if let Defect::WitnessOffline(witness) = defect {
@@ -145,6 +148,11 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
                 singular_or_plural(*count, "authentication path fails", "authentication paths fail")
             )
         }
+        Defect::LogFull(primary, log) => format!(
+            "the log of {} on {} is full and cannot grow, so writes fail (error 9002)",
+            display_host(&log.database),
+            display_host(&estate.replicas[*primary].server_name)
+        ),
         Defect::BrokenLink(group, link) => links::describe_state(estate, *group, link),
         Defect::NodeDown(node) => format!("server {} is down", format_node(estate, *node)),
         Defect::NodePaused(node) => {
@@ -210,7 +218,8 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         Defect::WrongConfiguration(service, _) => {
             format!("correct the configuration of {}, and restart it", format_resource(estate, *service))
         }
-        Defect::BrokenLink(_, link) => links::advise(link),
+        Defect::LogFull(primary, log) => full_logs::advise(&estate.replicas[*primary], log),
+Defect::BrokenLink(_, link) => links::advise(link),
         Defect::BrokenChains(_) => HOP_ADVICE.to_owned(),
         Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
         Defect::NodePaused(node) => fixes::describe(estate, &Fix::resume_node(estate, *node)),

@@ -7,6 +7,7 @@ mod doubts;
 pub(crate) mod entries;
 mod findings;
 mod folding;
+mod full_logs;
 mod inquiry;
 mod mistakes;
 mod naming;

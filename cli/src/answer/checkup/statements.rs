@@ -25,8 +25,7 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
         let statements = |one: &ProblemV1| match form {
             Form::AsCause => as_cause(one),
             Form::BesideFindings if one.has_own_finding => {
-                // Without a fault or a state behind it, the problem is the finding itself.
-                let says_more = is_state || !one.faults.is_empty() || one.cause.is_some();
+                let says_more = is_state || one.says_more_than_findings();
                 Vec::from_iter(says_more.then(|| summary(LabelV1::Problem, lead, one)))
             }
             Form::Full | Form::BesideFindings => in_full(lead, one),

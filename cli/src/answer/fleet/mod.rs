@@ -66,6 +66,7 @@ impl Fleet<'_> {
         self.add_decisions(&mut answer, &labels);
         self.add_witnesses(&mut answer);
         self.add_shared_notes(&mut answer);
+        self.add_short_logs(&mut answer, &labels);
         if let Some(first) = self.skipped.first() {
             let count = count_with_noun(self.skipped.len(), "file");
             answer.state(LabelV1::Skipped, [format!("{count} of no known cluster or type, such as {first}")]);
@@ -195,9 +196,25 @@ impl Fleet<'_> {
         answer.state_first(MAX_LISTED, LabelV1::Risk, clauses);
     }
 
+    fn add_short_logs(&self, answer: &mut Answer, labels: &[String]) {
+        let all =
+            self.clusters.iter().zip(labels).filter_map(|(one, label)| Some((one.log_full.as_ref()?, label)));
+        let mut short = Vec::from_iter(all.filter(|(log, _)| log.is_short));
+        short.sort_by_key(|(log, _)| log.minutes);
+        answer.state_first(
+            MAX_LISTED,
+            LabelV1::Warning,
+            short.iter().map(|(log, label)| format!("in {label}, {}", log.text)),
+        );
+    }
+
     fn add_shared_notes(&self, answer: &mut Answer) {
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-        for line in self.clusters.iter().flat_map(|one| &one.lines).filter(|line| line.label == LabelV1::Note)
+        for line in self
+            .clusters
+            .iter()
+            .flat_map(|one| &one.lines)
+            .filter(|line| line.label == LabelV1::Note && !line.is_remark)
         {
             *counts.entry(&line.text).or_default() += 1;
         }

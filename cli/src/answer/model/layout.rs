@@ -140,8 +140,12 @@ fn section(label: LabelV1, tone: ToneV1) -> u8 {
 impl Statement {
     /// Returns the line of the clause, and one for each remark.
     pub(crate) fn to_lines(&self) -> Vec<LineV1> {
-        let remark =
-            |clause: &String| LineV1 { label: self.label, text: self.shown(clause), ..LineV1::default() };
+        let remark = |clause: &String| LineV1 {
+            label: self.label,
+            text: self.shown(clause),
+            is_remark: true,
+            ..LineV1::default()
+        };
         [self.to_line()].into_iter().chain(self.remarks.iter().map(remark)).collect()
     }
 
@@ -150,6 +154,7 @@ impl Statement {
         LineV1 {
             label: self.label,
             text: self.shown(&self.clause),
+            is_remark: false,
             commands: self.commands.clone(),
             steps: self.steps.iter().map(step).collect(),
         }

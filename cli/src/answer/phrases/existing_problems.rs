@@ -2,19 +2,25 @@
 //! did not ask.
 
 use callboard_sim::impact;
+use callboard_sim::impact::fix::is_primary;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::ssis;
+use callboard_sim::verdict::diagnosis::IncompleteReplica;
 use callboard_sim::verdict::{UnknownSetting, lacks_quorum, list_unknown_settings};
 use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 
+use super::wording::format_role;
 use super::wording::{describe_wrong_configuration, format_resource, format_resources};
 use super::{unknown, validation};
 use crate::answer::{Answer, Statement, Weight};
 use crate::json::parts::LabelV1;
+use crate::text::phrases::display_host;
 use crate::text::phrases::{singular_or_plural, to_sentence};
+use crate::text::side_effects::describe_effect_and_gaps;
 
 const NO_QUORUM_MESSAGE: &str = "the cluster is down before anything fails: its running nodes have no quorum";
 
@@ -114,4 +120,18 @@ pub(crate) fn describe_service_problems(
         clauses.push(format!("{} {verb} already offline", format_resources(estate, &offline)));
     }
     clauses
+}
+
+/// Describes each role that is Online but not working, now or after an automatic failover. A sweep sees only states.
+pub(crate) fn describe_incomplete_replicas(estate: &Estate) -> Vec<(GroupId, String)> {
+    let is_reached = |one: &IncompleteReplica| {
+        is_primary(estate, one.replica) || estate.replicas[one.replica].modes.is_automatic()
+    };
+    let describe = |one: IncompleteReplica| {
+        let role = format_role(estate, one.role);
+        let server = display_host(&estate.replicas[one.replica].server_name);
+        let when = if is_primary(estate, one.replica) { "" } else { "after a failover, " };
+        (one.role, format!("{when}{}", describe_effect_and_gaps(&role, &server, &one.gaps).join(": ")))
+    };
+    IncompleteReplica::find(estate).into_iter().filter(is_reached).map(describe).collect()
 }

@@ -94,13 +94,17 @@ pub(crate) fn add_to_run(answer: &mut Answer, estate: &Estate, all: &[HeldLog]) 
     answer.add_first(MAX_LISTED, risks.collect());
     add_unread(answer, estate);
     if headroom.time().is_none_or(|time| time <= Headroom::HORIZON) {
-        let absent = name_absent(first);
-        answer.add(Statement::to_do(format!(
-            "before the log is full, bring {absent} back, {}, or remove {absent} from {}",
-            headroom.limit().describe_fix(quoted_name),
-            name_few(first.groups.iter().map(|group| quoted_group_name(estate, *group)).collect(), "and")
-        )));
+        answer.add(advise(estate, first, headroom));
     }
+}
+
+pub(crate) fn advise(estate: &Estate, held: &HeldLog, headroom: &Headroom) -> Statement {
+    let absent = name_absent(held);
+    Statement::to_do(format!(
+        "before the log is full, bring {absent} back, {}, or remove {absent} from {}",
+        headroom.limit().describe_fix(quoted_name),
+        name_few(held.groups.iter().map(|group| quoted_group_name(estate, *group)).collect(), "and")
+    ))
 }
 
 /// Adds the time that is left to somebody who asks about a growing log in one of `roles`.

@@ -135,10 +135,22 @@ fn add_failures(answer: &mut Answer, failures: &[Failure]) {
     answer.add_first(MAX_FAILED_EXPECTATIONS, failures.iter().map(state).collect());
 }
 
+/// Lists the reasons why a test may prove less than it seems to.
+pub(crate) fn list_test_warnings(outcome: &Outcome) -> impl Iterator<Item = String> {
+    let findings = outcome.warnings().map(|finding| describe_finding(&outcome.report, finding));
+    findings.chain(outcome.context.doubts.iter().cloned())
+}
+
+/// Lists the warnings about the cluster that a scenario gives when it runs alone.
+pub(crate) fn list_run_warnings(outcome: &Outcome, seed: Option<u64>) -> Vec<String> {
+    let Some(impact) = outcome.impact(seed) else { return Vec::new() };
+    let answer = describe_run(outcome, &impact, &WaysOut { recovery: None, proven_workarounds: Vec::new() });
+    answer.clauses(LabelV1::Warning).cloned().collect()
+}
+
 fn add_warnings(answer: &mut Answer, outcomes: &[Outcome]) {
     let all = || outcomes.iter().flat_map(|one| one.warnings().map(|finding| (&one.report, finding)));
-    let findings = all().map(|(report, finding)| describe_finding(report, finding));
-    let texts = findings.chain(outcomes.iter().flat_map(|one| one.context.doubts.clone()));
+    let texts = outcomes.iter().flat_map(list_test_warnings);
     answer.add_first(
         MAX_WARNINGS,
         texts.map(|text| vec![Statement::verbatim(LabelV1::Warning, text)]).collect(),
@@ -275,6 +287,14 @@ pub(crate) fn scenario_suite_answer(
             .add(Statement::to_do("correct the errors, and run it again").claiming_next(Priority::Objection));
     }
     add_warnings(&mut answer, outcomes);
+    let mut said = BTreeSet::new();
+    let mut of_runs = Vec::new();
+    for outcome in outcomes {
+        let new = list_run_warnings(outcome, seed).into_iter().filter(|text| said.insert(text.clone()));
+        of_runs.extend(new.map(|text| format!("in {}, {text}", outcome.path)));
+    }
+    answer.state_first(MAX_WARNINGS, LabelV1::Warning, of_runs);
+
     answer.basis = simulation_disclaimer(&count_with_noun(total, "file"));
     answer
 }

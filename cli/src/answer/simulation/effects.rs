@@ -5,7 +5,7 @@ use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
 
-use callboard_sim::verdict::{ClusterStop, OfflineCause};
+use callboard_sim::verdict::{ClusterStop, OfflineCause, RunEffects};
 
 use super::harms::{describe_reply, describe_wrong_start};
 use super::{AssessedRun, MAX_EFFECTS_PER_KIND, side_effects, uncertainty};
@@ -25,7 +25,8 @@ impl AssessedRun<'_> {
         answer.head(self.first_line());
         answer.state(LabelV1::Problem, self.temporary_stop());
         answer.state(LabelV1::Problem, self.offline_roles());
-        self.add_offline_causes(answer);
+        self.add_offline_causes(answer, effects);
+        self.add_wait(answer);
         let mut losses = data_loss::describe_data_losses(estate, &self.run.last, effects);
         let failovers = self.ways_out.relevant_failovers(estate, effects);
         losses.extend(data_loss::describe_pending_failovers(estate, &self.run.last, effects, &failovers));
@@ -155,11 +156,11 @@ impl AssessedRun<'_> {
         clauses
     }
 
-    fn add_offline_causes(&self, answer: &mut Answer) {
+    pub(super) fn add_offline_causes(&self, answer: &mut Answer, effects: &RunEffects) {
         let estate = self.estate();
         let mut causes = Vec::new();
         let mut advice = Vec::new();
-        for lost in &self.effects().roles_left_offline {
+        for lost in &effects.roles_left_offline {
             let Some(cause) = &lost.cause else { continue };
             let role = lost.impact.role;
             let subject = if is_quorum_loss(cause) {

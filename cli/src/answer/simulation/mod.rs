@@ -13,6 +13,7 @@ pub(crate) mod ssis_service;
 pub(crate) mod timeline;
 pub(crate) mod uncertainty;
 mod upgrade;
+mod waits;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -92,6 +93,7 @@ impl AssessedRun<'_> {
         let held_logs = self.held_logs();
         side_effects::add_side_effects(&mut answer, estate, effects, &held_logs);
         self.add_headroom(&mut answer, &held_logs);
+        self.add_filled_log(&mut answer);
         takeover::add_objections(&mut answer, estate, effects);
         answer
             .add_all(takeover::unchecked_starts(estate, |role| effects.new_owners(self.initial_state, role)));

@@ -22,6 +22,8 @@ impl AssessedRun<'_> {
     pub(super) fn headline(&self, causes: &[&Action], event: Option<&str>) -> Headline {
         let verdict = self.assessment.verdict;
         let order = actions::describe_order(self.estate(), causes);
+        let mut wait = self.describe_wait();
+        let is_only_harm = verdict == Verdict::No && self.effects().harms(self.estate()).is_empty();
         let mut clause = match (verdict, order, event) {
             (Verdict::Yes, Some(order), _) => format!("you can {order}"),
             (Verdict::YesUnlessAnotherFailure, Some(order), _) => {
@@ -41,7 +43,10 @@ impl AssessedRun<'_> {
                 format!("nothing else fails: the cluster survives when {event}")
             }
             (Verdict::Unknown, None, Some(event)) => format!("whether the cluster survives if {event}"),
-            (Verdict::No, None, Some(event)) => format!("{} if {event}", self.worst_harm()),
+            (Verdict::No, None, Some(event)) => format!(
+                "{} if {event}",
+                wait.take_if(|_| is_only_harm).as_deref().unwrap_or(self.worst_harm())
+            ),
             (Verdict::Yes, None, None) => "it works as currently configured".to_owned(),
             (Verdict::YesUnlessAnotherFailure, None, None) => {
                 "nothing fails: it works as configured".to_owned()
@@ -49,7 +54,9 @@ impl AssessedRun<'_> {
             (Verdict::Unknown, None, None) => "whether it works as currently configured".to_owned(),
             (Verdict::No, None, None) => "it does not work as currently configured".to_owned(),
         };
-        if verdict < Verdict::Unknown {
+        if let Some(wait) = wait {
+            clause += &format!("{} {wait}", if verdict < Verdict::Unknown { ", but" } else { ";" });
+        } else if verdict < Verdict::Unknown {
             clause.extend(self.downtime_with_long_redo().map(|time| format!(", after {time} of downtime")));
         }
         let headline = Headline::of_verdict(verdict.into());

@@ -53,6 +53,15 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
             [format!("{faults} would leave SSIS online with the wrong configuration")],
         );
     }
+    let incomplete = existing_problems::describe_incomplete_replicas(estate);
+    if !incomplete.is_empty() {
+        answer.extend_headline("; a role can be Online but not working");
+        answer.state_first(
+            MAX_LISTED_PROMISES,
+            LabelV1::Problem,
+            incomplete.into_iter().map(|(_, clause)| clause),
+        );
+    }
     if !result.complete {
         add_untested_cases(&mut answer, sweep, result);
     }
@@ -174,6 +183,7 @@ fn headline(
     } else if has(FaultEffect::OfflineUntilRepaired)
         || has(FaultEffect::WrongConfiguration)
         || !sweep.chains.broken_chains.is_empty()
+        || !existing_problems::describe_incomplete_replicas(&sweep.vocabulary.estate).is_empty()
     {
         Headline::new(ToneV1::Caution, "WEAK POINTS")
     } else {

@@ -21,19 +21,19 @@ use crate::json::accepted::{AcceptancesV1, OfferedEntryV1};
 #[derive(Clone, Copy)]
 pub(super) struct Wanted {
     pub(super) problems: bool,
+    /// Whether the exit code depends on the problems, so that even a large cluster is examined.
+    pub(super) fails_on_problem: bool,
     pub(super) entries: bool,
 }
 
 /// What the checkups add to the findings.
 #[derive(Default)]
 pub(super) struct Checkups {
-    /// The problems of the only file, as `report` lists them.
-    pub(super) problems: Option<ExaminedFile>,
     pub(super) acceptances: Vec<AcceptancesV1>,
     pub(super) offered_entries: Vec<OfferedEntryV1>,
 }
 
-fn is_scenario(report: &Report) -> bool {
+pub(super) fn is_scenario(report: &Report) -> bool {
     report.sources.iter().next().is_some_and(|source| check::is_scenario_text(&source.text))
 }
 
@@ -69,29 +69,27 @@ impl Checkups {
         acceptances: Option<Acceptances>,
         wanted: Wanted,
         io: &Io<'_>,
-    ) {
-        let Some(estate) = report.estate.as_deref() else { return };
+    ) -> Option<ExaminedFile> {
+        let estate = report.estate.as_deref()?;
         let is_affordable = Checkup::is_affordable(estate);
-        let lists_problems = wanted.problems && is_affordable;
+        let lists_problems = wanted.problems && (is_affordable || wanted.fails_on_problem);
         let offers_entries = wanted.entries && is_affordable && !is_scenario(report);
         let acceptances = acceptances.filter(|one| one.file.is_some() || offers_entries);
         if !lists_problems && acceptances.is_none() {
-            return;
+            return None;
         }
 
         let describe = || lists_problems.then(|| ClusterDescription::read(io.files.as_ref(), name))?;
         let known = Known { is_quick: true, ..Known::default() };
         let checkup = Checkup::new(estate, &report.findings, known, describe, &io.stop);
         let Some(acceptances) = acceptances else {
-            self.problems = Some(ExaminedFile::new(&checkup, &mut report.findings));
-            return;
+            return Some(ExaminedFile::new(&checkup, &mut report.findings));
         };
 
         let review = Review::new(&checkup, acceptances);
         review.mark(&mut report.findings);
-        if lists_problems {
-            self.problems = Some(ExaminedFile::new(&review.to_do(&checkup), &mut report.findings));
-        }
+        let examined =
+            lists_problems.then(|| ExaminedFile::new(&review.to_do(&checkup), &mut report.findings));
         if offers_entries {
             self.offered_entries.extend(entries::offer(&checkup, &review));
         }
@@ -99,7 +97,7 @@ impl Checkups {
         let Some((file, mut words)) =
             review.acceptances.file.as_ref().zip(accepted::describe(&checkup, &review))
         else {
-            return;
+            return examined;
         };
         // A scenario changes its estate, so it cannot tell whether an entry is still needed.
         let is_scenario = is_scenario(report);
@@ -114,6 +112,7 @@ impl Checkups {
             Some(_) => {}
             None => self.acceptances.push(words),
         }
+        examined
     }
 }
 
@@ -129,5 +128,13 @@ fn report_rejected_entries(file: &AcceptedFile, words: &AcceptancesV1, report: &
             Finding::new(LAPSED_ACKNOWLEDGEMENT, file.name.clone(), Some(place), entry.text.clone());
         finding.severity(if entry.is_unused { Severity::Info } else { Severity::Warning });
         report.findings.push(finding);
+    }
+}
+
+/// Drops the problems whose findings the user has all deselected. No filter can name a problem without a rule.
+pub(super) fn drop_deselected(file: &mut ExaminedFile, report: &Report) {
+    let is_selected = |code: &String| report.findings.iter().any(|finding| finding.code == code);
+    for list in file.problems.lists_mut() {
+        list.retain(|problem| !problem.has_own_finding || problem.findings.iter().any(is_selected));
     }
 }

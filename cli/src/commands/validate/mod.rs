@@ -11,6 +11,7 @@ use std::path::PathBuf;
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::{check, import};
+use clap::builder::PossibleValue;
 use jiff::civil::Date;
 
 use super::options::selection::Selection;
@@ -22,6 +23,7 @@ use crate::exit::Exit;
 use crate::formats::{self, FindingsFormat, ValidationResults};
 use crate::inputs::{self, FolderScanReader};
 use crate::io::Io;
+use crate::json::checkup::StatusV1;
 use crate::progress::ProgressLine;
 use crate::render::parts::Detail;
 use crate::{answer, render};
@@ -42,9 +44,9 @@ pub struct Args {
     /// Show why a finding matters: simulate a small scenario that goes wrong
     #[arg(long, value_name = "CODE", conflicts_with_all = ["paths", "Selection"])]
     show_harm: Option<String>,
-    /// Exit with 1 on findings of this severity or above
-    #[arg(long, value_enum, default_value_t)]
-    fail_on: FailOn,
+    /// Exit with 1 on findings of this severity or above, or on a problem; separate several with commas
+    #[arg(long, value_enum, value_delimiter = ',', default_value = "error")]
+    fail_on: Vec<FailCondition>,
     /// Today's date; acknowledgements and accepted causes that ended before it do not count
     #[arg(long, value_name = "YYYY-MM-DD")]
     today: Option<Date>,
@@ -63,6 +65,44 @@ pub struct Args {
     view: VerbosityOptions,
 }
 
+/// A kind of result that `--fail-on` turns into exit code 1.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum FailCondition {
+    Finding(FailOn),
+    Problem,
+}
+
+impl clap::ValueEnum for FailCondition {
+    fn value_variants<'a>() -> &'a [Self] {
+        &[
+            Self::Finding(FailOn::Error),
+            Self::Finding(FailOn::Warning),
+            Self::Finding(FailOn::Info),
+            Self::Problem,
+        ]
+    }
+
+    fn to_possible_value(&self) -> Option<PossibleValue> {
+        match self {
+            Self::Finding(severity) => severity.to_possible_value(),
+            Self::Problem => Some(
+                PossibleValue::new("problem")
+                    .alias("problems")
+                    .help("Fail on errors, and if the answer is BROKEN NOW or FIX NEEDED"),
+            ),
+        }
+    }
+}
+
+impl FailCondition {
+    fn lowest_severity(self) -> Severity {
+        match self {
+            Self::Finding(severity) => severity.into(),
+            Self::Problem => Severity::Error,
+        }
+    }
+}
+
 /// Runs `callboard validate`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(code) = &args.show_harm {
@@ -77,22 +117,32 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
     let has_answer = !args.suggest
         && matches!(args.format, FindingsFormat::Text | FindingsFormat::Json | FindingsFormat::Brief);
+    let fails_on_problem = args.fail_on.contains(&FailCondition::Problem);
     let wanted = Wanted {
-        // Whoever selects rules does not want to hear of the others.
-        problems: has_answer && names.len() == 1 && args.selection.has_every_rule(),
+        problems: !args.suggest || fails_on_problem,
+        fails_on_problem,
         entries: has_answer
             && args.selection.has_every_rule()
             && args.view.is_section_requested(render::entries::SECTION),
     };
     let acceptances = checkups::read_acceptances(&targets, (&names, &reports), args.today, io)?;
     let mut checkups = Checkups::default();
+    let mut examined = Vec::new();
     for ((name, report), acceptances) in names.iter().zip(&mut reports).zip(acceptances) {
-        checkups.add(name, report, acceptances, wanted, io);
+        // The scenarios of a folder would each repeat the problems of their estate.
+        let is_repetition =
+            names.len() > 1 && targets.files_found_in_folders.contains(name) && checkups::is_scenario(report);
+        let wanted = Wanted { problems: wanted.problems && !is_repetition, ..wanted };
+        let mut file = checkups.add(name, report, acceptances, wanted, io);
         args.selection.apply(name, report);
+        file.iter_mut().for_each(|file| checkups::drop_deselected(file, report));
+        examined.push(file);
     }
 
-    let fail_on = Severity::from(args.fail_on);
-    let failed = reports.iter().flat_map(|report| &report.findings).any(|finding| finding.fails_at(fail_on));
+    let fail_on = args.fail_on.iter().map(|one| one.lowest_severity()).fold(Severity::Error, Severity::min);
+    let failed = reports.iter().flat_map(|report| &report.findings).any(|finding| finding.fails_at(fail_on))
+        || fails_on_problem
+            && examined.iter().flatten().any(|file| file.problems.status() < StatusV1::Unknown);
     let exit = match (all_read, failed) {
         (false, _) => Exit::CouldNot,
         (true, true) => Exit::Failed,
@@ -106,9 +156,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if !matches!(args.format, FindingsFormat::Junit | FindingsFormat::Sarif) {
         remove_duplicate_findings(&mut reports);
     }
-    let checked = ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on };
     let accepted = Vec::from_iter(checkups.acceptances.iter().filter(|_| !args.selection.hide_acknowledged));
-    let answer = answer::findings::validation_answer(&names, &reports, checkups.problems.as_ref(), &accepted);
+    let answer = answer::findings::validation_answer(&names, &reports, &examined, &accepted);
+    if !has_answer {
+        for ((name, report), file) in names.iter().zip(&mut reports).zip(&examined) {
+            report.findings.extend(
+                file.iter()
+                    .flat_map(|file| formats::problems::to_findings(name, &file.problems, fails_on_problem)),
+            );
+        }
+    }
+
+    let checked = ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on };
     formats::write_with_answer(args.format, checked, &answer, Detail::of(args.view.verbose), io)?;
     if args.format == FindingsFormat::Text {
         let colour = io.colour;

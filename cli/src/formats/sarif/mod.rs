@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 use callboard_validator::rule::Rule;
-use callboard_validator::rules::RULES;
 use callboard_validator::source::Place;
 
 use self::log::*;
@@ -68,7 +67,7 @@ fn reported_or_skipped_rules(checked: ValidationResults<'_>) -> Vec<&'static Rul
         findings.chain(report.not_checked.iter().map(|skipped| skipped.code)).collect::<Vec<_>>()
     };
     let codes: BTreeSet<&str> = checked.reports.iter().flat_map(rule_codes).collect();
-    RULES.iter().copied().filter(|rule| codes.contains(rule.code)).collect()
+    super::problems::all_rules().filter(|rule| codes.contains(rule.code)).collect()
 }
 
 fn rule_index(code: &str, rules: &[&Rule]) -> usize {

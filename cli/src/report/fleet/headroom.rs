@@ -1,6 +1,9 @@
 //! The shortest time until a log is full, in the row of a cluster.
 
+use callboard_sim::impact::headroom::Headroom;
 use callboard_sim::impact::headroom::{HeldLog, describe_size};
+use callboard_sim::model::assumptions::Assumption;
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 
 use super::row::Row;
@@ -9,25 +12,36 @@ use crate::json::fleet::LogFullV1;
 use crate::text::headroom::name_absent;
 
 impl Row {
-    pub(in crate::report) fn with_headroom(mut self, outlook: &Outlook) -> Row {
-        self.json.log_full = summarize(outlook);
+    pub(in crate::report) fn with_headroom(mut self, estate: &Estate, outlook: &Outlook) -> Row {
+        self.json.log_full = summarize(estate, outlook);
         self
     }
 }
 
-fn summarize(outlook: &Outlook) -> Option<LogFullV1> {
+fn summarize(estate: &Estate, outlook: &Outlook) -> Option<LogFullV1> {
     let held = outlook.most_urgent()?;
     let mut headroom = held.headroom.clone()?;
     let may_be_shorter = |other: &HeldLog| {
         other.headroom.as_ref().is_none_or(|one| one.is_upper_bound || one.time().is_none())
     };
     headroom.is_upper_bound = outlook.now.iter().chain(&outlook.after_loss).any(may_be_shorter);
+    let is_unread = |other: &HeldLog| other.headroom.as_ref().is_none_or(|one| !one.left_out.is_empty());
+    if headroom.time().is_none_or(|time| time > Headroom::HORIZON)
+        && outlook.now.iter().chain(&outlook.after_loss).any(is_unread)
+    {
+        return None;
+    }
+
     let figure = match headroom.time() {
         Some(time) => format!("log full after {} (estimate)", headroom.describe_time(time)),
         None => format!("room for {} of log", describe_size(headroom.room)),
     };
     let minutes = |time: Millis| time.0 / 60_000;
     Some(LogFullV1 {
+        is_short: headroom
+            .shorter_than(estate.assumptions.time(Assumption::TolerableAbsence))
+            .next()
+            .is_some(),
         minutes: headroom.time().map(minutes),
         minutes_at_peak: headroom.at_peak.map(minutes),
         is_upper_bound: headroom.is_upper_bound,

@@ -171,8 +171,10 @@ fn patterns(estate: &Estate, cause: &Cause<'_>, role: &str) -> Vec<String> {
             vec![format!("replica {server} of {role} has not joined{ANY}{item}")]
         }
         Flaw(_) | Rule(_) | Objection(_) | WitnessOnNode | Unsupported | NodeDown | NodePaused
-        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | BrokenLink | Outage
-        | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => Vec::new(),
+        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull | BrokenLink
+        | Outage | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
+            Vec::new()
+        }
     }
 }
 

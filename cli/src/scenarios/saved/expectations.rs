@@ -84,7 +84,9 @@ impl SavedExpectations {
             Downtime::Lasting(_) | Downtime::FromStart => None,
         };
         let is_hit = simulated != Some(Millis::ZERO);
-        let at_most = simulated.map_or(DEFAULT_LIMIT, with_margin);
+        // A limit above a wait that is too long would make the test accept it.
+        let waits_too_long = assessed.assessment.long_waits().any(|one| one.role == of.role(estate));
+        let at_most = simulated.filter(|_| !waits_too_long).map_or(DEFAULT_LIMIT, with_margin);
         if is_hit && can_expect(assessed, ImpactCheck::Downtime { of, at_most: Some(at_most) }) {
             self.downtime.push(DowntimeLimit { object, simulated, at_most });
         } else if can_expect(assessed, ImpactCheck::Downtime { of, at_most: None }) {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::model::replica_health::ReplicaHealth;
 use crate::model::space::{DatabaseLog, DiskSpace, GroupLogs, LogRate};
 use crate::model::time::Millis;
 
@@ -99,8 +100,14 @@ impl Headroom {
         }
         let peak = |rate: &LogRate| Some((24 * rate.busiest_hour?).max(rate.per_day));
         let peaks: Option<Vec<_>> = rated.iter().map(|(room, rate)| Some((*room, peak(rate)?))).collect();
+        let mut on_average =
+            deadlines(rated.iter().map(|(room, rate)| (*room, rate.per_day)).collect(), &volumes);
+        // A log that was not read may fill within hours, so a long time for the others says nothing.
+        on_average.retain(|one| left_out.is_empty() || one.time <= Self::HORIZON);
+        let peaks = peaks.filter(|_| !on_average.is_empty());
+
         Some(Headroom {
-            deadlines: deadlines(rated.iter().map(|(room, rate)| (*room, rate.per_day)).collect(), &volumes),
+            deadlines: on_average,
             at_peak: peaks.and_then(|peaks| Some(deadlines(peaks, &volumes).first()?.time)),
             room: tightest.total,
             room_limit: tightest.limit(&volumes),
@@ -127,6 +134,34 @@ impl Headroom {
     }
 }
 
+/// A log that was measured as full and cannot grow, so that writes fail with error 9002.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FullLog {
+    pub database: String,
+    pub limit: Limit,
+}
+
+impl FullLog {
+    /// Lists the full logs of one group on the volumes of its primary.
+    pub fn find(logs: &GroupLogs, disks: &[DiskSpace]) -> Vec<FullLog> {
+        let (volumes, positions) = distinct_volumes(&[GrowingLogs { logs, disks, only: None }]);
+        let rooms = logs.read.iter().filter_map(|log| Room::of(log, &positions[0], &volumes));
+        // Sizes are rounded, and SQL Server keeps some room for rollbacks, so a log is full from 99.9% (assumed).
+        let full = rooms.filter(|room| room.total <= (room.log.size() + 900) / 1000);
+        full.map(|room| FullLog { database: room.log.database.clone(), limit: room.limit(&volumes) })
+            .collect()
+    }
+
+    /// Returns the values of `log_reuse_wait_desc` that can be this log's. `health` is that of the primary.
+    pub fn waits<'a>(&self, health: &'a ReplicaHealth) -> Vec<&'a String> {
+        let (backup, others): (Vec<_>, Vec<_>) =
+            health.log_reuse_waits.iter().partition(|wait| wait.eq_ignore_ascii_case("LOG_BACKUP"));
+        let may_be_held = health.held_logs.is_empty()
+            || health.held_logs.iter().any(|name| name.eq_ignore_ascii_case(&self.database));
+        if may_be_held && !others.is_empty() { others } else { backup }
+    }
+}
+
 /// Lists each volume once, with its lowest reading, and for each group the position of the volume of each file set.
 fn distinct_volumes<'a>(groups: &[GrowingLogs<'a>]) -> (Vec<&'a DiskSpace>, Vec<BTreeMap<u32, usize>>) {
     let mut volumes: Vec<&DiskSpace> = Vec::new();
@@ -142,7 +177,11 @@ fn distinct_volumes<'a>(groups: &[GrowingLogs<'a>]) -> (Vec<&'a DiskSpace>, Vec<
             } else if disk.free < volumes[at].free {
                 volumes[at] = disk;
             }
-            own.insert(disk.file_set, at);
+            // If two volumes claim one file set, the fuller one counts.
+            let known = own.entry(disk.file_set).or_insert(at);
+            if volumes[at].free < volumes[*known].free {
+                *known = at;
+            }
         }
     }
     (volumes, positions)

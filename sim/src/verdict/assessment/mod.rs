@@ -1,6 +1,7 @@
 //! Computes the verdict of a what-if, by comparing its run with all other possible outcomes.
 
 mod unknown_settings;
+pub(super) mod waits;
 
 use std::borrow::BorrowMut;
 use std::collections::{BTreeMap, BTreeSet};
@@ -87,6 +88,9 @@ pub struct Assessment {
     /// The assumptions about undocumented behavior that affected the reported run. Those that affected only
     /// the runs it was compared with are included too, unless they are durations.
     pub assumptions: BTreeSet<Assumption>,
+    /// The worst wait for the end of a fault. Only `judge_waits` looks for one.
+    #[doc(hidden)]
+    pub wait: Option<Box<waits::Wait>>,
 }
 
 /// A random choice of the cluster that decides whether a run ends well.
@@ -599,6 +603,7 @@ impl<'a> OutcomeComparison<'a> {
         Assessment {
             verdict,
             effects,
+            wait: None,
             deciding_random_choice: self.deciding_random_choice,
             unknown_settings: unread,
             is_harm_uncertain: harm_is_uncertain,

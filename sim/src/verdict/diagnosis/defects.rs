@@ -4,6 +4,7 @@ use crate::call_chain::count_broken_chains;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::ssis::EffectiveConfig;
 use crate::impact;
+use crate::impact::headroom::FullLog;
 use crate::model::availability_group::SynchronizationState;
 use crate::model::distributed::Link;
 use crate::model::estate::Estate;
@@ -46,6 +47,9 @@ pub enum Defect {
     LongRedo(ReplicaId),
     /// A link of this availability group to another cluster is disconnected, unhealthy or far behind.
     BrokenLink(ResourceId, Link),
+    /// A log on this primary is full and cannot grow.
+    #[doc(hidden)]
+    LogFull(ReplicaId, FullLog),
 }
 
 impl Defect {
@@ -69,6 +73,10 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
         all.push(Defect::NoQuorum);
     } else {
         all.extend(estate.groups.ids().filter_map(|role| offline_resources(estate, &world, role)));
+    }
+    for group in &estate.availability_groups {
+        let full = FullLog::find(&group.logs, &estate.replicas[group.initial_primary].health.disk_space);
+        all.extend(full.into_iter().map(|log| Defect::LogFull(group.initial_primary, log)));
     }
     let wrong = impact::wrong_configurations(estate, &world).into_iter();
     all.extend(wrong.map(|(service, effective)| Defect::WrongConfiguration(service, effective)));
@@ -188,6 +196,7 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             | Defect::ReplicaFarBehind(_)
             | Defect::LongRedo(_)
             | Defect::BrokenLink(..)
+            | Defect::LogFull(..)
             | Defect::Offline(..)
             | Defect::WrongConfiguration(..)
             | Defect::BrokenChains(_) => {}

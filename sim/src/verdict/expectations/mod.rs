@@ -68,13 +68,15 @@ impl AssessedWhatIf {
     ) -> Result<AssessedWhatIf, MissedStartError> {
         let shown = chain::simulate(&what_if, &mut choices())?;
         let mut alternatives = Alternatives::default();
-        let assessment = Assessment::with_alternatives(
+        let mut assessment = Assessment::with_alternatives(
             &mut Trial::of(&mut what_if),
             &shown,
             &mut choices(),
             AssessmentOptions { roles_with_doubtful_failover: suspects, skips_further_failures: true },
             Some(&mut alternatives),
         );
+        assessment.judge_waits(&what_if, &shown);
+
         let Alternatives { random_outcomes, harmed_by_unread_facts } = alternatives;
         let outcomes = [(shown, assessment.effects.clone())].into_iter().chain(random_outcomes);
         let endings =
@@ -194,6 +196,19 @@ impl AssessedWhatIf {
             Verdict::Unknown => unknown(),
             Verdict::Yes | Verdict::YesUnlessAnotherFailure => {
                 ("yes".to_owned(), (!expects_yes).then_some(Shortfall::Described))
+            }
+            Verdict::No if self.assessment.long_waits().next().is_some() => {
+                let waits = self.assessment.long_waits().map(|one| {
+                    format!(
+                        "{} waits {}",
+                        self.what_if.scenario.estate.groups[one.role].name,
+                        one.time.human_readable()
+                    )
+                });
+                (
+                    format!("no: {} for the end of a fault", Vec::from_iter(waits).join(" and ")),
+                    expects_yes.then_some(Shortfall::Described),
+                )
             }
             Verdict::No => {
                 let shown = &self.endings[0];

@@ -1,5 +1,6 @@
 //! Output formats, schemas and wording.
 
+mod dangers;
 mod formats;
 mod generated;
 mod layout;

@@ -18,4 +18,5 @@ mod recovery_laws;
 mod takeover;
 mod takeover_laws;
 mod verdict_laws;
+mod waits;
 mod what_if;

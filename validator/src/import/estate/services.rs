@@ -166,7 +166,7 @@ impl EstateBuilder<'_> {
                 missing = missing.and_then(|folders| instance.local_folders(&folders));
             }
             section.set_value("missing-folders", missing.map_or(FactValue::LeftOut, FactValue::List));
-            if is_stopped_agent(service) || is_stopped_replica(self.inventory, service) {
+            if is_stopped_agent(self.inventory, service) || is_stopped_replica(self.inventory, service) {
                 section.set_value("stopped", FactValue::Flag(true));
             }
             section.stated_if_empty = &["missing-folders"];

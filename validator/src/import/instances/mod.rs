@@ -180,6 +180,7 @@ pub(super) fn add_instances(
         health::add(group, &with_space, inventory, notes);
         settings::add_redo_times(group, inventory);
         settings::add_redo_lags(group, inventory);
+        settings::separate_redo_from_loss(group, inventory);
         permissions::add_rights_of_logins(group, own, inventory);
         needs::add_data_folders(group, inventory);
         settings::add_direct_clients(group, inventory);

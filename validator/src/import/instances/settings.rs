@@ -102,6 +102,38 @@ pub(super) fn add_redo_lags(group: &Group<'_>, inventory: &mut Inventory) {
     }
 }
 
+/// Counts the lag of a secondary as redo, not as data loss, if its log has arrived. The lag is measured by the last
+/// commit that was redone, and a failover also redoes the rest.
+pub(super) fn separate_redo_from_loss(group: &Group<'_>, inventory: &mut Inventory) {
+    /// The log that is always on its way to a busy secondary, in KB (assumed).
+    const USUAL_SEND_QUEUE: u64 = 1024;
+    const MIN_LAG_SECONDS: u64 = 60;
+    if !group.replicas.iter().any(|one| one.is_primary && one.exact(Part::Health).is_some()) {
+        return;
+    }
+
+    for replica in &group.replicas {
+        let Some(stated) = inventory.get(ObjectKind::Replica, &[&group.name, &replica.name]) else {
+            continue;
+        };
+        let number = |key| stated.number_fact(key).map_or(0, i64::unsigned_abs);
+        let has_arrived = stated.text_fact("synchronization-state") == Some("SYNCHRONIZING")
+            && number("send-queue") <= USUAL_SEND_QUEUE
+            && number("redo-time") > 0;
+        if has_arrived && number("estimated-data-loss") >= MIN_LAG_SECONDS {
+            let lag = stated.facts["estimated-data-loss"].clone();
+            set(
+                group,
+                replica,
+                "estimated-data-loss",
+                Fact { value: FactValue::Number(0), ..lag.clone() },
+                inventory,
+            );
+            set(group, replica, "redo-lag", lag, inventory);
+        }
+    }
+}
+
 /// Adds the direct clients of the primary. On a secondary they look like routed readers.
 pub(super) fn add_direct_clients(group: &Group<'_>, inventory: &mut Inventory) {
     let Some(primary) = group.replicas.iter().find(|replica| replica.is_primary) else { return };

@@ -74,7 +74,7 @@ impl<'a> FlawSearch<'a> {
         Some(self.find_service(node, &agent_service_name(instance_of_engine_service(engine)?))?.1)
     }
 
-    /// Where Agent starts on no replica, something else runs the jobs.
+    /// Where Agent starts on no replica, something else runs the jobs, unless one of them is for log backups.
     fn check_replica_agent(&mut self, at: Placement, replica: &ReplicaFacts) {
         let Some(agent) = self.agent_of(replica) else { return };
         let Some(name) = agent.name.located() else { return };
@@ -83,7 +83,11 @@ impl<'a> FlawSearch<'a> {
         }
         let mut agents = self.survey.replicas_of(at.resource).map(|other| self.agent_of(other));
         if has_start_type(agent, "Disabled") {
-            if agents.any(|other| other.is_none_or(|other| !has_start_type(other, "Disabled"))) {
+            let has_backup_job =
+                self.table_of(replica).log_backup_jobs.value().is_some_and(|jobs| !jobs.is_empty());
+            if has_backup_job
+                || agents.any(|other| other.is_none_or(|other| !has_start_type(other, "Disabled")))
+            {
                 self.add(at, FlawKind::AgentDisabled, name.value, name.place);
             }
         } else if let Some(stopped) = agent.stopped.located().filter(|flag| flag.value.0) {

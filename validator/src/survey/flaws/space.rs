@@ -61,6 +61,13 @@ impl FlawSearch<'_> {
         let mut growing = BTreeMap::from_iter(
             disks_of(self.table_of(primary)).into_iter().map(|disk| (disk.file_set, disk)),
         );
+        // Volumes that claim the same file set cannot be paired.
+        for disks in survey.replicas_of(resource).map(|replica| disks_of(self.table_of(replica))) {
+            let mut seen = BTreeSet::new();
+            for disk in disks.iter().filter(|disk| !seen.insert(disk.file_set)) {
+                growing.remove(&disk.file_set);
+            }
+        }
         let stated = &survey.document.resource[resource].value.log_file;
         let files = || self.flaws.space.logs[&resource].read.iter().flat_map(|log| &log.files);
         growing.retain(|set, _| {
@@ -70,7 +77,7 @@ impl FlawSearch<'_> {
         for replica in survey.replicas_of(resource) {
             let mut seen = BTreeSet::new();
             for table in &self.table_of(replica).disk_space {
-                if let Some(own) = to_disk(&table.value)
+                if let Ok(own) = to_disk(&table.value)
                     && let Some(other) = growing.get(&own.file_set)
                     && own.is_much_less_than(other)
                     && seen.insert(folded(&own.mount_point))

@@ -148,7 +148,7 @@ impl Evidence {
         use CauseKind::*;
         match id.kind {
             Flaw(_) | Gap(_) | NoPermissions | NoService | BrokenLink | NodeDown | NodePaused
-            | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo => false,
+            | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull => false,
             ManualFailover | Asynchronous => !self.right_modes.contains(id),
             Objection(condition) => {
                 matches!(condition, TakeoverCondition::Works | TakeoverCondition::ClientsConnect)
@@ -177,6 +177,7 @@ impl Evidence {
                 self.has_states
             }
             Lag => self.has_states && self.has_made(&Check::Lag.at_both(id)),
+            LogFull => self.has_states && self.has_checked_instance(&id.object, ReplicaCheck::Space),
             Redo => self.has_states && self.has_checked_instance(&id.server, ReplicaCheck::Redo),
             ManualFailover | Asynchronous => {
                 self.has_failovers || self.has_settings && self.right_modes.contains(id)

@@ -95,6 +95,7 @@ fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
         Defect::NoQuorum
         | Defect::ForcedQuorum
         | Defect::BrokenLink(..)
+        | Defect::LogFull(..)
         | Defect::WrongConfiguration(..)
         | Defect::BrokenChains(_)
         | Defect::WitnessOffline(_)

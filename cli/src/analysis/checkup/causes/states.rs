@@ -39,6 +39,10 @@ pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &D
             (of_replica(estate, CauseKind::Lag, replica), Vec::new())
         }
         Defect::BrokenLink(group, ref link) => (of_link(estate, group, link), Vec::new()),
+        Defect::LogFull(primary, ref log) => {
+            let group = &estate.resources[estate.replicas[primary].availability_group].name;
+            (CauseId::new(CauseKind::LogFull).of(group).about(&log.database), Vec::new())
+        }
         Defect::LongRedo(replica) => (of_replica(estate, CauseKind::Redo, replica), Vec::new()),
     };
     vec![Trace { id, part: Part::Whole, origins }]
