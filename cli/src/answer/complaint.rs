@@ -8,17 +8,29 @@ use crate::analysis::checkup::inquiry::Standing;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1, NamedSymptomV1};
-use crate::reference::complaints::{Collection, Complaint};
+use crate::reference::complaints::{Collection, Complaint, OrderedCause, UsualCause, find_close_rival};
 use crate::saved_answer::NOTHING_READ;
 use crate::text::phrases::quote_argument;
 
-const GROWING_LOG: &str = "log-grows";
-
-pub(crate) fn describe(complaint: &'static Complaint, facts: Option<&Facts<'_>>) -> (AnswerV1, InquiryV1) {
-    let (answer, causes) = match facts {
-        Some(facts) => judged_causes(complaint, facts),
-        None => usual_causes(complaint),
+pub(crate) fn describe(
+    complaint: &'static Complaint,
+    text: &str,
+    facts: Option<&Facts<'_>>,
+    is_verbose: bool,
+) -> (AnswerV1, InquiryV1) {
+    let ranked = complaint.rank_causes(text);
+    let (mut answer, causes) = match facts {
+        Some(facts) => judged_causes(complaint, &ranked, facts, is_verbose),
+        None => usual_causes(complaint, &ranked, is_verbose),
     };
+
+    if let Some(rival) = find_close_rival(text, complaint) {
+        let command = CommandV1::callboard(ask(&rival.name, facts.map(|facts| facts.path)));
+        answer.add(
+            Statement::new(LabelV1::Note, format!("your words can also mean that {}", rival.title))
+                .with_commands([command]),
+        );
+    }
     (
         answer.finish(),
         InquiryV1 { symptom: Some(NamedSymptomV1::of(complaint)), causes, ..InquiryV1::default() },
@@ -30,7 +42,7 @@ pub(crate) fn describe(complaint: &'static Complaint, facts: Option<&Facts<'_>>)
 pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_>>) -> Answer {
     let mut answer = Answer::default();
     if let Some(facts) = facts {
-        if complaint.name == GROWING_LOG {
+        if complaint.is_about_log_space() {
             facts.add_headroom(&mut answer);
         }
         let judged = complaint.causes().map(|cause| (cause, facts.inquiry.judge(cause)));
@@ -52,13 +64,17 @@ pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_
 }
 
 /// Asks which symptom is meant. The user's cluster only completes the commands: facts must not confirm a guess.
-pub(crate) fn offer(offered: &[&'static Complaint], cluster: Option<&str>) -> (AnswerV1, InquiryV1) {
+pub(crate) fn offer(
+    offered: &[&'static Complaint],
+    text: &str,
+    cluster: Option<&str>,
+) -> (AnswerV1, InquiryV1) {
     let mut answer = from_reference(
         Headline::new(ToneV1::Neutral, "CHOOSE").saying("your words can mean several symptoms"),
     );
     let steps = offered
         .iter()
-        .map(|one| StepV1::new(one.title.clone(), [CommandV1::callboard(ask(&one.name, cluster))]));
+        .map(|one| StepV1::new(title_with_clue(one, text), [CommandV1::callboard(ask(&one.name, cluster))]));
     answer.add(Statement::new(LabelV1::Steps, "run the command of the one that you see").with_steps(steps));
     answer.suggest(
         Priority::Proceed,
@@ -97,22 +113,65 @@ fn from_reference(headline: Headline) -> Answer {
     answer
 }
 
-fn usual_causes(complaint: &Complaint) -> (Answer, Vec<JudgedCauseV1>) {
+/// Words an offered symptom, with the cause to which the user's words would point.
+fn title_with_clue(complaint: &Complaint, text: &str) -> String {
+    match complaint.rank_causes(text).first().filter(|first| first.has_clue) {
+        Some(first) => format!("{}, perhaps because {}", complaint.title, first.cause.text),
+        None => complaint.title.clone(),
+    }
+}
+
+fn usual_causes(
+    complaint: &Complaint,
+    ranked: &[OrderedCause],
+    is_verbose: bool,
+) -> (Answer, Vec<JudgedCauseV1>) {
     let mut answer = from_reference(
         Headline::new(ToneV1::Caution, "LIKELY").quoting(format!("symptom · {}", complaint.title)),
     );
-    let steps = complaint.causes().map(|one| StepV1::new(one.text.clone(), []));
-    answer.add(Statement::new(LabelV1::Cause, "usually one of these").with_steps(steps));
+    let lead = if ranked[0].has_clue {
+        "one of these, the closest to your words first"
+    } else {
+        "usually one of these"
+    };
+    let steps = ranked.iter().map(|one| StepV1::new(one.cause.text.clone(), []));
+    answer.add(Statement::new(LabelV1::Cause, lead).with_steps(steps));
+
+    for (number, one) in (1..).zip(ranked).take(if is_verbose { usize::MAX } else { 1 }) {
+        answer.add_all(advise(&format!("for cause {number}"), one.cause, is_verbose));
+    }
+    if !is_verbose {
+        answer.basis += " Advice for each cause: -v";
+    }
     answer.add(collect(complaint.collect));
+
     (
         answer,
-        complaint.causes().map(|one| JudgedCauseV1::new(one, &Standing::NotChecked, Vec::new())).collect(),
+        ranked.iter().map(|one| JudgedCauseV1::new(one.cause, &Standing::NotChecked, Vec::new())).collect(),
     )
 }
 
-fn judged_causes(complaint: &Complaint, facts: &Facts<'_>) -> (Answer, Vec<JudgedCauseV1>) {
+/// Returns the advice on a cause that no fact has confirmed. `condition` says which cause it is for.
+fn advise(condition: &str, cause: &UsualCause, is_verbose: bool) -> Option<Statement> {
+    let commands =
+        cause.fix_of.iter().map(|name| CommandV1::callboard(format!("explain {}", quote_argument(name))));
+    let pointer = if cause.fix_of.is_some() { " For the details" } else { "" };
+    let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
+    let fix = Statement::verbatim(LabelV1::Fix, format!("{condition}: {}{pointer}", cause.advice()?));
+    Some(
+        fix.with_commands(commands)
+            .with_remarks(is_verbose.then(|| format!("typical sign: {}{place}", cause.typical))),
+    )
+}
+
+fn judged_causes(
+    complaint: &Complaint,
+    ranked: &[OrderedCause],
+    facts: &Facts<'_>,
+    is_verbose: bool,
+) -> (Answer, Vec<JudgedCauseV1>) {
     let title = &complaint.title;
-    let judged = Vec::from_iter(complaint.causes().map(|cause| (cause, facts.inquiry.judge(cause))));
+    let judged = Vec::from_iter(ranked.iter().map(|one| (one.cause, facts.inquiry.judge(one.cause))));
     let mut answer = Answer::default();
     if judged.iter().any(|(_, standing)| standing.holds()) {
         answer.head(found(complaint));
@@ -136,10 +195,15 @@ fn judged_causes(complaint: &Complaint, facts: &Facts<'_>) -> (Answer, Vec<Judge
             Statement::next(Priority::Fetch, "collect the facts again while it happens")
         });
     }
-    if complaint.name == GROWING_LOG {
+    if complaint.is_about_log_space() {
         facts.add_headroom(&mut answer);
     }
     let causes = facts.add_causes(&mut answer, &judged);
+
+    let count = if is_verbose { usize::MAX } else { usize::from(!answer.has_label(LabelV1::Fix)) };
+    let open = judged.iter().filter(|(_, standing)| matches!(standing, Standing::NotChecked)).take(count);
+    answer.add_all(open.filter_map(|(cause, _)| advise(&format!("if {}", cause.text), cause, is_verbose)));
+
     (answer, causes)
 }
 

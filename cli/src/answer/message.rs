@@ -10,7 +10,7 @@ use super::{Answer, Headline, Priority, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1};
-use crate::reference::complaints::causes_of_message;
+use crate::reference::complaints::{Complaint, causes_of_message};
 use crate::reference::messages::Entry;
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 use crate::reference::messages::heading::list_name;
@@ -24,8 +24,6 @@ const MAX_OTHER_MATCHES: usize = 8;
 const MAX_TOPIC_ROWS: usize = 15;
 const MAX_TOPIC_CHARS: usize = 60;
 const MAX_LOGON_CAUSES: usize = 4;
-/// The beginning of the ids of the messages about a full log.
-const FULL_LOG: &str = "SQL error 9002";
 
 /// Answers a query. `lesson` is the name of the lesson about it, if there is one.
 pub(crate) fn describe(
@@ -44,14 +42,15 @@ pub(crate) fn describe(
     let grade = best.map(|best| format!(" ({})", best.grade.name())).unwrap_or_default();
     answer.basis = format!("Source: the built-in error reference{grade}; {NOTHING_READ}.");
     let best = best.copied().filter(|best| found.advice_applies(best));
-    let causes = facts.map(|facts| apply_facts(&mut answer, query, best, facts)).unwrap_or_default();
+    let causes = facts.map(|facts| apply_facts(&mut answer, query, found, best, facts)).unwrap_or_default();
     (answer.finish(), InquiryV1 { causes, ..InquiryV1::default() })
 }
 
-/// A cause that holds replaces the general advice.
+/// A cause that holds replaces the general causes. The general advice stays, because it can have a way out.
 fn apply_facts(
     answer: &mut Answer,
     query: &str,
+    found: &MessageSearchResult,
     best: Option<&Entry>,
     facts: &Facts<'_>,
 ) -> Vec<JudgedCauseV1> {
@@ -65,10 +64,14 @@ fn apply_facts(
         let table = std::mem::take(&mut answer.table);
         *answer = Answer::new(Headline::new(ToneV1::Bad, "FOUND").quoting(format_title(best, query)));
         answer.table = table;
+        answer.add_all(
+            best.fix.lines().map(|line| Statement::verbatim(LabelV1::Or, format!("in general: {line}"))),
+        );
+        answer.add_all(known_message::last_resort(found, LabelV1::Or));
     } else {
         answer.state(LabelV1::Note, [format!("{} shows no cause of this message", facts.path)]);
     }
-    if best.id.starts_with(FULL_LOG) {
+    if Complaint::of_message(best.id).is_some_and(Complaint::is_about_log_space) {
         facts.add_headroom(answer);
     }
     facts.add_causes(answer, &judged)
@@ -89,6 +92,9 @@ fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entr
     });
     answer.add_all(known_message::cause_and_fix(found));
     add_logon_causes(&mut answer, query, found);
+    if let Some(symptom) = Complaint::of_message(best.id) {
+        answer.state(LabelV1::Note, [format!("`callboard explain {}` lists the usual causes", symptom.name)]);
+    }
     answer.add(
         known_message::next_step(found)
             .unwrap_or_else(|| collect_log(Origin::of(&format!("{} {query}", best.id)))),

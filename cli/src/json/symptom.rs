@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::checkup::inquiry::Standing;
-use crate::reference::complaints::{Cause, Complaint};
+use crate::reference::complaints::{Complaint, UsualCause};
 
 /// What a text says about symptoms, and what the files say about its causes.
 #[derive(Debug, Default, Serialize, JsonSchema)]
@@ -12,7 +12,8 @@ pub(crate) struct InquiryV1 {
     /// The symptom that the query is sure to mean.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) symptom: Option<NamedSymptomV1>,
-    /// The possible causes of the symptom, the most usual first. A message has them only with an estate or export.
+    /// The possible causes of the symptom: those that the query points to, and then the most usual.
+    /// A message has them only with an estate or export.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) causes: Vec<JudgedCauseV1>,
     /// The names of the symptoms to choose from, the likeliest first. Each can be passed to `explain`.
@@ -43,6 +44,9 @@ pub(crate) struct JudgedCauseV1 {
     state: StandingV1,
     /// The facts that show it.
     facts: Vec<String>,
+    /// The general check or fix for it. It was not simulated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    advice: Option<String>,
 }
 
 /// What the files say about a cause.
@@ -74,7 +78,7 @@ impl NamedSymptomV1 {
 }
 
 impl JudgedCauseV1 {
-    pub(crate) fn new(cause: &Cause, standing: &Standing<'_>, facts: Vec<String>) -> JudgedCauseV1 {
+    pub(crate) fn new(cause: &UsualCause, standing: &Standing<'_>, facts: Vec<String>) -> JudgedCauseV1 {
         let state = match standing {
             Standing::Holds(_) => StandingV1::Holds,
             Standing::Restates(_) => StandingV1::Symptom,
@@ -82,6 +86,6 @@ impl JudgedCauseV1 {
             Standing::NotChecked | Standing::OfSomeDatabase(_) => StandingV1::NotChecked,
             Standing::NotApplicable => StandingV1::NotApplicable,
         };
-        JudgedCauseV1 { id: cause.id.clone(), text: cause.text.clone(), state, facts }
+        JudgedCauseV1 { id: cause.id.clone(), text: cause.text.clone(), state, facts, advice: cause.advice() }
     }
 }

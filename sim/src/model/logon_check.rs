@@ -87,6 +87,7 @@ check_kinds! {
     TrustAuthentication "trust-authentication" MayStop,
     SqlcheckWarning "sqlcheck-warning" Remark,
     SqlcheckCritical "sqlcheck-critical" MayStop,
+    ProviderOrder "provider-order" Remark,
 }
 
 /// One of the two computers of a call.

@@ -64,6 +64,10 @@ pub(super) fn describe_fix(
             .collect(),
         change: Vec::from_iter(changes.iter().map(|step| step.clause.as_str())).join("; "),
         result: describe_result(fix),
+        allows_protocol_transition: fix
+            .changes
+            .iter()
+            .any(|change| matches!(change, RouteChange::Account(_, AccountChange::AllowProtocolTransition))),
         premises,
         cautions,
         who: without_repeats(changes.iter().map(|step| step.who.clone())),

@@ -26,6 +26,7 @@ impl CallChainDescriber<'_> {
             PremiseClauses {
                 noun: noun(premise.fact, has_default_port),
                 odds: premise.odds,
+                good_output: (premise.fact == ChainFact::HasAesKeys).then_some("False"),
                 assumed,
                 command: check.command,
                 run_on: check.run_on,

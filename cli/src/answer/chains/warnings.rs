@@ -52,6 +52,9 @@ impl<'a> CallChainDescriber<'a> {
         match check.kind {
             CheckKind::SqlcheckWarning => format!("SQLCHECK reports{on}{detail}"),
             CheckKind::SqlcheckCritical => format!("SQLCHECK reports as critical{on}{detail}"),
+            CheckKind::ProviderOrder => format!(
+                "IIS{on} lists NTLM before Negotiate, so some clients may not use Kerberos; put Negotiate first"
+            ),
             CheckKind::ExpirationDate => {
                 format!("every logon{of} fails after the account's expiration date{detail}")
             }

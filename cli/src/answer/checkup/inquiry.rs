@@ -17,7 +17,7 @@ use crate::answer::phrases::wording::format_node;
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::LabelV1;
 use crate::json::symptom::JudgedCauseV1;
-use crate::reference::complaints::{Cause, RoleKind};
+use crate::reference::complaints::{RoleKind, UsualCause};
 use crate::text::fixes::name_replica;
 use crate::text::phrases::{display_duration, display_host, quote_argument};
 use crate::text::printable;
@@ -34,7 +34,7 @@ pub(crate) struct Facts<'a> {
 
 impl Facts<'_> {
     /// Says that the files show the symptom itself, if they do.
-    pub(crate) fn add_confirmation(&self, answer: &mut Answer, symptom: &Cause) {
+    pub(crate) fn add_confirmation(&self, answer: &mut Answer, symptom: &UsualCause) {
         let exam = &self.inquiry.checkup.exam;
         let standing = self.inquiry.judge(symptom);
         let facts = naming::fold(
@@ -50,7 +50,7 @@ impl Facts<'_> {
     pub(crate) fn add_causes(
         &self,
         answer: &mut Answer,
-        judged: &[(&Cause, Standing<'_>)],
+        judged: &[(&UsualCause, Standing<'_>)],
     ) -> Vec<JudgedCauseV1> {
         let exam = &self.inquiry.checkup.exam;
         let mut groups = Vec::new();
@@ -89,7 +89,13 @@ impl Facts<'_> {
                     );
                     self.add_unchecked(answer, cause);
                 }
-                Standing::RuledOut => ruled_out.extend(cause.label.as_deref()),
+                Standing::RuledOut => {
+                    ruled_out.extend(cause.label.as_deref());
+                    answer.state(
+                        LabelV1::NotChecked,
+                        cause.untested.iter().map(|rest| format!("whether {rest}")),
+                    );
+                }
                 Standing::NotChecked => self.add_unchecked(answer, cause),
                 Standing::NotApplicable => {}
             }
@@ -105,13 +111,25 @@ impl Facts<'_> {
         all
     }
 
-    /// Adds the time until a log is full, for a question about a growing or full log.
+    /// Adds the logs that are full, or else the time until one is, for a question about a growing or full log.
     pub(crate) fn add_headroom(&self, answer: &mut Answer) {
+        let exam = &self.inquiry.checkup.exam;
+        let full = self.inquiry.find_full_logs();
+        if !full.is_empty() {
+            let problems = full
+                .iter()
+                .filter_map(|proof| proof.problem)
+                .map(|one| word_problem(exam, &Naming::own(&exam.estate), one));
+            let groups = problems
+                .map(|one| vec![Statement::new(LabelV1::Problem, &one.summary), statements::fix(&one)]);
+            return answer.add_first(MAX_LISTED, groups.collect());
+        }
+
         headroom::add_to_inquiry(answer, &self.inquiry.checkup.exam.estate, &self.inquiry.roles());
     }
 
     /// Nothing is read inside a contained group, and the usual advice does not work there.
-    fn add_unchecked(&self, answer: &mut Answer, cause: &Cause) {
+    fn add_unchecked(&self, answer: &mut Answer, cause: &UsualCause) {
         let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
         answer.state(LabelV1::NotChecked, [format!("whether {}{place}", cause.text)]);
         if cause.concerns == Some(RoleKind::ContainedGroup) && self.inquiry.has_subject() {
@@ -179,7 +197,7 @@ fn role_of(estate: &Estate, proof: &Proof<'_>) -> Option<GroupId> {
     }
 }
 
-fn describe_fact(exam: &Exam, estate: &Naming<'_>, cause: &Cause, fact: &Fact<'_>) -> String {
+fn describe_fact(exam: &Exam, estate: &Naming<'_>, cause: &UsualCause, fact: &Fact<'_>) -> String {
     match fact {
         Fact::Fault(fault) => describe_cause(exam, estate, fault),
         Fact::ImportWarning(text) => printable(text).replace('`', "\""),
@@ -223,11 +241,16 @@ fn describe_fact(exam: &Exam, estate: &Naming<'_>, cause: &Cause, fact: &Fact<'_
     }
 }
 
-fn own_fix(cause: &Cause) -> Option<Statement> {
+fn own_fix(cause: &UsualCause) -> Option<Statement> {
     Some(Statement::new(LabelV1::Fix, cause.fix.as_ref()?).not_simulated())
 }
 
-fn describe_fix(exam: &Exam, estate: &Naming<'_>, cause: &Cause, proof: &Proof<'_>) -> Option<Statement> {
+fn describe_fix(
+    exam: &Exam,
+    estate: &Naming<'_>,
+    cause: &UsualCause,
+    proof: &Proof<'_>,
+) -> Option<Statement> {
     const MAP_USER: &str =
         "if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary";
     // Advice on several like findings would repeat the fix of each under every other.

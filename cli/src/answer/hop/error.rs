@@ -48,6 +48,7 @@ pub(crate) fn error_answer(
         None => unexplained_message(chains, explanation(message).as_ref()),
         Some((chain, error)) => {
             let mut answer = causes_answer(file, chain, error, reported.symptom, follow_up);
+            answer.add_all(step_for_product(chain, message));
             let others =
                 meant.iter().filter(|(other, _)| other.path != chain.path && !other.after_failover).count();
             if others > 0 {
@@ -60,6 +61,16 @@ pub(crate) fn error_answer(
     };
     answer.basis = format!("Simulated from {file} and your message; nothing was changed.");
     answer
+}
+
+/// Returns the step that Power BI Report Server needs beyond a simulated fix. A chain has one kind for both report
+/// servers, so only the message tells them apart (`chains:C-63`).
+fn step_for_product(chain: &ChainV1, message: &str) -> Option<Statement> {
+    const OF_POWER_BI: &str = "report server: Analysis Services";
+    let is_included = statements::recommended_fix(chain).is_some_and(|fix| fix.allows_protocol_transition);
+    let step = "this message is from Power BI Report Server, whose reports also need protocol transition: on the \
+                Delegation tab of its service account, choose \"Use any authentication protocol\"";
+    (!is_included && explanation(message)?.id == OF_POWER_BI).then(|| Statement::new(LabelV1::Caution, step))
 }
 
 pub(super) fn unknown_message() -> Answer {
@@ -128,7 +139,8 @@ fn causes_answer(
     let question = chain.next_question.as_ref();
     let is_cause_open = question.is_some_and(|question| !question.is_for_fix);
     add_causes(&mut answer, &error.causes, question.is_none(), is_cause_open);
-    answer.add_all(fix.filter(|_| !is_cause_open).and_then(|fix| statements::premises(fix, Odds::Rare)));
+    let shows_fix = question.is_none() || first.is_stated && !is_cause_open;
+    answer.add_all(fix.filter(|_| shows_fix).and_then(|fix| statements::premises(fix, Odds::Rare)));
     let condition = if first.is_stated { "" } else { "for cause 1: " };
     match fix {
         // No change is proposed on a guess while a question can settle it.
@@ -178,8 +190,9 @@ fn causes_answer(
 fn last_checks(fix: &FixClauses, follow_up: &FollowUp) -> Option<Statement> {
     let readable = fix.premises.iter().filter(|one| site_of_check(&one.command).is_some());
     let steps = Vec::from_iter(readable.take(MAX_LAST_CHECKS).map(|one| {
+        let output = one.good_output.map(|good| format!(" ({good} is good)")).unwrap_or_default();
         StepV1::new(
-            format!("check{} that {}", place(one.run_on.as_deref()), one.assumed),
+            format!("check{} that {}{output}", place(one.run_on.as_deref()), one.assumed),
             [CommandV1::on_server(&one.command)],
         )
     }));

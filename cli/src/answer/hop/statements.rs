@@ -144,7 +144,10 @@ pub(crate) fn handover(fix: &FixClauses) -> Statement {
 pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, condition: &str) {
     let mut group = fix_with_warnings(chain, best, condition);
     if let others @ 1.. = chain.fixes.len().saturating_sub(1) {
-        let count = format!("{} (--show fixes)", count_with_noun(others, "more option"));
+        let has_transition = !best.allows_protocol_transition
+            && chain.clauses.fixes.iter().any(|fix| fix.allows_protocol_transition);
+        let example = if has_transition { ", including protocol transition" } else { "" };
+        let count = format!("{}{example} (--show fixes)", count_with_noun(others, "more option"));
         group.push(Statement::new(LabelV1::Or, count).weighing(Weight::Count).without_advice());
     }
     for (rank, (fix, clauses)) in chain.fixes.iter().zip(&chain.clauses.fixes).enumerate().skip(1) {

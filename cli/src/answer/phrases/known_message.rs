@@ -41,7 +41,7 @@ pub(crate) fn cause_and_fix(found: &MessageSearchResult) -> Vec<Statement> {
 }
 
 pub(crate) fn fix(found: &MessageSearchResult) -> Vec<Statement> {
-    let Some(Explanation { entry, destructive }) = found.explanations().first().copied() else {
+    let Some(Explanation { entry, .. }) = found.explanations().first().copied() else {
         return Vec::new();
     };
     let mut statements = Vec::new();
@@ -54,19 +54,27 @@ pub(crate) fn fix(found: &MessageSearchResult) -> Vec<Statement> {
         statements
             .push(Statement::verbatim(LabelV1::Fix, caption).with_commands(block.map(CommandV1::on_server)));
     }
-    if let Some(advice) = destructive {
-        let steps = [
-            StepV1::new(
-                format!("Confirm the cause{}", module_remark(entry.check)),
-                [CommandV1::whole(entry.check)],
-            ),
-            StepV1::new(advice.action, advice.command.lines().map(CommandV1::on_server)),
-        ];
-        statements.push(Statement::verbatim(LabelV1::Fix, "If that is not enough").with_steps(steps));
-        statements.push(Statement::verbatim(LabelV1::Risk, advice.loss));
-    }
+    statements.extend(last_resort(found, LabelV1::Fix));
     statements.extend(doubts(found));
     statements
+}
+
+/// States the advice that destroys something, with its check and its risk.
+pub(crate) fn last_resort(found: &MessageSearchResult, label: LabelV1) -> Vec<Statement> {
+    let Some(Explanation { entry, destructive: Some(advice) }) = found.explanations().first().copied() else {
+        return Vec::new();
+    };
+    let steps = [
+        StepV1::new(
+            format!("Confirm the cause{}", module_remark(entry.check)),
+            [CommandV1::whole(entry.check)],
+        ),
+        StepV1::new(advice.action, advice.command.lines().map(CommandV1::on_server)),
+    ];
+    vec![
+        Statement::verbatim(label, "If that is not enough").with_steps(steps),
+        Statement::verbatim(LabelV1::Risk, advice.loss),
+    ]
 }
 
 /// States what was not recognized.

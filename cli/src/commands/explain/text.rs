@@ -44,7 +44,7 @@ impl TextQuery<'_> {
         let lesson = lessons::names().find(|name| name.replace('-', " ").eq_ignore_ascii_case(text.trim()));
         let complaint = match self.recognize(found, self.cluster.is_some()).filter(|_| lesson.is_none()) {
             Some(Recognition::Choice(offered)) => {
-                return Ok(answer::complaint::offer(&offered, self.cluster));
+                return Ok(answer::complaint::offer(&offered, text, self.cluster));
             }
             Some(Recognition::Sure(complaint)) => Some(complaint),
             None => None,
@@ -56,7 +56,7 @@ impl TextQuery<'_> {
         let examined = examined.and_then(Result::ok);
         let facts = self.facts(examined.as_ref(), complaint);
         Ok(match complaint {
-            Some(complaint) => answer::complaint::describe(complaint, facts.as_ref()),
+            Some(complaint) => answer::complaint::describe(complaint, text, facts.as_ref(), self.is_verbose),
             None => answer::message::describe(text, found, lesson, facts.as_ref(), self.is_verbose),
         })
     }

@@ -122,6 +122,7 @@ pub(crate) struct FixClauses {
     pub(crate) cautions: Vec<String>,
     pub(crate) who: Vec<String>,
     pub(crate) premises: Vec<PremiseClauses>,
+    pub(crate) allows_protocol_transition: bool,
 }
 
 /// An unread fact on which a fix rests.
@@ -131,6 +132,8 @@ pub(crate) struct PremiseClauses {
     pub(crate) noun: &'static str,
     pub(crate) odds: Odds,
     pub(crate) assumed: String,
+    /// The output of the command that confirms the assumption, where a reader would expect the opposite.
+    pub(crate) good_output: Option<&'static str>,
     pub(crate) command: String,
     pub(crate) run_on: Option<String>,
 }

@@ -24,6 +24,11 @@ pub fn audit_symptoms() -> Vec<String> {
         }
     }
     faults.extend(unneeded.iter().map(|pattern| format!("no example needs: {}", pattern.text)));
+    faults.extend(
+        all_causes()
+            .filter(|one| one.advice().is_none_or(|text| text.is_empty()))
+            .map(|one| format!("no advice: {}", one.id)),
+    );
     faults.extend(unknown_names().into_iter().map(|name| format!("unknown name: {name}")));
     faults
 }
@@ -51,6 +56,7 @@ fn unknown_names() -> Vec<&'static String> {
     let terms = patterns.flat_map(|one| one.terms()).chain(all_causes().flat_map(|one| &one.about));
     let messages = all_causes()
         .flat_map(|one| &one.messages)
+        .chain(Complaint::all().iter().flat_map(|one| &one.messages))
         .filter(|id| entries().all(|entry| entry.id != id.as_str()));
     terms.filter(|term| !VOCABULARY.has_term(term)).chain(messages).collect()
 }

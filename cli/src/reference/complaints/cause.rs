@@ -9,14 +9,16 @@ use callboard_validator::rules::by_code;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
+use super::Complaint;
 use super::pattern::Pattern;
+use crate::reference::messages::{Entry, entries};
 
 /// These rules say what an error would cost, or report many unrelated faults. Their findings prove no cause of a message.
 const GENERAL_RULES: [&str; 6] = ["CLU003", "CLU007", "CLU040", "CLU058", "SSIS001", "SSIS019"];
 
 #[expect(clippy::expect_used, reason = "the file is built in, and tests read it")]
-pub(super) static CAUSES: LazyLock<BTreeMap<String, Cause>> = LazyLock::new(|| {
-    let mut causes: BTreeMap<String, Cause> =
+pub(super) static CAUSES: LazyLock<BTreeMap<String, UsualCause>> = LazyLock::new(|| {
+    let mut causes: BTreeMap<String, UsualCause> =
         toml::from_str(include_str!("../../../messages/causes.toml")).expect("the causes are valid");
     for (id, cause) in &mut causes {
         cause.id.clone_from(id);
@@ -26,13 +28,17 @@ pub(super) static CAUSES: LazyLock<BTreeMap<String, Cause>> = LazyLock::new(|| {
 
 #[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
-pub(crate) struct Cause {
+pub(crate) struct UsualCause {
     #[serde(skip)]
     pub(crate) id: String,
     /// A clause that can follow "whether".
     pub(crate) text: String,
+    /// A clause on how it usually shows.
+    pub(crate) typical: String,
     /// Its name in the list of what is ruled out; `None` if no file can rule it out.
     pub(crate) label: Option<String>,
+    /// The part of it that stays open when the files rule it out, as a clause that can follow "whether".
+    pub(crate) untested: Option<String>,
     /// The place where a person can see it.
     pub(crate) see: Option<String>,
     pub(crate) concerns: Option<RoleKind>,
@@ -48,6 +54,8 @@ pub(crate) struct Cause {
     pub(crate) errors_only: bool,
     pub(crate) sign: Option<Sign>,
     pub(crate) log_waits: Vec<String>,
+    /// The value of `log_reuse_wait_desc` that it gives, if that value alone does not prove it.
+    pub(crate) holds_log_as: Option<String>,
     /// The kind of import warning that proves it.
     #[serde(deserialize_with = "read_warning_kind")]
     pub(crate) import_warning: Option<WarningKind>,
@@ -58,6 +66,8 @@ pub(crate) struct Cause {
     pub(crate) keys: Vec<String>,
     /// The advice where the checkup has none.
     pub(crate) fix: Option<String>,
+    /// The message or rule that has the advice, if `fix` does not.
+    pub(crate) fix_of: Option<String>,
     /// The ids of the messages that it can cause.
     pub(super) messages: Vec<String>,
     /// The rules of those messages that it stands for.
@@ -114,6 +124,7 @@ pub(crate) enum Sign {
     SeveralAddresses,
     DoubleHop,
     LogonRefused,
+    FullWithoutBackup,
 }
 
 /// Facts that the files must state to rule a cause out, because a default proves nothing.
@@ -143,10 +154,22 @@ pub(crate) enum Need {
     Clients,
 }
 
-impl Cause {
+impl UsualCause {
     /// Whether a description with these terms says it already.
     pub(crate) fn is_stated_by(&self, terms: &[&str]) -> bool {
         self.restates.as_ref().is_some_and(|pattern| pattern.matches(terms))
+    }
+
+    /// Returns its own advice, or that of the message or rule to which it points.
+    pub(crate) fn advice(&self) -> Option<String> {
+        let Some(name) = &self.fix_of else { return self.fix.clone() };
+        let of_rule = || by_code(name)?.page.split("\n\n").find_map(|part| part.strip_prefix("**Fix.**"));
+        let text = entries().find(|entry| entry.id == name).map(|entry| entry.fix).or_else(of_rule)?;
+        Some(Vec::from_iter(text.split_whitespace()).join(" "))
+    }
+
+    pub(super) fn known_messages(&self) -> impl Iterator<Item = &'static Entry> {
+        self.messages.iter().chain(&self.fix_of).filter_map(|id| entries().find(|entry| entry.id == id))
     }
 
     fn stands_for(&self, code: &'static str) -> bool {
@@ -162,21 +185,29 @@ fn read_faults<'de, D: Deserializer<'de>>(source: D) -> Result<Vec<CauseKind>, D
     Vec::<String>::deserialize(source)?.iter().map(read).collect()
 }
 
-pub(crate) fn all_causes() -> impl Iterator<Item = &'static Cause> {
+pub(crate) fn all_causes() -> impl Iterator<Item = &'static UsualCause> {
     CAUSES.values()
 }
 
 /// Lists the causes of a message with these rules. The table says which fault is meant where a rule reports several.
-pub(crate) fn causes_of_message(id: &str, rules: &[&str]) -> Vec<Cause> {
-    let mut causes =
-        Vec::from_iter(all_causes().filter(|one| one.messages.iter().any(|own| own == id)).cloned());
+pub(crate) fn causes_of_message(id: &str, rules: &[&str]) -> Vec<UsualCause> {
+    let of_symptom = Complaint::of_message(id).into_iter().flat_map(|symptom| {
+        symptom.causes().map(|one| UsualCause { concerns: one.concerns.or(symptom.concerns), ..one.clone() })
+    });
+    let mut causes = Vec::from_iter(of_symptom);
+    for cause in all_causes().filter(|one| one.messages.iter().any(|own| own == id)) {
+        if causes.iter().all(|known| known.id != cause.id) {
+            causes.push(cause.clone());
+        }
+    }
+
     for rule in rules.iter().filter_map(|code| by_code(code)) {
         if !GENERAL_RULES.contains(&rule.code) && !causes.iter().any(|cause| cause.stands_for(rule.code)) {
-            causes.push(Cause {
+            causes.push(UsualCause {
                 id: rule.code.to_owned(),
                 text: format!("something outside your files breaks {} ({})", rule.code, rule.summary),
                 faults: vec![CauseKind::Rule(rule.code)],
-                ..Cause::default()
+                ..UsualCause::default()
             });
         }
     }

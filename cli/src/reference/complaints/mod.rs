@@ -3,9 +3,11 @@
 //!
 //! `recognize` decides what a text means, from its `vocabulary`, the `pattern`s of plain phrases and its `similarity`
 //! to the examples. `pasted` keeps messages out, `owner` other products, and `audit` tests the data.
+//! `clues` puts the causes in order.
 
 mod audit;
 mod cause;
+mod clues;
 mod owner;
 mod pasted;
 mod pattern;
@@ -19,9 +21,10 @@ use serde::Deserialize;
 
 pub use self::audit::audit_symptoms;
 use self::cause::CAUSES;
-pub(crate) use self::cause::{Cause, Need, RoleKind, Sign, all_causes, causes_of_message};
+pub(crate) use self::cause::{Need, RoleKind, Sign, UsualCause, all_causes, causes_of_message};
+pub(crate) use self::clues::OrderedCause;
 use self::pattern::Pattern;
-pub(crate) use self::recognize::{Recognition, recognize};
+pub(crate) use self::recognize::{Recognition, find_close_rival, recognize};
 
 #[expect(clippy::expect_used, reason = "the file is built in, and tests read it")]
 static TABLE: LazyLock<Table> = LazyLock::new(|| {
@@ -48,6 +51,9 @@ pub(crate) struct Complaint {
     pub(crate) is_local: bool,
     confirmed_by: Option<String>,
     causes: Vec<String>,
+    /// The ids of the messages that state the symptom itself, so that each of its causes can give them.
+    #[serde(default)]
+    messages: Vec<String>,
     patterns: Vec<Pattern>,
     /// The examples that get their answer at once.
     plain: Vec<String>,
@@ -77,8 +83,18 @@ impl Complaint {
         Complaint::all().iter().find(|one| is_text(&one.name) || is_text(&one.title))
     }
 
+    /// Returns the symptom that a known message states.
+    pub(crate) fn of_message(id: &str) -> Option<&'static Complaint> {
+        Complaint::all().iter().find(|one| one.messages.iter().any(|own| own == id))
+    }
+
+    /// Whether its causes keep a log from being truncated.
+    pub(crate) fn is_about_log_space(&self) -> bool {
+        self.causes().any(|cause| !cause.log_waits.is_empty())
+    }
+
     /// Returns the causes, the most usual first.
-    pub(crate) fn causes(&self) -> impl Iterator<Item = &'static Cause> {
+    pub(crate) fn causes(&self) -> impl Iterator<Item = &'static UsualCause> {
         self.causes.iter().map(|id| &CAUSES[id])
     }
 
@@ -88,7 +104,7 @@ impl Complaint {
     }
 
     /// Returns the fact that shows the symptom itself, and so explains nothing.
-    pub(crate) fn confirmation(&self) -> Option<&'static Cause> {
+    pub(crate) fn confirmation(&self) -> Option<&'static UsualCause> {
         self.confirmed_by.as_ref().map(|id| &CAUSES[id])
     }
 }

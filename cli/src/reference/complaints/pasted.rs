@@ -33,7 +33,7 @@ fn quotes_name(text: &str) -> bool {
     quoted.any(|word| !lowercase_words(word).iter().all(|part| VOCABULARY.has_word(part)))
 }
 
-fn count_phrases(text: &str, phrases: &str) -> usize {
+pub(super) fn count_phrases(text: &str, phrases: &str) -> usize {
     let padded = |text: &str| format!(" {} ", lowercase_words(text).join(" "));
     let text = padded(text);
     phrases.split(',').filter(|phrase| text.contains(&padded(phrase))).count()

@@ -32,12 +32,31 @@ pub(crate) fn recognize(text: &str, has_files: bool) -> Option<Recognition> {
     Some(description.decide(None))
 }
 
+/// Returns a second symptom that fits a text nearly as well as the recognized one.
+pub(crate) fn find_close_rival(text: &str, recognized: &Complaint) -> Option<&'static Complaint> {
+    if Complaint::named(text).is_some() {
+        return None;
+    }
+    let description = Description::read(text, None)?;
+    let scored = || {
+        Complaint::all().iter().enumerate().map(|(at, one)| (one, description.scores[&Class::Symptom(at)]))
+    };
+    let (_, own) = scored().find(|(one, _)| one.name == recognized.name)?;
+
+    let close = scored().filter(|(one, score)| {
+        let has_phrase = one.patterns.iter().any(|pattern| pattern.matches(&description.terms));
+        one.name != recognized.name && *score >= own * if has_phrase { CLEARLY_LESS } else { NEARLY }
+    });
+    close.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(one, _)| one)
+}
+
 /// A text about clusters.
 pub(super) struct Description {
     pub(super) terms: Vec<&'static str>,
     word_count: usize,
     strange_words: usize,
     may_be_foreign: bool,
+    asks_for_instructions: bool,
     scores: BTreeMap<Class, f64>,
 }
 
@@ -53,6 +72,8 @@ impl Description {
         }
         let scores = INDEX.score(text, &terms, left_out);
         let description = Description {
+            asks_for_instructions: pasted::count_phrases(text, &VOCABULARY.question_phrases) > 0
+                && !VOCABULARY.trouble.matches(&terms),
             terms,
             word_count: VOCABULARY.split(text).len(),
             strange_words: count_strange_words(text, left_out),
@@ -100,7 +121,7 @@ impl Description {
         let is_only_phrase = self.word_count <= MAX_WORDS_OF_PHRASE && !self.terms.contains(&UNKNOWN);
         let is_like_examples =
             best.score >= NEARLY * self.best_score() && best.score > self.scores[&Class::Unlisted];
-        let is_complaint = !VOCABULARY.no_complaint.matches(&self.terms);
+        let is_complaint = !self.asks_for_instructions && !VOCABULARY.no_complaint.matches(&self.terms);
         // Many products fail over, have logs and take backups.
         let is_ours = VOCABULARY.sure_subject.matches(&self.terms)
             || self.strange_words * MIN_WORDS_PER_STRANGE_WORD <= self.word_count

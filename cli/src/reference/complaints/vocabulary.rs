@@ -37,6 +37,10 @@ pub(super) struct Vocabulary {
     pub(super) technical_terms: String,
     pub(super) everyday_terms: String,
     pub(super) no_complaint: Pattern,
+    pub(super) question_phrases: String,
+    pub(super) trouble: Pattern,
+    pub(super) all_clear_phrases: String,
+    pub(super) fault_words: String,
     pub(super) message_phrases: String,
     pub(super) personal_words: String,
     failover_context: Pattern,
@@ -138,7 +142,7 @@ impl Vocabulary {
         meant.or_else(|| find_meant(&own, &self.stems).cloned()).unwrap_or(own)
     }
 
-    fn stem(&self, word: &str) -> String {
+    pub(super) fn stem(&self, word: &str) -> String {
         const MIN_STEM_BYTES: usize = 3;
         if self.unstemmed.contains(word) {
             return word.to_owned();

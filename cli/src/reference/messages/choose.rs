@@ -6,6 +6,7 @@ use callboard_sim::call_chain::Symptom;
 use callboard_sim::model::service_type::ServiceType;
 
 use super::candidate::{Candidate, MatchRank};
+use super::codes::ErrorCodeQuery;
 use super::codes::has_phrase_with_codes;
 use super::traits::MessageKind;
 use super::words::{MessageWord, WordSet};
@@ -123,10 +124,23 @@ fn find_pair(
 pub(super) fn rank(found: &[Candidate], query: &[MessageWord<'_>], is_single_code: bool) -> Vec<Reading> {
     let words = WordSet::new(query);
     let readings = Vec::from_iter(found.iter().map(|message| Reading::of(message, found, &words)));
+    // Two events can share a sentence. The stated number then says which one it is.
+    let codes = ErrorCodeQuery::new(query);
+    let is_lookalike = |one: &Candidate| {
+        let is_numbered = one.entry.codes.iter().any(|code| matches!(code, Code::Event(..) | Code::Sql(_)));
+        is_numbered
+            && !codes.has_code_number(one.entry)
+            && found.iter().any(|stated| {
+                codes.states_number_of(stated.entry)
+                    && one.words.iter().any(|word| stated.words.contains(word))
+            })
+    };
     let tier = |reading: &Reading| match reading.entry.traits.kind {
         // The meanings of one number do not wrap each other.
         kind if is_single_code && kind != MessageKind::Routine => (false, MessageKind::Cause),
-        kind => (readings.iter().any(|other| other.supersedes(reading)), kind),
+        kind => {
+            (is_lookalike(&reading.message) || readings.iter().any(|other| other.supersedes(reading)), kind)
+        }
     };
     let tiers = Vec::from_iter(readings.iter().map(tier));
     let mut ranked = Vec::from_iter(tiers.into_iter().zip(readings));

@@ -167,6 +167,20 @@ impl ErrorCodeQuery {
         entry.codes.iter().any(|code| self.numbers.iter().any(|number| Some(number.value) == code.number()))
     }
 
+    /// Whether the query calls the number of this entry an event or an error of SQL Server.
+    pub(super) fn states_number_of(&self, entry: &Entry) -> bool {
+        self.numbers.iter().any(|number| {
+            entry.codes.iter().any(|code| {
+                code.number() == Some(number.value)
+                    && matches!(
+                        (code, number.code_kind_label),
+                        (Code::Event(..), CodeKindLabel::EventId)
+                            | (Code::Sql(_), CodeKindLabel::SqlServerError)
+                    )
+            })
+        })
+    }
+
     /// Whether the query states the number of an error of SQL Server, or of an event, where this entry has one. If
     /// they differ, a text that only resembles that of the entry is another one.
     pub(super) fn states_number_like(&self, entry: &Entry) -> bool {

@@ -85,7 +85,7 @@ pub(crate) fn search_messages(query: &str) -> MessageSearchResult {
     let all_words = Vec::from_iter(0..words.len());
     let named = find_by_id(query.trim());
     if !named.is_empty() {
-        return MessageSearchResult::of(named, MatchQuality::Full).narrowed(&words, &all_words);
+        return with_other_meanings(named, query).narrowed(&words, &all_words);
     }
     let mut exact = find_by_text_and_code(&words);
     if exact.matches.iter().any(|entry| !entry.wraps)
@@ -206,7 +206,13 @@ impl MessageSearchResult {
     /// Whether the query only has a few words of a longer message, as "cannot connect to the listener" has of WinRM's.
     pub(crate) fn is_loose(&self, query: &str) -> bool {
         const MAX_LOOSE_WORDS: usize = 7;
-        matches!(self.quality, MatchQuality::Close | MatchQuality::OuterOnly)
+        // A description can also quote a short error, as in "after the failover, users get access is denied".
+        const MAX_WORDS_OF_QUOTE: usize = 3;
+        let is_quote = self.is_by_text
+            && self.matched_word_count <= MAX_WORDS_OF_QUOTE
+            && split_words(query).len() > MAX_LOOSE_WORDS
+            && self.matches.first().is_some_and(|best| best.is_windows_error() || self.is_ambiguous_message);
+        (is_quote || matches!(self.quality, MatchQuality::Close | MatchQuality::OuterOnly))
             && self.matched_word_count <= MAX_LOOSE_WORDS
             && !query.contains(" '")
             && !ErrorCodeQuery::new(&split_words(query)).has_stated_code()
@@ -253,6 +259,23 @@ fn find_by_id(query: &str) -> Vec<&'static Entry> {
     let is_source =
         |entry: &&Entry| !query.contains(' ') && entry.sources.iter().any(|source| is_query(source));
     entries().filter(|entry| is_query(entry.id)).chain(entries().filter(is_source)).collect()
+}
+
+/// Adds SQL Server's meaning to a query such as "error 9002", which is the id of a Windows error but names no source.
+fn with_other_meanings(mut named: Vec<&'static Entry>, query: &str) -> MessageSearchResult {
+    /// A DBA meets these errors of Windows less often than SQL Server's.
+    const DNS_ERRORS: std::ops::Range<u32> = 9_000..10_000;
+    let number = query.trim().to_lowercase().strip_prefix("error ").and_then(|rest| rest.parse().ok());
+    let of_sql = number.and_then(|number| entries().find(|entry| entry.codes.contains(&Code::Sql(number))));
+    let other = of_sql.filter(|entry| named.iter().all(|known| known.id != entry.id));
+
+    if let Some(entry) = other {
+        named.insert(usize::from(!number.is_some_and(|number| DNS_ERRORS.contains(&number))), entry);
+    }
+    MessageSearchResult {
+        is_ambiguous_message: other.is_some(),
+        ..MessageSearchResult::of(named, MatchQuality::Full)
+    }
 }
 
 /// Finds the entries that know a lone code only as a part of their message.

@@ -78,6 +78,13 @@ fn judge(files: &Change, at: usize, row: &Value, fixture: &Table) -> Vec<String>
         let is_of_other_role = said.out.contains("no role of the kind");
         let judged = answer["causes"].as_array().unwrap();
         assert_eq!(answer["parts"]["word"] == "FOUND", judged.iter().any(|one| one["state"] == "holds"));
+        let found = judged.iter().filter(|one| one["state"] == "holds" && question == name);
+        for id in found.map(|one| one["id"].as_str().unwrap()) {
+            let missed = messages_that_miss(files, at, symptom, (id, &causes[id]));
+            wrong.extend(
+                missed.iter().map(|message| format!("row {at}: {name} finds {id}, and {message} does not")),
+            );
+        }
         for cause in judged {
             let id = cause["id"].as_str().unwrap();
             let is_true = lists(row, "holds", id) && !is_of_other_role && !lists(row, "not-for", name);
@@ -98,6 +105,36 @@ fn judge(files: &Change, at: usize, row: &Value, fixture: &Table) -> Vec<String>
         }
     }
     wrong
+}
+
+/// Lists the messages that a cause can give, but that do not find it in the export of a row.
+fn messages_that_miss<'a>(
+    files: &Change,
+    at: usize,
+    symptom: &'a Value,
+    (id, cause): (&str, &'a Value),
+) -> Vec<&'a str> {
+    let listed = |table: &'a Value| {
+        table.get("messages").and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str)
+    };
+    // A message that gives a reason for a full log belongs only to the causes that list it.
+    let messages = listed(symptom).filter(|message| !message.contains("9002,")).chain(listed(cause));
+    let misses = |message: &&str| {
+        let said = callboard_tests::callboard(&[
+            "explain",
+            message,
+            &files.path(&format!("export{at}")),
+            "--format",
+            "json",
+        ]);
+        let answer: Json = said.out.parse().unwrap();
+        !answer["causes"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .any(|one| one["id"] == id && one["state"] == "holds")
+    };
+    messages.filter(misses).collect()
 }
 
 fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {

@@ -1,6 +1,7 @@
 //! `explain` of rules, messages and logs.
 
 mod clock_laws;
+mod clues;
 mod day;
 mod explain;
 mod explain_answers;

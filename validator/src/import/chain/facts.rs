@@ -295,3 +295,10 @@ pub(super) fn protocols(negotiate: bool, kerberos: bool, ntlm: bool) -> &'static
         _ => "none",
     }
 }
+
+/// Whether IIS offers Kerberos, but NTLM first. Some clients take the first provider that they know.
+pub(super) fn prefers_ntlm<'a>(providers: impl IntoIterator<Item = &'a str>) -> bool {
+    let mut names = providers.into_iter().filter(|name| !name.is_empty());
+    names.next().is_some_and(|first| first.eq_ignore_ascii_case("NTLM"))
+        && names.any(|name| name.to_lowercase().starts_with("negotiate"))
+}

@@ -18,7 +18,7 @@ use callboard_validator::finding::{NotChecked, SkipReason};
 use crate::analysis::checkup::Exam;
 use crate::analysis::checkup::causes::Evidence;
 use crate::analysis::store_access::verdicts_today;
-use crate::reference::complaints::{Cause, Need, Sign, all_causes};
+use crate::reference::complaints::{Need, Sign, UsualCause, all_causes};
 
 pub(super) struct Coverage<'a> {
     estate: &'a Estate,
@@ -47,7 +47,7 @@ impl<'a> Coverage<'a> {
         }
     }
 
-    pub(super) fn has(&self, cause: &Cause, roles: &[GroupId]) -> bool {
+    pub(super) fn has(&self, cause: &UsualCause, roles: &[GroupId]) -> bool {
         cause.label.is_some()
             && cause.keys.iter().all(|key| self.has_key(key, roles))
             && cause.needs.iter().all(|need| self.meets(*need, roles))
@@ -134,7 +134,7 @@ impl<'a> Coverage<'a> {
         let is_synchronized = |one: &Replica| one.synchronization_state == SynchronizationState::Synchronized;
         let is_queried = self.primaries(roles, |one| one.read_at.is_some());
         match sign {
-            Sign::NamedNodeBarred | Sign::SeveralAddresses => true,
+            Sign::NamedNodeBarred | Sign::SeveralAddresses | Sign::FullWithoutBackup => true,
             Sign::VotersDown => false,
             Sign::DoubleHop | Sign::LogonRefused => {
                 !verdicts_today(self.estate).contains(&RequestVerdict::Unknown)

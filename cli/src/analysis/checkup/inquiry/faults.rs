@@ -13,10 +13,10 @@ use callboard_validator::words::names::same_name;
 use super::{Fact, Inquiry, Proof, role_of_group};
 use crate::analysis::checkup::Symptom;
 use crate::analysis::findings::role_of_finding;
-use crate::reference::complaints::Cause;
+use crate::reference::complaints::UsualCause;
 
 impl Inquiry<'_> {
-    pub(super) fn find_faults(&self, cause: &Cause) -> Vec<Proof<'_>> {
+    pub(super) fn find_faults(&self, cause: &UsualCause) -> Vec<Proof<'_>> {
         let findings = Vec::from_iter(self.checkup.exam.findings.iter().filter(|one| reports(one, cause)));
         let stated = BTreeSet::from_iter(findings.iter().flat_map(|one| one.causes().into_owned()));
         let mut proofs = Vec::from_iter(findings.into_iter().map(|one| self.prove_by_finding(one)));
@@ -85,7 +85,11 @@ impl Inquiry<'_> {
     }
 
     /// Finds the states that no key of an estate holds, on the nodes for which nothing better is `known`.
-    pub(super) fn find_import_warnings<'s>(&'s self, cause: &Cause, known: &[Proof<'_>]) -> Vec<Proof<'s>> {
+    pub(super) fn find_import_warnings<'s>(
+        &'s self,
+        cause: &UsualCause,
+        known: &[Proof<'_>],
+    ) -> Vec<Proof<'s>> {
         let estate = self.estate;
         let mut proofs = Vec::new();
         for warning in &estate.import_warnings {
@@ -128,7 +132,7 @@ impl Inquiry<'_> {
     }
 }
 
-pub(super) fn is_harmless(fact: &Fact<'_>, cause: &Cause) -> bool {
+pub(super) fn is_harmless(fact: &Fact<'_>, cause: &UsualCause) -> bool {
     cause.errors_only && matches!(fact, Fact::Finding(one) if one.severity != Severity::Error)
 }
 
@@ -137,7 +141,7 @@ pub(super) fn is_fault(finding: &Finding) -> bool {
     finding.severity != Severity::Info || finding.acknowledged.is_some()
 }
 
-fn reports(finding: &Finding, cause: &Cause) -> bool {
+fn reports(finding: &Finding, cause: &UsualCause) -> bool {
     let is_other = finding.stated_causes.iter().any(|id| cause.other_faults.contains(&id.kind));
     is_fault(finding) && !is_other && cause.faults.contains(&CauseKind::Rule(finding.code))
         || finding.flaw.is_some_and(|kind| cause.faults.contains(&CauseKind::Flaw(kind)))

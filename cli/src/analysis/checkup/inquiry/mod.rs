@@ -21,7 +21,7 @@ use self::coverage::Coverage;
 use self::question::Question;
 use super::causes::Cause as Fault;
 use super::{Checkup, Problem};
-use crate::reference::complaints::{Cause, Collection, Complaint, Need, RoleKind};
+use crate::reference::complaints::{Collection, Complaint, Need, RoleKind, UsualCause};
 
 pub(crate) enum Standing<'a> {
     Holds(Vec<Proof<'a>>),
@@ -90,10 +90,13 @@ impl<'a> Inquiry<'a> {
         }
     }
 
-    pub(crate) fn judge(&self, cause: &Cause) -> Standing<'_> {
+    pub(crate) fn judge(&self, cause: &UsualCause) -> Standing<'_> {
         let roles = self.question.roles_of(cause.concerns);
         let fits_no_role = roles.is_empty() && cause.concerns.is_some() && self.has_subject();
-        if fits_no_role || self.question.is_about_other_feature(cause) {
+        if fits_no_role
+            || self.question.names_other_wait(cause)
+            || self.question.is_about_other_feature(cause)
+        {
             return Standing::NotApplicable;
         }
         let mut proofs = self.find_faults(cause);

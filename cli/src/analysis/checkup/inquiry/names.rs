@@ -87,6 +87,17 @@ pub(super) fn names_object(estate: &Estate, text: &str, kind: ServerObjectKind) 
     })
 }
 
+/// Returns the word that says what a job does, in lower case. "The nightly job" and "an Agent job" can be any.
+pub(super) fn word_before_job(estate: &Estate, text: &str) -> Option<String> {
+    const GENERAL_WORDS: [&str; 8] =
+        ["agent", "each", "every", "and", "important", "same", "hourly", "weekly"];
+    let words = words_of(text);
+    let word = bare(words.windows(2).find(|pair| pair[1].eq_ignore_ascii_case("job"))?[0]).to_lowercase();
+
+    let is_specific = matches!(terms_of(&word)[..], ["unknown" | "backup" | "load" | "mail" | "read", ..]);
+    (is_specific && !GENERAL_WORDS.contains(&word.as_str()) && !is_of_cluster(estate, &word)).then_some(word)
+}
+
 /// A pasted log can be long, and the name of a message is near its start.
 fn words_of(text: &str) -> Vec<&str> {
     const MAX_WORDS: usize = 200;

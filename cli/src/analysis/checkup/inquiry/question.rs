@@ -6,9 +6,9 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::service::ServiceKind;
 
-use super::names::{calls_database, named_databases, names_object};
+use super::names::{calls_database, named_databases, names_object, word_before_job};
 use super::{Fact, Proof};
-use crate::reference::complaints::{Cause, Complaint, RoleKind, mentions, terms_of};
+use crate::reference::complaints::{Complaint, RoleKind, UsualCause, mentions, terms_of};
 
 /// The terms that point to one kind of role.
 const KINDS_BY_TERM: [(&str, RoleKind); 4] = [
@@ -16,6 +16,21 @@ const KINDS_BY_TERM: [(&str, RoleKind); 4] = [
     ("listener", RoleKind::Group),
     ("fci", RoleKind::Service),
     ("clustername", RoleKind::Core),
+];
+
+/// The values of `log_reuse_wait_desc`, one of which error 9002 gives as its reason.
+const LOG_WAITS: [&str; 11] = [
+    "LOG_BACKUP",
+    "AVAILABILITY_REPLICA",
+    "ACTIVE_TRANSACTION",
+    "REPLICATION",
+    "ACTIVE_BACKUP_OR_RESTORE",
+    "CHECKPOINT",
+    "XTP_CHECKPOINT",
+    "OLDEST_PAGE",
+    "DATABASE_MIRRORING",
+    "DATABASE_SNAPSHOT_CREATION",
+    "LOG_SCAN",
 ];
 
 pub(super) struct Question<'a> {
@@ -31,6 +46,9 @@ pub(super) struct Question<'a> {
     object_kinds: Vec<ServerObjectKind>,
     /// In lower case.
     pub(super) databases: Vec<String>,
+    log_waits: Vec<&'static str>,
+    /// The word that says which job is meant, as in "the maintenance job".
+    job_word: Option<String>,
 }
 
 impl<'a> Question<'a> {
@@ -47,6 +65,12 @@ impl<'a> Question<'a> {
                 .filter(|kind| names_object(estate, written, *kind))
                 .collect(),
             databases: named_databases(estate, written),
+            // In lower case, "replication" is an everyday word.
+            log_waits: LOG_WAITS
+                .into_iter()
+                .filter(|wait| mentions(&text, wait) && (wait.contains('_') || written.contains(wait)))
+                .collect(),
+            job_word: word_before_job(estate, written),
             text,
             terms,
         }
@@ -65,19 +89,30 @@ impl<'a> Question<'a> {
         mentions(&self.text, name)
     }
 
-    pub(super) fn states(&self, cause: &Cause) -> bool {
+    /// Whether the text names this reason for a full log, or none.
+    pub(super) fn admits_wait(&self, wait: &str) -> bool {
+        self.log_waits.is_empty() || self.log_waits.iter().any(|own| own.eq_ignore_ascii_case(wait))
+    }
+
+    /// Whether the text gives a reason for a full log that the cause cannot give.
+    pub(super) fn names_other_wait(&self, cause: &UsualCause) -> bool {
+        let mut own = cause.log_waits.iter().chain(&cause.holds_log_as).peekable();
+        own.peek().is_some() && !own.any(|wait| self.admits_wait(wait))
+    }
+
+    pub(super) fn states(&self, cause: &UsualCause) -> bool {
         cause.is_stated_by(&self.terms)
     }
 
     /// Whether it names what only other causes break, such as a linked server where this one breaks jobs.
-    pub(super) fn is_about_other_feature(&self, cause: &Cause) -> bool {
+    pub(super) fn is_about_other_feature(&self, cause: &UsualCause) -> bool {
         // "Kerberos authentication" is not about a login, unless the text names one.
         let is_about_protocol =
             self.terms.contains(&"kerberos") && !self.object_kinds.contains(&ServerObjectKind::Login);
         let is_meant = |term: &str| {
             self.terms.contains(&term) && !(is_about_protocol && ["login", "user"].contains(&term))
         };
-        let is_named = |cause: &Cause| cause.about.iter().any(|term| is_meant(term));
+        let is_named = |cause: &UsualCause| cause.about.iter().any(|term| is_meant(term));
         !cause.about.is_empty()
             && !is_named(cause)
             && self.complaint.is_some_and(|one| one.causes().any(is_named))
@@ -102,8 +137,11 @@ impl<'a> Question<'a> {
     }
 
     fn is_about_other_object(&self, fact: &Fact<'_>) -> bool {
-        let is_other =
-            |kind: ServerObjectKind, name: &str| self.object_kinds.contains(&kind) && !self.names(name);
+        let is_other = |kind: ServerObjectKind, name: &str| {
+            let lacks_word = kind == ServerObjectKind::Job
+                && self.job_word.as_ref().is_some_and(|word| !name.to_lowercase().contains(word));
+            (self.object_kinds.contains(&kind) || lacks_word) && !self.names(name)
+        };
         matches!(fact, Fact::Gap(gap) if is_other(gap.kind, &gap.name))
             || matches!(fact, Fact::OrphanedUser(name) if is_other(ServerObjectKind::Login, name))
             || matches!(fact, Fact::Finding(one) if one.flaw.is_some() && self.is_other_service(&one.object))

@@ -21,7 +21,7 @@ use super::faults::is_fault;
 use super::{Fact, Inquiry, Proof, role_of_group, role_of_replica};
 use crate::analysis::checkup::{Problem, Symptom, WrongSetting, is_primary};
 use crate::analysis::store_access::verdicts_today;
-use crate::reference::complaints::{Cause, RoleKind, Sign};
+use crate::reference::complaints::{RoleKind, Sign, UsualCause};
 
 /// The queues that people notice, although they may be too short to be a defect (assumed).
 const NOTICEABLE_REDO: Millis = Millis(30_000);
@@ -49,7 +49,8 @@ impl Inquiry<'_> {
             Sign::ManualFailover => self.manual_replicas(),
             Sign::DoubleHop => self.refused_requests(RequestVerdict::DeniedDoubleHop, &["DEL001", "DEL002"]),
             Sign::LogonRefused => self.refused_requests(RequestVerdict::DeniedLogon, &[]),
-            Sign::NoTarget => self.unavailable_targets(),
+            Sign::FullWithoutBackup => self.defects(|one| matches!(one, Defect::LogFull(id, log) if log.waits(&estate.replicas[*id].health).iter().any(|wait| wait.eq_ignore_ascii_case("LOG_BACKUP")))),
+Sign::NoTarget => self.unavailable_targets(),
             Sign::NamedNodeBarred => self.barred_nodes(),
             Sign::NoQuorum => self.defects(|one| *one == Defect::NoQuorum),
             Sign::VotersDown => {
@@ -146,14 +147,22 @@ impl Inquiry<'_> {
         }
     }
 
-    pub(super) fn find_log_waits(&self, cause: &Cause) -> Vec<Proof<'_>> {
+    /// Finds the logs that are full, among those that the question can be about.
+    pub(crate) fn find_full_logs(&self) -> Vec<Proof<'_>> {
+        let mut proofs = self.defects(|one| matches!(one, Defect::LogFull(..)));
+        proofs.retain(|proof| {
+            self.question.is_concerned_by(proof, &self.roles())
+                && !self.is_about_other_database(&proof.fact, None)
+        });
+        proofs
+    }
+
+    pub(super) fn find_log_waits(&self, cause: &UsualCause) -> Vec<Proof<'_>> {
         let mut proofs = Vec::new();
         for (id, replica) in self.estate.replicas.pairs() {
-            let waits = replica
-                .health
-                .log_reuse_waits
-                .iter()
-                .filter(|wait| cause.log_waits.contains(&wait.to_uppercase()));
+            let waits = replica.health.log_reuse_waits.iter().filter(|wait| {
+                cause.log_waits.contains(&wait.to_uppercase()) && self.question.admits_wait(wait)
+            });
             proofs.extend(waits.map(|wait| Proof::of_replica(Fact::LogWait(id, wait), self.estate, id)));
         }
         proofs

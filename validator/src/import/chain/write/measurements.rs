@@ -14,6 +14,7 @@ use super::editor::Editor;
 use super::readings::{CallWriter, describe_undecided};
 use super::same_host;
 use crate::document::keys::Key;
+use crate::import::chain::facts::prefers_ntlm;
 use crate::import::chain::facts::{Facts, LoginMapping};
 use crate::import::chain::measurement::{CheckSite, Measurement, Reading};
 use crate::import::chain::read::klist;
@@ -127,7 +128,7 @@ fn is_about(reading: &Reading, call: CheckedCall<'_>, domains: &Domains) -> bool
         | Reading::Logins(_)
         | Reading::Mappings(_)
         | Reading::LinkedServers(_) => goes_to_sql,
-        Reading::Result(LogonCheck { kind: WindowsAuthentication, .. })
+        Reading::Result(LogonCheck { kind: WindowsAuthentication | ProviderOrder, .. })
         | Reading::Setting(Key::UseKernelMode | Key::UseAppPoolCredentials, _) => {
             matches!(kind, ServiceType::Iis | ServiceType::AspNetCore)
         }
@@ -179,6 +180,8 @@ fn write_side_results(editor: &mut Editor<'_>, call: CheckedCall<'_>, facts: &Fa
             );
         }
         if read.use_kernel_mode.is_some() {
+            let is_in_order = !prefers_ntlm(read.providers.iter().map(String::as_str));
+            record_if_notable(editor, &check(CheckKind::ProviderOrder, CallEnd::Server, is_in_order));
             record_if_notable(
                 editor,
                 &check(CheckKind::WindowsAuthentication, CallEnd::Server, !read.providers.is_empty()),

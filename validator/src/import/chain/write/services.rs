@@ -1,11 +1,14 @@
 //! Writes what a server says about the services that run on it.
 
+use callboard_sim::model::logon_check::{CheckKind, LogonCheck};
 use callboard_sim::model::service_type::ServiceType;
 use toml_edit::Value;
 
+use super::checks::record_if_notable;
 use super::domains::Domains;
 use super::editor::{Editor, Entry, Kind};
 use super::{called_host, is_on, is_sql_server, service_type};
+use crate::import::chain::facts::prefers_ntlm;
 use crate::import::chain::facts::{Facts, WebApplication, WindowsService, protocols};
 use crate::words::names::{folded, same_name, short_computer_name, strip_prefix_ignore_case};
 
@@ -202,6 +205,12 @@ fn write_web_site(editor: &mut Editor<'_>, domains: &Domains, service: Entry, fa
     editor.set(service, "authentication", settings(one).1);
     editor.set(service, "use-kernel-mode", one.use_kernel_mode);
     editor.set(service, "use-app-pool-credentials", one.use_app_pool_credentials);
+    let order =
+        LogonCheck::new(CheckKind::ProviderOrder, !prefers_ntlm(one.providers.iter().map(String::as_str)));
+    record_if_notable(
+        editor,
+        &LogonCheck { computer: Some(short_computer_name(&facts.computer.name).to_owned()), ..order },
+    );
     if !one.windows_authentication {
         editor.report(format!("Windows authentication is off for {label} ({})", one.path));
     }

@@ -4,6 +4,7 @@ use callboard_sim::model::logon_check::CheckKind;
 
 use super::{Readings, Run, undecided};
 use crate::document::keys::Key;
+use crate::import::chain::facts::prefers_ntlm;
 use crate::import::chain::facts::protocols;
 use crate::import::chain::measurement::Reading;
 use crate::words::names::same_name;
@@ -48,6 +49,10 @@ pub(super) fn iis(run: &Run<'_>) -> Readings {
     ];
     let providers = run.values("providers")?.concat();
     let has = |wanted: &str| providers.split(['{', '}', ',', ' ']).any(|one| same_name(one, wanted));
+    readings.extend(
+        prefers_ntlm(providers.split(['{', '}', ',', ' ']))
+            .then(|| Reading::of(CheckKind::ProviderOrder, false)),
+    );
     let accepted = protocols(has("Negotiate"), has("Negotiate:Kerberos"), has("NTLM"));
     readings
         .extend((accepted != "none").then(|| Reading::Setting(Key::AcceptedAuthentication, accepted.into())));
