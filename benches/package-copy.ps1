@@ -3,8 +3,8 @@
 #   .ci/wine-nodes pwsh -File benches/package-copy.ps1 -Wine    each node is the Windows build under Wine
 param([switch]$Wine, [int]$Rounds = 3, [int[]]$Megabytes = (100, 400))
 $ErrorActionPreference = 'Stop'
-. "$PSScriptRoot/../tests/tests/powershell/nodes/real-remoting.ps1"
-. "$PSScriptRoot/../tests/tests/powershell/nodes/script-parts.ps1"
+. "$PSScriptRoot/../tests/powershell/nodes/real-remoting.ps1"
+. "$PSScriptRoot/../tests/powershell/nodes/script-parts.ps1"
 
 function New-Package([string]$Path, [int]$Count, [int]$Kilobytes) {
     Invoke-OnNode N1 {

@@ -143,7 +143,7 @@ fn where_no_thread_can_be_started_the_result_is_the_same() {
 fn exports_and_states_are_never_replaced_and_the_gate_rejects_ambiguous_exports() {
     assert_script_succeeds(
         r#"
-        samples=$ESTATES/../../tests/tests/exports; mkdir ex; cp "$samples/alma.collected.json" ex/a.json
+        samples=$ESTATES/../../tests/fixtures/exports; mkdir ex; cp "$samples/alma.collected.json" ex/a.json
         ends 0 import ex -o now; sed '0,/priority = 2000/s//priority = 3000/' now/estate.toml >now/new.toml
         ends 0 plan now/estate.toml now/new.toml -o plan.json; gate="gate plan.json --approved $(sed -n 's/^Approve  *//p' out)"
         ends 2 gate plan.json --approved wrong --current ex/a.json -o ex/a.json
@@ -165,7 +165,7 @@ fn nothing_is_written_through_a_link_out_of_the_confined_folder() {
     assert_script_succeeds(
         r#"
         mkdir ../outside into; ln -s ../../outside into/files; ln -s ../../outside into/FailoverClusters
-        ends 2 import "$ESTATES/../../tests/tests/exports/alma.collected.json" -o into --confine-to .
+        ends 2 import "$ESTATES/../../tests/fixtures/exports/alma.collected.json" -o into --confine-to .
         ends 2 serve --module into --confine-to .; test -z "$(ls -A ../outside)"
         ends 0 serve --module into --confine-to ..
         "#,
@@ -179,7 +179,7 @@ fn a_damaged_export_is_not_quoted_and_a_partial_one_does_not_reassure() {
         r#"
         echo '[{"Name":"PrimaryKey","Value":"planted' >cut.json
         ends 1 validate cut.json -v; test -z "$(grep planted out err)"
-        ends 0 what-if "$ESTATES/../../tests/tests/exports/Get-ClusterGroup.csv" lose ALMA1 --windows-server 2019
+        ends 0 what-if "$ESTATES/../../tests/fixtures/exports/Get-ClusterGroup.csv" lose ALMA1 --windows-server 2019
         grep -q 'ALMADTC.*must restart' out; test -z "$(grep 'nothing else needs' out)"
         "#,
     );

@@ -16,7 +16,7 @@ test("an export becomes a report", { skip: !executablePath && "firefox-esr is no
   page.on("request", (request) => /^(file|blob|data):/.test(request.url()) || incidents.push(request.url()));
   page.on("pageerror", (error) => incidents.push(error));
   await page.goto(pathToFileURL(process.env.CALLBOARD_PAGE).href);
-  await (await page.$("#choose")).uploadFile(fileURLToPath(new URL("../tests/exports/alma.collected.json", import.meta.url)));
+  await (await page.$("#choose")).uploadFile(fileURLToPath(new URL("../fixtures/exports/alma.collected.json", import.meta.url)));
   const frame = await (await page.waitForSelector("iframe", { timeout: 120_000 })).contentFrame();
   const main = await frame.waitForSelector("main");
   assert.match(await main.evaluate((element) => element.innerText), /ALMA/);

@@ -10,8 +10,8 @@ import { fileURLToPath } from "node:url";
 import { PHONE, assertAccessible, launch, withPage } from "./browser.js";
 
 const project = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const EXPORT = project("tests/tests/exports/alma.collected.json");
-const LOG = project("tests/tests/exports/ALMA1_cluster.log");
+const EXPORT = project("tests/fixtures/exports/alma.collected.json");
+const LOG = project("tests/fixtures/exports/ALMA1_cluster.log");
 const folder = mkdtempSync(join(tmpdir(), "callboard-page-"));
 
 let browser;
@@ -158,7 +158,7 @@ test("a vague description gets symptoms to click", () =>
 
 test("the page asks for the release that a result lacks", () =>
   usePage(async (page) => {
-    await give(page, project("tests/tests/replicas/ssms-grid.txt"));
+    await give(page, project("tests/fixtures/replicas/ssms-grid.txt"));
     await page.getByLabel("which release of Windows Server").selectOption("2019");
     await press(page, "Continue");
     assert.match(await shown(page).innerText(), /ALMA1/);

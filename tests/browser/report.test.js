@@ -1,4 +1,4 @@
-// Clicks, keys and hostile names. tests/tests/suites/report/browser.rs writes the pages and starts this script.
+// Clicks, keys and hostile names. tests/suites/report/browser.rs writes the pages and starts this script.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, test } from "node:test";

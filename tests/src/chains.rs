@@ -88,7 +88,7 @@ pub fn edited(estate: &Value, fix: &Value) -> Value {
 
 /// The cases of `chain_rules.toml`, each with its `rule` and what it `expects`.
 pub fn rule_cases() -> Vec<Value> {
-    let text = include_str!("../tests/suites/double_hop/chain_rules.toml");
+    let text = include_str!("../suites/double_hop/chain_rules.toml");
     let file: Value = toml::from_str(text).expect("the cases are TOML");
     let with_cluster = |case: &Value| {
         let mut case = case.clone();

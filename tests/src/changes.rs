@@ -12,7 +12,7 @@ use crate::{Said, callboard_with_parts, fresh};
 pub struct Change(pub TempDir);
 
 /// A failover cluster instance with two disks. It may stand for the name of a shipped estate.
-pub const FCI: &str = "tests/tests/fixtures/fci.toml";
+pub const FCI: &str = "tests/fixtures/fci.toml";
 
 /// A shipped estate with some things changed, by their names. `remove = true` takes one out, and `false` a key.
 pub fn estate(shipped: &str, patches: &[&str]) -> String {
@@ -27,7 +27,7 @@ pub fn estate(shipped: &str, patches: &[&str]) -> String {
 
 /// The cluster of `shipped:erp.json`, with some things changed as in [`estate`].
 pub fn erp(patches: &[&str]) -> Change {
-    let read = |name: &str| fresh::read(&format!("tests/tests/fixtures/erp/{name}"));
+    let read = |name: &str| fresh::read(&format!("tests/fixtures/erp/{name}"));
     let mut estate: Table = read("estate.toml").parse().expect("an estate is TOML");
     patches.iter().for_each(|patch| lay_over(&mut estate, patch.parse().expect("a patch is TOML")));
     let change = Change::between(&estate.to_string(), "");

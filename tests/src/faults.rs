@@ -142,7 +142,7 @@ pub fn cluster(faults: &[&Fault], patches: &[&str]) -> String {
 
 /// Reads each row once for each of its layouts that is wanted.
 fn rows(wanted: &[Layout]) -> Vec<Table> {
-    let file: Table = fresh::read("tests/tests/fixtures/faults.toml").parse().expect("it is TOML");
+    let file: Table = fresh::read("tests/fixtures/faults.toml").parse().expect("it is TOML");
     let mut all = Vec::new();
     for row in file["fault"].as_array().expect("it has rows") {
         for layout in row["layouts"].as_array().expect("a row lists its layouts") {

@@ -20,10 +20,10 @@ pub fn assert_fresh(path: &str, expected: &str) {
     );
 }
 
-/// Compares a text with its golden in `tests/tests/snapshots`, which bears this name whatever suite asks.
+/// Compares a text with its golden in `tests/snapshots`, which bears this name whatever suite asks.
 pub fn assert_golden(name: &str, text: &str) {
     let mut settings = insta::Settings::clone_current();
-    settings.set_snapshot_path(workspace().join("tests/tests/snapshots"));
+    settings.set_snapshot_path(workspace().join("tests/snapshots"));
     settings.set_prepend_module_to_snapshot(false);
     settings.set_omit_expression(true);
     settings.bind(|| insta::assert_snapshot!(name, text));

@@ -21,11 +21,11 @@ pub const NO_LISTENER: &str =
 pub const NO_GROUP: &str = "replica = false\ngroup = [{ name = 'Orders', remove = true }]\nresource = [{ name = 'Orders AG', remove = true }]";
 
 /// A whole estate: a group in Azure behind a load balancer.
-pub const BALANCED: &str = include_str!("../tests/fixtures/azure-load-balancer.toml");
+pub const BALANCED: &str = include_str!("../fixtures/azure-load-balancer.toml");
 /// A whole estate: a group in AWS with a subnet for each node.
-pub const SUBNET_EACH: &str = include_str!("../tests/fixtures/aws-subnet-each.toml");
+pub const SUBNET_EACH: &str = include_str!("../fixtures/aws-subnet-each.toml");
 /// A whole estate: a basic group on S1 and S2, with S3 and S4 to spare.
-pub const BASIC: &str = include_str!("../tests/fixtures/basic-group.toml");
+pub const BASIC: &str = include_str!("../fixtures/basic-group.toml");
 
 const FOURTH_NODE: &str = "node = [{ name = 'N4', site = 'Recovery', subnet = '198.51.100.0/24' }]
     network = [{ name = 'Recovery network', nodes = ['N3', 'N4'] }]";

@@ -91,7 +91,7 @@ impl Layout {
 }
 
 fn read_patch(path: &[&str]) -> String {
-    let file = Value::Table(fresh::read("tests/tests/fixtures/layouts.toml").parse().expect("it is TOML"));
+    let file = Value::Table(fresh::read("tests/fixtures/layouts.toml").parse().expect("it is TOML"));
     path.iter().fold(&file, |table, key| &table[key]).as_str().expect("a patch is a text").to_owned()
 }
 

@@ -23,7 +23,7 @@ pub const EXAMPLE: &str = "scenarios/example.toml";
 pub const K2: &str = "scenarios/estates/k2.toml";
 const HEAD: &str = "title = \"an example\"\nestate = \"estates/k2.toml\"\n";
 /// Examples of each verb, and of the keys that are too rare for the manual.
-const RARE_KEYS: &str = "tests/tests/fixtures/rare-keys.md";
+const RARE_KEYS: &str = "tests/fixtures/rare-keys.md";
 /// The pages that tests generate.
 const GENERATED: [&str; 5] = [
     "docs/reference/assumptions.md",

@@ -18,9 +18,9 @@ pub fn or_skip(test: &str) -> Option<Command> {
     command().inspect_err(|why| skip(test, why)).ok()
 }
 
-/// The path of a file below `tests/tests/powershell`.
+/// The path of a file below `tests/powershell`.
 pub fn file(name: &str) -> PathBuf {
-    workspace().join("tests/tests/powershell").join(name)
+    workspace().join("tests/powershell").join(name)
 }
 
 fn quiet(program: &Path) -> Command {

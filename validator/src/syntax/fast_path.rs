@@ -5,7 +5,7 @@
 //!
 //! The fast path exists for large files. The `toml` crate builds a tree of its own, which must then be
 //! copied. With it, validating an estate of 2 MB takes about half as much time again and a quarter more
-//! memory, and a file of tiny tables comes close to the memory limit of `tests/tests/limits.rs`.
+//! memory, and a file of tiny tables comes close to the memory limit of `tests/limits.rs`.
 
 mod builder;
 

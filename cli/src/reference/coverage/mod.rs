@@ -86,7 +86,7 @@ pub enum Evidence {
     Rule(&'static str),
     /// A built-in scenario, by its path.
     Scenario(String),
-    /// A test in `tests/tests/suites/manual/seed.rs`, by its name.
+    /// A test in `tests/suites/manual/seed.rs`, by its name.
     Test(&'static str),
     /// A known error message that `callboard explain` describes, by its id.
     Message(&'static str),
@@ -132,7 +132,7 @@ pub fn uncovered_statements() -> &'static [(&'static str, StatementKind, &'stati
     &[]
 }
 
-/// The names of the tests in `tests/tests/suites/manual/seed.rs`, one per line.
+/// The names of the tests in `tests/suites/manual/seed.rs`, one per line.
 const STATEMENT_TEST_NAMES: &str = include_str!("tests.txt");
 
 /// A source that validation findings can cite: a statement or contradiction in Microsoft's documentation, a

@@ -75,7 +75,7 @@ fn format_table_row(index: &EvidenceIndex, id: &str, cells: &[&str]) -> String {
             Evidence::Message(id) => links.push(format!("`callboard explain {id}`")),
             Evidence::Awaited(command) => links.push(format!("waits for `callboard {command}`")),
             Evidence::Scenario(path) | Evidence::Lesson(path) => files.push(path),
-            Evidence::Test(_) => files.push("tests/tests/suites/manual/seed.rs".to_owned()),
+            Evidence::Test(_) => files.push("tests/suites/manual/seed.rs".to_owned()),
         }
     }
     links.extend(evidence_links::format_links_by_file_kind(files.into_iter()));

@@ -3,7 +3,7 @@
 use super::{Statement, StatementKind};
 
 /// All statements of Microsoft's page on clustering SSIS, in page order.
-/// `tests/tests/suites/manual/coverage.rs` checks their numbers and kinds.
+/// `tests/suites/manual/coverage.rs` checks their numbers and kinds.
 pub(super) const SSIS_PAGE_STATEMENTS: &[Statement] = &[
     Statement { id: "seed:001", kinds: &[StatementKind::Meta], says: "The page's title" },
     Statement {

@@ -35,7 +35,7 @@ rows! {
         "After a failover the old primary is a secondary, and nothing fails back.";
     "AG-16" Observed Simulated []
         "A primary that is cut off loses its role to a ready partner on the side with quorum.";
-    "AG-17" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::a_lost_database_moves_the_group_only_with_db_failover_and_a_partner"]
+    "AG-17" Documented Simulated ["tests/suites/verdicts/other_side.rs::a_lost_database_moves_the_group_only_with_db_failover_and_a_partner"]
         "With DB_FAILOVER, a database that is no longer online fails the group (41653).";
     "AG-20" Documented Simulated []
         "Only the instance of the primary is watched: its service, its lease and sp_server_diagnostics.";
@@ -97,17 +97,17 @@ rows! {
         "A replica is RESOLVING while the role is not online, or its node has no quorum.";
     "AG-80" Documented Simulated []
         "A listener needs an address in the subnet of the primary (19456). Its other addresses are offline.";
-    "AG-81" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-81" Documented Simulated ["tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "With RegisterAllProvidersIP 1, DNS holds all addresses of the listener. With 0 it holds the one that is online.";
-    "AG-82" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-82" Documented Simulated ["tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "Clients can keep an address for HostRecordTTL.";
-    "AG-83" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-83" Documented Simulated ["tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "A client with MultiSubnetFailover=True tries all registered addresses at once.";
-    "AG-84" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-84" Documented Simulated ["tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "Any other client waits 21 s for a registered address that is offline, at any time.";
-    "AG-85" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
+    "AG-85" Documented Simulated ["tests/suites/engine/availability_groups.rs::clients_notice_what_the_listener_has_registered"]
         "With RegisterAllProvidersIP 0, a client looks for the old address for up to HostRecordTTL after a failover to another subnet.";
-    "AG-86" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::settings_of_the_listener_count_from_its_next_start"]
+    "AG-86" Documented Simulated ["tests/suites/engine/availability_groups.rs::settings_of_the_listener_count_from_its_next_start"]
         "Both settings count from the next time that the listener comes online.";
     "AG-87" Observed Simulated []
         "The group goes offline with its listener, and does not come back with it.";
@@ -121,11 +121,11 @@ rows! {
         "The group comes online with its failover cluster instance on the new node.";
     "AG-93" Documented Checked []
         "No node may be a possible owner of a failover cluster instance and host another replica (19405).";
-    "AG-100" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::patch_follows_the_rolling_upgrade"]
+    "AG-100" Documented Simulated ["tests/suites/engine/availability_groups.rs::patch_follows_the_rolling_upgrade"]
         "A rolling upgrade sets MANUAL, patches the secondaries, fails over, patches the old primary and sets AUTOMATIC again.";
     "AG-101" Documented Simulated []
         "A newer primary cannot send to an older secondary.";
-    "AG-110" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::ssisdb_needs_more_than_a_failover"]
+    "AG-110" Documented Simulated ["tests/suites/engine/availability_groups.rs::ssisdb_needs_more_than_a_failover"]
         "Packages of the SSIS catalog that run during a failover are lost.";
     "AG-111" Documented Carried "an estate does not state master keys"
         "The master key of SSISDB must be encrypted by the service master key of each instance.";
@@ -141,16 +141,16 @@ rows! {
         "A contained availability group takes logins and jobs along.";
     "AG-123" Documented OutOfScope "it has no cluster"
         "A read-scale availability group has no automatic failover.";
-    "AG-130" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::only_a_replica_that_becomes_the_primary_counts"]
+    "AG-130" Documented Simulated ["tests/suites/verdicts/other_side.rs::only_a_replica_that_becomes_the_primary_counts"]
         "Logins, Agent jobs, linked servers, credentials and other databases stay on their instance. A user is tied to its login by the SID.";
-    "AG-131" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+    "AG-131" Documented Simulated ["tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
         "Only clients of the listener follow a failover.";
-    "AG-132" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+    "AG-132" Documented Simulated ["tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
         "The primary keeps its log until every secondary has it (9002).";
-    "AG-133" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+    "AG-133" Documented Simulated ["tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
         "Backup jobs that honor the preference run only on the preferred replica, and succeed where they skip.";
-    "AG-134" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+    "AG-134" Documented Simulated ["tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
         "A read-only client goes to the first readable replica in the list of the current primary. An upgraded secondary cannot be read.";
-    "AG-135" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+    "AG-135" Documented Simulated ["tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
         "A new primary opens its databases only after it has redone its queue.";
 }

@@ -57,7 +57,7 @@ rows! {
         "When the roles of the next lower priority can start.";
     "W-START-03" Documented Simulated []
         "The cluster moves a role with priority 0, but does not bring it online.";
-    "W-START-04" Assumed Simulated ["tests/tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing"]
+    "W-START-04" Assumed Simulated ["tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing"]
         "Roles of the same priority start in order of owner node and name.";
     "W-START-05" Documented Simulated []
         "At a cold start the core group comes first (1648).";

@@ -35,15 +35,15 @@ rows! {
         "A node without any working adapter cannot join (1553). One that loses all of them is documented to stop (1554), but was seen to regroup alone (O-004), as it does here.";
     "W-NODE-15" Documented OutOfScope "no verb evicts or adds a node"
         "A node is added no sooner than AddEvictDelay after an eviction.";
-    "W-NODE-16" Documented Simulated ["tests/tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing"]
+    "W-NODE-16" Documented Simulated ["tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing"]
         "NodeID follows the order of joining and orders every list of nodes.";
     "W-HB-01" Documented Simulated []
         "Two nodes have one route per network, down after Threshold missed heartbeats; a peer is unreachable when all routes are down.";
-    "W-HB-02" Documented Simulated ["ssis/failover/s01-same-group-failover", "tests/tests/suites/engine/library.rs::detection_follows_the_release_of_windows"]
+    "W-HB-02" Documented Simulated ["ssis/failover/s01-same-group-failover", "tests/suites/engine/library.rs::detection_follows_the_release_of_windows"]
         "A crash is detected after at most Delay x Threshold. A run uses that maximum, unless it has a seed.";
     "W-HB-03" Documented Simulated []
         "The same-subnet, cross-subnet or cross-site (2016 and later) values apply, depending on where two nodes are.";
-    "W-HB-04" Documented Simulated ["tests/tests/suites/engine/events.rs::a_silent_node_is_warned_of_before_it_is_removed_by_every_survivor"]
+    "W-HB-04" Documented Simulated ["tests/suites/engine/events.rs::a_silent_node_is_warned_of_before_it_is_removed_by_every_survivor"]
         "Missing 40 % of the allowed heartbeats is logged (1650), and has no other effect.";
     "W-HB-05" Documented Simulated []
         "Heartbeat settings take effect at once.";

@@ -30,7 +30,7 @@ pub struct ClusteringRule {
 /// The way in which callboard covers a clustering rule.
 ///
 /// Evidence names a scenario by its path without `.toml` (`failures-and-recovery/group-with-one-host`), or a
-/// test with its file (`tests/tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing`).
+/// test with its file (`tests/suites/engine/laws.rs::the_order_of_declaration_decides_nothing`).
 #[derive(Debug, Clone, Copy)]
 pub enum RuleCoverage {
     /// The simulator implements the clustering rule. Holds the scenarios and tests that show it.

@@ -5,7 +5,7 @@ use super::rows;
 rows! {
     "W-RES-01" Documented Simulated ["sim/src/model/states.rs::group_state_follows_the_published_precedence_for_every_pair"]
         "A resource is Offline, OnlinePending, Online, OfflinePending or Failed.";
-    "W-RES-02" Documented Simulated ["tests/tests/suites/engine/laws.rs::the_always_properties_hold_after_every_step_and_accepted_estates_never_panic"]
+    "W-RES-02" Documented Simulated ["tests/suites/engine/laws.rs::the_always_properties_hold_after_every_step_and_accepted_estates_never_panic"]
         "A resource changes its state only in the documented ways, each with event 1637.";
     "W-RES-03" Documented OutOfScope "a detail of cluster.log that has no effect"
         "Sub-states such as OnlineCallIssued come before the pending ones.";
@@ -25,7 +25,7 @@ rows! {
         "Taking a resource offline first takes offline what depends on it. That does not come back with it.";
     "W-RES-11" Documented Simulated []
         "The cluster remembers whether an administrator set a resource online or offline, and restores that when it starts.";
-    "W-RES-12" Documented Simulated ["tests/tests/suites/engine/events.rs::a_locked_resource_shows_it_and_so_does_its_group"]
+    "W-RES-12" Documented Simulated ["tests/suites/engine/events.rs::a_locked_resource_shows_it_and_so_does_its_group"]
         "A resource has status flags. callboard shows only locked, because the others concern virtual machines.";
     "W-RES-13" Documented Simulated []
         "A locked resource refuses online, offline and move (1071).";
@@ -33,7 +33,7 @@ rows! {
         "Disk maintenance mode suspends the health check; dependents of a plain disk stay online.";
     "W-HP-01" Documented Simulated ["failures-and-recovery/killed-service-restarts-in-place"]
         "LooksAlive is a frequent basic health check, and IsAlive a less frequent thorough one. Only IsAlive fails a resource.";
-    "W-HP-02" Documented Checked ["tests/tests/suites/input/bad_input.rs::zero_is_no_interval_and_no_timeout_and_every_least_value_is_taken"]
+    "W-HP-02" Documented Checked ["tests/suites/input/bad_input.rs::zero_is_no_interval_and_no_timeout_and_every_least_value_is_taken"]
         "A health check interval cannot be zero.";
     "W-HP-03" Documented Simulated []
         "A resource type that reports its own failures gets no LooksAlive checks.";
@@ -81,9 +81,9 @@ rows! {
         "RetryPeriodOnFailure is at least RestartPeriod.";
     "W-GRP-01" Documented Simulated ["sim/src/model/states.rs::group_state_follows_the_published_precedence_for_every_pair"]
         "A role is Failed, Pending, Online, Offline or PartialOnline, in that order of precedence. Online needs only the resources on which nothing depends. One without resources is Online (O-044).";
-    "W-GRP-02" Documented Simulated ["tests/tests/suites/engine/laws.rs::the_always_properties_hold_after_every_step_and_accepted_estates_never_panic"]
+    "W-GRP-02" Documented Simulated ["tests/suites/engine/laws.rs::the_always_properties_hold_after_every_step_and_accepted_estates_never_panic"]
         "A role has one owner node, which runs all its resources. Dependencies stay within the role.";
-    "W-GRP-03" Documented Simulated ["tests/tests/suites/engine/events.rs::a_locked_resource_shows_it_and_so_does_its_group"]
+    "W-GRP-03" Documented Simulated ["tests/suites/engine/events.rs::a_locked_resource_shows_it_and_so_does_its_group"]
         "A role has status flags: locked, queued for move, waiting to start, anti-affinity conflict. The others concern virtual machines.";
     "W-GRP-04" Documented Simulated ["ssis/failover/s01-same-group-failover"]
         "A role logs 1200 and 1201 when it comes online, 1203 and 1204 when it goes offline, and 1205 if either fails.";

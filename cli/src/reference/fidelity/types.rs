@@ -21,7 +21,7 @@ rows! {
         "Some types require a dependency: a Network Name needs an IP Address.";
     "W-DEP-09" Documented Carried "callboard uses only the dependencies in the estate"
         "After setup, SQL Server depends on its network name and its data disks, and Agent depends on SQL Server.";
-    "W-DEP-10" Documented Simulated ["tests/tests/suites/engine/settings.rs::an_alternative_that_is_online_cannot_be_taken_away"]
+    "W-DEP-10" Documented Simulated ["tests/suites/engine/settings.rs::an_alternative_that_is_online_cannot_be_taken_away"]
         "Dependencies can change while resources are online. Only removing an online OR alternative is refused then.";
     "W-CHK-01" Documented Simulated ["ssis/registry-key/s11b-key-with-leading-backslash"]
         "A checkpoint names a key below HKEY_LOCAL_MACHINE without a leading backslash, once.";

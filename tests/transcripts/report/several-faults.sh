@@ -1,0 +1,211 @@
+## Two faults of a role each get their own fix, and the result is that of both
+take scenarios/estates/second-node.toml
+sed 's/^name = "Data Disk"/&\npossible-owners = ["SQL1"]/' second-node.toml > both.toml
+callboard report both.toml | labelled Problem Cause Fix
+callboard diff both.toml second-node.toml | labelled Verdict Caution
+#> Problem  Ledger stays offline if SQL1 fails
+#> Cause    the possible owners of "Data Disk" are limited to SQL1
+#> Fix      add SQL2 as a possible owner of "Data Disk":
+#>            Get-ClusterResource -Name 'Data Disk' | Set-ClusterOwnerNode -Owners 'SQL1', 'SQL2'
+#>          together with the other fixes, Ledger is back within about 60 s of a failure (simulated)
+#>          side effect: the storage must be attached to SQL2
+#> Problem  "SQL Server" would not start: the tempdb folder "T:\TempDB" is missing on SQL2 (CLU064)
+#> Fix      create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service:
+#>            Invoke-Command -ComputerName 'SQL2' { New-Item -ItemType Directory -Path 'T:\TempDB' }; Invoke-Command -ComputerName 'SQL2' { icacls.exe 'T:\TempDB' /grant:r 'NT SERVICE\MSSQLSERVER:(OI)(CI)(F)' }
+#>          this clears the warning; a failover needs the other fixes too (simulated)
+#> BETTER  Ledger on SQL2 has an obstacle only in both.toml: the node is not a possible owner of every resource
+
+## A fix claims no failover while a fault without a simulated fix remains
+take scenarios/estates/replica-pair.toml
+sed -i 's/^name = "N2"/&\nsubnet = "198.51.100.0\/24"/; $a granted-to-system = []' replica-pair.toml
+callboard report replica-pair.toml | labelled Problem Cause Fix
+#> Problem      Sales stays offline if N1 fails
+#> Cause        NT AUTHORITY\SYSTEM lacks permissions on N2
+#> Fix          grant NT AUTHORITY\SYSTEM its permissions on N2:
+#>                GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.
+#>              this removes the cause, but a failover also needs the other problems fixed (simulated)
+#> Problem      N2 cannot take over Sales, even by a forced failover
+#> Cause        its listener has no address in the subnet of N2
+#> Fix          give the listener an address in the subnet of N2 (not simulated)
+
+## A login that the primary lacks is broken now, is new after a failover, and has a plan
+take scenarios/estates/replica-pair.toml
+printf "[[server-object]]\nkind = 'login'\nname = 'shop_app'\navailability-group = 'Sales AG'\nmissing-on = ['N2']\n" >> replica-pair.toml
+sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
+callboard report replica-pair.toml -o week1.json > /dev/null
+callboard report moved.toml --since week1.json --fail-on new | labelled Verdict Problem Cause Exit
+callboard plan moved.toml --change fix | labelled Verdict
+#> WORSE  since week1.json: of 1 cluster, 1 has a new problem
+#> Problem  new in Replica pair: Sales is Online on N2, but not working
+#> Cause    login "shop_app" is missing on N2
+#> [exit 1]
+#> READY  1 step, no outage, can be rolled back
+
+## A planned failover makes no fault new or fixed
+take scenarios/estates/replica-pair.toml
+sed -i 's/AUTOMATIC/MANUAL/; s/^replica-server.*/&\nlog-backups = []/; $a endpoint-certificate = "expired"' replica-pair.toml
+sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
+callboard report replica-pair.toml -o week1.json > /dev/null
+callboard report moved.toml --since week1.json --format json | grep -E '"state": "(new|same|fixed)"' | uniq -c
+#>       4           "state": "same",
+
+## What a report without facts shows, even as a warning, is not new, and a second database is
+take scenarios/estates/replica-pair.toml
+take tests/fixtures/report-without-facts.json
+sed '$s/AUTOMATIC/MANUAL/; s/^databases.*/databases = ["Orders", "Stock"]/; s/^replica-server.*/&\nlog-backups = ["Orders"]/' replica-pair.toml > week.toml
+printf "[[server-object]]\nkind = 'login'\nname = 'shop_app'\navailability-group = 'Sales AG'\nmissing-on = ['N2']\n" >> week.toml
+callboard report week.toml --since report-without-facts.json --fail-on new | labelled Verdict Exit
+sed -i 's/^log-backups.*/log-backups = []/' week.toml
+callboard report week.toml --since report-without-facts.json --fail-on new | labelled Verdict Problem Exit
+#> SAME  since report-without-facts.json: of 1 cluster, none has a new problem; 1 still needs a fix
+#> WORSE  since report-without-facts.json: of 1 cluster, 1 has a new problem; 1 still needs a fix
+#> Problem  new in Replica pair: no replica has backed up the log of Orders in the last 24 hours (CLU076)
+#>          this may be older: another problem could have masked it in the earlier report
+#> [exit 1]
+
+## A user whose SID no replica has is named
+take scenarios/estates/replica-pair.toml
+printf "[[server-object]]\nkind = 'login'\nname = 'shop_app'\navailability-group = 'Sales AG'\ndiffers-on = ['N1', 'N2']\n" >> replica-pair.toml
+callboard report replica-pair.toml | labelled Warning
+callboard explain 'users cannot log in after the failover' replica-pair.toml | labelled Cause Fix
+#> Warning      user "shop_app" in a database of "Sales AG" is orphaned: the login of that name has its SID on no replica (CLU060)
+#> Cause        database user "shop_app" is orphaned: the login of that name has its SID on no replica
+#> Fix          if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary (not simulated)
+
+## A replica with two faults gets both, and capture waits for it
+take scenarios/estates/replica-pair.toml
+sed -i 's/^databases.*/databases = ["Orders", "Stock"]\nreplicated-databases = ["Stock"]/' replica-pair.toml
+printf "missing-databases = ['Stock']\nsuspended-databases = ['Orders']\nsuspend-reason = 'SUSPEND_FROM_USER'\n" >> replica-pair.toml
+callboard report replica-pair.toml | labelled Problem Cause Fix Risk
+#> Problem      broken now: replica N2 of Sales has not joined Stock
+#>              data movement is suspended (SUSPEND_FROM_USER) for Orders
+#> Fix          seed or restore Stock on N2, and join the AG there; then resume data movement of Orders on N2 (not simulated)
+#> Risk         until what is broken now is repaired, the loss of N1 needs manual recovery
+#>              replication or CDC waits for replica N2 of Sales, and reads no changes of Stock until it synchronizes
+
+## A node whose own SSIS service lists other stores is a problem
+take scenarios/estates/k2-before.toml scenarios/estates/k2
+sed -i '0,/shipped-default/s//relative-store/' k2-before.toml
+callboard report k2-before.toml | labelled Verdict Problem Cause Fix
+#> FIX NEEDED  "K2 before" does not survive the loss of N1
+#> Problem      if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
+#> Cause        SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
+#>              SSIS cannot reach msdb: in its configuration file, ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
+#> Fix          set ServerName to SQLV1, then restart the SSIS service
+#>              this resolves it (simulated)
+
+## Wrong possible owners hide neither the startup type of SSIS nor its DCOM access
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Manual"/"Automatic"/; s/^dcom-access.*/dcom-access = []/ }' k2.toml
+callboard report k2.toml | labelled Problem Cause Fix
+#> Problem  SQLG stays offline if N1 fails
+#> Cause    the possible owners of SSIS are limited to N1
+#> Fix      add N2 as a possible owner of SSIS:
+#>            Get-ClusterResource -Name 'SSIS' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
+#>          this removes the cause, but a failover also needs the other problems fixed (simulated)
+#> Problem  client C1 loses access to packages if N1 fails
+#> Cause    while N2 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
+#> Fix      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
+#> Problem  the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
+#> Fix      set the startup type to Manual on every possible owner
+#>          this clears the warning and makes no failover worse (simulated)
+
+## A group that waits for its clustered instance has the problem of that instance
+take scenarios/estates/clustered-replica.toml
+sed -i '0,/^possible-owners.*/s//possible-owners = ["N1"]/' clustered-replica.toml
+callboard report clustered-replica.toml | labelled Problem Cause Fix
+callboard what-if clustered-replica.toml lose N1 | labelled Cause
+#> Problem      Instance stays offline if N1 fails, and with it Sales
+#> Cause        the possible owners of Data are limited to N1
+#> Fix          add N2 as a possible owner of Data:
+#>                Get-ClusterResource -Name 'Data' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
+#>              with this fix, Instance is back within about 50 s of a failure (simulated)
+#>              side effect: the storage must be attached to N2
+#> Cause    the possible owners of Data are limited to N1
+
+## A second wrong folder in the file of SSIS is new, and a malformed file fixes neither
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed 's/<\/TopLevelFolders>/<Folder xsi:type="SqlServerFolder"><Name>Old<\/Name><ServerName>N1<\/ServerName><\/Folder>&/' k2/server-is-dot.ini.xml > k2/two.ini.xml
+for name in server-is-dot two unclosed; do sed "s/k2\/MsDtsSrvr/k2\/$name/" k2.toml > $name.toml; done
+changes server-is-dot.toml two.toml
+changes two.toml unclosed.toml
+changes unclosed.toml two.toml
+#> WORSE  since week.json: of 1 cluster, 1 has a new problem; 1 is still broken
+#> Problem  new in K2: SSIS comes back on N2 with the wrong configuration if N1 fails
+#> Cause    ServerName N1 is the node N1, which does not move with SQL Server; expected SQLV1 (SSIS015)
+#> [exit 1]
+#> WORSE  since week.json: of 1 cluster, 1 has a new problem
+#> Problem  new in K2: SSIS comes back on N2 with the wrong configuration if N1 fails
+#> Cause    "<ServerName>" is not closed (SSIS021)
+#> [exit 1]
+#> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
+
+## A restart policy is no fix for two resources of one service
+take scenarios/estates/k2.toml scenarios/estates/k2
+printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> k2.toml
+callboard report k2.toml | labelled Problem Cause Fix | grep -A 1 SSIS023
+#>              SSIS and "SSIS 2" use the same service and can both run on N1, N2, where the second one would fail (SSIS023)
+#> Fix          keep one SSIS resource, or give each its own possible owners (not simulated)
+
+## A second hop that fails is new, with a cluster or without one
+cat > calls.toml <<'END'
+name = "Shop"
+client = [{ name = "Anna", computer = "WS1", user = 'CONTOSO\anna' }]
+service = [
+    { name = "Front", kind = "sql-server", computer = "SQL1" },
+    { name = "Stock", kind = "sql-server", computer = "SQL2" },
+    { name = "Billing", kind = "sql-server", computer = "SQL3" },
+]
+call = [
+    { from = "Anna", to = "Front" },
+    { from = "Front", to = "Stock" },
+    { from = "Front", to = "Billing" },
+]
+END
+pair
+cat calls.toml >> e.toml
+for two in calls.toml e.toml; do grep -v Billing $two > one.toml; changes one.toml $two; changes $two one.toml; done
+#> WORSE  since week.json: of 1 cluster, 1 has a new problem; 1 is still broken
+#> Problem  new in Shop: authentication fails at the hop from Front to Billing
+#> [exit 1]
+#> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
+#> WORSE  since week.json: of 1 cluster, 1 has a new problem; 1 is still broken
+#> Problem  new in Shop: 2 authentication paths fail
+#> Cause    authentication fails at the hop from Front to Billing
+#> [exit 1]
+#> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
+
+## A node that is back is only better, unless a setting has become worse too
+pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }, { name = "N3" }/'
+sed 's/, state = "Down"//' e.toml > up.toml
+sed 's/name = "Disk",/& online-time = "90s",/' up.toml > slow.toml
+for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard diff $files | labelled Verdict; done
+#> BETTER  only in e.toml, no role can move to N2: the node is down
+#> WORSE  only in e.toml, no role can move to N2: the node is down
+#> PARTLY WORSE  only in e.toml, no role can move to N2: the node is down
+
+## A failover threshold of 0 is worse in diff, although the group did not fail over before
+pair 's/AUTOMATIC/MANUAL/'
+sed 's/name = "Sales",/& failover-threshold = 0,/' e.toml > both.toml
+callboard diff e.toml both.toml | labelled Verdict
+#> WORSE  only in both.toml, role Sales does not fail over when AG fails, because its failover threshold is 0 (CLU005)
+
+## A database that the DR replica has not joined is lost whole, however short the lag of another group
+callboard example two-data-centers -o e.toml > log
+cat >> e.toml <<'END'
+missing-databases = ['Billing']
+[[group]]
+name = 'HR'
+owner-node = 'N1'
+[[resource]]
+name = 'HR'
+type = 'SQL Server Availability Group'
+group = 'HR'
+END
+replica() { printf '[[replica]]\navailability-group = "HR"\nreplica-server-name = "%s"\navailability-mode = "%s_COMMIT"\nfailover-mode = "%s"\n' "$@"; }
+{ replica N1 SYNCHRONOUS AUTOMATIC N2 SYNCHRONOUS AUTOMATIC N3 ASYNCHRONOUS MANUAL; echo 'estimated-data-loss = 9'; } >> e.toml
+callboard report e.toml -o page.html > answer
+labelled Data < answer | grep -o 'a failover .*'
+#> a failover to N3 can lose recent commits and each unjoined database in Orders
+sed -n 's/.*is lost *forced failover to N3 *until you act *//p' answer
+#> 1 whole database
