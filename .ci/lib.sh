@@ -2,6 +2,9 @@
 # Shared by the scripts of this folder, which run from the top of the repository.
 # With CALLBOARD_NO_SKIPS=1, a check that cannot run is a failure.
 
+CALLBOARD_EXTRAS=${CALLBOARD_EXTRAS:-$(sed -n 's/^CALLBOARD_EXTRAS = "\(.*\)"$/\1/p' .cargo/config.toml)}
+export CALLBOARD_EXTRAS
+
 here() { command -v "$1" >/dev/null; }
 
 # Begins the list to which this script, the scripts that it calls and the tests add what they skip.
@@ -44,33 +47,36 @@ has_pester() { here pwsh && pwsh -NoProfile -Command 'Import-Module Pester -Mini
 
 # The packed PowerShell compiles itself at each start; Microsoft's usual build, which conda-forge has, does not. What is
 # left to compile runs too briefly to repay optimization. A short script then takes half the CPU time.
-prefer_precompiled_powershell() {
+install_precompiled_powershell() {
     local folder=$PWD/target/tools/powershell
     here micromamba || return 0
     [ -x "$folder/bin/pwsh" ] || micromamba create --yes --prefix "$folder" --channel conda-forge powershell=7.6 >/dev/null || return 0
-    cp -R target/tmp/pwsh/modules/Pester "$folder/powershell/Modules"
+    [ ! -d target/tmp/pwsh/modules/Pester ] || cp -R target/tmp/pwsh/modules/Pester "$folder/powershell/Modules"
     PATH=$folder/bin:$PATH
     export DOTNET_JITMinOpts=1 DOTNET_TieredCompilation=0
     export DOTNET_EnableDiagnostics=0 POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
 }
 
-# Puts PowerShell with Pester on the PATH, or fails: too many tests need it.
-require_powershell() {
-    local packed=../shared/pwsh/pwsh-linux-x64.tar.xz
+# Puts PowerShell on the PATH if it can be had. The tests that need Pester as well skip themselves without it.
+find_powershell() {
+    local packed=$CALLBOARD_EXTRAS/pwsh/pwsh-linux-x64.tar.xz
     # As in tests/src/powershell.rs, which says why.
     export DOTNET_EnableWriteXorExecute=0 DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=3000
+
     if ! has_pester && [ -e "$packed" ]; then
         apt_install xz-utils libicu72 libssl3 libgssapi-krb5-2 libstdc++6 zlib1g
         PATH=$PWD/target/tmp/pwsh:$PATH
         has_pester || { mkdir -p target/tmp && tar -C target/tmp -xJf "$packed"; }
-        prefer_precompiled_powershell
+        install_precompiled_powershell
     fi
-    if ! has_pester; then
-        echo "error: the tests need PowerShell 7 with Pester 5 or later." >&2
-        echo "Install PowerShell (https://learn.microsoft.com/powershell/scripting/install/installing-powershell), then run:" >&2
-        echo "    pwsh -Command 'Install-Module Pester -Scope CurrentUser -Force'" >&2
-        exit 1
-    fi
+    here pwsh || install_precompiled_powershell
+    here pwsh || skip "the checks that need PowerShell 7. Install it (https://aka.ms/install-powershell), or micromamba, which fetches it"
+}
+
+# Like `find_powershell`, for a script that can do nothing without it.
+require_powershell() {
+    find_powershell
+    here pwsh || exit 0
 }
 
 # Starts the Samba lab until the script ends, and sets `lab` and `log`. A machine that cannot have a lab skips the

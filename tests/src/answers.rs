@@ -1,5 +1,6 @@
 //! Selects the lines of an answer by label, so that a test depends on few of its words.
 
+use crate::json::items;
 use serde_json::Value;
 
 /// The labels in JSON of the lines that tell the reader to do something.
@@ -43,8 +44,8 @@ pub fn shown_under(answer: &Value, labels: &[&str]) -> String {
 
 /// Returns the shown table rows of an `answer` in JSON.
 pub fn shown_rows(answer: &Value) -> impl Iterator<Item = String> {
-    let rows = items(&answer["parts"]["blocks"]).flat_map(|block| items(&block["table"]["rows"]));
-    rows.map(|row| items(row).map(string).collect::<Vec<_>>().join("  ") + "\n")
+    let rows = items(&answer["parts"]["blocks"]).iter().flat_map(|block| items(&block["table"]["rows"]));
+    rows.map(|row| items(row).iter().map(string).collect::<Vec<_>>().join("  ") + "\n")
 }
 
 /// Returns all that the default form of an `answer` in JSON shows above its closing line, without labels.
@@ -55,19 +56,15 @@ pub fn shown(answer: &Value) -> String {
 
 fn lines(answer: &Value) -> impl Iterator<Item = &Value> {
     let parts = &answer["parts"];
-    items(&parts["blocks"]).flat_map(|block| items(&block["lines"])).chain([&parts["next"]])
+    items(&parts["blocks"]).iter().flat_map(|block| items(&block["lines"])).chain([&parts["next"]])
 }
 
 fn line_text(line: &Value) -> String {
-    let below: String = items(&line["commands"]).chain(items(&line["steps"])).map(line_text).collect();
+    let below: String = items(&line["commands"]).iter().chain(items(&line["steps"])).map(line_text).collect();
     match string(&line["text"]) {
         "" => below,
         text => format!("{text}\n{below}"),
     }
-}
-
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
 }
 
 fn string(value: &Value) -> &str {

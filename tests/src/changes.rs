@@ -8,8 +8,8 @@ use toml::{Table, Value};
 
 use crate::{Said, callboard_with_parts, fresh};
 
-/// `current.toml` and `desired.toml`.
-pub struct Change(pub TempDir);
+/// A temporary folder in which a test runs commands. It starts with `current.toml` and `desired.toml`.
+pub struct TestFolder(pub TempDir);
 
 /// A failover cluster instance with two disks. It may stand for the name of a shipped estate.
 pub const FCI: &str = "tests/fixtures/fci.toml";
@@ -26,11 +26,11 @@ pub fn estate(shipped: &str, patches: &[&str]) -> String {
 }
 
 /// The cluster of `shipped:erp.json`, with some things changed as in [`estate`].
-pub fn erp(patches: &[&str]) -> Change {
+pub fn erp(patches: &[&str]) -> TestFolder {
     let read = |name: &str| fresh::read(&format!("tests/fixtures/erp/{name}"));
     let mut estate: Table = read("estate.toml").parse().expect("an estate is TOML");
     patches.iter().for_each(|patch| lay_over(&mut estate, patch.parse().expect("a patch is TOML")));
-    let change = Change::between(&estate.to_string(), "");
+    let change = TestFolder::between(&estate.to_string(), "");
     for name in ["local.reg", "local.ini.xml", "two-folders.ini.xml"] {
         change.write(name, &read(name));
     }
@@ -58,31 +58,31 @@ fn lay_over(base: &mut Table, patch: Table) {
     }
 }
 
-impl Change {
-    /// Of two texts.
-    pub fn between(current: &str, desired: &str) -> Change {
-        let change = Change(crate::scratch::folder());
+impl TestFolder {
+    /// Makes a folder with these two estates.
+    pub fn between(current: &str, desired: &str) -> TestFolder {
+        let change = TestFolder(crate::scratch::folder());
         change.write("current.toml", current);
         change.write("desired.toml", desired);
         change
     }
 
-    /// Of a shipped estate, with a patch for both and one for the desired.
-    pub fn of(shipped: &str, both: &str, desired: &str) -> Change {
-        Change::between(&estate(shipped, &[both]), &estate(shipped, &[both, desired]))
+    /// Makes both estates from a shipped one, with one patch for both and another for the desired estate.
+    pub fn of(shipped: &str, both: &str, desired: &str) -> TestFolder {
+        TestFolder::between(&estate(shipped, &[both]), &estate(shipped, &[both, desired]))
     }
 
-    /// A file of its folder.
+    /// Returns the path of a file in the folder.
     pub fn path(&self, name: &str) -> String {
         self.0.path().join(name).display().to_string()
     }
 
-    /// Writes one.
+    /// Writes a file into the folder.
     pub fn write(&self, name: &str, text: &str) {
         fs::write(self.path(name), text).expect("the folder is ours");
     }
 
-    /// Reads one.
+    /// Reads a file from the folder.
     pub fn read(&self, name: &str) -> String {
         fs::read_to_string(self.path(name)).expect("it was written")
     }
@@ -113,7 +113,7 @@ impl Change {
     }
 
     /// Makes the script and the check list too.
-    pub fn handed_over(self, options: &str) -> Change {
+    pub fn handed_over(self, options: &str) -> TestFolder {
         let (said, _) = self.plan(options);
         assert_eq!((said.code, self.run("apply @plan.json --backend script").code), (0, 0), "{}", said.out);
         self
@@ -121,8 +121,8 @@ impl Change {
 }
 
 /// Microsoft's procedure.
-pub fn clustering_ssis() -> Change {
-    Change::between(&estate("k2-before", &[]), &estate("k2", &[]))
+pub fn clustering_ssis() -> TestFolder {
+    TestFolder::between(&estate("k2-before", &[]), &estate("k2", &[]))
 }
 
 /// A file share in the place of K2's witness disk.
@@ -149,23 +149,23 @@ node = [{ name = "N4", remove = true }]
 group = [{ name = "G", preferred-owners = ["N1"] }]"#;
 
 /// Changes that the script makes and takes back without a person, by name.
-pub fn everyday() -> Vec<(&'static str, Change)> {
+pub fn everyday() -> Vec<(&'static str, TestFolder)> {
     let stand_alone = estate("k2-before", &[r#"resource = [{ name = "Disk S", file = false }]"#])
         .replace("shipped-default.ini", "relative-store.ini");
     // Only a person copies packages.
     let without_packages = |patch| estate("k2", &[patch]).replace("packages = [\"CleanUp\"]", "");
     vec![
         ("cluster SSIS", clustering_ssis()),
-        ("take SSIS out of the cluster", Change::between(&without_packages(""), &stand_alone)),
+        ("take SSIS out of the cluster", TestFolder::between(&without_packages(""), &stand_alone)),
         (
             "move SSIS to a role of its own",
-            Change::between(&without_packages(SPARE_DISK), &estate("k2d", &[])),
+            TestFolder::between(&without_packages(SPARE_DISK), &estate("k2d", &[])),
         ),
-        ("owners and failback", Change::of("k2", "", OWNERS)),
-        ("a share for the witness disk", Change::of("k2", "", SHARE_FOR_DISK)),
+        ("owners and failback", TestFolder::of("k2", "", OWNERS)),
+        ("a share for the witness disk", TestFolder::of("k2", "", SHARE_FOR_DISK)),
         (
             "another share",
-            Change::of(
+            TestFolder::of(
                 "two-subnets",
                 "",
                 r#"resource = [{ name = "File Share Witness", share-path = '\\WIT2\dbclu' }]"#,
@@ -173,21 +173,21 @@ pub fn everyday() -> Vec<(&'static str, Change)> {
         ),
         (
             "add an address",
-            Change::between(&estate("two-subnets", &[ONE_ADDRESS]), &estate("two-subnets", &[WEST])),
+            TestFolder::between(&estate("two-subnets", &[ONE_ADDRESS]), &estate("two-subnets", &[WEST])),
         ),
         (
             "change an address",
-            Change::of(
+            TestFolder::of(
                 "k2",
                 "",
                 r#"resource = [{ name = "SQL IP", address = "192.0.2.11" }, { name = "SQLV1", host-record-ttl = 300 }]"#,
             ),
         ),
-        ("add a node", Change::between(&estate("m4w", &[WITHOUT_N4]), &estate("m4w", &[ON_N4]))),
-        ("evict a node", Change::between(&estate("m4w", &[ON_N4]), &estate("m4w", &[WITHOUT_N4]))),
+        ("add a node", TestFolder::between(&estate("m4w", &[WITHOUT_N4]), &estate("m4w", &[ON_N4]))),
+        ("evict a node", TestFolder::between(&estate("m4w", &[ON_N4]), &estate("m4w", &[WITHOUT_N4]))),
         (
             "move an address to another subnet",
-            Change::of(
+            TestFolder::of(
                 FCI,
                 "",
                 "resource = [{ name = 'SQL IP', address = '198.51.100.20', network = 'New' }]",
@@ -199,9 +199,12 @@ pub fn everyday() -> Vec<(&'static str, Change)> {
     ]
 }
 
-fn renamed(names: &[(&str, &str)]) -> Change {
+fn renamed(names: &[(&str, &str)]) -> TestFolder {
     let current = estate(FCI, &[]);
-    Change::between(&current, &names.iter().fold(current.clone(), |text, (old, new)| text.replace(old, new)))
+    TestFolder::between(
+        &current,
+        &names.iter().fold(current.clone(), |text, (old, new)| text.replace(old, new)),
+    )
 }
 
 /// A patch for [`FCI`] that replaces its log disk, which has L:.
@@ -213,18 +216,18 @@ pub fn new_disk(letter: &str) -> String {
 }
 
 /// Everyday changes in which a person does some steps, by name.
-pub fn with_a_person() -> Vec<(&'static str, Change)> {
+pub fn with_a_person() -> Vec<(&'static str, TestFolder)> {
     let account = |name| format!(r"resource = [{{ name = 'SQL Server', service-account = 'CORP\{name}' }}]");
     let third = "node = [{ name = 'A3' }]";
     let replaced = "node = [{ name = 'A1', remove = true }, { name = 'A3' }]
         group = [{ name = 'Cluster Group', owner-node = 'A3' }, { name = 'SQL', owner-node = 'A3' }]";
     vec![
-        ("add a node of an instance", Change::of(FCI, "", third)),
-        ("replace a node of an instance", Change::of(FCI, "", replaced)),
-        ("evict a node of an instance", Change::between(&estate(FCI, &[third]), &estate(FCI, &[]))),
-        ("replace a disk", Change::of(FCI, "", &new_disk("N:"))),
-        ("replace a disk and keep its letter", Change::of(FCI, "", &new_disk("L:"))),
-        ("change a drive letter", Change::of(FCI, "", "resource = [{ name = 'Log', volumes = ['N:'] }]")),
-        ("change a service account", Change::of(FCI, &account("svc-old"), &account("svc-new"))),
+        ("add a node of an instance", TestFolder::of(FCI, "", third)),
+        ("replace a node of an instance", TestFolder::of(FCI, "", replaced)),
+        ("evict a node of an instance", TestFolder::between(&estate(FCI, &[third]), &estate(FCI, &[]))),
+        ("replace a disk", TestFolder::of(FCI, "", &new_disk("N:"))),
+        ("replace a disk and keep its letter", TestFolder::of(FCI, "", &new_disk("L:"))),
+        ("change a drive letter", TestFolder::of(FCI, "", "resource = [{ name = 'Log', volumes = ['N:'] }]")),
+        ("change a service account", TestFolder::of(FCI, &account("svc-old"), &account("svc-new"))),
     ]
 }

@@ -26,3 +26,11 @@ impl Genes<'_> {
         options[self.below(options.len())]
     }
 }
+
+/// Draws up to `count` items.
+pub fn sample<T>(seed: u64, all: Vec<T>, count: usize) -> Vec<T> {
+    let lots = bytes(seed, 2 * all.len());
+    let mut all = Vec::from_iter(lots.chunks(2).zip(all));
+    all.sort_by_key(|(lot, _)| *lot);
+    all.into_iter().take(count).map(|(_, item)| item).collect()
+}

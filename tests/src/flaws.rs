@@ -3,7 +3,7 @@
 use serde_json::Value as Json;
 use toml::{Table, Value};
 
-use crate::changes::{Change, estate};
+use crate::changes::{TestFolder, estate};
 use crate::drawn;
 
 /// One flaw of a failover cluster instance.
@@ -96,13 +96,13 @@ pub const OF_REPLICAS: [(&str, &str); 6] = [
 ];
 
 /// Runs a command line for its JSON.
-pub fn ask(change: &Change, line: &str) -> Json {
+pub fn ask(change: &TestFolder, line: &str) -> Json {
     let said = change.run(&format!("{line} --format json"));
     serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{line}: {said:?}"))
 }
 
 /// Returns the states of the six conditions in the worst row of a report's grid.
-pub fn conditions(change: &Change, file: &str) -> Vec<String> {
+pub fn conditions(change: &TestFolder, file: &str) -> Vec<String> {
     let report = ask(change, &format!("report @{file}"));
     let cells = report["estates"][0]["takeover"][0]["conditions"].as_array().expect("there is a row");
     cells.iter().filter_map(|cell| cell["state"].as_str()).map(str::to_owned).collect()

@@ -1,6 +1,6 @@
 //! Changes of an availability group with three replicas, as a DBA makes them. The estate is `two-data-centers`.
 
-use crate::changes::{Change, estate};
+use crate::changes::{TestFolder, estate};
 
 /// The keys of a replica that fails over by itself.
 pub const AUTOMATIC: &str = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'";
@@ -58,12 +58,12 @@ pub fn primary(node: &str) -> String {
 }
 
 /// The change from the estate with some patches to the estate with others.
-pub fn between(current: &[&str], desired: &[&str]) -> Change {
-    Change::between(&estate("two-data-centers", current), &estate("two-data-centers", desired))
+pub fn between(current: &[&str], desired: &[&str]) -> TestFolder {
+    TestFolder::between(&estate("two-data-centers", current), &estate("two-data-centers", desired))
 }
 
 /// An ordinary change, with its name and a piece of each statement that makes it, in order, as `SERVER: TEXT`.
-pub type Ordinary = (&'static str, Change, &'static [&'static str]);
+pub type Ordinary = (&'static str, TestFolder, &'static [&'static str]);
 
 /// Ordinary changes, all of which can be made.
 #[rustfmt::skip]

@@ -1,5 +1,7 @@
 //! What the suites share: the program run as a user runs it, and files that exist only in a test.
 
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
 pub mod answers;
 pub mod big_estate;
 pub mod browser;
@@ -18,7 +20,9 @@ pub mod fresh;
 pub mod fuzzing;
 pub mod groups;
 pub mod hostile;
+pub mod json;
 pub mod layouts;
+pub mod logs;
 pub mod manual;
 pub mod pages;
 pub mod peers;
@@ -26,14 +30,17 @@ pub mod platform;
 pub mod powershell;
 pub mod readers;
 pub mod rounds;
+pub mod saved_results;
 pub mod schemas;
 pub mod scratch;
+pub mod served;
 pub mod skips;
 pub mod small_clusters;
 pub mod sql_estates;
 pub mod traces;
 pub mod tsql;
 pub mod twin;
+pub mod weeks;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -49,6 +56,11 @@ pub fn workspace() -> PathBuf {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the crate lies in the workspace");
     // In a Windows program that was built on Linux, the path has no drive letter yet.
     std::path::absolute(folder).expect("the path is not empty")
+}
+
+/// Returns the path of an optional tool or sample, in the folder that `CALLBOARD_EXTRAS` names, if that is set.
+pub fn extra(name: &str) -> Option<PathBuf> {
+    std::env::var_os("CALLBOARD_EXTRAS").map(|folder| workspace().join(folder).join(name))
 }
 
 /// What a call of the program printed, and how it ended.

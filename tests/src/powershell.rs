@@ -1,4 +1,4 @@
-//! A real PowerShell: the one on `PATH`, or else a packed one beside the repository.
+//! A real PowerShell: the one on `PATH`, or else a packed one in `CALLBOARD_EXTRAS`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -16,6 +16,18 @@ pub fn command() -> Result<Command, &'static str> {
 /// Like [`command`], but prints that the test is skipped where there is no PowerShell.
 pub fn or_skip(test: &str) -> Option<Command> {
     command().inspect_err(|why| skip(test, why)).ok()
+}
+
+/// Like [`or_skip`], for a test that also needs Pester.
+pub fn with_pester_or_skip(test: &str) -> Option<Command> {
+    let import = or_skip(test)?
+        .args(["-Command", "Import-Module Pester -MinimumVersion 5.0 -ErrorAction Stop"])
+        .output();
+    if !import.is_ok_and(|output| output.status.success()) {
+        skip(test, "it needs Pester 5: pwsh -Command 'Install-Module Pester -Scope CurrentUser -Force'");
+        return None;
+    }
+    or_skip(test)
 }
 
 /// The path of a file below `tests/powershell`.
@@ -46,13 +58,9 @@ fn find() -> Result<PathBuf, &'static str> {
     if let Some(program) = ["pwsh".into(), unpacked.clone()].into_iter().find(starts) {
         return Ok(program);
     }
+    let packed = crate::extra("pwsh/pwsh-linux-x64.tar.xz").ok_or("pwsh is not on PATH")?;
     if std::fs::create_dir_all(&folder).is_err()
-        || !succeeds(
-            Command::new("tar")
-                .arg("-xJf")
-                .arg(workspace().join("../shared/pwsh/pwsh-linux-x64.tar.xz"))
-                .current_dir(&folder),
-        )
+        || !succeeds(Command::new("tar").arg("-xJf").arg(packed).current_dir(&folder))
     {
         return Err("pwsh is not on PATH, and no packed one can be unpacked");
     }

@@ -1,7 +1,5 @@
 //! Strict readers of the formats that other programs read.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeMap;
 
 use quick_junit::{NonSuccessKind, Report as Suites, TestCaseStatus, XmlString};

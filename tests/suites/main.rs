@@ -1,6 +1,8 @@
 //! One program for all suites, because each program links the whole product. A folder holds the suites of one subject.
 //! `limits.rs` is a separate program because it counts allocations, `installed.rs` because it changes the working folder.
 
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
 mod changes;
 mod double_hop;
 mod engine;

@@ -3,8 +3,6 @@
 //! A line `## SENTENCE` begins a case and says what it shows. `TRANSCRIPTS=WORD` runs the files whose path has that word.
 //! Without it and the feature `thorough`, a share of the files runs.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::sync::Mutex;

@@ -1,14 +1,12 @@
 //! The change script and the check list, run by a real PowerShell against the simulated cluster.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::answers::has_no_steps;
-use callboard_tests::changes::{Change, SHARE_FOR_DISK, clustering_ssis, estate, everyday};
+use callboard_tests::changes::{SHARE_FOR_DISK, TestFolder, clustering_ssis, estate, everyday};
 use callboard_tests::powershell;
-
-use crate::changes::serve::{holds, session};
+use callboard_tests::served::{run_script_or_skip, session_or_skip};
 
 /// Every `on-*.state` is the desired estate, and every `back-*.state` the current one. Gives their number.
-pub(super) fn assert_arrived(change: &Change) -> usize {
+pub(super) fn assert_arrived(change: &TestFolder) -> usize {
     let names = std::fs::read_dir(change.0.path())
         .unwrap()
         .map(|entry| entry.unwrap().file_name().into_string().unwrap());
@@ -31,7 +29,7 @@ pub(super) fn assert_arrived(change: &Change) -> usize {
 #[ignore = "long: in .ci/full"]
 fn killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
     let change = clustering_ssis().handed_over("");
-    if !holds(&change, "Test-EveryKill; Test-Checklist") {
+    if !run_script_or_skip(&change, "Test-EveryKill; Test-Checklist") {
         return;
     }
     assert_eq!(assert_arrived(&change), 2 * (17 + 12) + 3);
@@ -57,7 +55,7 @@ fn everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
     let script = changes.iter().map(|(name, change)| {
         format!("Write-Host '{name}'; Open-Folder '{}'; Test-ThereAndBack\n", change.0.path().display())
     });
-    if holds(&changes[0].1, &script.collect::<String>()) {
+    if run_script_or_skip(&changes[0].1, &script.collect::<String>()) {
         for (name, change) in &changes {
             println!("{name}");
             assert_eq!(assert_arrived(change), 4);
@@ -68,12 +66,12 @@ fn everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_script_gives_no_order_that_a_stricter_cluster_would_refuse() {
-    let paused = Change::of("k2", "", "node = [{ name = 'N2', state = 'Paused' }]");
+    let paused = TestFolder::of("k2", "", "node = [{ name = 'N2', state = 'Paused' }]");
     let all = everyday().into_iter().map(|(_, change)| change).take(4).chain([paused]);
-    let changes: Vec<Change> = all.map(|change| change.handed_over("--override accepted")).collect();
+    let changes: Vec<TestFolder> = all.map(|change| change.handed_over("--override accepted")).collect();
     let each = changes.iter().map(|one| format!("Open-Folder '{}'; Test-Strictly\n", one.0.path().display()));
     let all_were_used = "Assert-Same $Seen.Count $Refusals.Count";
-    holds(
+    run_script_or_skip(
         &changes[0],
         &format!(". $env:TESTS/strict-cluster.ps1\n{}{all_were_used}", each.collect::<String>()),
     );
@@ -82,8 +80,8 @@ fn the_script_gives_no_order_that_a_stricter_cluster_would_refuse() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_killed_before_the_new_witness_has_its_name_the_script_finishes() {
-    holds(
-        &Change::of("k2", "", SHARE_FOR_DISK).handed_over(""),
+    run_script_or_skip(
+        &TestFolder::of("k2", "", SHARE_FOR_DISK).handed_over(""),
         r"
         Open-Cluster
         $null = Set-ClusterQuorum -NodeAndFileShareMajority '\\FS1\clu1'
@@ -100,7 +98,7 @@ fn slow_killed_before_the_new_witness_has_its_name_the_script_finishes() {
 fn killed_after_any_command_every_everyday_change_finishes_or_goes_back() {
     for (name, change) in everyday() {
         let change = change.handed_over("");
-        if holds(&change, "Test-EveryKill") {
+        if run_script_or_skip(&change, "Test-EveryKill") {
             println!("{name}: {} kills", assert_arrived(&change) / 2);
         }
     }
@@ -110,7 +108,7 @@ fn killed_after_any_command_every_everyday_change_finishes_or_goes_back() {
 #[ignore = "slow: in .ci/run"]
 fn slow_a_process_that_is_really_killed_is_followed_by_another() {
     let change = clustering_ssis().handed_over("");
-    let Some(mut first) = session(&change) else { return };
+    let Some(mut first) = session_or_skip(&change) else { return };
     let dies =
         "function Add-ClusterCheckpoint { [Diagnostics.Process]::GetCurrentProcess().Kill() }; ./apply.ps1";
     assert_eq!(
@@ -123,7 +121,7 @@ fn slow_a_process_that_is_really_killed_is_followed_by_another() {
             .code(),
         None
     );
-    holds(
+    run_script_or_skip(
         &change,
         "Open-Cluster on-killed.state; Assert-Same (Invoke-Apply 0 '^DONE').steps[7, 8].outcome 'already done'",
     );
@@ -133,7 +131,7 @@ fn slow_a_process_that_is_really_killed_is_followed_by_another() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_refuses_previews_stops_and_says_why() {
-    holds(
+    run_script_or_skip(
         &clustering_ssis().handed_over("--override CHG4711"),
         include_str!("../../powershell/refusals.ps1"),
     );
@@ -142,8 +140,8 @@ fn slow_the_script_refuses_previews_stops_and_says_why() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_nodes_are_patched_in_turns_with_a_person() {
-    holds(
-        &Change::of("k2", "", "").handed_over("--change patch --since 2020-01-01T00:00Z"),
+    run_script_or_skip(
+        &TestFolder::of("k2", "", "").handed_over("--change patch --since 2020-01-01T00:00Z"),
         "
         Open-Cluster
         Invoke-Apply 3010 'Install the updates on N2'; Invoke-Apply 3010 'Install the updates on N2' -Done
@@ -164,8 +162,8 @@ fn slow_nodes_are_patched_in_turns_with_a_person() {
         Invoke-Apply 3010 'installed on N2.*make a new plan' -Done
         Invoke-Apply 3010 'installed on N1.*make a new plan' -Done",
     );
-    holds(
-        &Change::of("k2", "", "").handed_over("--change patch --update kb5031989"),
+    run_script_or_skip(
+        &TestFolder::of("k2", "", "").handed_over("--change patch --update kb5031989"),
         "
         Open-Cluster
         Invoke-Apply 3010 'Install KB5031989 on N2'; Invoke-Command N2 { wusa kb5031989.msu }
@@ -180,7 +178,7 @@ fn slow_nodes_are_patched_in_turns_with_a_person() {
 #[ignore = "slow: in .ci/run"]
 fn slow_a_person_adds_a_disk_and_confirms_what_nobody_can_read() {
     let desired = estate("k2d", &[r"node = [{ name = 'N2', dcom-access = ['CONTOSO\OPS', 'CONTOSO\BI'] }]"]);
-    holds(&Change::between(&estate("k2", &[]), &desired).handed_over(""), "
+    run_script_or_skip(&TestFolder::between(&estate("k2", &[]), &desired).handed_over(""), "
         $env:CALLBOARD_SPARE = 'desired.toml'; Open-Cluster
         Invoke-Apply 3010 'dcom-access.*BI.*-Done'
         Invoke-Apply 3010 'Add the Physical Disk P: to the role ISG' -Done
@@ -215,14 +213,14 @@ fn assert_names_stay_data(names: &[String]) {
             "{{ name = {b}, {kind}, group = {a}, command-line = {b}, depends-on = [{a}] }}"
         ))
     );
-    let change = Change::of("m2w", &both, &desired).handed_over("");
+    let change = TestFolder::of("m2w", &both, &desired).handed_over("");
     assert!(change.read("apply.ps1").is_ascii());
     let script = r"
         $plan = [Management.Automation.Language.Parser]::ParseFile('apply.ps1', [ref] $null, [ref] $null).EndBlock.Statements | Where-Object { $_.Left -match '^\$(Plan|Steps)$' }
         Assert-Same $plan.Count 2
         Assert-Same $plan.Right.FindAll({ $args[0].GetType().Name -match '^(Expandable|SubExpr|Variable|Member|InvokeMember)' -and $args[0].Extent.Text -ne '$true' }, $true) ''
         Test-ThereAndBack";
-    assert!(!holds(&change, script) || assert_arrived(&change) == 4);
+    assert!(!run_script_or_skip(&change, script) || assert_arrived(&change) == 4);
 }
 
 #[test]
@@ -273,8 +271,9 @@ fn no_name_of_the_reference_is_code() {
 fn a_function_is_the_same_in_every_script_and_names_are_legible() {
     let witness = r"resource = [{ name = 'File Share Witness', share-path = '\\WIT2\share$' }]";
     let role = r#"group = [{ name = "Ops' role" }]"#;
-    let scripts = [Change::of("two-subnets", "", witness), Change::of("m2", "", role), clustering_ssis()]
-        .map(|change| change.handed_over("").read("apply.ps1"));
+    let scripts =
+        [TestFolder::of("two-subnets", "", witness), TestFolder::of("m2", "", role), clustering_ssis()]
+            .map(|change| change.handed_over("").read("apply.ps1"));
     let runners = scripts.each_ref().map(|script| script.split_once("# THE RUNNER").unwrap().1);
     let mut functions = std::collections::BTreeMap::new();
     for function in runners.iter().flat_map(|runner| runner.split("\nfunction ").skip(1)) {
@@ -292,7 +291,7 @@ fn a_function_is_the_same_in_every_script_and_names_are_legible() {
 #[test]
 fn a_small_fix_without_sql_fits_configuration_manager() {
     for fault in ["node = [{ name = 'N2', state = 'Paused' }]", "group = [{ name = 'SQLG', priority = 0 }]"] {
-        let script = Change::of("k2", fault, "").handed_over("--change fix").read("apply.ps1");
+        let script = TestFolder::of("k2", fault, "").handed_over("--change fix").read("apply.ps1");
         assert!(script.contains("IsFix     = $true") && script.len() < 50_000, "{fault}: {}", script.len());
     }
 }
@@ -301,7 +300,10 @@ fn a_small_fix_without_sql_fits_configuration_manager() {
 fn holds_in_german(script: &str) {
     let functions =
         [include_str!("../../powershell/round-trip.ps1"), include_str!("../../powershell/everyday.ps1")];
-    holds(&Change::between(include_str!("../../powershell/german.toml"), ""), &(functions.concat() + script));
+    run_script_or_skip(
+        &TestFolder::between(include_str!("../../powershell/german.toml"), ""),
+        &(functions.concat() + script),
+    );
 }
 
 #[test]
@@ -327,9 +329,9 @@ fn further_changes_go_from_the_collector_to_the_gate_and_back() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_has_nothing_that_powershell_4_lacks() {
-    let change = Change::of("replica-pair", "", "").handed_over("--change patch");
+    let change = TestFolder::of("replica-pair", "", "").handed_over("--change patch");
     // The lists have no aliases. Server 2012 has only this name of the parameter, and later releases keep it.
-    holds(
+    run_script_or_skip(
         &change,
         r#"
         . "$env:TESTS/checker/compat.ps1"
@@ -342,7 +344,7 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
 #[ignore = "slow: in .ci/run"]
 fn slow_the_powershell_backend_asks_passes_switches_on_and_believes_only_the_result() {
     let change = clustering_ssis().handed_over("");
-    let Some(session) = session(&change) else { return };
+    let Some(session) = session_or_skip(&change) else { return };
     let apply = |powershell: &std::ffi::OsStr, switches: &str, code, says: &str| {
         let output = std::process::Command::new(callboard_tests::program())
             .current_dir(change.0.path())
@@ -373,6 +375,6 @@ fn the_script_reads_drawn_changes_as_they_were_rehearsed() {
         // Each run has to find its place again.
         let script =
             "Open-Cluster on-stepwise.state; while ((Invoke-Apply 0 -Step).message -cnotmatch '^DONE') { }";
-        assert!(!holds(&change, script) || assert_arrived(&change) == 1);
+        assert!(!run_script_or_skip(&change, script) || assert_arrived(&change) == 1);
     }
 }

@@ -1,15 +1,13 @@
 //! `plan --change dr-test`: which roles go where, and what the plan says.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::groups::{self, ASYNCHRONOUS, AUTOMATIC, MANUAL, replicas, resource, with_keys};
-use serde_json::Value;
+use callboard_tests::json::step_titles;
 
 const SUSPENDED: &str = "synchronization-state = 'NOT SYNCHRONIZING'";
 
 /// A second group on the three nodes of `two-data-centers`, with more keys for its DR replica.
-fn with_second_group(keys: &str) -> Change {
+fn with_second_group(keys: &str) -> TestFolder {
     let mut text = estate(
         "two-data-centers",
         &["group = [{ name = 'Stock', owner-node = 'N2' }]
@@ -21,15 +19,11 @@ fn with_second_group(keys: &str) -> Change {
             "\n[[replica]]\navailability-group = 'Stock'\nreplica-server-name = '{node}'\n{modes}\n{more}\n"
         );
     }
-    Change::between(&text, "")
+    TestFolder::between(&text, "")
 }
 
-fn shipped(name: &str) -> Change {
-    Change::between(&estate(name, &[]), "")
-}
-
-fn titles(plan: &Value) -> Vec<&str> {
-    plan["steps"].as_array().unwrap().iter().map(|step| step["title"].as_str().unwrap()).collect()
+fn shipped(name: &str) -> TestFolder {
+    TestFolder::between(&estate(name, &[]), "")
 }
 
 #[test]
@@ -37,7 +31,7 @@ fn it_goes_to_the_dr_site_without_data_loss_and_restores_the_modes() {
     let change = groups::between(&[], &[]).handed_over("--change dr-test");
     let (said, plan) = change.plan("--change dr-test");
     assert_eq!(
-        titles(&plan),
+        step_titles(&plan),
         [
             "Set replica N3 of Orders AG to synchronous commit",
             "Fail Orders AG over to N3",
@@ -69,7 +63,7 @@ fn the_wait_for_dns_follows_the_listener() {
 #[test]
 fn only_the_dr_replica_is_blamed_for_its_collation() {
     let change =
-        Change::between(&callboard_tests::flaws::group("collation = 'Latin1_General_CS_AS'", ""), "");
+        TestFolder::between(&callboard_tests::flaws::group("collation = 'Latin1_General_CS_AS'", ""), "");
     let said = change.plan("--change dr-test --to N2").0.out;
     assert!(
         said.contains("N2 has a different server collation") && !said.contains("N1 has a different"),
@@ -81,7 +75,7 @@ fn only_the_dr_replica_is_blamed_for_its_collation() {
 fn with_one_site_it_tests_the_other_node() {
     let plan = shipped("replica-pair").plan("--change dr-test").1;
     assert_eq!(
-        titles(&plan),
+        step_titles(&plan),
         ["Fail Sales AG over to N2", "Test the applications", "Fail Sales AG back to N1"]
     );
 }
@@ -92,7 +86,7 @@ fn options_choose_the_target_and_the_roles() {
     let failovers = |options: &str| {
         let plan = change.plan(&format!("--change dr-test {options}")).1;
         Vec::from_iter(
-            titles(&plan).into_iter().filter(|title| title.contains(" over to ")).map(str::to_owned),
+            step_titles(&plan).into_iter().filter(|title| title.contains(" over to ")).map(str::to_owned),
         )
     };
     assert_eq!(failovers(""), ["Fail Orders AG over to N3", "Fail Stock over to N3"]);
@@ -114,7 +108,7 @@ fn a_role_that_cannot_go_is_named_and_left_out_unless_it_was_asked_for() {
         "{}",
         said.out
     );
-    assert!(titles(&plan).iter().all(|title| !title.contains("Stock")));
+    assert!(step_titles(&plan).iter().all(|title| !title.contains("Stock")));
     assert_eq!(change.plan("--change dr-test --role Stock").0.code, 1);
 }
 
@@ -134,7 +128,7 @@ fn another_replica_makes_room_if_the_version_allows_no_more_synchronous_ones() {
     let full = replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC), ("N3", ASYNCHRONOUS), ("N4", MANUAL)]);
     let (said, plan) = groups::between(&[nodes, &full], &[]).plan("--change dr-test");
     assert_eq!(said.code, 0, "{}", said.out);
-    let titles = titles(&plan);
+    let titles = step_titles(&plan);
     assert_eq!(titles[0], "Set replica N4 of Orders AG to asynchronous commit");
     assert_eq!(titles[titles.len() - 1], "Set replica N4 of Orders AG to synchronous commit");
 }
@@ -151,7 +145,7 @@ fn a_replica_can_be_removed_from_a_copy_that_still_lists_what_it_lacked() {
     let lacking = "server-object = [{ kind = 'login', name = 'shop', availability-group = 'Orders AG', missing-on = ['N3'] }]";
     let pair = replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)]);
     let (said, plan) = groups::between(&[lacking], &[lacking, &pair]).plan("");
-    assert_eq!(titles(&plan), ["Remove the replica N3 from Orders AG"], "{}", said.out);
+    assert_eq!(step_titles(&plan), ["Remove the replica N3 from Orders AG"], "{}", said.out);
 }
 
 #[test]
@@ -171,6 +165,9 @@ fn slow_a_condition_that_is_false_from_the_start_changes_nothing() {
     for (options, more) in [("--change dr-test", "Test-StopHalfway"), ("--change patch", "")] {
         let script =
             format!(". $env:TESTS/trips.ps1; . $env:TESTS/preconditions.ps1; Test-FalseFromStart; {more}");
-        super::serve::holds(&Change::of("two-data-centers", "", "").handed_over(options), &script);
+        callboard_tests::served::run_script_or_skip(
+            &TestFolder::of("two-data-centers", "", "").handed_over(options),
+            &script,
+        );
     }
 }

@@ -1,8 +1,6 @@
 //! Many availability groups with faults: they get the answers of one, said once, whatever their names are.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 
 use super::many_groups::{PATCH, assert_shortcuts_change_nothing, estate};
 
@@ -52,7 +50,7 @@ fn the_shortcuts_change_nothing_with_any_faults() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn each_of_a_hundred_groups_gets_both_of_its_fixes() {
-    let (said, plan) = Change::between(&faulty(100, &[&[MANUAL, NO_GRANT]]), "").plan("--change fix");
+    let (said, plan) = TestFolder::between(&faulty(100, &[&[MANUAL, NO_GRANT]]), "").plan("--change fix");
     let problems = plan["origin"]["problems"]["mistakes"].as_array().unwrap();
     assert_eq!(problems.iter().filter(|one| one["remedy"] == "change").count(), 200);
     assert!(said.out.contains("2-101  Set N2 to automatic failover in 100 groups"), "{}", said.out);
@@ -60,7 +58,7 @@ fn each_of_a_hundred_groups_gets_both_of_its_fixes() {
 
 /// Returns what people read about a healthy cluster, and about the same with faults.
 fn answers(healthy: &str, faulty: &str, plans: &[&str]) -> Vec<String> {
-    let change = Change::between(healthy, faulty);
+    let change = TestFolder::between(healthy, faulty);
     let mut texts = Vec::new();
     for options in plans {
         let (said, plan) = change.plan(options);
@@ -135,7 +133,7 @@ fn groups_with_suspended_databases_of_their_own_are_one_problem_and_one_row() {
             1,
         )
     });
-    let change = Change::between(&estate, "");
+    let change = TestFolder::between(&estate, "");
     let shown = change.plan("--change fix").0.out;
     assert!(shown.contains("replica N2 of G1, G2 and G3 is not synchronizing"), "{shown}");
     assert!(shown.contains("1-3  Resume data movement of 3 groups on N2"), "{shown}");
@@ -145,7 +143,7 @@ fn groups_with_suspended_databases_of_their_own_are_one_problem_and_one_row() {
 
 #[test]
 fn a_group_whose_problem_differs_is_not_folded() {
-    let change = Change::between(&faulty(3, &[&[MANUAL], &[FAULTS[3]]]), "");
+    let change = TestFolder::between(&faulty(3, &[&[MANUAL], &[FAULTS[3]]]), "");
     let shown = change.run("what-if @current.toml lose N1").out;
     for fix in ["set replica N2 of G1 and G3 to automatic", "set replica N1 of G2 to automatic"] {
         assert!(shown.contains(fix), "{shown}");

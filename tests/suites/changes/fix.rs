@@ -1,11 +1,9 @@
 //! `plan --change fix`, and the diagnosis that it shares with `report`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
 use callboard_tests::answers::{shown, shown_under};
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::{callboard, drawn, workspace};
 use serde_json::{Value as Json, json};
 
@@ -84,7 +82,7 @@ fn to_toml(estate: &Json) -> String {
 }
 
 fn fix(estate: &str) -> Json {
-    Change::between(estate, "").plan("--change fix").1
+    TestFolder::between(estate, "").plan("--change fix").1
 }
 
 fn embedded<'a>(plan: &'a Json, which: &str) -> &'a str {
@@ -94,7 +92,7 @@ fn embedded<'a>(plan: &'a Json, which: &str) -> &'a str {
 /// Asks `what-if` and `validate`, which know nothing of cures: the node losses that are not survived, each
 /// with a role that stays offline, and whether there is an error.
 fn troubles(estate: &str) -> BTreeSet<String> {
-    let (files, mut all) = (Change::between(estate, ""), BTreeSet::new());
+    let (files, mut all) = (TestFolder::between(estate, ""), BTreeSet::new());
     all.extend((files.run("validate @current.toml").code != 0).then(|| "error".to_owned()));
     for node in estate.parse::<toml::Table>().unwrap()["node"].as_array().unwrap() {
         let node = node["name"].as_str().unwrap();
@@ -228,7 +226,7 @@ fn each_shipped_estate_has_nothing_to_fix_or_leads_with_its_mistake() {
 
 #[test]
 fn the_plan_of_a_fix_can_be_handed_over_and_shown_to_a_board() {
-    let change = Change::between(&to_toml(&estate(&[0; 10], &[Mistake::PinnedAddress].into())), "");
+    let change = TestFolder::between(&to_toml(&estate(&[0; 10], &[Mistake::PinnedAddress].into())), "");
     let change = change.handed_over("--change fix");
     let page = change.run("report @plan.json -o -");
     assert!(page.code == 0 && page.out.contains("Files IP"), "{}", page.err);

@@ -1,16 +1,15 @@
 //! Fix plans for clusters with several faults: from the collector to the script, its rollback, and repairs by hand.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::BTreeSet;
 
 use callboard_tests::cases::all_cases;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::drawn::sample;
 use callboard_tests::faults::Fault;
+use callboard_tests::json::step_titles;
 use callboard_tests::layouts::Layout::{self, GroupOnInstance, TwoGroups};
+use callboard_tests::served::session_or_skip;
 use serde_json::Value as Json;
-
-use crate::changes::serve::session;
-use crate::verdicts::faults::sample;
 
 /// A cluster with the faults that it can have.
 struct Catalogue {
@@ -33,14 +32,14 @@ impl Catalogue {
         self.layout.with(&Vec::from_iter(patches))
     }
 
-    fn cluster(&self, faults: &[&str]) -> Change {
-        let change = Change::between(&self.with(faults), "");
+    fn cluster(&self, faults: &[&str]) -> TestFolder {
+        let change = TestFolder::between(&self.with(faults), "");
         let tables = Vec::from_iter(faults.iter().filter_map(|name| self.fault(name)));
         change.write("faults.json", &serde_json::to_string(&tables).unwrap());
         change
     }
 
-    fn draw(&self, seed: u64) -> Change {
+    fn draw(&self, seed: u64) -> TestFolder {
         let mut parts = BTreeSet::new();
         let shuffled = sample(seed, self.faults.iter().collect(), usize::MAX).into_iter();
         let faults =
@@ -61,8 +60,8 @@ impl Catalogue {
     }
 }
 
-fn assert_laws(clusters: &[Change], max_repairs: usize) {
-    let Some(mut command) = session(&clusters[0]) else { return };
+fn assert_laws(clusters: &[TestFolder], max_repairs: usize) {
+    let Some(mut command) = session_or_skip(&clusters[0]) else { return };
     let folders =
         Vec::from_iter(clusters.iter().map(|one| format!("'{}'", one.0.path().display()))).join(", ");
     let script = format!(
@@ -89,15 +88,11 @@ fn only_decisions_remain_and_no_repair_by_hand_makes_a_plan_stale() {
     assert_laws(&Vec::from_iter(seeds.map(|seed| layouts[seed as usize % 2].draw(seed))), 4);
 }
 
-fn titles(plan: &Json) -> Vec<&str> {
-    plan["steps"].as_array().unwrap().iter().map(|step| step["title"].as_str().unwrap()).collect()
-}
-
 #[test]
 fn an_instance_gets_one_step_for_all_groups_and_the_plan_says_what_it_turns_on() {
     let faults = ["permissions of SYSTEM", "disabled login", "missing login", "paused node"];
     let (said, plan) = Catalogue::of(TwoGroups).cluster(&faults).plan("--change fix");
-    let verbs = Vec::from_iter(titles(&plan).into_iter().map(|title| title.split(' ').next().unwrap()));
+    let verbs = Vec::from_iter(step_titles(&plan).into_iter().map(|title| title.split(' ').next().unwrap()));
     assert_eq!(verbs, ["Enable", "Grant", "Resume", "Copy"], "{}", said.out);
     let notice = plan["preparations"][0].as_str().unwrap();
     assert!(["turns back on", "web_app", "node N2"].iter().all(|words| notice.contains(words)), "{notice}");
@@ -107,7 +102,7 @@ fn an_instance_gets_one_step_for_all_groups_and_the_plan_says_what_it_turns_on()
 fn decisions_get_no_step_and_hold_up_no_other() {
     let faults = ["paused for a restart", "suspended by SQL Server", "two SIDs", "disabled login"];
     let (said, plan) = Catalogue::of(TwoGroups).cluster(&faults).plan("--change fix");
-    assert_eq!(titles(&plan), ["Enable login \"web_app\" on N2"], "{}", said.out);
+    assert_eq!(step_titles(&plan), ["Enable login \"web_app\" on N2"], "{}", said.out);
     assert!(plan["origin"]["problems"].to_string().contains("ALTER USER"), "{}", said.out);
 }
 
@@ -116,7 +111,7 @@ fn no_plan_drops_a_login_that_another_group_uses() {
     let layout = Catalogue::of(TwoGroups);
     let replaced = "server-object = [{ name = 'Sales/shop_app', differs-on = [] }]";
     let (said, plan) =
-        Change::between(&layout.with(&["two SIDs"]), &layout.with(&["two SIDs", replaced])).plan("");
+        TestFolder::between(&layout.with(&["two SIDs"]), &layout.with(&["two SIDs", replaced])).plan("");
     assert_eq!(said.code, 1, "{}", said.out);
     assert!(
         plan["gate"]["reasons"].to_string().contains("drops the login shop_app on N2, which Stock uses"),
@@ -179,7 +174,7 @@ fn upgrade_of_n2(layout: Layout) -> &'static str {
     }
 }
 
-fn fails_over_to_n2(change: &Change, file: &str, role: &str) -> bool {
+fn fails_over_to_n2(change: &TestFolder, file: &str, role: &str) -> bool {
     let said = change.run(&format!("what-if @{file} lose N1 --format json"));
     let json: Json = serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{}", said.err));
     let mut roles = json["answer"]["roles"].as_array().unwrap().iter();
@@ -192,14 +187,14 @@ fn assert_upgraded_node_stays_closed(faults: &[Fault]) -> usize {
     let mut closing_faults = 0;
     for fault in faults {
         let patches = [upgrade_of_n2(fault.layout), &fault.patch];
-        let change = Change::between(&callboard_tests::faults::cluster(&[fault], &patches), "");
+        let change = TestFolder::between(&callboard_tests::faults::cluster(&[fault], &patches), "");
         if fails_over_to_n2(&change, "current.toml", fault.layout.role()) {
             continue;
         }
         closing_faults += 1;
 
         let (said, plan) = change.plan("--change fix");
-        if said.code == 0 && !titles(&plan).is_empty() {
+        if said.code == 0 && !step_titles(&plan).is_empty() {
             for (name, text) in plan["origin"]["desired"].as_object().unwrap() {
                 std::fs::create_dir_all(change.0.path().join(name).parent().unwrap()).unwrap();
                 change.write(name, text.as_str().unwrap());
@@ -234,7 +229,11 @@ fn an_upgraded_replica_is_resumed_once_it_has_manual_failover() {
 
     faults.push("replica = [{ name = 'Sales/N2', failover-mode = 'MANUAL' }]");
     let (said, plan) = layout.cluster(&faults).plan("--change fix");
-    assert!(matches!(titles(&plan)[..], [only] if only.starts_with("Resume data movement")), "{}", said.out);
+    assert!(
+        matches!(step_titles(&plan)[..], [only] if only.starts_with("Resume data movement")),
+        "{}",
+        said.out
+    );
 }
 
 #[test]
@@ -247,6 +246,6 @@ fn a_fix_plan_has_no_step_for_the_agent_or_the_logins_of_a_stopped_instance() {
 
         let (said, plan) =
             Catalogue::of(TwoGroups).cluster(&[primaries, &stopped, "disabled login"]).plan("--change fix");
-        assert!(titles(&plan).is_empty(), "{agent}: {}", said.out);
+        assert!(step_titles(&plan).is_empty(), "{agent}: {}", said.out);
     }
 }

@@ -1,8 +1,6 @@
 //! `gate --current` rehearses the remaining steps from today's cluster.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::groups::{self, ASYNCHRONOUS, AUTOMATIC, MANUAL, primary, replicas};
 use callboard_tests::{Said, flaws};
 
@@ -16,7 +14,7 @@ fn missing_logins(names: &[&str], node: &str) -> String {
 }
 
 /// Approves the plan of a change, and asks the gate with today's estate.
-fn gate(change: &Change, options: &str, today: &str) -> Said {
+fn gate(change: &TestFolder, options: &str, today: &str) -> Said {
     let (said, plan) = change.plan(options);
     assert_eq!(said.code, 0, "{}", said.out);
     change.write("today.toml", today);
@@ -25,9 +23,9 @@ fn gate(change: &Change, options: &str, today: &str) -> Said {
 }
 
 /// The planned failover to N2, of a cluster with these keys of N2 and this patch.
-fn failover(keys: &str, patch: &str) -> Change {
+fn failover(keys: &str, patch: &str) -> TestFolder {
     let moved = format!("{patch}\n{}", primary("N2"));
-    Change::between(&flaws::group(keys, patch), &flaws::group(keys, &moved))
+    TestFolder::between(&flaws::group(keys, patch), &flaws::group(keys, &moved))
 }
 
 #[track_caller]
@@ -132,7 +130,7 @@ fn halfway_only_the_remaining_steps_count_and_keep_their_numbers() {
 #[test]
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn a_patch_stops_if_the_instance_would_no_longer_start_on_its_other_node() {
-    let change = Change::between(&flaws::instance(1, ""), "");
+    let change = TestFolder::between(&flaws::instance(1, ""), "");
     for flaw in flaws::of_instances().into_iter().filter(|flaw| flaw.verdict != "yes") {
         let said = gate(&change, "--change patch --update KB1", &flaws::instance(1, &flaw.patch));
         assert!(said.code == 2 && said.err.starts_with("No go."), "{}: {said:?}", flaw.patch);

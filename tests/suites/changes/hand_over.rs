@@ -1,17 +1,15 @@
 //! What a change board reads, signs and audits: the summary, the checksum, the log and the headers.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::callboard;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::{COLLECTOR_PARTS, EXPORT_SCRIPT_TEXT};
-
-use crate::changes::serve::holds;
 
 const SIGNATURE: &str = "\r\n# SIG # Begin signature block\r\n# MIIF+g==\r\n# SIG # End signature block\r\n";
 const FIX: &str = "shipped:tutorial/before.json --change fix";
 
-fn written(plan: &str) -> Change {
-    let change = Change::between("", "");
+fn written(plan: &str) -> TestFolder {
+    let change = TestFolder::between("", "");
     change.run(&format!("plan {plan} -o @plan.json"));
     assert_eq!(change.run("apply @plan.json --backend script").code, 0);
     change
@@ -68,7 +66,8 @@ fn the_checklist_of_a_patch_names_the_update_and_has_each_step_in_order() {
 
 #[test]
 fn the_gate_takes_only_the_script_of_the_plan_with_or_without_a_signature() {
-    let change = Change::of("m2w", "", "resource = [{ name = 'App', restart-delay = 100 }]").handed_over("");
+    let change =
+        TestFolder::of("m2w", "", "resource = [{ name = 'App', restart-delay = 100 }]").handed_over("");
     let plan: serde_json::Value = change.read("plan.json").parse().unwrap();
     let hash = plan["hash"].as_str().unwrap();
     let gate = |option: &str| {
@@ -114,9 +113,9 @@ fn each_run_is_logged_without_secrets_and_needs_no_log() {
     let job = "resource = [{ name = 'Job', type = 'Generic Application', group = 'G', command-line = 'a -p hunter1' }]";
     let desired =
         "resource = [{ name = 'Job', command-line = 'a -p hunter2' }, { name = 'App', restart-delay = 100 }]";
-    let change = Change::of("m2w", job, desired).handed_over("");
+    let change = TestFolder::of("m2w", job, desired).handed_over("");
     assert!(!header(&change.read("apply.ps1")).contains("hunter"));
-    holds(
+    run_script_or_skip(
         &change,
         r#"
         Assert-Same ((Get-Content -Raw checklist.md) -match (Get-FileHash apply.ps1).Hash) True
@@ -224,7 +223,7 @@ fn apply_says_when_a_script_without_sql_is_too_long_for_configuration_manager() 
     for (new_roles, is_too_long) in [(1, false), (30, true)] {
         let roles: String =
             (0..new_roles).map(|number| format!("[[group]]\nname = 'Ops{number}'\n")).collect();
-        let change = Change::of("m2", "", &roles);
+        let change = TestFolder::of("m2", "", &roles);
         change.plan("");
         let said = change.run("apply @plan.json --backend script -o @out");
         assert_eq!(change.read("out/apply.ps1").len() >= 50_000, is_too_long);

@@ -1,5 +1,4 @@
 //! Laws over the table of keys. A new row is tried here without a line of its own.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -459,7 +458,8 @@ fn import_reads_each_property_under_its_name_in_windows() {
 fn serve_shows_each_property_under_its_name_in_windows() {
     let file = tempfile::Builder::new().suffix(".toml").tempfile().unwrap();
     std::fs::write(&file, toml::to_string(&with_all_properties()).unwrap()).unwrap();
-    let said = crate::changes::serve::answers(file.path().to_str().unwrap(), &[json!({ "do": "sync" })]);
+    let said =
+        callboard_tests::served::serve_requests(file.path().to_str().unwrap(), &[json!({ "do": "sync" })]);
     let objects = said[0]["changed"].as_object().unwrap();
     for (key, name, value) in
         properties().into_iter().filter(|(key, ..)| key.row().powershell_omission_reason.is_none())

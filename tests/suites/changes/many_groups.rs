@@ -1,17 +1,14 @@
 //! Many availability groups: the shortcuts change no answer, and like steps are shown as one.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fmt::Write;
 use std::process::Command;
 
 use callboard_sim::verdict::trial::are_nodes_identical;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::served::run_script_or_skip;
 use callboard_tests::{drawn, program};
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
-
-use super::serve::holds;
 
 /// What makes a group odd: text of its tables, and what replaces it.
 const ODDITIES: [(&str, &str); 8] = [
@@ -59,7 +56,7 @@ pub(super) fn estate(count: usize, odd: &[(usize, usize)]) -> String {
 }
 
 pub(super) fn assert_shortcuts_change_nothing(estate: &str, command: &str, options: &str) {
-    let change = Change::between(estate, "");
+    let change = TestFolder::between(estate, "");
     let [quick, full] = [None, Some(("CALLBOARD_NO_SHORTCUTS", "1"))].map(|variable| {
         let mut call = Command::new(program());
         call.args([command, &change.path("current.toml"), "--format=json"]).args(options.split_whitespace());
@@ -133,7 +130,7 @@ fn a_series_of_disabled_logins_is_planned_as_each_would_be_alone() {
         .unwrap();
     }
     assert_shortcuts_change_nothing(&text, "plan", "--change fix");
-    let change = Change::between(&text, "");
+    let change = TestFolder::between(&text, "");
     let checklist = change.run("plan @current.toml --change fix --format checklist").out;
     assert_eq!(
         checklist.matches("runs on N2, move it back to N1 before this step").count(),
@@ -176,7 +173,7 @@ fn only_nodes_that_differ_in_nothing_are_identical() {
 
 #[test]
 fn like_steps_are_shown_as_one_and_an_odd_group_stands_out() {
-    let change = Change::between(&estate(7, &[(7, 3)]), "");
+    let change = TestFolder::between(&estate(7, &[(7, 3)]), "");
     let (said, plan) = change.plan(PATCH);
     assert_eq!(plan["steps"].as_array().unwrap().len(), 9 + 5 * 7);
     let page = change.run("report @plan.json -o -").out;
@@ -198,8 +195,8 @@ fn like_steps_are_shown_as_one_and_an_odd_group_stands_out() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
-    let change = Change::between(&estate(6, &[]), "").handed_over("--change dr-test --to N3");
-    holds(
+    let change = TestFolder::between(&estate(6, &[]), "").handed_over("--change dr-test --to N3");
+    run_script_or_skip(
         &change,
         r#". $env:TESTS/trips.ps1; Open-Trip blocks.state
         $blocks = [regex]::Matches((Get-Content -Raw checklist.md), '(?s)On (N\d), in master:\n```sql\n(.*?)```')
@@ -226,7 +223,7 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
 
 #[test]
 fn a_server_that_lags_in_every_group_is_named_once() {
-    let change = Change::between(&estate(3, &[]).replace("# N3", "\nestimated-data-loss = 3600"), "");
+    let change = TestFolder::between(&estate(3, &[]).replace("# N3", "\nestimated-data-loss = 3600"), "");
     for command in ["what-if @current.toml lose N1", "plan @current.toml --change fix"] {
         let answer: serde_json::Value = change.run(&format!("{command} --format json")).out.parse().unwrap();
         let shown = answer["answer"]["parts"].to_string();
@@ -236,7 +233,7 @@ fn a_server_that_lags_in_every_group_is_named_once() {
 
 #[test]
 fn a_fault_that_keeps_every_group_down_is_counted_and_listed_once() {
-    let change = Change::between(&estate(3, &[]).replace("'AUTOMATIC' # N2", "'MANUAL'"), "");
+    let change = TestFolder::between(&estate(3, &[]).replace("'AUTOMATIC' # N2", "'MANUAL'"), "");
     let answer: serde_json::Value =
         change.run("sweep @current.toml --only nodes --format json").out.parse().unwrap();
     let shown = answer["answer"]["parts"].to_string();
@@ -252,7 +249,7 @@ fn a_fault_that_keeps_every_group_down_is_counted_and_listed_once() {
 fn slow_a_missing_grant_risks_no_data_however_many_groups_need_it() {
     // 70 groups have more downtimes than the budget has searches for a recovery.
     for count in [2, 70] {
-        let change = Change::between(&estate(count, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
+        let change = TestFolder::between(&estate(count, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
         let report: serde_json::Value = change.run("report @current.toml --format json").out.parse().unwrap();
         let data = &report["estates"][0]["data"];
         assert!(
@@ -269,13 +266,13 @@ fn slow_a_group_that_the_grant_cannot_save_keeps_its_risk_among_many() {
     let estate = estate(70, &[(9, 4)])
         .replace("\ncatch-up-time = 300", "# N2\nsynchronization-state = 'NOT SYNCHRONIZING'")
         .replace(ODDITIES[6].0, ODDITIES[6].1);
-    let shown = Change::between(&estate, "").run("report @current.toml -o @report.html").out;
+    let shown = TestFolder::between(&estate, "").run("report @current.toml -o @report.html").out;
     assert!(shown.contains("if N1 loses power: a failover to N3 can lose data in G9\n"), "{shown}");
 }
 
 #[test]
 fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
-    let change = Change::between(&estate(5, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
+    let change = TestFolder::between(&estate(5, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
     let (plan, file) = change.plan("--change fix");
     let [report, loss] = ["report @current.toml -o @report.html", "what-if @current.toml lose N1"]
         .map(|command| change.run(command).out);
@@ -306,19 +303,20 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_makes_and_takes_back_a_grant_that_several_groups_need() {
     let estate = estate(3, &[]).replace(ODDITIES[6].0, ODDITIES[6].1);
-    let change = Change::between(&estate, "").handed_over("--change fix");
-    holds(&change, ". $env:TESTS/trips.ps1; Test-Trip grant -RunSql");
+    let change = TestFolder::between(&estate, "").handed_over("--change fix");
+    run_script_or_skip(&change, ". $env:TESTS/trips.ps1; Test-Trip grant -RunSql");
 }
 
 #[test]
 fn a_replica_that_gets_no_data_is_a_problem_and_not_a_warning_too() {
-    let shown = Change::between(&estate(1, &[(1, 5)]), "").run("report @current.toml -o @report.html").out;
+    let shown =
+        TestFolder::between(&estate(1, &[(1, 5)]), "").run("report @current.toml -o @report.html").out;
     assert_eq!(shown.to_lowercase().matches("n3 of g1 is not synchronizing").count(), 1, "{shown}");
 }
 
 #[test]
 fn a_question_about_one_database_gets_no_cause_from_another_group() {
-    let change = Change::between(&estate(2, &[(2, 5)]), "");
+    let change = TestFolder::between(&estate(2, &[(2, 5)]), "");
     for (database, word) in [("D1", "\"NO CAUSE FOUND\""), ("D2", "\"FOUND\"")] {
         let said =
             change.run(&format!("explain the log of {database} keeps growing @current.toml --format json"));

@@ -24,7 +24,7 @@ mod real_files;
 mod round_trips;
 mod safeguards;
 mod scenario_laws;
-pub(crate) mod serve;
+mod serve;
 mod serve_sql;
 mod ssis_layouts;
 mod ssis_trips;

@@ -1,14 +1,13 @@
 //! A plan that only moves roles cures no failing scenario, and between equal nodes it fails no passing one.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::ops::Range;
 
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::{drawn, sql_estates};
 use serde_json::Value;
 
 /// Writes tests of a role by hand, with and without an estate of their own, and saves some more.
-fn write_tests(change: &Change, role: &str, genes: &[u8]) {
+fn write_tests(change: &TestFolder, role: &str, genes: &[u8]) {
     std::fs::create_dir(change.path("tests")).unwrap();
     for (number, gene) in genes.chunks_exact(4).enumerate() {
         let node = format!("N{}", gene[0] % 2 + 1);
@@ -35,7 +34,7 @@ fn write_tests(change: &Change, role: &str, genes: &[u8]) {
 }
 
 /// Returns the results of the tests that ran before and after a plan.
-fn results(change: &Change, options: &str) -> Vec<Value> {
+fn results(change: &TestFolder, options: &str) -> Vec<Value> {
     let (_, plan) = change.plan(&format!("{options} --scenarios @tests"));
     plan["scenarios"].as_array().unwrap().iter().filter(|one| one["result"] != "not-run").cloned().collect()
 }
@@ -55,7 +54,7 @@ fn assert_equal_nodes_change_nothing(seeds: Range<u64>, tests: usize) {
                 )],
             )
         };
-        let change = Change::between(&on(genes[2]), &on(genes[2] ^ 1));
+        let change = TestFolder::between(&on(genes[2]), &on(genes[2] ^ 1));
         write_tests(&change, role, &genes[4..]);
         for test in results(&change, if genes[3] < 128 { "" } else { "--change patch" }) {
             assert_eq!(test["today"], test["result"], "seed {seed}: {test:#}");
@@ -84,7 +83,7 @@ fn a_patch_of_a_drawn_estate_cures_no_test() {
     for seed in 0..30 {
         let current = sql_estates::pair(seed).current;
         let table: toml::Table = current.parse().unwrap();
-        let change = Change::between(&current, "");
+        let change = TestFolder::between(&current, "");
         let role = table["group"].as_array().unwrap().last().unwrap()["name"].as_str().unwrap();
         write_tests(&change, role, &drawn::bytes(seed, 24));
         for test in results(&change, "--change patch").iter().filter(|one| one["today"] == "fail") {

@@ -1,9 +1,8 @@
 //! `plan`, `apply` and `gate`, as far as they need no PowerShell.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::answers::{has_irreversible_steps, has_no_steps, labelled};
 use callboard_tests::callboard;
-use callboard_tests::changes::{Change, SHARE_FOR_DISK, clustering_ssis, estate, everyday};
+use callboard_tests::changes::{SHARE_FOR_DISK, TestFolder, clustering_ssis, estate, everyday};
 use callboard_tests::fresh::{assert_golden, read};
 use callboard_tests::schemas::Schema;
 use serde_json::{Value, json};
@@ -13,7 +12,7 @@ const ONLY_N1: &str = "resource = [{ name = 'App', possible-owners = ['N1'] }]";
 const PROMISE: &str = "promise = [{ group = 'G', is = 'Online', after = 'any-one-loss' }]";
 
 #[track_caller]
-fn assert_says(change: &Change, line: &str, code: u8, words: &str) {
+fn assert_says(change: &TestFolder, line: &str, code: u8, words: &str) {
     let said = change.run(line);
     assert!(
         said.code == code && (said.out.contains(words) || said.err.contains(words)),
@@ -25,7 +24,7 @@ fn assert_says(change: &Change, line: &str, code: u8, words: &str) {
 }
 
 #[track_caller]
-fn assert_plan(change: &Change, code: u8, words: &str) {
+fn assert_plan(change: &TestFolder, code: u8, words: &str) {
     assert_says(change, "plan @current.toml @desired.toml -o @plan.json --show gate,steps", code, words);
 }
 
@@ -76,35 +75,35 @@ fn every_shipped_estate_is_as_it_should_be() {
 #[test]
 fn another_spelling_or_a_default_is_no_change() {
     let respelled = "resource = [{ name = 'SSIS', restart-action = 'RestartNoNotify', restart-period = '15min', possible-owners = 'n2, N1', depends-on = '[disk s] and [SQL Server]' }]";
-    assert_plan(&Change::of("k2", "", respelled), 0, "NOTHING TO DO  ");
+    assert_plan(&TestFolder::of("k2", "", respelled), 0, "NOTHING TO DO  ");
 }
 
 #[test]
 fn a_new_error_closes_the_gate_and_an_older_one_does_not() {
     let flaw = "resource = [{ name = 'SSIS', depends-on = ['SQL Server'] }]\ncheckpoint = false";
-    let change = Change::of("k2", "", flaw);
+    let change = TestFolder::of("k2", "", flaw);
     assert_plan(&change, 1, "introduces the error SSIS010");
     assert_says(&change, "apply @plan.json --backend script", 1, "SSIS010");
     assert!(!change.0.path().join("apply.ps1").exists());
-    assert_plan(&Change::of("k2", flaw, SHARE_FOR_DISK), 0, "Existing error SSIS010");
+    assert_plan(&TestFolder::of("k2", flaw, SHARE_FOR_DISK), 0, "Existing error SSIS010");
 }
 
 #[test]
 fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
     for (current, desired) in [(PROMISE, PROMISE), (PROMISE, ""), ("", PROMISE)] {
         assert_plan(
-            &Change::between(&estate("m2w", &[current]), &estate("m2w", &[desired, ONLY_N1])),
+            &TestFolder::between(&estate("m2w", &[current]), &estate("m2w", &[desired, ONLY_N1])),
             1,
             "that is met today would be missed",
         );
     }
     assert_plan(
-        &Change::of("m2w", &format!("{PROMISE}\n{ONLY_N1}"), "group = [{ name = 'G', priority = 3000 }]"),
+        &TestFolder::of("m2w", &format!("{PROMISE}\n{ONLY_N1}"), "group = [{ name = 'G', priority = 3000 }]"),
         0,
         "missed, with or without this change",
     );
     assert_says(
-        &Change::of("m2w", PROMISE, ""),
+        &TestFolder::of("m2w", PROMISE, ""),
         "plan @current.toml --change patch",
         0,
         "would miss a recovery objective",
@@ -114,24 +113,24 @@ fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
 #[test]
 fn a_failure_needs_a_way_on_or_back() {
     assert_plan(
-        &Change::of("k2", "", NO_WITNESS),
+        &TestFolder::of("k2", "", NO_WITNESS),
         1,
         "is lost in step 1, SQL Server and SSIS would stay offline until that is repaired",
     );
     assert_says(
-        &Change::of("m2w", "", ONLY_N1),
+        &TestFolder::of("m2w", "", ONLY_N1),
         "plan @current.toml @desired.toml --show failures",
         0,
         "If N1 is lost, it leaves App offline until you",
     );
     assert_says(
-        &Change::of("m2", "cluster.dynamic-quorum = 0", ""),
+        &TestFolder::of("m2", "cluster.dynamic-quorum = 0", ""),
         "plan @current.toml --change patch",
         1,
         "loses quorum",
     );
     assert_says(
-        &Change::of("m2w", ONLY_N1, ""),
+        &TestFolder::of("m2w", ONLY_N1, ""),
         "plan @current.toml --change patch --override yes",
         1,
         "\"Drain N1\" cannot be done",
@@ -143,7 +142,7 @@ fn what_works_here_and_not_on_the_next_node_closes_the_gate() {
     let accepted =
         "checkpoint = false\nnode = [{ name = 'N2', registry = 'shipped:estates/k2/default.reg' }]";
     assert_plan(
-        &Change::of("k2", "", accepted),
+        &TestFolder::of("k2", "", accepted),
         1,
         "When the role SQLG is on N2, SSIS is Online with a wrong configuration",
     );
@@ -151,7 +150,7 @@ fn what_works_here_and_not_on_the_next_node_closes_the_gate() {
 
 #[test]
 fn an_override_is_in_every_output() {
-    let change = Change::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
+    let change = TestFolder::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
     let (_, plan) = change.plan("--override CHG4711");
     for file in ["plan.json", "apply.ps1", "checklist.md", "ansible.yml"] {
         assert!(change.read(file).contains("CHG4711"), "{file}");
@@ -203,7 +202,7 @@ fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
             "Get-ClusterOwnerNode",
         ),
     ] {
-        let (said, plan) = Change::of("k2", unread, desired).plan("--override hurry");
+        let (said, plan) = TestFolder::of("k2", unread, desired).plan("--override hurry");
         assert!(
             said.code == 1 && said.out.contains(command) && plan["answer"]["verdict"] == "unknown",
             "{unread}: {}",
@@ -216,7 +215,7 @@ fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
 fn the_gate_wants_the_hash_and_an_export_that_fits_some_point() {
     let (first, second) =
         ("cluster.cross-subnet-threshold = 20", "group = [{ name = 'SQLG', priority = 3000 }]");
-    let change = Change::of("k2", "", &format!("{first}\n{second}"));
+    let change = TestFolder::of("k2", "", &format!("{first}\n{second}"));
     let hash = change.plan("").1["hash"].as_str().unwrap().to_uppercase();
     for (export, code, words) in [
         (&[][..], 0, "next is step 1"),
@@ -272,9 +271,9 @@ fn an_edited_plan_is_refused_and_one_in_another_encoding_is_not() {
 }
 
 /// A folder whose `plan.json` was written by version 0.1.0, and the hash of that plan.
-fn stored(name: &str) -> (Change, String) {
+fn stored(name: &str) -> (TestFolder, String) {
     let (change, text) =
-        (Change::between("", ""), read(&format!("tests/fixtures/stored-plans/{name}.json")));
+        (TestFolder::between("", ""), read(&format!("tests/fixtures/stored-plans/{name}.json")));
     change.write("plan.json", &text);
     (change, serde_json::from_str::<Value>(&text).unwrap()["hash"].as_str().unwrap().to_owned())
 }
@@ -337,7 +336,7 @@ fn a_plan_is_made_again_from_the_estates_that_it_carries() {
     assert_says(&change, "plan @plan.json -o @again.json", 0, plan["hash"].as_str().unwrap());
     assert_says(&change, "plan @current.toml", 2, "add the desired estate");
 
-    let accepted = Change::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
+    let accepted = TestFolder::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
     assert_says(&accepted, "plan @plan.json", 1, "blocked by a safety check");
 }
 
@@ -345,7 +344,7 @@ fn a_plan_is_made_again_from_the_estates_that_it_carries() {
 fn a_role_that_has_moved_to_a_node_that_goes_makes_the_plan_stale() {
     let anywhere = "group = [{ name = 'G', preferred-owners = false }]";
     let evict = "node = [{ name = 'N4', remove = true }]\ncluster.cross-subnet-threshold = 30";
-    let change = Change::of("m4w", anywhere, evict);
+    let change = TestFolder::of("m4w", anywhere, evict);
     let (_, plan) = change.plan("");
     let requires = plan["steps"][1]["requires"].as_array().unwrap();
     let facts: Vec<_> = requires.iter().map(|fact| format!("{} {}", fact["what"], fact["is"])).collect();
@@ -377,11 +376,11 @@ fn neither_an_export_nor_the_script_of_another_plan_is_replaced() {
 #[test]
 fn a_plan_carries_no_secret_that_it_does_not_need() {
     let secrets = "resource = [{ name = 'App', startup-parameters = '-p hunter2' }]\nnode = [{ name = 'N1', registry = 'n1.reg' }]";
-    let change = Change::of("m2w", secrets, ONLY_N1);
+    let change = TestFolder::of("m2w", secrets, ONLY_N1);
     change.write("n1.reg", "Windows Registry Editor Version 5.00\n\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\App]\n\"Password\"=\"hunter2\"\n");
     assert!(!change.plan("").1.to_string().contains("hunter2"));
     assert!(
-        !Change::of(
+        !TestFolder::of(
             "k2",
             "resource = [{ name = 'SSIS', startup-parameters = '-p hunter1' }]",
             "resource = [{ name = 'SSIS', startup-parameters = '-p hunter2' }]"
@@ -397,7 +396,7 @@ fn a_plan_carries_no_secret_that_it_does_not_need() {
 fn a_second_address_of_one_subnet_comes_and_goes_without_an_outage() {
     let second = "resource = [{ name = 'IP 2', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }, { name = 'SQLV1', depends-on = '[SQL IP] or [IP 2]' }]";
     let (one, two) = (estate("k2", &[]), estate("k2", &[second]));
-    for change in [Change::between(&one, &two), Change::between(&two, &one)] {
+    for change in [TestFolder::between(&one, &two), TestFolder::between(&two, &one)] {
         let (said, plan) = change.plan("");
         assert!(
             said.code == 0 && plan["interruptions"] == json!([]) && !has_irreversible_steps(&said.out),
@@ -410,17 +409,17 @@ fn a_second_address_of_one_subnet_comes_and_goes_without_an_outage() {
 #[test]
 fn nothing_goes_offline_for_good_unless_the_desired_estate_says_so() {
     assert_plan(
-        &Change::of("m2w", ONLY_N1, "group = [{ name = 'G', owner-node = 'N2' }]"),
+        &TestFolder::of("m2w", ONLY_N1, "group = [{ name = 'G', owner-node = 'N2' }]"),
         1,
         "on N2, where App cannot be online",
     );
     assert_plan(
-        &Change::of("k2d", "", "resource = [{ name = 'Disk S', state = 'Offline' }]"),
+        &TestFolder::of("k2d", "", "resource = [{ name = 'Disk S', state = 'Offline' }]"),
         1,
         "leaves SQL Server offline",
     );
     assert_plan(
-        &Change::of("m2w", "", "resource = [{ name = 'App', state = 'Offline' }]"),
+        &TestFolder::of("m2w", "", "resource = [{ name = 'App', state = 'Offline' }]"),
         0,
         "is offline from step 1 on",
     );
@@ -429,7 +428,7 @@ fn nothing_goes_offline_for_good_unless_the_desired_estate_says_so() {
 #[test]
 fn ssis_is_not_missed_on_a_node_whose_services_were_not_read() {
     let finds = |keys: &str| {
-        Change::of("k2-before", &format!("node = [{{ name = 'N2', service = false{keys} }}]"), "")
+        TestFolder::of("k2-before", &format!("node = [{{ name = 'N2', service = false{keys} }}]"), "")
             .run("validate @current.toml -v")
             .out
             .contains("installed on other nodes")
@@ -441,19 +440,31 @@ fn ssis_is_not_missed_on_a_node_whose_services_were_not_read() {
 fn a_role_without_a_stated_owner_moves_only_if_it_must() {
     let (unstated, only_n2) = ("group = [{ name = 'G', owner-node = false }]", ONLY_N1.replace("N1", "N2"));
     assert_plan(
-        &Change::of("m2w", &format!("{only_n2}\ngroup = [{{ name = 'G', owner-node = 'N2' }}]"), unstated),
+        &TestFolder::of(
+            "m2w",
+            &format!("{only_n2}\ngroup = [{{ name = 'G', owner-node = 'N2' }}]"),
+            unstated,
+        ),
         0,
         "NOTHING TO DO  ",
     );
-    assert_plan(&Change::of("m2w", ONLY_N1, &format!("{only_n2}\n{unstated}")), 0, "Move the role G to N2");
+    assert_plan(
+        &TestFolder::of("m2w", ONLY_N1, &format!("{only_n2}\n{unstated}")),
+        0,
+        "Move the role G to N2",
+    );
 }
 
 #[test]
 fn nothing_stops_before_it_is_known_what_depends_on_it() {
     let unread = "resource = [{ name = 'SQLV1', depends-on = false, unknown = ['depends-on'] }]";
-    let change = Change::of("k2", unread, "resource = [{ name = 'SQL IP', address = '192.0.2.11' }]");
+    let change = TestFolder::of("k2", unread, "resource = [{ name = 'SQL IP', address = '192.0.2.11' }]");
     assert_plan(&change, 1, "Dependencies of SQLV1");
-    assert_plan(&Change::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"), 0, "UNKNOWN  ");
+    assert_plan(
+        &TestFolder::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"),
+        0,
+        "UNKNOWN  ",
+    );
 }
 
 #[test]
@@ -471,7 +482,11 @@ fn an_address_must_be_able_to_come_online() {
         ("address = '192.0.2.254'", 0, "READY  "),
         ("address = '10.9.9.9', subnet-mask = '255.255.255.255'", 0, "READY  "),
     ] {
-        assert_plan(&Change::of("m2w", both, &format!("resource = [{{ name = 'A', {keys} }}]")), code, words);
+        assert_plan(
+            &TestFolder::of("m2w", both, &format!("resource = [{{ name = 'A', {keys} }}]")),
+            code,
+            words,
+        );
     }
 }
 
@@ -479,17 +494,17 @@ fn an_address_must_be_able_to_come_online() {
 fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
     let k2 = estate("k2", &[]);
     assert_plan(
-        &Change::between(&k2, &k2.replace("Disk S", "Data")),
+        &TestFolder::between(&k2, &k2.replace("Disk S", "Data")),
         0,
         "Move the files and packages from Disk S to Data",
     );
     assert_plan(
-        &Change::of("k2", "", "resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"),
+        &TestFolder::of("k2", "", "resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"),
         1,
         "CLU035",
     );
     assert_plan(
-        &Change::of("k2", "", &SHARE_FOR_DISK.replace(r"\\", r"C:\")),
+        &TestFolder::of("k2", "", &SHARE_FOR_DISK.replace(r"\\", r"C:\")),
         1,
         "The witness needs a path like",
     );
@@ -497,7 +512,7 @@ fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
 
 #[test]
 fn a_person_drains_the_node_of_a_replica() {
-    let script = |shipped| Change::of(shipped, "", "").handed_over("--change patch").read("apply.ps1");
+    let script = |shipped| TestFolder::of(shipped, "", "").handed_over("--change patch").read("apply.ps1");
     assert!(script("k2").contains("| Suspend-ClusterNode"));
     let with_replicas = script("ag2w");
     assert!(
@@ -512,13 +527,14 @@ fn a_title_names_all_that_changes_its_role() {
         resource = [{ name = 'Data', type = 'Physical Disk', group = 'G' },
                     { name = 'Log', type = 'Physical Disk', group = 'G', depends-on = ['Data'] }]";
     let moved = "resource = [{ name = 'Data', group = 'H' }, { name = 'Log', group = 'H' }]";
-    assert_plan(&Change::of("m2w", both, moved), 0, "Move Data into the role H, and with it Log");
+    assert_plan(&TestFolder::of("m2w", both, moved), 0, "Move Data into the role H, and with it Log");
 }
 
 #[test]
 fn a_plan_is_a_plain_yes_only_if_nobody_must_act_and_nothing_stays_offline() {
     let verdict = |shipped, desired, goal| {
-        let said = Change::of(shipped, "", desired).run(&format!("plan @current.toml {goal} --format json"));
+        let said =
+            TestFolder::of(shipped, "", desired).run(&format!("plan @current.toml {goal} --format json"));
         serde_json::from_str::<Value>(&said.out).unwrap()["answer"]["verdict"].take()
     };
     assert_eq!(verdict("m2w", "group = [{ name = 'G', priority = 3000 }]", "@desired.toml"), "yes");

@@ -1,13 +1,12 @@
 //! Plans that need a person at a load balancer, or in the network of Azure or AWS.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::groups::{BALANCED, SUBNET_EACH};
 use serde_json::Value;
 
 fn plan_of(estate: &str, old: &str, new: &str) -> Value {
     assert!(estate.contains(old), "{old}");
-    Change::between(estate, &estate.replace(old, new)).plan("").1
+    TestFolder::between(estate, &estate.replace(old, new)).plan("").1
 }
 
 /// The work outside the cluster, as `STEP/STEPS: CHANGE`.

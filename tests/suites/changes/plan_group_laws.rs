@@ -1,12 +1,11 @@
 //! Drawn changes of an availability group, whose statements go to `serve` one by one, there and back.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
 use callboard_tests::groups::{ASYNCHRONOUS, AUTOMATIC, MANUAL};
+use callboard_tests::json::items;
+use callboard_tests::served::serve_requests;
 use serde_json::{Value, json};
-
-use super::serve::answers;
 
 const NODES: usize = 6;
 const DATABASE_ALREADY_JOINED: i32 = 41145;
@@ -62,10 +61,6 @@ fn estate(product: &Product, seed: u64) -> (String, String) {
     (text, primary)
 }
 
-fn items(list: &Value) -> impl DoubleEndedIterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
-}
-
 fn sql(server: &Value, text: &str) -> Value {
     json!({ "do": "sql", "name": server, "text": text, "on": "N1", "catch_up": "", "delay": "" })
 }
@@ -78,9 +73,9 @@ fn described(answer: &Value, plan: &Value) -> Vec<String> {
     let mut rows = Vec::new();
     for table in items(&answer["result"]["tables"]) {
         for row in items(&table["rows"]) {
-            let cells = items(&table["columns"]).map(|name| name.as_str().unwrap()).zip(items(row));
+            let cells = items(&table["columns"]).iter().map(|name| name.as_str().unwrap()).zip(items(row));
             // The row that ends a part states when it was read.
-            let is_dated = items(row).any(|cell| cell == "WAS_READ");
+            let is_dated = items(row).iter().any(|cell| cell == "WAS_READ");
             let kept =
                 cells.filter(|(column, _)| !is_dated || *column != "fact_detail").filter(|(column, cell)| {
                     !is_named(column)
@@ -103,12 +98,13 @@ fn described(answer: &Value, plan: &Value) -> Vec<String> {
 fn assert_way_keeps_the_limits(seed: u64) -> bool {
     let product = &PRODUCTS[seed as usize % PRODUCTS.len()];
     let (current, primary) = estate(product, 2 * seed);
-    let change = Change::between(&current, &estate(product, 2 * seed + 1).0);
+    let change = TestFolder::between(&current, &estate(product, 2 * seed + 1).0);
     let plan = change.plan("--override drawn").1;
     if plan["gate"]["open"] == false {
         return false;
     }
-    let changes: Vec<&Value> = items(&plan["steps"]).flat_map(|step| items(&step["changes"])).collect();
+    let changes: Vec<&Value> =
+        items(&plan["steps"]).iter().flat_map(|step| items(&step["changes"])).collect();
     let there = changes.iter().flat_map(|one| items(&one["by_hand"]["statements"]));
     let back = changes.iter().rev().flat_map(|one| items(&one["undo_by_hand"]["statements"]));
     let query = sql(&json!(primary), &change.run("import --query").out);
@@ -122,7 +118,7 @@ fn assert_way_keeps_the_limits(seed: u64) -> bool {
         ));
     }
     requests.push(query);
-    let said = answers(&change.path("current.toml"), &requests);
+    let said = serve_requests(&change.path("current.toml"), &requests);
     for (request, answer) in requests.iter().zip(&said) {
         // Automatic seeding may have joined a copy already. The script sees that, and sends nothing.
         let error = &answer["result"]["error"];
@@ -134,6 +130,7 @@ fn assert_way_keeps_the_limits(seed: u64) -> bool {
     }
     for answer in said[1..said.len() - 1].iter().skip(2).step_by(3) {
         let counts = items(&answer["result"]["tables"][0]["rows"][0])
+            .iter()
             .map(|count| count.as_u64().unwrap_or(0) as usize);
         assert!(
             counts.zip(product.limits).all(|(count, limit)| count <= limit),

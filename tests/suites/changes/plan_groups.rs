@@ -1,19 +1,17 @@
 //! Plans for databases, listeners, options and whole availability groups, and what they tell a change board.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::answers::labelled;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::groups::*;
+use callboard_tests::json::{items, step_titles};
 use serde_json::Value;
-
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
-}
 
 /// The statements of a plan or of its undo (`sql`, `undo_sql`), each as `SERVER: TEXT`.
 fn statements(plan: &Value, way: &str) -> Vec<String> {
-    let actions =
-        items(&plan["steps"]).flat_map(|step| items(&step["changes"])).flat_map(|one| items(&one[way]));
+    let actions = items(&plan["steps"])
+        .iter()
+        .flat_map(|step| items(&step["changes"]))
+        .flat_map(|one| items(&one[way]));
     actions
         .filter_map(|one| Some(format!("{}: {}", one["server"].as_str()?, one["statement"].as_str()?)))
         .collect()
@@ -28,7 +26,7 @@ fn assert_statements(name: &str, found: &[String], expected: &[&str]) {
 }
 
 fn kinds(list: &Value) -> Vec<&str> {
-    items(list).map(|one| one["kind"].as_str().unwrap()).collect()
+    items(list).iter().map(|one| one["kind"].as_str().unwrap()).collect()
 }
 
 #[test]
@@ -41,8 +39,8 @@ fn ordinary_changes_are_rehearsed_statements_with_a_way_back() {
         assert_statements(name, &statements(&plan, "sql"), expected);
         for step in items(&plan["steps"]) {
             assert!(step["simulated"] == true && step["no_way_back"].is_null(), "{name}: {}", step["title"]);
-            for change in items(&step["changes"]).filter(|one| one["sql"].is_array()) {
-                let has_effect = |way: &str| items(&change[way]).any(|one| one["effect"].is_object());
+            for change in items(&step["changes"]).iter().filter(|one| one["sql"].is_array()) {
+                let has_effect = |way: &str| items(&change[way]).iter().any(|one| one["effect"].is_object());
                 // Before SQL Server 2025, nothing takes a routing address away.
                 let stays = change["what"].to_string().contains("read-only-routing-url");
                 let is_read = change["read"]["command"] == "Read-Owner"
@@ -50,7 +48,7 @@ fn ordinary_changes_are_rehearsed_statements_with_a_way_back() {
                 assert!(is_read, "{name}: nothing shows the effect of {}", change["what"]);
             }
             let commands: String =
-                items(&step["changes"]).map(|one| one["do"]["command"].to_string()).collect();
+                items(&step["changes"]).iter().map(|one| one["do"]["command"].to_string()).collect();
             assert!(
                 !commands.contains("-ClusterResource") && !commands.contains("-ClusterGroup"),
                 "{name}: {commands}"
@@ -125,7 +123,7 @@ fn what_cannot_work_is_not_ready() {
     let plain = between(&[], &[]).read("current.toml");
     let url_of_n2 =
         |url: &str| with_keys(["", &format!("endpoint-url = '{url}'"), "endpoint-url = 'TCP://n3:5022'"]);
-    let refusals: [(Change, &str); 18] = [
+    let refusals: [(TestFolder, &str); 18] = [
         (between(&[&url_of_n2("TCP://n2:5022")], &[&url_of_n2("TCP://n2:5023")]), "listens on port 5023"),
         (
             between(&[&url_of_n2("TCP://n2:5022")], &[&url_of_n2("tcp://N3:5022")]),
@@ -146,7 +144,7 @@ fn what_cannot_work_is_not_ready() {
             "has the mask",
         ),
         (between(&[], &[&with_keys(["granted-to-system = []", "", ""])]), "N1 cannot take over"),
-        (Change::between(&plain, &plain.replace("Orders AG", "Sales AG")), "No statement renames"),
+        (TestFolder::between(&plain, &plain.replace("Orders AG", "Sales AG")), "No statement renames"),
         (
             between(&[of_2016], &[of_2016, &group("required-synchronized-secondaries-to-commit = 1")]),
             "came with 2017",
@@ -210,7 +208,7 @@ fn a_plan_names_what_a_server_would_refuse_or_clients_would_notice() {
         (between(&[], &[&dtc]), "Service Pack 2", false),
         (between(&[], &[&one_address]), "only the address of ORDLSN that is online", true),
         (between(&[&one_address], &[]), "only the address of ORDLSN that is online", false),
-        (Change::between(BASIC, &priority), "has no effect", true),
+        (TestFolder::between(BASIC, &priority), "has no effect", true),
     ] {
         let said = change.plan("").0;
         assert_eq!(said.out.contains(words), is_said, "{}", said.out);
@@ -284,7 +282,7 @@ fn a_plan_names_the_clients_that_it_locks_out() {
         (&moved, &today, "is contained", false),
         (&newer.replace("'ALL'", "'NO'"), &newer, "cannot be read until", true),
     ] {
-        let said = Change::between(current, desired).plan("-v").0;
+        let said = TestFolder::between(current, desired).plan("-v").0;
         assert_eq!(said.out.contains(words), is_said, "{words}\n{}", said.out);
     }
 }
@@ -311,7 +309,7 @@ fn the_site_of_a_new_witness_is_no_step() {
     let moved = r"share = [{ path = '\\FS2\w', site = 'Office' }]
         resource = [{ name = 'Witness', share-path = '\\FS2\w' }]";
     let plan = between(&[], &[moved]).plan("").1;
-    assert_eq!((items(&plan["steps"]).count(), &plan["steps"][0]["who"]), (1, &"script".into()));
+    assert_eq!((items(&plan["steps"]).len(), &plan["steps"][0]["who"]), (1, &"script".into()));
     assert_eq!(plan["gate"]["open"], true);
 }
 
@@ -336,10 +334,10 @@ fn the_page_of_a_patch_plan_serves_a_change_board() {
     change.plan("--change patch");
     let report: Value = serde_json::from_str(&change.run("report @plan.json --format json").out).unwrap();
     let page = &report["plan"];
-    let irreversible = items(&page["steps"]).filter(|step| step["no_way_back"].is_string());
+    let irreversible = items(&page["steps"]).iter().filter(|step| step["no_way_back"].is_string());
     assert_eq!(Vec::from_iter(irreversible.map(|step| &step["title"].as_str().unwrap()[..6])), ["Update"; 3]);
     assert_eq!(page["cluster"], "Two data centers");
-    assert!(items(&page["warnings"]).all(|one| one.to_string().contains("was not checked")), "{page}");
+    assert!(items(&page["warnings"]).iter().all(|one| one.to_string().contains("was not checked")), "{page}");
     assert!(
         page["time"].as_str().unwrap().starts_with("3 installations and restarts, plus resynchronization")
     );
@@ -348,25 +346,21 @@ fn the_page_of_a_patch_plan_serves_a_change_board() {
     assert!(!change.run("report @plan.json -o -").out.contains("<details>"), "closed risks are not printed");
 }
 
-fn titles(plan: &Value) -> Vec<&str> {
-    items(&plan["steps"]).map(|step| step["title"].as_str().unwrap()).collect()
-}
-
 /// The plan for the basic group with other replicas and another primary.
 fn basic_plan([first, second]: [&str; 2], primary: &str) -> Value {
     let desired = (BASIC.replace("server-name = 'S1'", &format!("server-name = '{first}'")))
         .replace("server-name = 'S2'", &format!("server-name = '{second}'"))
         .replace("owner-node = 'S1'", &format!("owner-node = '{primary}'"));
-    Change::between(BASIC, &desired).plan("--override accepted").1
+    TestFolder::between(BASIC, &desired).plan("--override accepted").1
 }
 
 #[test]
 fn a_basic_group_gives_up_a_replica_before_it_gets_another() {
     let plan = basic_plan(["S1", "S3"], "S1");
-    assert_eq!(titles(&plan), ["Remove the replica S2 from App", "Add the replica S3 to App"]);
+    assert_eq!(step_titles(&plan), ["Remove the replica S2 from App", "Add the replica S3 to App"]);
     assert!(kinds(&plan["warnings"]).contains(&"no-secondary"));
     assert_eq!(
-        titles(&basic_plan(["S3", "S2"], "S3")),
+        step_titles(&basic_plan(["S3", "S2"], "S3")),
         [
             "Fail App over to S2",
             "Remove the replica S1 from App",
@@ -375,7 +369,7 @@ fn a_basic_group_gives_up_a_replica_before_it_gets_another() {
         ]
     );
     assert_eq!(
-        titles(&basic_plan(["S3", "S4"], "S3")),
+        step_titles(&basic_plan(["S3", "S4"], "S3")),
         [
             "Remove the replica S2 from App",
             "Add the replica S3 to App",
@@ -401,7 +395,7 @@ fn standard_edition_gets_only_what_it_has() {
         (second_group, "standard-edition"),
     ];
     for (desired, kind) in refusals {
-        let plan = Change::between(BASIC, &desired).plan("").1;
+        let plan = TestFolder::between(BASIC, &desired).plan("").1;
         assert!(kinds(&plan["gate"]["reasons"]).contains(&kind), "{kind}: {:#}", plan["gate"]);
     }
 }
@@ -415,7 +409,7 @@ fn secondaries_get_a_new_account_first_in_any_order_of_the_tables() {
         };
         let plan = between(&[&estate(r"CORP\old")], &[&estate(r"CORP\new")]).plan("").1;
         assert_eq!(
-            Vec::from_iter(titles(&plan).iter().map(|title| &title[..10])),
+            Vec::from_iter(step_titles(&plan).iter().map(|title| &title[..10])),
             ["Restart N2", "Restart N3", "Restart N1"]
         );
     }
@@ -434,17 +428,18 @@ fn a_listener_that_is_made_anew_keeps_its_ipv6_address() {
 #[test]
 fn a_group_follows_its_clustered_primary_to_another_subnet_without_a_failover() {
     let current = include_str!("../../fixtures/clustered-primary.toml");
-    let plan = Change::between(current, &current.replace("10.1.0.", "10.9.0.")).plan("--override accepted").1;
+    let plan =
+        TestFolder::between(current, &current.replace("10.1.0.", "10.9.0.")).plan("--override accepted").1;
     assert_eq!(plan["gate"]["open"], true, "{:#}", plan["gate"]);
-    assert!(!statements(&plan, "sql").concat().contains("FAILOVER"), "{:#?}", titles(&plan));
+    assert!(!statements(&plan, "sql").concat().contains("FAILOVER"), "{:#?}", step_titles(&plan));
 }
 
 #[test]
 fn a_plan_names_the_rights_for_its_undo_and_what_that_does_not_restore() {
     let plan = between(&[], &[&replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)])]).plan("").1;
-    let removed = items(&plan["sql"]["instances"]).find(|one| one["name"] == "N3").unwrap();
+    let removed = items(&plan["sql"]["instances"]).iter().find(|one| one["name"] == "N3").unwrap();
     assert_eq!(
-        Vec::from_iter(items(&removed["rights"]).map(|one| one["name"].as_str().unwrap())),
+        Vec::from_iter(items(&removed["rights"]).iter().map(|one| one["name"].as_str().unwrap())),
         [
             "ALTER ANY AVAILABILITY GROUP",
             "ALTER ANY DATABASE",

@@ -1,8 +1,7 @@
 //! Plans between drawn estates.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::answers::has_no_steps;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::{drawn, estates};
 
 /// A healthy cluster. Two of them share some nodes, roles and resources.
@@ -55,8 +54,8 @@ pub(crate) fn estate(genes: &[u8]) -> String {
     text
 }
 
-pub(crate) fn change(seed: u64) -> Change {
-    Change::between(&estate(&drawn::bytes(2 * seed, 99)), &estate(&drawn::bytes(2 * seed + 1, 99)))
+pub(crate) fn change(seed: u64) -> TestFolder {
+    TestFolder::between(&estate(&drawn::bytes(2 * seed, 99)), &estate(&drawn::bytes(2 * seed + 1, 99)))
 }
 
 fn assert_ways(seeds: std::ops::Range<u64>) {
@@ -97,7 +96,7 @@ fn untidy_estates_get_a_plan_or_a_reason() {
     for seed in 0..25 {
         let [current, desired] =
             [seed, seed + 1].map(|seed| estates::made(&drawn::bytes(seed, 400)).estate());
-        let change = Change::between(&current, &desired);
+        let change = TestFolder::between(&current, &desired);
         let (same, other) =
             (change.run("plan @current.toml @current.toml"), change.run("plan @current.toml @desired.toml"));
         assert!(

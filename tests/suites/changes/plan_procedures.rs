@@ -1,10 +1,9 @@
 //! The everyday procedures of a plan, what it does not simulate, and the warnings that it shares with `what-if`.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::BTreeSet;
 
 use callboard_tests::answers::{has_irreversible_steps, labelled};
-use callboard_tests::changes::{Change, FCI, estate, new_disk, with_a_person};
+use callboard_tests::changes::{FCI, TestFolder, estate, new_disk, with_a_person};
 use callboard_tests::fresh::assert_golden;
 use serde_json::{Value, json};
 
@@ -23,7 +22,7 @@ fn each(list: &Value, key: &str) -> Vec<Value> {
 }
 
 fn plan(both: &str, desired: &str) -> Value {
-    Change::of(FCI, both, desired).plan("").1
+    TestFolder::of(FCI, both, desired).plan("").1
 }
 
 #[test]
@@ -69,9 +68,9 @@ fn files_move_while_their_user_is_offline_and_before_their_disk_goes() {
 
 #[test]
 fn a_disk_is_renamed_only_if_the_user_says_so() {
-    let change = Change::of(FCI, "", &new_disk("L:"));
+    let change = TestFolder::of(FCI, "", &new_disk("L:"));
     assert!(each(&change.plan("").1["warnings"], "kind").contains(&json!("disk-taken-as-new")));
-    let change = Change::of(FCI, "", &new_disk("L:").replace("Log New", "Journal"));
+    let change = TestFolder::of(FCI, "", &new_disk("L:").replace("Log New", "Journal"));
     assert_eq!(steps(&change.plan("--rename Log=Journal").1), ["script: Rename the resource Log to Journal"]);
     assert_eq!(change.run("apply @plan.json").code, 0);
     assert_eq!(change.run("plan @current.toml @desired.toml --rename Data=Journal").code, 2);
@@ -79,7 +78,7 @@ fn a_disk_is_renamed_only_if_the_user_says_so() {
 
 #[test]
 fn a_stored_plan_that_rebuilds_a_name_is_opened_and_made_again() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     change.write("plan.json", include_str!("../../fixtures/stored-plans/rebuilds-a-name.json"));
     let said = change.run("apply @plan.json");
     assert!(
@@ -112,7 +111,7 @@ fn sql_server_restarts_when_another_resource_takes_the_place_of_its_address_or_n
     let current = estate(FCI, &[]);
     for [name, value, new] in [["SQL IP", "192.0.2.20", "192.0.2.21"], ["SQL Name", "ASHSQL", "ASHDB"]] {
         let (said, plan) =
-            Change::between(&current, &current.replace(name, "Other").replace(value, new)).plan("");
+            TestFolder::between(&current, &current.replace(name, "Other").replace(value, new)).plan("");
         assert!(
             said.code == 0 && each(&plan["interruptions"], "of").contains(&json!("SQL Server")),
             "{}",
@@ -127,7 +126,7 @@ fn a_network_comes_and_goes_with_its_only_node() {
         network = [{ name = 'Old', nodes = ['A1', 'A2'] }, { name = 'New', nodes = ['A1', 'A2'] }, { name = 'West', address = '203.0.113.0', address-mask = '255.255.255.0', nodes = ['A3'] }]
         resource = [{ name = 'SQL Server', possible-owners = ['A1', 'A2'] }]";
     let [without, with] = [&[][..], &[west]].map(|patches| estate(FCI, patches));
-    for change in [Change::between(&without, &with), Change::between(&with, &without)] {
+    for change in [TestFolder::between(&without, &with), TestFolder::between(&with, &without)] {
         let (said, plan) = change.plan("");
         assert!(
             said.code == 0 && !steps(&plan).concat().contains("West") && !has_irreversible_steps(&said.out),
@@ -154,7 +153,7 @@ fn a_change_without_a_known_effect_is_unknown_and_for_a_person() {
         ("", "resource = [{ name = 'Data', file-system = 'ReFS' }]"),
         (&foreign, &foreign.replace("Automatic", "Disabled")),
     ] {
-        let change = Change::of(FCI, both, desired);
+        let change = TestFolder::of(FCI, both, desired);
         let (said, plan) = change.plan("");
         assert_eq!((said.code, &plan["answer"]["verdict"]), (0, &json!("unknown")), "{desired}");
         assert_eq!(
@@ -194,12 +193,12 @@ fn the_agent_and_the_name_of_the_cluster_count_as_interrupted() {
 #[test]
 fn separate_outages_are_told_apart_and_wait_for_nobody() {
     let apart = "group = [{ name = 'Files', owner-node = 'A2' }]\nresource = [{ name = 'Share Disk', type = 'Physical Disk', group = 'Files' }]";
-    let (_, plan) = Change::of(FCI, apart, "").plan("--change patch");
+    let (_, plan) = TestFolder::of(FCI, apart, "").plan("--change patch");
     let disk =
         plan["interruptions"].as_array().unwrap().iter().find(|one| one["of"] == "Share Disk").unwrap();
     assert_eq!(each(&disk["outages"], "from_step"), [1, 4]);
     assert_eq!(each(&disk["outages"], "to_step"), [1, 4]);
-    let (_, plan) = Change::of("ag2w", "", "").plan("--change patch");
+    let (_, plan) = TestFolder::of("ag2w", "", "").plan("--change patch");
     assert!(each(&plan["interruptions"], "waits_for_person").iter().all(|waits| *waits == false));
 }
 
@@ -208,13 +207,13 @@ fn an_overload_and_a_wrong_configuration_are_found_in_the_step_that_brings_them(
     let loaded = "node = [{ name = 'A1', capacity = { memory = 64 } }, { name = 'A2', capacity = { memory = 64 } }]
         group = [{ name = 'App', owner-node = 'A2' }]
         resource = [{ name = 'SQL Server', load = { memory = 48 } }, { name = 'Job', type = 'Generic Application', group = 'App', load = { memory = 48 } }]";
-    let moved = Change::of(FCI, loaded, "group = [{ name = 'App', owner-node = 'A1' }]");
+    let moved = TestFolder::of(FCI, loaded, "group = [{ name = 'App', owner-node = 'A1' }]");
     for goal in ["", "--change patch"] {
         assert!(each(&moved.plan(goal).1["warnings"], "kind").contains(&json!("overload")), "{goal}");
     }
     let unprepared =
         "checkpoint = false\nnode = [{ name = 'N2', registry = 'shipped:estates/k2/default.reg' }]";
-    let moved = Change::of("k2", unprepared, "group = [{ name = 'SQLG', owner-node = 'N2' }]");
+    let moved = TestFolder::of("k2", unprepared, "group = [{ name = 'SQLG', owner-node = 'N2' }]");
     for goal in ["", "--change patch"] {
         assert!(
             each(&moved.plan(goal).1["gate"]["reasons"], "kind").contains(&json!("wrong-configuration")),
@@ -227,7 +226,7 @@ fn an_overload_and_a_wrong_configuration_are_found_in_the_step_that_brings_them(
 fn a_patch_plan_has_the_risks_and_the_doubts_of_what_if() {
     let picky = "node = [{ name = 'N1', service = [{ name = 'Web' }] }, { name = 'N2', service = [{ name = 'Web' }] }, { name = 'N3' }]";
     for (shipped, both) in [(FCI, ""), ("m2", ""), ("m2w", ""), ("m4w", ""), ("m2w", picky)] {
-        let change = Change::of(shipped, both, "");
+        let change = TestFolder::of(shipped, both, "");
         let answer =
             |line: &str| serde_json::from_str::<Value>(&change.run(line).out).unwrap()["answer"].take();
         let faults = |answer: &Value| -> BTreeSet<String> {
@@ -239,7 +238,7 @@ fn a_patch_plan_has_the_risks_and_the_doubts_of_what_if() {
         let ends_well = |answer: &Value| answer["verdict"].as_str().unwrap().starts_with("yes");
         assert!(ends_well(&what_if) || !ends_well(&plan), "{shipped}: {what_if}\n{plan}");
     }
-    let list = Change::of(FCI, "", "").run("plan @current.toml --change patch --format checklist").out;
+    let list = TestFolder::of(FCI, "", "").run("plan @current.toml --change patch --format checklist").out;
     assert!(list.contains("While A2 is paused or down, the whole cluster could stop if A1"), "{list}");
 }
 

@@ -1,8 +1,7 @@
 //! Plans for availability groups with replicas: the rolling upgrade, other modes, another primary.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::answers::labelled;
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
 use serde_json::Value;
 
 const AUTOMATIC: &str = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'";
@@ -22,11 +21,11 @@ fn sales(replicas: &[&str], patch: &str) -> String {
 }
 
 fn patch(estate: &str) -> Value {
-    Change::between(estate, "").plan("--change patch").1
+    TestFolder::between(estate, "").plan("--change patch").1
 }
 
 fn plan(current: &str, desired: &str) -> Value {
-    Change::between(current, desired).plan("").1
+    TestFolder::between(current, desired).plan("").1
 }
 
 fn each<'a>(list: &'a Value, key: &str) -> Vec<&'a str> {
@@ -133,7 +132,8 @@ fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
 #[test]
 fn an_outage_that_lasts_as_long_as_an_update_has_no_figure() {
     let required = "resource = [{ name = 'Sales AG', required-synchronized-secondaries-to-commit = 1 }]";
-    let (said, plan) = Change::between(&sales(&[AUTOMATIC, AUTOMATIC], required), "").plan("--change patch");
+    let (said, plan) =
+        TestFolder::between(&sales(&[AUTOMATIC, AUTOMATIC], required), "").plan("--change patch");
     assert_eq!(plan["interruptions"][0]["waits_for_person"], true);
     assert!(labelled(&said.out, &["Outage"]).contains("as long as the updates take"));
     assert!(each(&plan["warnings"], "kind").contains(&"commits-wait"));
@@ -172,7 +172,7 @@ fn a_person_looks_at_unlisted_replicas_before_an_eviction_and_after_an_update() 
 #[test]
 fn what_if_and_the_plan_patch_alike() {
     for name in ["k2", "k2d", "m4w", "two-subnets", "replica-pair", "two-data-centers", "clustered-replica"] {
-        let change = Change::between(&estate(name, &[]), "");
+        let change = TestFolder::between(&estate(name, &[]), "");
         let plan = change.plan("--change patch").1;
         let planned = each(&plan["steps"], "title")
             .into_iter()
@@ -220,7 +220,7 @@ fn the_gate_closes_only_if_no_target_gets_ready() {
     {
         let behind = format!("{MANUAL}, synchronization-state = '{state}'");
         let (said, plan) =
-            Change::between(&sales(&[MANUAL, &behind], ""), "").plan("--change patch --override now");
+            TestFolder::between(&sales(&[MANUAL, &behind], ""), "").plan("--change patch --override now");
         assert_eq!((said.code, &plan["gate"]["open"]), (1, &Value::Bool(false)));
         assert!(said.out.contains(cause), "{}", said.out);
     }
@@ -307,13 +307,13 @@ fn no_difference_of_a_replica_is_ignored() {
         let plan = plan(&current, &desired);
         assert_eq!((steps(&plan).len(), plan["not_included"].as_array().unwrap().len()), (0, 1), "{desired}");
     }
-    let (said, plan) = Change::between(&sales(&[], N3), &current).plan("");
+    let (said, plan) = TestFolder::between(&sales(&[], N3), &current).plan("");
     assert!(plan["gate"]["open"] == false && said.out.contains("--query"), "{}", said.out);
 }
 
 #[test]
 fn a_stored_plan_is_stale_only_if_replicas_that_it_knows_have_changed() {
-    let gate = |change: &Change, plan: &Value, export: &str| {
+    let gate = |change: &TestFolder, plan: &Value, export: &str| {
         change.write("export.toml", export);
         change
             .run(&format!(
@@ -323,11 +323,11 @@ fn a_stored_plan_is_stale_only_if_replicas_that_it_knows_have_changed() {
             .code
     };
     let without = sales(&[], "resource = [{ name = 'Sales AG', possible-owners = ['N1', 'N2'] }]");
-    let change = Change::between(&without, "");
+    let change = TestFolder::between(&without, "");
     let plan = change.plan("--change patch").1;
     assert_eq!(gate(&change, &plan, &sales(&[AUTOMATIC, AUTOMATIC], "")), 0);
 
-    let change = Change::between(&sales(&[AUTOMATIC, AUTOMATIC], ""), "").handed_over("--change patch");
+    let change = TestFolder::between(&sales(&[AUTOMATIC, AUTOMATIC], ""), "").handed_over("--change patch");
     let plan = serde_json::from_str(&change.read("plan.json")).unwrap();
     let measured = format!("{MANUAL}, estimated-data-loss = 3");
     assert_eq!(gate(&change, &plan, &sales(&[MANUAL, &measured], ON_N2)), 0);

@@ -1,8 +1,6 @@
 //! Every command that callboard prints for administrators says where it runs, and passes `check-commands.ps1`: the real
 //! PowerShell parser, the cmdlets and parameters of each release, and known mistakes. No command is run.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

@@ -1,13 +1,12 @@
 //! Microsoft's parser accepts every T-SQL text that callboard prints or runs, also with hostile names. Its binder
 //! also knows the views and columns of the query. `.ci/tsql-parser` fetches it.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
 use callboard::messages::entries;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::groups::{self, between, resource, with_keys};
 use callboard_tests::skips::skip;
 use callboard_tests::{callboard, powershell, workspace};
@@ -85,17 +84,17 @@ fn in_script(script: &str) -> Vec<String> {
     literals('\'').chain(literals('"')).collect()
 }
 
-fn with_hostile_names(change: &Change) -> Change {
+fn with_hostile_names(change: &TestFolder) -> TestFolder {
     let rename = |file| {
         let quoted = |text: String, (old, new): &(&str, &str)| {
             text.replace(&format!("\"{old}\""), &format!("\"{new}\""))
         };
         HOSTILE_NAMES.iter().fold(change.read(file), quoted)
     };
-    Change::between(&rename("current.toml"), &rename("desired.toml"))
+    TestFolder::between(&rename("current.toml"), &rename("desired.toml"))
 }
 
-fn of_plan(change: Change, options: &str) -> Vec<String> {
+fn of_plan(change: TestFolder, options: &str) -> Vec<String> {
     let change = change.handed_over(options);
     let plan = serde_json::from_str(&change.read("plan.json")).unwrap();
     [in_json(&plan), in_page(&change.read("checklist.md"))].concat()
@@ -117,7 +116,7 @@ fn of_plans() -> Vec<String> {
         between(&[], &["sql-server = '2022'"]),
     ];
     let changes = groups::ordinary().into_iter().map(|(_, change, _)| change).chain(rare);
-    let blocks = of_plan(Change::between(&super::many_groups::estate(3, &[]), ""), "--change patch");
+    let blocks = of_plan(TestFolder::between(&super::many_groups::estate(3, &[]), ""), "--change patch");
     let patch = of_plan(with_hostile_names(&between(&[], &[])), "--change patch");
     changes.flat_map(|change| of_plan(with_hostile_names(&change), "")).chain(patch).chain(blocks).collect()
 }
@@ -184,7 +183,7 @@ fn find_errors(script: PathBuf, texts: &[String]) -> Option<Vec<String>> {
 
 /// The statements that print for an account with a hostile name.
 fn of_refused_login() -> Vec<String> {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     change.write("N1.txt", r"Sqlcmd: Error: Login failed for user 'CORP\o'x]; --'.");
     let said = change.run("import @N1.txt -o @prod").err;
     said.lines().filter_map(|line| line.strip_prefix("    ")).map(str::to_owned).collect()

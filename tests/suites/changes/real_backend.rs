@@ -1,19 +1,18 @@
 //! `apply --backend powershell` collects, tests and changes the simulated cluster in one call.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::process::Command;
 
-use callboard_tests::changes::{Change, erp, estate};
+use callboard_tests::changes::{TestFolder, erp, estate};
+use callboard_tests::served::{run_script_or_skip, session_or_skip};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value;
 
-use super::serve::{holds, session};
 use super::ssis_layouts::SAME;
 
 /// Collects the cluster, saves a test and makes a plan with it. Returns `false` without PowerShell.
-fn plan(change: &Change, question: &str, options: &str) -> bool {
+fn plan(change: &TestFolder, question: &str, options: &str) -> bool {
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    if !holds(change, ". $env:TESTS/ssis-trip.ps1; Open-Cluster; Export-Cluster before") {
+    if !run_script_or_skip(change, ". $env:TESTS/ssis-trip.ps1; Open-Cluster; Export-Cluster before") {
         return false;
     }
     assert_eq!(change.run(&format!("what-if @before {question} --save-scenario @tests/s.toml")).code, 0);
@@ -24,8 +23,8 @@ fn plan(change: &Change, question: &str, options: &str) -> bool {
 
 /// Returns the `apply/1` of one call, which must end with `exit`.
 #[track_caller]
-fn apply(change: &Change, switches: &[&str], exit: u32) -> Value {
-    let session = session(change).unwrap();
+fn apply(change: &TestFolder, switches: &[&str], exit: u32) -> Value {
+    let session = session_or_skip(change).unwrap();
     let output = Command::new(callboard_tests::program())
         .current_dir(change.0.path())
         .envs(session.get_envs().filter_map(|(name, value)| Some((name, value?))))
@@ -46,8 +45,8 @@ fn assert_says(text: &Value, words: &str) {
     assert!(text.to_string().contains(words), "{text:#}");
 }
 
-fn patch_node(change: &Change, node: &str, then: &str) {
-    holds(
+fn patch_node(change: &TestFolder, node: &str, then: &str) {
+    run_script_or_skip(
         change,
         &format!(
             "Open-Cluster real.state; Invoke-Command {node} {{ wusa KB1.msu }}; Restart-Computer {node} -Wait; {then}"
@@ -61,7 +60,7 @@ const PASSES: &str = "1 of 1 scenario passes";
 #[ignore = "slow: in .ci/run"]
 fn slow_a_fix_is_applied_unless_a_scenario_fails_on_the_cluster_of_today() {
     let manual = estate("replica-pair", &[]).replacen("AUTOMATIC", "MANUAL", 1);
-    let change = Change::between(&manual, "");
+    let change = TestFolder::between(&manual, "");
     if !plan(&change, "failover Sales to=N2", "--change fix") {
         return;
     }
@@ -96,14 +95,14 @@ fn ssis_is_clustered_in_one_call() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn a_patch_goes_on_after_each_restart_and_drift_stops_only_the_failover() {
-    let change = Change::between(&estate("replica-pair", &[]), "");
+    let change = TestFolder::between(&estate("replica-pair", &[]), "");
     if !plan(&change, "lose N1", "--change patch --update KB1") {
         return;
     }
     assert_says(&apply(&change, &[], 3010)["checks"], PASSES);
     patch_node(&change, "N2", "(Get-Cluster).SameSubnetThreshold = 100");
     assert_says(&apply(&change, &[], 3)["message"], "SameSubnetThreshold");
-    holds(
+    run_script_or_skip(
         &change,
         "Open-Cluster real.state; Assert-Same (Get-ClusterNode N2).State Up; Assert-Same (Get-ClusterGroup Sales).OwnerNode N1
         (Get-Cluster).SameSubnetThreshold = 20",

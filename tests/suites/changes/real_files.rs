@@ -1,29 +1,28 @@
 //! The change script's work with files, the registry and rights, on the mock and on real PowerShell.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::fs;
 
-use callboard_tests::changes::{Change, erp};
+use callboard_tests::changes::{TestFolder, erp};
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use callboard_validator::source::text::{Encoding, encode};
 
-use super::serve::holds;
 use super::ssis_layouts::{SAME, TWO_FOLDERS};
 
 /// Runs a function of `real-files.ps1`.
-fn run(change: &Change, script: &str) {
+fn run(change: &TestFolder, script: &str) {
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    holds(change, &format!(". $env:TESTS/ssis-trip.ps1; . $env:TESTS/real-files.ps1; {script}"));
+    run_script_or_skip(change, &format!(". $env:TESTS/ssis-trip.ps1; . $env:TESTS/real-files.ps1; {script}"));
 }
 
 fn run_table(kind_of_node: &str) {
-    let change = Change::between(
+    let change = TestFolder::between(
         "windows-server = '2022'\nnode = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]",
         "",
     );
     let script =
         format!("$ErrorActionPreference = 'Continue'; & $env:TESTS/nodes/run-table.ps1 {kind_of_node}");
-    holds(&change, &script);
+    run_script_or_skip(&change, &script);
 }
 
 #[test]
@@ -41,7 +40,7 @@ fn slow_the_table_of_node_operations_holds_on_real_powershell() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_remote_blocks_need_nothing_from_their_caller_and_the_table_suits_windows_powershell() {
-    run(&Change::between("", ""), "Test-Source");
+    run(&TestFolder::between("", ""), "Test-Source");
 }
 
 #[test]
@@ -97,7 +96,7 @@ fn the_script_reads_a_configuration_in_each_encoding_as_the_plan_does() {
 }
 
 /// Plans a change, and returns each copy as "node:folder ... > folder".
-fn planned_copies(change: &Change, options: &str) -> Vec<String> {
+fn planned_copies(change: &TestFolder, options: &str) -> Vec<String> {
     let said = change.run(&format!("plan @current.toml {options} -o @plan.json"));
     assert_eq!(said.code, 0, "{}{}", said.out, said.err);
     let plan: serde_json::Value = serde_json::from_str(&change.read("plan.json")).unwrap();
@@ -129,7 +128,7 @@ const PLAN_WITHOUT_PASSIVE_NODE: &str = "tests/fixtures/plan-without-passive-nod
 
 #[test]
 fn the_script_of_a_stored_plan_names_the_omitted_passive_node_and_a_new_plan_copies_from_it() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     let copy_command =
         |script: &str| script.lines().find(|line| line.contains("{ Copy-Package")).unwrap().to_owned();
 

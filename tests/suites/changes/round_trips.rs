@@ -1,13 +1,12 @@
 //! Changes that go through SQL Server, made and taken back by the script in a real PowerShell. A new round
 //! trip is one row of `trips`.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::changes::{Change, FCI, estate};
+use callboard_tests::changes::{FCI, TestFolder, estate};
+use callboard_tests::served::run_script_or_skip;
 use callboard_tests::{drawn, groups};
 use serde_json::Value;
 
 use crate::changes::change_script::assert_arrived;
-use crate::changes::serve::holds;
 
 const PATCH: &str = "--change patch --update KB5050001";
 const AUTOMATIC: &str = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'";
@@ -81,10 +80,12 @@ fn trips() -> Vec<(&'static str, String, String, &'static str)> {
     ]
 }
 
-fn travel(is_chosen: impl Fn(&str) -> bool, script: &str) -> Vec<Change> {
+fn travel(is_chosen: impl Fn(&str) -> bool, script: &str) -> Vec<TestFolder> {
     let chosen = trips().into_iter().filter(|(name, ..)| is_chosen(name));
     travel_along(
-        chosen.map(|(name, current, desired, options)| (name, Change::between(&current, &desired), options)),
+        chosen.map(|(name, current, desired, options)| {
+            (name, TestFolder::between(&current, &desired), options)
+        }),
         script,
     )
 }
@@ -92,9 +93,9 @@ fn travel(is_chosen: impl Fn(&str) -> bool, script: &str) -> Vec<Change> {
 /// Runs a script in the folder of each trip, all in one PowerShell, and checks the states that it leaves. The
 /// variable `TRIP` narrows the choice to the names that contain it.
 fn travel_along(
-    trips: impl Iterator<Item = (&'static str, Change, &'static str)>,
+    trips: impl Iterator<Item = (&'static str, TestFolder, &'static str)>,
     script: &str,
-) -> Vec<Change> {
+) -> Vec<TestFolder> {
     let wanted = std::env::var("TRIP").unwrap_or_default();
     let (names, changes): (Vec<_>, Vec<_>) = trips
         .filter(|(name, ..)| name.contains(&wanted))
@@ -104,7 +105,7 @@ fn travel_along(
         format!("Write-Host '{name}'; Open-Folder '{}'; {script}\n", change.0.path().display())
     });
     let all = format!(". $env:TESTS/trips.ps1\n{}", each.collect::<String>());
-    if !changes.first().is_some_and(|first| holds(first, &all)) {
+    if !changes.first().is_some_and(|first| run_script_or_skip(first, &all)) {
         return Vec::new();
     }
     for (name, change) in names.iter().zip(&changes) {
@@ -114,12 +115,12 @@ fn travel_along(
 }
 
 /// The simulated cluster was offline no more than the plan says, on the way that a state file records.
-fn assert_outages_are_named(change: &Change, state: &str) {
+fn assert_outages_are_named(change: &TestFolder, state: &str) {
     let plan: Value = serde_json::from_str(&change.read("plan.json")).unwrap();
     let mut requests: Vec<Value> =
         change.read(state).lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
     requests.push(serde_json::json!({ "do": "downtime" }));
-    let answers = crate::changes::serve::answers(&change.path("current.toml"), &requests);
+    let answers = callboard_tests::served::serve_requests(&change.path("current.toml"), &requests);
     let downtimes = answers.last().unwrap()["result"].as_object().unwrap();
     for (name, millis) in downtimes {
         let named = plan["interruptions"].as_array().unwrap().iter().find(|one| one["of"] == **name);
@@ -148,7 +149,7 @@ fn every_trip_arrives_and_goes_back_and_causes_only_the_outages_of_its_plan() {
 }
 
 /// Three replicas whose modes and delays a seed draws, with a change that takes them down in turns.
-fn draw_change(seed: u64) -> Change {
+fn draw_change(seed: u64) -> TestFolder {
     let mut genes = drawn::bytes(seed, 8).into_iter().map(usize::from);
     let mut pick = |all: &[&'static str]| all[genes.next().unwrap() % all.len()];
     let modes =
@@ -156,18 +157,18 @@ fn draw_change(seed: u64) -> Change {
     let (required, delay) = (pick(&["", "", ONE_REQUIRED]), pick(&["= 120", "= 600", "= 1500"]));
     let estate = |patch| sales(&modes, &[required, patch]).replace("= 600", delay);
     let goal = pick(&["", "", ON_N3, "sql-server = '2022'", "windows-server = '2022'"]);
-    Change::between(&estate(""), &estate(goal)).handed_over(if goal.is_empty() { PATCH } else { "" })
+    TestFolder::between(&estate(""), &estate(goal)).handed_over(if goal.is_empty() { PATCH } else { "" })
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn a_person_who_takes_no_time_causes_no_outage_that_the_plan_does_not_name() {
-    let changes: Vec<Change> = (0..12).map(draw_change).collect();
+    let changes: Vec<TestFolder> = (0..12).map(draw_change).collect();
     let each = changes.iter().map(|change| {
         let folder = change.0.path().display();
         format!("Open-Folder '{folder}'; Open-Trip on.state; Assert-End (Invoke-Trip) 0 '^DONE'\n")
     });
-    if holds(&changes[0], &format!(". $env:TESTS/trips.ps1\n{}", each.collect::<String>())) {
+    if run_script_or_skip(&changes[0], &format!(". $env:TESTS/trips.ps1\n{}", each.collect::<String>())) {
         changes.iter().for_each(|change| assert_outages_are_named(change, "on.state"));
     }
 }
@@ -225,8 +226,8 @@ fn test_dr(is_chosen: impl Fn(&str) -> bool, script: &str) {
     ];
     let wanted = std::env::var("TRIP").unwrap_or_default();
     for (_, current, options) in all.iter().filter(|(name, ..)| is_chosen(name) && name.contains(&wanted)) {
-        let change = Change::between(current, current).handed_over(options);
-        holds(&change, &format!(". $env:TESTS/trips.ps1; . $env:TESTS/dr-test.ps1; {script}"));
+        let change = TestFolder::between(current, current).handed_over(options);
+        run_script_or_skip(&change, &format!(". $env:TESTS/trips.ps1; . $env:TESTS/dr-test.ps1; {script}"));
     }
 }
 
@@ -249,9 +250,9 @@ fn a_dr_test_survives_a_kill_in_each_step() {
 }
 
 /// Runs one function of `failover-checks.ps1`.
-fn check(change: Change, options: &str, function: &str) {
+fn check(change: TestFolder, options: &str, function: &str) {
     let script = format!(". $env:TESTS/trips.ps1; . $env:TESTS/failover-checks.ps1; {function}");
-    holds(&change.handed_over(options), &script);
+    run_script_or_skip(&change.handed_over(options), &script);
 }
 
 #[test]
@@ -259,20 +260,20 @@ fn check(change: Change, options: &str, function: &str) {
 fn slow_the_target_of_a_failover_is_checked_on_the_day_also_in_a_rollback() {
     let pair = |patch| sales(&[AUTOMATIC; 2], &["sql-server = '2019'", patch]);
     check(
-        Change::between(&pair(""), &pair(ON_N2)),
+        TestFolder::between(&pair(""), &pair(ON_N2)),
         "",
         "Test-GroupVersion; Test-Readiness; Test-Expiry; Test-LastLines",
     );
     let moved = estate(FCI, &["group = [{ name = 'SQL', owner-node = 'A2' }]"]);
-    check(Change::between(&estate(FCI, &[]), &moved), "", "Test-InstanceVersion");
+    check(TestFolder::between(&estate(FCI, &[]), &moved), "", "Test-InstanceVersion");
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn a_drain_and_a_group_without_listed_replicas_are_checked_too() {
-    check(Change::between(&estate(FCI, &[]), ""), PATCH, "Test-DrainVersion");
+    check(TestFolder::between(&estate(FCI, &[]), ""), PATCH, "Test-DrainVersion");
     let unlisted = |patch| estate("replica-pair", &["replica = false", patch]);
-    check(Change::between(&unlisted(""), &unlisted(ON_N2)), "", "Test-UnlistedTarget");
+    check(TestFolder::between(&unlisted(""), &unlisted(ON_N2)), "", "Test-UnlistedTarget");
 }
 
 #[test]
@@ -282,15 +283,15 @@ fn an_old_seeding_failure_stops_nothing_and_a_copy_is_joined_with_the_documented
         let modes = format!("{AUTOMATIC}, seeding-mode = 'AUTOMATIC'");
         sales(&[&modes, &modes], &[&groups::resource("Sales AG", &format!("databases = [{databases}]"))])
     };
-    let change = Change::between(&with("'Sales'"), &with("'Sales', 'Stock'")).handed_over("");
-    holds(&change, ". $env:TESTS/trips.ps1; . $env:TESTS/sql-waits.ps1; Test-OldSeedingFailure");
+    let change = TestFolder::between(&with("'Sales'"), &with("'Sales', 'Stock'")).handed_over("");
+    run_script_or_skip(&change, ". $env:TESTS/trips.ps1; . $env:TESTS/sql-waits.ps1; Test-OldSeedingFailure");
     travel(|name| name == "removed replica", ". $env:TESTS/sql-waits.ps1; Test-JoinRights");
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn a_person_changes_the_load_balancer_before_and_after_the_cluster() {
-    let change = Change::between(groups::BALANCED, &groups::BALANCED.replace("10.5.0.20", "10.5.0.21"));
+    let change = TestFolder::between(groups::BALANCED, &groups::BALANCED.replace("10.5.0.20", "10.5.0.21"));
     travel_along(
         [("load balancer", change, "")].into_iter(),
         "Test-Trip script -Done '(?s)^DONE.*Not verified.*step 1'",

@@ -1,20 +1,17 @@
 //! The script and its rollback never take a working role down, whatever breaks or fails over between two steps.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::changes::{Change, clustering_ssis};
+use callboard_tests::changes::{TestFolder, clustering_ssis};
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout::{self, Group, Instance, TwoGroups};
+use callboard_tests::served::run_script_or_skip;
 use serde_json::{Value as Json, json};
-
-use crate::changes::serve::holds;
-use crate::verdicts::faults::sample;
 
 const PATCH: &str = "--change patch --update KB5040001";
 const FUNCTIONS: &str = ". $env:TESTS/trips.ps1; . $env:TESTS/safeguards.ps1";
 
 /// A plan, with the faults that the law adds while it runs.
 struct Subject {
-    change: Change,
+    change: TestFolder,
     layout: Option<Layout>,
     /// The key of its trials in `fixtures/disturbances.toml`.
     name: &'static str,
@@ -30,11 +27,11 @@ fn estate(layout: Layout, patches: &[&str]) -> String {
     cluster(&[&catalogued(layout, name, "N2")], patches)
 }
 
-fn planned(layout: Layout, patches: &[&str], options: &str) -> Change {
-    Change::between(&estate(layout, patches), "").handed_over(options)
+fn planned(layout: Layout, patches: &[&str], options: &str) -> TestFolder {
+    TestFolder::between(&estate(layout, patches), "").handed_over(options)
 }
 
-fn fix_of(names: &[&str]) -> Change {
+fn fix_of(names: &[&str]) -> TestFolder {
     let faults = Vec::from_iter(names.iter().map(|name| catalogued(TwoGroups, name, "N2")));
     let patches = faults.iter().map(|fault| fault.patch.as_str());
     let at_home = "group = [{ name = 'Stock', owner-node = 'N1' }]";
@@ -85,7 +82,7 @@ impl Subject {
 
     fn assert_law(&self, trials: &[Json]) {
         self.change.write("trials.json", &json!(trials).to_string());
-        holds(&self.change, &format!("{FUNCTIONS}; Test-Law"));
+        run_script_or_skip(&self.change, &format!("{FUNCTIONS}; Test-Law"));
     }
 }
 
@@ -126,15 +123,23 @@ fn no_disturbed_ssis_procedure_takes_a_role_down() {
 
 #[test]
 #[ignore = "slow: in .ci/run"]
-fn slow_six_drawn_disturbances_take_no_role_down() {
-    let seed = std::env::var("PROPTEST_RNG_SEED").map_or(0, |text| text.parse().unwrap());
-    let draws =
-        [("group-patch", 1, 0), ("instance-patch", 1, 0), ("dr-test", 1, 1), ("fix", 0, 1), ("ssis", 0, 1)];
-    for (name, faults, failovers) in draws {
+fn slow_the_six_most_dangerous_disturbances_take_no_role_down() {
+    // Without its check, each would block commits, leave the role offline, lose data or upgrade its databases for good.
+    let chosen: [(&str, &[&str]); 3] = [
+        ("group-patch", &["required secondaries"]),
+        ("instance-patch", &["service-disabled", "newer-version"]),
+        ("dr-test", &["suspended database", "missing login"]),
+    ];
+    for (name, faults) in chosen {
         let subject = Subject::named(name);
-        let trials = [sample(seed, subject.faults(), faults), sample(seed, subject.failovers(), failovers)];
-        subject.assert_law(&trials.concat());
+        let mut trials = subject.faults();
+        trials.retain(|row| faults.iter().any(|fault| row["fault"] == *fault));
+        assert_eq!(trials.len(), faults.len());
+        subject.assert_law(&trials);
     }
+
+    // A failover while SSIS is only half set up.
+    Subject::named("ssis").assert_law(&[json!({ "done": 3 })]);
 }
 
 #[test]
@@ -144,10 +149,10 @@ fn slow_no_check_strands_anybody_and_the_last_lines_are_true() {
     let approved = ["agent-stopped", "missing login"].map(|name| catalogued(Group, name, "N2").patch);
     let moved = |patches: &[&str], options| {
         let desired = estate(Group, &[patches, &[&Group.moved_to("N2")]].concat());
-        Change::between(&estate(Group, patches), &desired).handed_over(options)
+        TestFolder::between(&estate(Group, patches), &desired).handed_over(options)
     };
     let separate = "resource = [{ name = 'SQL Server', separate-monitor = 1 }]";
-    let restart = Change::between(&estate(Instance, &[]), &estate(Instance, &[separate]));
+    let restart = TestFolder::between(&estate(Instance, &[]), &estate(Instance, &[separate]));
     let cases = [
         ("Test-RefusedRead", moved(&[login], "")),
         ("Test-ApprovedFault", moved(&[&approved[0], &approved[1], login], "--override accepted")),
@@ -156,7 +161,7 @@ fn slow_no_check_strands_anybody_and_the_last_lines_are_true() {
         ("Test-HarmlessRollback", fix_of(&["disabled Agent", "missing login"])),
     ];
     let calls = cases.iter().map(|(test, one)| format!("Open-Folder '{}'; {test}\n", one.0.path().display()));
-    holds(&cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
+    run_script_or_skip(&cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
 }
 
 #[test]

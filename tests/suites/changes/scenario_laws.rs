@@ -1,18 +1,17 @@
 //! A saved what-if agrees with `what-if`, and `plan --scenarios` with `run` on the cluster that its script leaves.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use callboard_tests::changes::{Change, clustering_ssis, estate};
+use callboard_tests::changes::{TestFolder, clustering_ssis, estate};
+use callboard_tests::served::run_script_or_skip;
 use callboard_tests::{callboard, sql_estates};
 use serde_json::Value;
 
 use crate::changes::plan_laws;
-use crate::changes::serve::holds;
 
 /// Returns the answer of `what-if`; null if it refuses the question.
-fn what_if(change: &Change, file: &str, words: &[String], options: &[&str]) -> Value {
+fn what_if(change: &TestFolder, file: &str, words: &[String], options: &[&str]) -> Value {
     let path = change.path(file);
     let words = Vec::from_iter(words.iter().map(String::as_str));
     let said = callboard(&[&["what-if", &path], &words[..], &["--format", "json"], options].concat());
@@ -32,7 +31,7 @@ fn with_limit(scenario: &str, millis: u64) -> String {
 }
 
 /// An interrupted role may be saved without a limit only if no limit could pass, because its databases are upgraded.
-fn has_open_downtime(change: &Change, scenario: &str, role: &str) -> bool {
+fn has_open_downtime(change: &TestFolder, scenario: &str, role: &str) -> bool {
     let mut scenario: toml::Table = scenario.parse().unwrap();
     let works = scenario["expect"].get("works").and_then(toml::Value::as_array);
     if !works.is_some_and(|names| names.contains(&role.into())) {
@@ -47,7 +46,7 @@ fn has_open_downtime(change: &Change, scenario: &str, role: &str) -> bool {
     true
 }
 
-fn assert_limits_are_monotonic(change: &Change, file: &str, answer: &Value) {
+fn assert_limits_are_monotonic(change: &TestFolder, file: &str, answer: &Value) {
     let roles = answer["roles"].as_array().into_iter().flatten();
     let time = |role: &Value| role["offline_ms"].as_u64().unwrap() + role["redo_ms"].as_u64().unwrap_or(0);
     let saved = change.read(file);
@@ -61,7 +60,7 @@ fn assert_limits_are_monotonic(change: &Change, file: &str, answer: &Value) {
 }
 
 /// Returns how many answers were a yes, and how many of those are a no on the other estate.
-fn assert_saved_what_ifs_agree(change: &Change, questions: &[Vec<String>], name: &str) -> [usize; 2] {
+fn assert_saved_what_ifs_agree(change: &TestFolder, questions: &[Vec<String>], name: &str) -> [usize; 2] {
     let files = ["current.toml", "desired.toml"];
     let mut counts = [0; 2];
     for (number, question) in questions.iter().enumerate() {
@@ -99,7 +98,7 @@ fn assert_drawn_what_ifs_agree(seeds: Range<u64>) {
     let counts = Vec::from_iter(seeds.map(|seed| {
         let mut pair = sql_estates::pair(seed);
         pair.questions.extend(["patch", "lose N1 then start N1"].map(words));
-        let change = Change::between(&pair.current, &pair.desired);
+        let change = TestFolder::between(&pair.current, &pair.desired);
         assert_saved_what_ifs_agree(&change, &pair.questions, &format!("seed {seed}"))
     }));
     let [yes, broken] = [0, 1].map(|at| counts.iter().map(|one| one[at]).sum::<usize>());
@@ -109,8 +108,11 @@ fn assert_drawn_what_ifs_agree(seeds: Range<u64>) {
 
 #[test]
 fn a_saved_yes_passes_and_fails_where_the_answer_is_no() {
-    let change =
-        Change::of("k2", "", "checkpoint = false\nresource = [{ name = 'SSIS', possible-owners = ['N1'] }]");
+    let change = TestFolder::of(
+        "k2",
+        "",
+        "checkpoint = false\nresource = [{ name = 'SSIS', possible-owners = ['N1'] }]",
+    );
     let questions = ["lose N1", "patch N1", "lose witness"].map(words);
     assert_eq!(assert_saved_what_ifs_agree(&change, &questions, "K2"), [4, 2]);
 }
@@ -127,7 +129,7 @@ fn saved_what_ifs_agree_on_many_drawn_estates() {
     assert_drawn_what_ifs_agree(10..60);
 }
 
-fn paths_that_do_not_pass(change: &Change, estate: &str) -> BTreeSet<String> {
+fn paths_that_do_not_pass(change: &TestFolder, estate: &str) -> BTreeSet<String> {
     let said = change.run(&format!("run @tests --estate @{estate} --format json"));
     let result: Value = serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{}", said.err));
     let runs = result["runs"].as_array().unwrap().iter();
@@ -135,7 +137,7 @@ fn paths_that_do_not_pass(change: &Change, estate: &str) -> BTreeSet<String> {
 }
 
 /// Saves tests on both estates of each change, and runs its script against `serve`.
-fn assert_plans_agree_with_serve(changes: Vec<(Change, &str)>) {
+fn assert_plans_agree_with_serve(changes: Vec<(TestFolder, &str)>) {
     let mut script = ". $env:TESTS/trips.ps1\n".to_owned();
     let mut planned = Vec::new();
     for (change, options) in changes {
@@ -158,7 +160,7 @@ fn assert_plans_agree_with_serve(changes: Vec<(Change, &str)>) {
         );
         planned.push((change, blocking, plan["scenarios"].as_array().unwrap().len()));
     }
-    if !holds(&planned[0].0, &script) {
+    if !run_script_or_skip(&planned[0].0, &script) {
         return;
     }
     let mut blocked = 0;
@@ -178,8 +180,8 @@ fn assert_plans_agree_with_serve(changes: Vec<(Change, &str)>) {
 fn slow_a_scenario_blocks_a_plan_exactly_if_it_fails_after_the_script() {
     let pair = estate("replica-pair", &[]);
     assert_plans_agree_with_serve(vec![
-        (Change::between(&pair, &pair.replace("AUTOMATIC", "MANUAL")), ""),
-        (Change::between(&pair, &pair), "--change patch --update KB5050001"),
+        (TestFolder::between(&pair, &pair.replace("AUTOMATIC", "MANUAL")), ""),
+        (TestFolder::between(&pair, &pair), "--change patch --update KB5050001"),
     ]);
 }
 
@@ -189,15 +191,15 @@ fn scenarios_block_drawn_plans_exactly_if_they_fail_after_the_script() {
     let pair = estate("replica-pair", &[]);
     let mut changes = vec![
         (clustering_ssis(), ""),
-        (Change::between(&pair, &pair), "--change dr-test"),
-        (Change::between(&pair.replace("AUTOMATIC", "MANUAL"), &pair), ""),
-        (Change::between(&pair.replacen("AUTOMATIC", "MANUAL", 1), &pair), "--change fix"),
-        (Change::of("k2", "", "cluster.same-subnet-threshold = 60"), ""),
-        (Change::of("k2", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]"), ""),
+        (TestFolder::between(&pair, &pair), "--change dr-test"),
+        (TestFolder::between(&pair.replace("AUTOMATIC", "MANUAL"), &pair), ""),
+        (TestFolder::between(&pair.replacen("AUTOMATIC", "MANUAL", 1), &pair), "--change fix"),
+        (TestFolder::of("k2", "", "cluster.same-subnet-threshold = 60"), ""),
+        (TestFolder::of("k2", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]"), ""),
     ];
     // A node that joins would have to be a spare one of `serve`.
     let keeps_nodes =
-        |one: &Change| one.read("current.toml").contains("N4") == one.read("desired.toml").contains("N4");
+        |one: &TestFolder| one.read("current.toml").contains("N4") == one.read("desired.toml").contains("N4");
     changes.extend((0..24).map(plan_laws::change).filter(keeps_nodes).map(|one| (one, "")));
     assert_plans_agree_with_serve(changes);
 }

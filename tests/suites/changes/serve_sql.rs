@@ -1,13 +1,11 @@
 //! The SQL Server side of the simulated cluster.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::process::Command;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
+use callboard_tests::served::run_script_or_skip;
 use serde_json::{Value, json};
-
-use super::serve::holds;
 
 /// N1 is the primary of `Orders AG`, N2 its synchronous partner, and N3 is asynchronous.
 const THREE: &str = "two-data-centers";
@@ -36,7 +34,7 @@ const WORDS: [(&str, &str); 5] = [
 ];
 
 /// Sends requests to the cluster of `current.toml`, whose state is `state`.
-fn send(change: &Change, requests: &[Value]) -> Vec<Value> {
+fn send(change: &TestFolder, requests: &[Value]) -> Vec<Value> {
     change.write("requests", &requests.iter().map(|request| format!("{request}\n")).collect::<String>());
     let said = Command::new(callboard_tests::program())
         .args(["serve", &change.path("current.toml"), "--state", &change.path("state")])
@@ -76,7 +74,7 @@ fn shown(answer: &Value) -> String {
 }
 
 /// Holds a dialog. A line has its answer after `=>`; without one it has neither rows nor an error.
-fn talk(change: &Change, settings: &Value, dialog: &str) {
+fn talk(change: &TestFolder, settings: &Value, dialog: &str) {
     let lines = dialog.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<(&str, &str)> = lines.map(|line| line.split_once(" => ").unwrap_or((line, ""))).collect();
     let answers = send(change, &lines.iter().map(|(line, _)| request(line, settings)).collect::<Vec<_>>());
@@ -86,13 +84,13 @@ fn talk(change: &Change, settings: &Value, dialog: &str) {
     }
 }
 
-fn dialog(shipped: &str, patch: &str, text: &str) -> Change {
-    let change = Change::of(shipped, patch, "");
+fn dialog(shipped: &str, patch: &str, text: &str) -> TestFolder {
+    let change = TestFolder::of(shipped, patch, "");
     talk(&change, &Value::Null, text);
     change
 }
 
-fn exported(change: &Change) -> toml::Table {
+fn exported(change: &TestFolder) -> toml::Table {
     assert_eq!(change.run("serve @current.toml --state @state --export @export").code, 0);
     change.read("export/estate.toml").parse().unwrap()
 }
@@ -210,7 +208,7 @@ fn a_replica_is_no_failover_target_until_it_has_caught_up() {
             "{cause}\nsleep 500\n{target}> ALTER AG FAILOVER => error 41142
             sleep 101\nN1> UNHEALTHY?\n{target}> ALTER AG FAILOVER\nsleep 60\nORDLSN> SELECT @@SERVERNAME => {target}"
         );
-        talk(&Change::of(THREE, "", ""), &json!({ "catch_up": "600" }), &text);
+        talk(&TestFolder::of(THREE, "", ""), &json!({ "catch_up": "600" }), &text);
     }
 }
 
@@ -243,7 +241,7 @@ fn a_database_reaches_a_secondary_by_seeding_or_by_a_restore() {
 fn a_missing_database_is_read_from_an_estate_and_written_to_an_export() {
     let first = dialog(THREE, "", "N2> ALTER DATABASE Billing SET HADR OFF");
     talk(
-        &Change::between(&exported(&first).to_string(), ""),
+        &TestFolder::between(&exported(&first).to_string(), ""),
         &Value::Null,
         "N1> UNHEALTHY? => N2,Billing,CONNECTED,false,null
         N2> ALTER AG FAILOVER => error 41142",
@@ -296,7 +294,7 @@ fn after_a_forced_failover_each_database_of_each_secondary_is_resumed() {
 #[test]
 fn faults_keep_an_instance_stopped_or_a_login_out() {
     talk(
-        &Change::of(THREE, "", ""),
+        &TestFolder::of(THREE, "", ""),
         &json!({ "faults": "n2=stays-stopped, N3=no-rights" }),
         "N2> SELECT 1 => 1
         restart N2
@@ -309,8 +307,13 @@ fn faults_keep_an_instance_stopped_or_a_login_out() {
         N3> PRIMARY? => error 300
         N3> ALTER DATABASE Orders SET HADR SUSPEND => error 15151",
     );
-    talk(&Change::of(THREE, "", ""), &json!({ "faults": "*=no-login" }), "ORDLSN> SELECT 1 => error 18456");
-    let said = send(&Change::of(THREE, "", ""), &[request("sleep 1", &json!({ "faults": "N2=stopped" }))]);
+    talk(
+        &TestFolder::of(THREE, "", ""),
+        &json!({ "faults": "*=no-login" }),
+        "ORDLSN> SELECT 1 => error 18456",
+    );
+    let said =
+        send(&TestFolder::of(THREE, "", ""), &[request("sleep 1", &json!({ "faults": "N2=stopped" }))]);
     assert!(said[0]["error"].as_str().unwrap().contains("stays-stopped"));
 }
 
@@ -329,7 +332,7 @@ fn a_replica_connects_and_a_database_recovers_only_after_a_while() {
         N2> USE Orders => error 922
         sleep 15
         N2> DATABASES? => Billing,ONLINE|Orders,ONLINE";
-    talk(&Change::of(THREE, "", ""), &json!({ "delay": "" }), dialog);
+    talk(&TestFolder::of(THREE, "", ""), &json!({ "delay": "" }), dialog);
 }
 
 #[test]
@@ -341,11 +344,11 @@ fn each_statement_needs_its_rights() {
         N3> ALTER AG GRANT CREATE ANY DATABASE
         N3> ALTER DATABASE Orders SET HADR OFF
         N3> ALTER DATABASE Orders SET HADR AVAILABILITY GROUP = [Orders AG] => error 15151";
-    talk(&Change::of(THREE, "", ""), &faults, dialog);
+    talk(&TestFolder::of(THREE, "", ""), &faults, dialog);
     let dialog = "N2> ALTER DATABASE Orders SET HADR SUSPEND => error 15151
         N2> ALTER DATABASE Orders SET HADR RESUME => error 15151
         N2> ALTER DATABASE Orders SET HADR OFF";
-    talk(&Change::of(THREE, "", ""), &json!({ "faults": "N2=no-alter-any-availability-group" }), dialog);
+    talk(&TestFolder::of(THREE, "", ""), &json!({ "faults": "N2=no-alter-any-availability-group" }), dialog);
 }
 
 #[test]
@@ -353,7 +356,7 @@ fn nobody_has_a_right_in_a_database_that_is_missing_or_restoring() {
     let dialog = "N1> SELECT HAS_PERMS_BY_NAME('[Orders]', 'DATABASE', 'CONTROL'), HAS_PERMS_BY_NAME('Stock', 'DATABASE', 'CONTROL') => 1,0
         N3> ALTER DATABASE Orders SET HADR OFF
         N3> SELECT HAS_PERMS_BY_NAME('[Orders]', 'DATABASE', 'CONTROL'), HAS_DBACCESS('Orders') => 0,0";
-    talk(&Change::of(THREE, "", ""), &json!({ "faults": "*=no-sysadmin" }), dialog);
+    talk(&TestFolder::of(THREE, "", ""), &json!({ "faults": "*=no-sysadmin" }), dialog);
 }
 
 #[test]
@@ -368,12 +371,12 @@ fn standard_edition_has_its_limits_and_a_german_server_its_own_login() {
         S1> SELECT name FROM sys.server_principals WHERE sid = 0x010100000000000512000000 => NT-AUTORITÄT\SYSTEM
         S2> REVOKE CONNECT SQL FROM [NT AUTHORITY\SYSTEM] => error 15401
         S2> REVOKE CONNECT SQL FROM [NT-AUTORITÄT\SYSTEM]";
-    talk(&Change::between(&german, ""), &Value::Null, dialog);
+    talk(&TestFolder::between(&german, ""), &Value::Null, dialog);
 }
 
 #[test]
 fn a_state_from_before_sql_server_was_simulated_replays_without_catching_up() {
-    let change = Change::of(THREE, "", "");
+    let change = TestFolder::of(THREE, "", "");
     let power_off = json!({ "do": "power-off", "name": "N1", "wait": -1 });
     send(&change, &[json!({ "do": "restart", "name": "N2", "wait": -1 }), power_off]);
     talk(&change, &Value::Null, "N2> PRIMARY? => N2");
@@ -426,7 +429,7 @@ fn views_failovers_and_the_state_file_agree_after_any_statements() {
             requests.extend([step, on(attempt, bytes[2]), on("sleep 25", 0)]);
         }
         let last = [0, 1, 2].map(|node| on("#> UNHEALTHY?; PRIMARY?; DATABASES?", node));
-        let change = Change::of(THREE, "", "");
+        let change = TestFolder::of(THREE, "", "");
         let said: Vec<String> = send(&change, &[&requests[..], &last].concat()).iter().map(shown).collect();
         outcomes.extend(said[..requests.len()].iter().skip(1).step_by(3).cloned());
         assert!(!outcomes.contains("0") && !outcomes.contains("1|error 41142"), "seed {seed}: {said:#?}");
@@ -438,13 +441,13 @@ fn views_failovers_and_the_state_file_agree_after_any_statements() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_scripts_reach_sql_server_through_sql_client_and_invoke_sqlcmd() {
-    holds(&Change::of(THREE, "", ""), include_str!("../../powershell/sql.ps1"));
+    run_script_or_skip(&TestFolder::of(THREE, "", ""), include_str!("../../powershell/sql.ps1"));
 }
 
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_check_for_a_real_sql_server_runs_every_query_and_fails_where_one_does() {
-    holds(&Change::of(THREE, "", ""), include_str!("../../powershell/sql-server-check.ps1"));
+    run_script_or_skip(&TestFolder::of(THREE, "", ""), include_str!("../../powershell/sql-server-check.ps1"));
 }
 
 #[test]

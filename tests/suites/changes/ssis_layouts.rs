@@ -1,8 +1,7 @@
 //! `plan --change ssis` and `compare` for one cluster, and what a plan does with what nobody has read.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::{Change, erp};
+use callboard_tests::changes::{TestFolder, erp};
+use callboard_tests::json::step_titles;
 use serde_json::Value;
 
 pub(super) const SAME: &str = "--change ssis --ssis same-role --ssis-drive E";
@@ -21,18 +20,14 @@ const WITHOUT_SQL: &str =
     "resource = [{ name = 'SQL Server', remove = true }, { name = 'SQL Server Agent', remove = true }]";
 const TWO_SUBNETS: &str = "node = [{ name = 'ERPDB01', subnet = '192.0.2.0/24' }, { name = 'ERPDB02', subnet = '198.51.100.0/24' }]";
 
-fn plan(change: &Change, arguments: &str) -> Value {
+fn plan(change: &TestFolder, arguments: &str) -> Value {
     let said = change.run(&format!("plan {arguments} --format json"));
     assert_eq!(said.code, 0, "{arguments}: {}{}", said.err, change.run(&format!("plan {arguments}")).out);
     serde_json::from_str(&said.out).unwrap()
 }
 
-fn titles(plan: &Value) -> Vec<&str> {
-    plan["steps"].as_array().unwrap().iter().map(|step| step["title"].as_str().unwrap()).collect()
-}
-
 /// Writes the desired estate of a plan into a folder.
-fn keep_desired(change: &Change, plan: &Value, folder: &str) {
+fn keep_desired(change: &TestFolder, plan: &Value, folder: &str) {
     std::fs::create_dir_all(change.path(&format!("{folder}/files"))).unwrap();
     for (name, text) in plan["origin"]["desired"].as_object().unwrap() {
         change.write(&format!("{folder}/{name}"), text.as_str().unwrap());
@@ -42,7 +37,7 @@ fn keep_desired(change: &Change, plan: &Value, folder: &str) {
 #[test]
 fn the_procedure_is_planned_from_an_export_and_copies_the_packages_before_ssis_starts() {
     let plan = plan(&erp(&[]), &format!("shipped:erp.json {SAME}"));
-    let titles = titles(&plan);
+    let titles = step_titles(&plan);
     let at = |words: &str| {
         titles
             .iter()
@@ -64,7 +59,7 @@ fn each_layout_leads_to_each_other_and_needs_no_steps_itself() {
         keep_desired(&change, &plan(&change, &format!("shipped:erp.json {first}")), "first");
         for second in [SAME, OWN, OUTSIDE] {
             let plan = plan(&change, &format!("@first {second}"));
-            let titles = titles(&plan);
+            let titles = step_titles(&plan);
             assert_eq!(titles.is_empty(), first == second, "{first}, {second}: {titles:#?}");
             let copies = titles.iter().filter(|title| title.contains(" packages ")).count();
             assert_eq!(
@@ -117,7 +112,7 @@ fn other_folders_stay_and_a_node_without_ssis_gets_it_first() {
     change.write("local.ini.xml", &change.read("local.ini.xml").replace("</TopLevelFolders>", other));
     let plan =
         plan(&change, r"@current.toml --change ssis --ssis same-role --sql-role fin --ssis-group CORP\Etl");
-    assert_eq!(titles(&plan)[0], "Install MsDtsServer150 on ERPDB03");
+    assert_eq!(step_titles(&plan)[0], "Install MsDtsServer150 on ERPDB03");
     let steps = plan["steps"].to_string();
     for text in ["<!-- ours -->", ">ERPSQL<", r">FINSQL\\FIN<", r">F:\\Packages<", r"CORP\\Etl"] {
         assert!(steps.contains(text), "{text}");
@@ -137,7 +132,7 @@ fn compare_assumes_what_a_layout_lacks_and_ends_with_a_plan_that_is_ready() {
     // The path is quoted if the temporary folder has a space or a tilde in its name, as on Windows.
     let path = callboard::disk::portable_file_name(&change.0.path().join("current.toml"));
     let command = command.replace(&format!("'{path}'"), "@current.toml");
-    assert!(!titles(&plan(&change, &command)).is_empty());
+    assert!(!step_titles(&plan(&change, &command)).is_empty());
 }
 
 #[test]
@@ -167,7 +162,7 @@ fn local_packages_are_lost_by_a_move_unless_the_folder_is_setups_and_not_known_t
 
 #[test]
 fn the_double_hop_of_the_assumed_workstation_fails_a_check_only_if_it_is_named() {
-    let change = Change::of(
+    let change = TestFolder::of(
         "k2d",
         "client = false\nnode = [{ name = 'N1', dcom-access = false }, { name = 'N2', dcom-access = false }]",
         "",
@@ -235,13 +230,13 @@ fn a_service_that_may_not_read_its_file_gets_the_right_and_a_restart() {
     change.write("closed/estate.toml", &estate.to_string());
     assert!(change.run("validate @closed").out.contains("SSIS037"));
     let plan = plan(&change, &format!("@closed {SAME}"));
-    let titles = titles(&plan);
+    let titles = step_titles(&plan);
     assert!(titles.contains(&r"Set the rights of NT SERVICE\MsDtsServer150 in E:\SSIS"), "{titles:#?}");
     assert_eq!(titles.last(), Some(&"Bring SSIS online"));
 }
 
 /// Returns the cluster of `erp.json`, whose SSIS lists one more SQL Server folder after Setup's.
-fn with_second_server(first: &str, second: &str) -> Change {
+fn with_second_server(first: &str, second: &str) -> TestFolder {
     let change = erp(&[]);
     let folder = format!(
         r#"<Folder xsi:type="SqlServerFolder"><Name>ERP</Name><ServerName>{second}</ServerName></Folder>"#

@@ -1,9 +1,9 @@
 //! From one export to each SSIS layout and back, against the simulated cluster.
 
-use callboard_tests::changes::{Change, erp};
+use callboard_tests::changes::{TestFolder, erp};
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
-use super::serve::holds;
 use super::ssis_layouts::{OUTSIDE, OWN, SAME, SECOND_INSTANCE, SHARED_VOLUMES, TWO_FOLDERS};
 
 const NAMED_ON_THREE: &str = r"resource = [{ name = 'SQL Server', instance-name = 'ERP' }]
@@ -15,9 +15,9 @@ file = [{ path = 'C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.i
 const TWO_VERSIONS: &str = include_str!("../../fixtures/erp/two-versions.patch");
 const WITH_PACKAGES: &str = r"node = [{ name = 'ERPDB02', folder = [{ path = 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages', packages = ['Load'] }] }]";
 
-fn run(change: &Change, script: &str) {
+fn run(change: &TestFolder, script: &str) {
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    holds(change, &format!(". $env:TESTS/ssis-trip.ps1; Open-Cluster; {script}"));
+    run_script_or_skip(change, &format!(". $env:TESTS/ssis-trip.ps1; Open-Cluster; {script}"));
 }
 
 #[test]
@@ -60,9 +60,7 @@ fn the_script_changes_nothing_if_a_file_exists_that_an_earlier_collector_skipped
         r"resource = [{ name = 'Cluster Disk 2', file = [{ path = 'E:\SSIS\MsDtsSrvr.ini.xml', from = 'local.ini.xml' }] }]",
     ]);
     assert_eq!(
-        change
-            .run(&format!("plan tests/fixtures/erp/collected-by-0.2.2.json {SAME} -o @plan.json"))
-            .code,
+        change.run(&format!("plan tests/fixtures/erp/collected-by-0.2.2.json {SAME} -o @plan.json")).code,
         0
     );
     assert_eq!(change.run("apply @plan.json --backend script").code, 0);

@@ -1,12 +1,10 @@
 //! The planner's shortcuts for a rolling patch change no result.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use callboard_sim::model::time::Millis;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::{drawn, estates, flaws, groups};
 use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, StateValidator, Value};
 use callboard_validator::files::MemoryFiles;
@@ -73,7 +71,7 @@ fn ten_nodes([usual, of_n7]: [&str; 2], rest: &str) -> String {
 
 #[test]
 fn a_patch_finds_one_odd_node_among_ten() {
-    let verdict = |text: &str| Change::between(text, "").run("what-if @current.toml patch N1").out;
+    let verdict = |text: &str| TestFolder::between(text, "").run("what-if @current.toml patch N1").out;
     let said = verdict(&ten_nodes(["", ""], "type = 'Generic Application'"));
     assert!(said.starts_with("YES  "), "{said}");
     let [manual, disabled] =
@@ -101,7 +99,7 @@ fn one_outcome_among_identical_nodes_gives_the_answer_of_all() {
         "type = 'Virtual Machine'",
     ] {
         let [one, all] = ["", "capacity.memory = 1"].map(|of_n7| {
-            let change = Change::between(&ten_nodes(["", of_n7], rest), "");
+            let change = TestFolder::between(&ten_nodes(["", of_n7], rest), "");
             let said = change.run("what-if @current.toml patch N1 N2").out;
             Vec::from_iter(said.lines().filter(|line| !line.contains("current.toml")).map(str::to_owned))
         });
@@ -123,7 +121,7 @@ fn a_broken_promise_is_found_in_both_halves_of_a_small_and_a_large_plan() {
     };
     for count in [1, 1000] {
         let text = ten_nodes(["", ""], rest) + &String::from_iter((0..count).map(idle));
-        let said = Change::between(&text, "").run("plan @current.toml --change patch --format json").out;
+        let said = TestFolder::between(&text, "").run("plan @current.toml --change patch --format json").out;
         let plan: serde_json::Value = serde_json::from_str(&said).unwrap();
         let steps = plan["steps"].as_array().unwrap().iter();
         let missed = steps.filter(|step| step["checks"].to_string().contains("is missed: App is Online"));

@@ -1,7 +1,6 @@
 //! Plans that take the nodes to a new release or subnet, and the mixed states on the way.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::changes::{Change, FCI, estate};
+use callboard_tests::changes::{FCI, TestFolder, estate};
 use serde_json::{Value, json};
 
 const PAIR: &str = "replica-pair";
@@ -14,11 +13,11 @@ fn releases(windows: &str, sql: &str) -> String {
 }
 
 fn plan(shipped: &str, current: &[&str], desired: &[&str]) -> Value {
-    Change::between(&estate(shipped, current), &estate(shipped, desired)).plan("").1
+    TestFolder::between(&estate(shipped, current), &estate(shipped, desired)).plan("").1
 }
 
 fn new_subnet(current: &str) -> Value {
-    Change::between(current, &current.replace("192.0.2.", "203.0.113.")).plan("").1
+    TestFolder::between(current, &current.replace("192.0.2.", "203.0.113.")).plan("").1
 }
 
 fn each<'a>(list: &'a Value, key: &str) -> Vec<&'a str> {
@@ -113,7 +112,7 @@ fn new_servers_join_with_the_new_releases() {
     let current = estate(PAIR, &[&releases("2016", "2019")]);
     let desired = estate(PAIR, &[&releases("2019", "2022")]).replace("N1", "M1").replace("N2", "M2");
     assert_eq!(
-        steps(&Change::between(&current, &desired).plan("").1, &["Install", "Fail", "Evict", "Raise"]),
+        steps(&TestFolder::between(&current, &desired).plan("").1, &["Install", "Fail", "Evict", "Raise"]),
         [
             "Fail Sales AG over to M1!",
             "Evict the node N1",
@@ -175,7 +174,7 @@ fn a_role_that_cannot_go_ahead_waits_for_the_person() {
 }
 
 fn what_if(shipped: &str, patch: &str, steps: &str) -> Value {
-    let said = Change::between(&estate(shipped, &[patch]), "")
+    let said = TestFolder::between(&estate(shipped, &[patch]), "")
         .run(&format!("what-if @current.toml {steps} --format json"));
     serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{}", said.err))["answer"].take()
 }
@@ -212,8 +211,8 @@ fn a_recovery_prefers_a_secondary_that_still_gets_data() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_gate_and_the_script_check_the_upgraded_node_before_setup_moves_the_role() {
-    let change = Change::between(include_str!("../../fixtures/instance-to-upgrade.toml"), "");
+    let change = TestFolder::between(include_str!("../../fixtures/instance-to-upgrade.toml"), "");
     let scripts =
         [include_str!("../../powershell/round-trip.ps1"), include_str!("../../powershell/upgrade-trip.ps1")];
-    crate::changes::serve::holds(&change, &scripts.concat());
+    callboard_tests::served::run_script_or_skip(&change, &scripts.concat());
 }

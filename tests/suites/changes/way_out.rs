@@ -1,13 +1,11 @@
 //! A change can always be finished or left in a safe state, and its script accepts what its plan has accepted.
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
+use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout::{self, Group, Instance};
+use callboard_tests::served::run_script_or_skip;
 use serde_json::{Value as Json, json};
-
-use crate::changes::serve::holds;
-use crate::verdicts::faults::sample;
 
 const PATCH: &str = "--change patch --update KB5040001";
 const DR_TEST: &str = "--change dr-test --to N3";
@@ -16,28 +14,28 @@ const FUNCTIONS: &str = ". $env:TESTS/trips.ps1; . $env:TESTS/safeguards.ps1; . 
 const ROUND_TRIPS: usize = 6;
 
 /// Plans a change of a group with the automatic partners N1 and N2, and the asynchronous replica N3.
-fn of_group(options: &str) -> Change {
-    Change::between(&estate("two-data-centers", &[]), "").handed_over(options)
+fn of_group(options: &str) -> TestFolder {
+    TestFolder::between(&estate("two-data-centers", &[]), "").handed_over(options)
 }
 
-fn instance_patch() -> Change {
-    Change::between(&Instance.with(&[]), "").handed_over(PATCH)
+fn instance_patch() -> TestFolder {
+    TestFolder::between(&Instance.with(&[]), "").handed_over(PATCH)
 }
 
-fn step_titles(change: &Change) -> Vec<String> {
+fn step_titles(change: &TestFolder) -> Vec<String> {
     let plan: Json = serde_json::from_str(&change.read("plan.json")).unwrap();
     plan["steps"].as_array().unwrap().iter().map(|step| step["title"].as_str().unwrap().to_owned()).collect()
 }
 
-fn assert_trials(change: &Change, trials: &[Json]) {
+fn assert_trials(change: &TestFolder, trials: &[Json]) {
     change.write("trials.json", &json!(trials).to_string());
-    if holds(change, &format!("{FUNCTIONS}; Test-WayOutLaw")) {
+    if run_script_or_skip(change, &format!("{FUNCTIONS}; Test-WayOutLaw")) {
         println!("{} trials passed", change.read("passed.txt").trim());
     }
 }
 
 /// Tries each event before each step. A stop leads on to the rollback, so only every third stage also starts with one.
-fn assert_way_out_everywhere(change: &Change) {
+fn assert_way_out_everywhere(change: &TestFolder) {
     let count = step_titles(change).len();
     let forward = (0..count).map(|done| (done, false));
     let back = (1..=count).rev().step_by(3).map(|done| (done, true));
@@ -50,9 +48,9 @@ fn assert_way_out_everywhere(change: &Change) {
 }
 
 /// Runs functions of `way-out.ps1`, each in the folder of its change.
-fn assert_cases(cases: &[(&str, &Change)]) {
+fn assert_cases(cases: &[(&str, &TestFolder)]) {
     let calls = cases.iter().map(|(test, one)| format!("Open-Folder '{}'; {test}\n", one.0.path().display()));
-    holds(cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
+    run_script_or_skip(cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
 }
 
 #[test]
@@ -76,7 +74,7 @@ fn every_disturbed_dr_test_has_a_way_out() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_six_most_dangerous_disturbances_have_a_way_out() {
-    let trial = |change: &Change, event: &str, before: &str, undo: bool, ends: &str| {
+    let trial = |change: &TestFolder, event: &str, before: &str, undo: bool, ends: &str| {
         let done = step_titles(change).iter().position(|title| title.contains(before)).expect(before);
         json!({ "done": done, "undo": undo, "event": event, "ends": ends })
     };
@@ -124,7 +122,7 @@ fn no_script_refuses_a_fault_that_its_patch_has_accepted() {
     let mut changes = Vec::new();
     let mut plans = Vec::new();
     for fault in Fault::of(&[Layout::THREE_NODES, Layout::COLLECTABLE].concat()) {
-        let change = Change::between(&cluster(&[&fault], &[&fault.patch]), "");
+        let change = TestFolder::between(&cluster(&[&fault], &[&fault.patch]), "");
         let said = change.run(&format!("plan @current.toml {PATCH} --override accepted -o @plan.json"));
         if said.code == 0 && change.run("apply @plan.json --backend script").code == 0 {
             let name = format!("{} on {} in {:?}", fault.name, fault.node, fault.layout);
@@ -143,7 +141,7 @@ fn no_script_refuses_a_fault_that_its_patch_has_accepted() {
         plan["travels"] = json!(true);
     }
     changes[0].write("plans.json", &json!(plans).to_string());
-    holds(&changes[0], &format!("{FUNCTIONS}; Test-AcceptedFaultLaw"));
+    run_script_or_skip(&changes[0], &format!("{FUNCTIONS}; Test-AcceptedFaultLaw"));
 }
 
 #[test]
@@ -156,7 +154,7 @@ fn a_patch_accepts_ordinary_progress_and_continues_after_it_was_made_safe() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn a_group_on_a_clustered_instance_is_patched_and_rolled_back() {
-    let change = Change::between(&Layout::GroupOnInstance.with(&[]), "").handed_over(PATCH);
+    let change = TestFolder::between(&Layout::GroupOnInstance.with(&[]), "").handed_over(PATCH);
     assert_cases(&[(r"Test-Trip patch -RunSql -Done '^DONE\.'", &change)]);
 }
 
@@ -169,7 +167,7 @@ fn no_restored_mode_blocks_commits_or_opens_the_way_to_a_newer_version() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_result_names_new_faults_and_earlier_runs_whatever_the_clock_does() {
-    let moved = Change::between(&Instance.with(&[]), &Instance.with(&[&Instance.moved_to("N2")]));
+    let moved = TestFolder::between(&Instance.with(&[]), &Instance.with(&[&Instance.moved_to("N2")]));
     assert_cases(&[
         ("Test-FaultAfterLastRestart", &instance_patch()),
         ("Test-FinishedWithoutProgressFile", &moved.handed_over("")),
@@ -187,14 +185,15 @@ fn harmless_differences_in_logins_and_jobs_stop_no_dr_test() {
             format!("server-object = [{{ name = 'extra', availability-group = 'Orders AG', {keys} }}]");
         Group.with(&[reporting, &object])
     };
-    let unknown_to_plan = |keys| Change::between(&Group.with(&[reporting]), &with(keys)).handed_over(DR_TEST);
+    let unknown_to_plan =
+        |keys| TestFolder::between(&Group.with(&[reporting]), &with(keys)).handed_over(DR_TEST);
 
     let retired_job = unknown_to_plan("kind = 'job', disabled-on = ['N1'], missing-on = ['N3']");
     let reporting_login = unknown_to_plan("kind = 'login', missing-on = ['N1', 'N2']");
     let unused_sid = unknown_to_plan("kind = 'login', needed = false, differs-on = ['N3']");
     let wrong_sid = with("kind = 'login', differs-on = ['N3']");
     let approved_sid =
-        Change::between(&wrong_sid, &wrong_sid).handed_over(&format!("{DR_TEST} --override accepted"));
+        TestFolder::between(&wrong_sid, &wrong_sid).handed_over(&format!("{DR_TEST} --override accepted"));
     let all = [&retired_job, &reporting_login, &unused_sid, &approved_sid];
     assert_cases(&all.map(|change| ("Test-HarmlessDifference", change)));
 }
@@ -202,14 +201,17 @@ fn harmless_differences_in_logins_and_jobs_stop_no_dr_test() {
 #[test]
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn another_spelling_of_an_account_and_an_unused_sid_are_no_faults() {
-    assert_cases(&[("Test-AccountRow", &Change::between("", ""))]);
+    assert_cases(&[("Test-AccountRow", &TestFolder::between("", ""))]);
 }
 
 #[test]
 fn the_answer_announces_a_wait_for_redo() {
     let answer = |redo: &str| {
         let queue = format!("replica = [{{ name = 'N2', redo-time = '{redo}' }}]");
-        Change::between(&Group.with(&[&queue]), &Group.with(&[&queue, &Group.moved_to("N2")])).plan("").0.out
+        TestFolder::between(&Group.with(&[&queue]), &Group.with(&[&queue, &Group.moved_to("N2")]))
+            .plan("")
+            .0
+            .out
     };
 
     let long = answer("180s");
@@ -241,7 +243,7 @@ fn an_outage_during_a_change_comes_first_with_the_command_that_ends_it() {
         ("Test-LostPrimary N2", &of_group(PATCH)),
         ("Test-LostPrimary N1", &test),
         ("Test-OtherHomeNode", &test),
-        ("Test-LostActiveNode", &Change::of("k2", "", "").handed_over(PATCH)),
+        ("Test-LostActiveNode", &TestFolder::of("k2", "", "").handed_over(PATCH)),
     ]);
 }
 
@@ -251,7 +253,7 @@ const MANUAL_PARTNER: &str = "replica = [{ name = 'N2', failover-mode = 'MANUAL'
 #[ignore = "long: in .ci/full"]
 fn gate_and_script_refuse_automatic_failover_to_a_replica_that_was_upgraded_after_the_plan() {
     let upgraded = Group.with(&[MANUAL_PARTNER, "replica = [{ name = 'N2', sql-server = '2025' }]"]);
-    let change = Change::between(&Group.with(&[MANUAL_PARTNER]), &upgraded).handed_over("--change fix");
+    let change = TestFolder::between(&Group.with(&[MANUAL_PARTNER]), &upgraded).handed_over("--change fix");
     let (_, plan) = change.plan("--change fix");
 
     let said = change.run(&format!(
@@ -268,6 +270,6 @@ fn a_fix_plan_gives_no_automatic_failover_to_a_replica_whose_version_could_not_b
     let stopped = "node = [{ name = 'N2', service = [{ name = 'MSSQLSERVER', stopped = true }] }]";
 
     let (said, plan) =
-        Change::between(&Group.with(&[MANUAL_PARTNER, read, stopped]), "").plan("--change fix");
+        TestFolder::between(&Group.with(&[MANUAL_PARTNER, read, stopped]), "").plan("--change fix");
     assert!(!plan["steps"].to_string().contains("N2 of Orders AG to automatic"), "{}", said.out);
 }

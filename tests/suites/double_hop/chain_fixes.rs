@@ -1,7 +1,5 @@
 //! The fixes and sentences for common mistakes, and what `hop` counts as a failure.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::answers::labelled;
 use callboard_tests::chains::{ask, chains, estate};
 use callboard_tests::{Overlay, callboard, callboard_on};

@@ -1,8 +1,6 @@
 //! Laws that hold for every chain of calls. They are checked on the cases of `chain_rules.toml` and on random
 //! chains.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::call_chain::{
     AccountChange, CallChainFix, ChainAnswer, ChainQuery, RouteChange, ServiceChange, evaluate_chains,
     simulate_chain,

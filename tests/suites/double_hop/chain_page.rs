@@ -1,7 +1,5 @@
 //! The examples of the pages about chains give the verdicts that they state, and together they use every key.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::model::service_type::SERVICE_TYPES;
 use callboard_tests::chains::chains;
 use callboard_tests::{callboard, workspace};

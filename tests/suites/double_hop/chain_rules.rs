@@ -1,7 +1,5 @@
 //! Each rule about chains of calls has a case in `chain_rules.toml` with the right answer.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::delegation::rules::{CALL_CHAIN_RULES, DelegationRuleCoverage, TRUST_RULES, by_id};
 use callboard_tests::chains::{chains, estate, rule_cases};
 use serde_json::Value;

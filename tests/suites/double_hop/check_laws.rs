@@ -1,10 +1,9 @@
 //! Each check that `hop` prints can be answered. `checks.toml` has a good and a bad output for each.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
 use callboard_tests::chains::{estate, text};
+use callboard_tests::json::items;
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::{ESTATE_FILE_NAME, Options, import, site_of_check};
 use serde_json::Value;
@@ -13,10 +12,6 @@ use super::questions::{after_answers, answer};
 
 fn sheet() -> Value {
     toml::from_str(include_str!("checks.toml")).unwrap()
-}
-
-fn items(list: &Value) -> &[Value] {
-    list.as_array().map_or(&[], Vec::as_slice)
 }
 
 fn word(value: &Value) -> &str {

@@ -1,8 +1,6 @@
 //! The script of `hop --collector`, and the import of facts about a chain. `.ci/collector` runs the script's
 //! directory part against a domain controller.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 
 use callboard_tests::{callboard, powershell, workspace};

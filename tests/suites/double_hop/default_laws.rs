@@ -1,7 +1,5 @@
 //! A default is never stated as a fact: the answer names each one that would change it, and no other.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::answers::plain_words;
 use callboard_tests::chains::{ask, chains, estate, text};
 use serde_json::{Value, json};

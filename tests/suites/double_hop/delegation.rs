@@ -1,8 +1,6 @@
 //! The second hop: every combination of settings. What it adds a right to stays allowed, except where a rule, named in
 //! the test, says otherwise.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::sync::{LazyLock, OnceLock};
 
 use callboard_sim::delegation::hop::FirstHop;

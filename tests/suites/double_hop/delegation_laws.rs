@@ -1,8 +1,6 @@
 //! The second hop as a whole: the directory, the client program and the service vary together. `delegation.rs` holds the
 //! directory alone to its laws, `hop_programs.rs` the programs alone; what only their meeting could break is asked here.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::sync::LazyLock;
 
 use callboard_sim::delegation::hop::{FirstHop, ImpersonationLevel, Mechanism};

@@ -1,7 +1,5 @@
 //! Laws about what the file leaves out: a message leads to the hidden fact, and a fix does no unnamed harm to it.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::call_chain::{
     AccountChange, CallChainFix, CallRoute, ChainQuery, RouteChange, all_routes, evaluate_chains,
     simulate_chain,

@@ -1,7 +1,5 @@
 //! `hop --error`, the drivers, and fixes that must not rest on a guess: a right answer for each kind.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::chains::{ask, chains, edited, estate, rule_cases};
 use serde_json::{Value, json};
 

@@ -1,7 +1,5 @@
 //! Every folder of an SSIS configuration gets a true answer. The rows and their law are in `tests/stores`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::platform::python_or_skip;
 use callboard_tests::{powershell, program, workspace};
 

@@ -1,7 +1,5 @@
 //! What a message states, and what a check or a report has measured, has an effect on the answer.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::messages::{entries, find::find};
 use callboard_tests::chains::{ask, chains, edited, estate};
 use serde_json::{Value, json};

@@ -1,17 +1,11 @@
 //! `hop ESTATE`: every seat to every store, by the documented rule and by the KDC.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::big_estate::{self, ESTATE, Size};
-use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
+use callboard_tests::{Overlay, Said, callboard, callboard_on};
 use serde_json::Value;
 
 const K2D: &str = "scenarios/estates/k2d.toml";
 const MINE: &str = "scenarios/estates/mine.toml";
-
-fn text(name: &str) -> String {
-    std::fs::read_to_string(workspace().join(name)).unwrap()
-}
 
 /// `hop` on a text, as if it lay beside the standard estates.
 fn hop(estate: String, more: &[&str]) -> Said {
@@ -20,7 +14,7 @@ fn hop(estate: String, more: &[&str]) -> Said {
     callboard_on(files, &[&["hop", MINE], more].concat())
 }
 
-fn json(estate: String, more: &[&str]) -> Value {
+fn hop_json(estate: String, more: &[&str]) -> Value {
     let said = hop(estate, &[&["--format", "json"], more].concat());
     assert_eq!((said.code, said.err.as_str()), (0, ""));
     serde_json::from_str(&said.out).unwrap()
@@ -28,7 +22,7 @@ fn json(estate: String, more: &[&str]) -> Value {
 
 /// K2D with a domain account for the service on both nodes, and `more` at the end.
 fn with_account(more: &str) -> String {
-    text(K2D)
+    callboard_tests::fresh::read(K2D)
         .replace(r"NT SERVICE\MsDtsServer130'", r"CONTOSO\svc-ssis'")
         .replace(r"to = 'CONTOSO\svc-ssis'", r"to = 'NT SERVICE\MsDtsServer130'")
         + more
@@ -36,7 +30,7 @@ fn with_account(more: &str) -> String {
 
 /// The ways from C1 to msdb, with SSIS on N2 and SQL Server on N1.
 fn way(estate: String) -> Value {
-    json(estate, &["--client", "C1", "--target", "msdb", "--as-stated"])["hops"][0].clone()
+    hop_json(estate, &["--client", "C1", "--target", "msdb", "--as-stated"])["hops"][0].clone()
 }
 
 fn kdc(hop: &Value) -> &str {
@@ -46,7 +40,10 @@ fn kdc(hop: &Value) -> &str {
 #[test]
 fn of_the_two_conditions_exactly_one_cell_of_four_is_denied() {
     for estate in ["k2d", "k2"] {
-        let hops = json(text(&format!("scenarios/estates/{estate}.toml")), &["--target", "msdb"]);
+        let hops = hop_json(
+            callboard_tests::fresh::read(&format!("scenarios/estates/{estate}.toml")),
+            &["--target", "msdb"],
+        );
         let cells = hops["conditions"][0]["cells"].as_array().unwrap().clone();
         let denied: Vec<&Value> = cells.iter().filter(|cell| cell["verdict"] != "allowed").collect();
         assert_eq!((cells.len(), denied.len()), (4, 1), "{estate}");
@@ -57,7 +54,7 @@ fn of_the_two_conditions_exactly_one_cell_of_four_is_denied() {
 
 #[test]
 fn groups_that_happen_to_share_a_node_get_both_answers() {
-    let hops = json(text(K2D), &["--client", "C1", "--target", "msdb"]);
+    let hops = hop_json(callboard_tests::fresh::read(K2D), &["--client", "C1", "--target", "msdb"]);
     let hops = hops["hops"].as_array().unwrap();
     assert_eq!(hops.len(), 4);
     for hop in hops {
@@ -74,7 +71,7 @@ fn groups_that_happen_to_share_a_node_get_both_answers() {
 
 #[test]
 fn every_seat_is_asked_from() {
-    let hops = json(text(K2D), &["--target", "msdb", "--as-stated"]);
+    let hops = hop_json(callboard_tests::fresh::read(K2D), &["--target", "msdb", "--as-stated"]);
     let verdicts: Vec<(&str, &str)> = hops["hops"]
         .as_array()
         .unwrap()
@@ -88,12 +85,12 @@ fn every_seat_is_asked_from() {
 
 #[test]
 fn a_locked_door_is_told_apart_from_the_hop_behind_it() {
-    let locked = text("scenarios/estates/k2.toml").replacen(
+    let locked = callboard_tests::fresh::read("scenarios/estates/k2.toml").replacen(
         r"dcom-access = ['CONTOSO\OPS']",
         "dcom-access = ['CONTOSO\\ADMINS']",
         1,
     );
-    let hops = json(locked, &["--client", "C1", "--target", "msdb"]);
+    let hops = hop_json(locked, &["--client", "C1", "--target", "msdb"]);
     let hops = hops["hops"].as_array().unwrap();
     assert_eq!((&hops[0]["placement"], &hops[0]["verdict"]), (&"SQLG on N1".into(), &"denied-dcom".into()));
     assert!(kdc(&hops[0]).starts_with("if DCOM let the user in: not needed"), "{}", kdc(&hops[0]));
@@ -169,7 +166,8 @@ fn names_decide_who_refuses_and_what_is_seen() {
 #[test]
 fn an_identity_that_changes_with_the_node_shows_when_the_group_moves() {
     let mut files = Overlay::default();
-    let estate = text(K2D).replace("computer = \"WS1\"", "computer = \"WS1\"\nauthentication = \"ntlm\"")
+    let estate = callboard_tests::fresh::read(K2D)
+        .replace("computer = \"WS1\"", "computer = \"WS1\"\nauthentication = \"ntlm\"")
         + "\n[[directory.account]]\nname = \"N2$\"\nuser-account-control = [\"TRUSTED_TO_AUTH_FOR_DELEGATION\"]\n\
            ms-ds-allowed-to-delegate-to = [\"MSSQLSvc/SQLV1:1433\"]\n";
     files.0.insert(MINE.to_owned(), estate.into_bytes());
@@ -191,9 +189,10 @@ fn an_identity_that_changes_with_the_node_shows_when_the_group_moves() {
 #[test]
 fn a_share_is_a_second_hop_to_a_file_server() {
     let share = "\n[[share]]\npath = '\\\\FS1\\Packages'\n[[share.folder]]\npath = '\\\\FS1\\Packages'\npackages = [\"CleanUp\"]\n";
-    let estate = text(K2D).replace("\"k2d/MsDtsSrvr.ini.xml\"", "\"mine.ini.xml\"") + share;
-    let configuration =
-        text("scenarios/estates/k2d/MsDtsSrvr.ini.xml").replace(r"P:\Packages", r"\\FS1\Packages");
+    let estate =
+        callboard_tests::fresh::read(K2D).replace("\"k2d/MsDtsSrvr.ini.xml\"", "\"mine.ini.xml\"") + share;
+    let configuration = callboard_tests::fresh::read("scenarios/estates/k2d/MsDtsSrvr.ini.xml")
+        .replace(r"P:\Packages", r"\\FS1\Packages");
     let mut files = Overlay::default();
     files.0.insert(MINE.to_owned(), estate.into_bytes());
     files.0.insert("scenarios/estates/mine.ini.xml".to_owned(), configuration.into_bytes());
@@ -210,7 +209,8 @@ fn a_share_is_a_second_hop_to_a_file_server() {
 /// Who comes by NTLM is followed to the end, which nobody in particular reaches (D-41); protected users cannot (D-64).
 #[test]
 fn ntlm_ends_in_an_anonymous_logon() {
-    let ntlm = text(K2D).replace("computer = \"WS1\"", "computer = \"WS1\"\nauthentication = \"ntlm\"");
+    let ntlm = callboard_tests::fresh::read(K2D)
+        .replace("computer = \"WS1\"", "computer = \"WS1\"\nauthentication = \"ntlm\"");
     let hop = way(ntlm.clone());
     assert_eq!(hop["steps"].as_array().unwrap().last().unwrap()["step"], "back-ntlm");
     assert!(hop["seen"].to_string().contains("ANONYMOUS LOGON"), "{hop}");
@@ -221,7 +221,7 @@ fn ntlm_ends_in_an_anonymous_logon() {
 
 #[test]
 fn what_fails_before_the_machine_is_reached_fails_on_one_machine_too() {
-    let k2 = text("scenarios/estates/k2.toml");
+    let k2 = callboard_tests::fresh::read("scenarios/estates/k2.toml");
     assert!(kdc(&way(k2.clone())).starts_with("not needed"));
     let identify = k2.replace("computer = \"WS1\"", "computer = \"WS1\"\nimpersonation-level = \"identify\"");
     let hop = way(identify);
@@ -234,7 +234,7 @@ fn what_fails_before_the_machine_is_reached_fails_on_one_machine_too() {
     assert!(kdc(&hop).contains("KRB_AP_ERR_MODIFIED"), "{}", kdc(&hop));
     let disabled =
         k2 + "\n[[directory.account]]\nname = \"dba\"\nuser-account-control = [\"ACCOUNTDISABLE\"]\n";
-    let hops = json(disabled, &["--client", "C1", "--target", "folder", "--as-stated"]);
+    let hops = hop_json(disabled, &["--client", "C1", "--target", "folder", "--as-stated"]);
     assert!(kdc(&hops["hops"][0]).contains("KDC_ERR_CLIENT_REVOKED"), "{hops}");
 }
 
@@ -249,7 +249,7 @@ fn a_domain_account_does_not_break_the_first_hop() {
 /// Clients and services announce resource-based delegation from 2012 on (D-22, D-24).
 #[test]
 fn resource_based_delegation_came_with_2012() {
-    let old = text(K2D)
+    let old = callboard_tests::fresh::read(K2D)
         .replace("windows-server = \"2012 R2\"", "windows-server = \"2008 R2\"")
         .replace("computer = \"WS1\"", "computer = \"WS1\"\nconnects-to = \"N2\"");
     let hop = way(old);
@@ -260,7 +260,7 @@ fn resource_based_delegation_came_with_2012() {
 /// The stores are those that the intended configuration names, not what setup's own files name.
 #[test]
 fn stores_are_those_of_the_intended_configuration() {
-    let hops = json(text(K2D), &["--client", "C1", "--as-stated"]);
+    let hops = hop_json(callboard_tests::fresh::read(K2D), &["--client", "C1", "--as-stated"]);
     let hops = hops["hops"].as_array().unwrap();
     let targets: Vec<&str> = hops.iter().map(|hop| hop["target"].as_str().unwrap()).collect();
     assert_eq!(targets, ["msdb of SQLV1", r"folder P:\Packages"]);
@@ -269,8 +269,9 @@ fn stores_are_those_of_the_intended_configuration() {
 /// Groups are tried where they may run, and nowhere else.
 #[test]
 fn groups_are_placed_on_their_possible_owners_only() {
-    let pinned = text(K2D).replace("name = \"ISV1\"\n", "name = \"ISV1\"\npossible-owners = [\"N2\"]\n");
-    let hops = json(pinned, &["--client", "C1", "--target", "msdb"]);
+    let pinned = callboard_tests::fresh::read(K2D)
+        .replace("name = \"ISV1\"\n", "name = \"ISV1\"\npossible-owners = [\"N2\"]\n");
+    let hops = hop_json(pinned, &["--client", "C1", "--target", "msdb"]);
     let hops = hops["hops"].as_array().unwrap();
     let placements: Vec<&str> = hops.iter().map(|hop| hop["placement"].as_str().unwrap()).collect();
     assert_eq!(placements, ["ISG on N2, SQLG on N1", "ISG on N2, SQLG on N2"]);
@@ -279,8 +280,9 @@ fn groups_are_placed_on_their_possible_owners_only() {
 /// Locked doors are another matter than the two conditions.
 #[test]
 fn the_two_conditions_do_not_depend_on_dcom() {
-    let locked = text(K2D).replace(r"dcom-access = ['CONTOSO\OPS']", r"dcom-access = ['CONTOSO\ADMINS']");
-    let hops = json(locked, &["--target", "msdb", "--as-stated"]);
+    let locked = callboard_tests::fresh::read(K2D)
+        .replace(r"dcom-access = ['CONTOSO\OPS']", r"dcom-access = ['CONTOSO\ADMINS']");
+    let hops = hop_json(locked, &["--target", "msdb", "--as-stated"]);
     let cells = hops["conditions"][0]["cells"].as_array().unwrap().clone();
     let verdicts: Vec<&str> = cells.iter().map(|cell| cell["verdict"].as_str().unwrap()).collect();
     assert_eq!(verdicts, ["denied-double-hop", "allowed", "allowed", "allowed"]);
@@ -289,10 +291,10 @@ fn the_two_conditions_do_not_depend_on_dcom() {
 /// Without clients an administrator is assumed, on a workstation and on each node.
 #[test]
 fn an_estate_without_clients_is_asked_from_a_workstation_and_its_nodes() {
-    let without = text(K2D);
+    let without = callboard_tests::fresh::read(K2D);
     let (before, rest) = without.split_once("[[client]]").unwrap();
     let (_, after) = rest.split_once("[timings.online]").unwrap();
-    let hops = json(format!("{before}[timings.online]{after}"), &["--target", "msdb", "--as-stated"]);
+    let hops = hop_json(format!("{before}[timings.online]{after}"), &["--target", "msdb", "--as-stated"]);
     let hops = hops["hops"].as_array().unwrap();
     let seats: Vec<(&str, &str)> =
         hops.iter().map(|hop| (hop["client"].as_str().unwrap(), hop["user"].as_str().unwrap())).collect();
@@ -303,7 +305,7 @@ fn an_estate_without_clients_is_asked_from_a_workstation_and_its_nodes() {
 #[test]
 fn no_set_of_changes_holds_a_smaller_one() {
     let sensitive = "\n[[directory.account]]\nname = \"dba\"\nuser-account-control = [\"NOT_DELEGATED\"]\n";
-    let hop = way(text(K2D) + sensitive);
+    let hop = way(callboard_tests::fresh::read(K2D) + sensitive);
     let sets: Vec<Vec<&str>> = hop["kdc_only"]
         .as_array()
         .unwrap()
@@ -327,7 +329,9 @@ fn the_keys_of_a_client_decide_what_it_forwards() {
     let trusted =
         "\n[[directory.account]]\nname = \"ISV1$\"\nuser-account-control = [\"TRUSTED_FOR_DELEGATION\"]\n";
     let client = |key: &str| {
-        way(text(K2D).replace("computer = \"WS1\"", &format!("computer = \"WS1\"\n{key}")) + trusted)
+        way(callboard_tests::fresh::read(K2D)
+            .replace("computer = \"WS1\"", &format!("computer = \"WS1\"\n{key}"))
+            + trusted)
     };
     assert_eq!(kdc(&client("")), "allowed by forwarded-tgt: the server sees `dba`");
     for (key, change) in [
@@ -345,8 +349,9 @@ fn the_keys_of_a_client_decide_what_it_forwards() {
 #[test]
 fn the_account_of_an_instance_is_the_one_its_service_has() {
     let service = "[[node.service]]\nname = \"MSSQLSERVER\"\naccount = 'CONTOSO\\svc-engine'\nstart-type = \"Manual\"\n\n";
-    let stated = text(K2D).replacen("[[node.file]]", &format!("{service}[[node.file]]"), 1);
-    let hops = json(stated, &["--client", "C1", "--target", "msdb of SQLV1", "--as-stated"]);
+    let stated =
+        callboard_tests::fresh::read(K2D).replacen("[[node.file]]", &format!("{service}[[node.file]]"), 1);
+    let hops = hop_json(stated, &["--client", "C1", "--target", "msdb of SQLV1", "--as-stated"]);
     assert!(
         hops["assumed"][0].as_str().unwrap().contains("registered for `svc-engine`"),
         "{}",
@@ -400,12 +405,12 @@ fn what_is_expected_of_the_kdc_is_judged() {
 
 #[test]
 fn a_diagram_shows_one_way_and_names_end_no_line() {
-    let estate = text(K2D).replace("'CONTOSO\\dba'", "'CONTOSO\\d;b#a<x>'");
+    let estate = callboard_tests::fresh::read(K2D).replace("'CONTOSO\\dba'", "'CONTOSO\\d;b#a<x>'");
     let said = hop(estate, &["--client", "c1", "--target", "MSDB", "--as-stated", "--format", "mermaid"]);
     assert_eq!(said.code, 0, "{}", said.err);
     assert!(said.out.starts_with("sequenceDiagram\n"), "{}", said.out);
     assert!(said.out.contains("d#59;b#35;a#60;x#62;"), "{}", said.out);
-    let several = hop(text(K2D), &["--format", "mermaid"]);
+    let several = hop(callboard_tests::fresh::read(K2D), &["--format", "mermaid"]);
     assert_eq!(several.code, 2);
     assert!(several.err.contains("choose with --client"), "{}", several.err);
 }
@@ -423,16 +428,19 @@ fn mistakes_are_told_with_what_would_have_done() {
     assert!(said.err.contains("<ESTATE>"), "{}", said.err);
     let said = callboard(&["hop", "nowhere.toml"]);
     assert_eq!(said.code, 2);
-    let broken = hop(text(K2D).replace("[[group]]\nname = \"ISG\"", "[[group]]\nname = \"ISGX\""), &[]);
+    let broken = hop(
+        callboard_tests::fresh::read(K2D).replace("[[group]]\nname = \"ISG\"", "[[group]]\nname = \"ISGX\""),
+        &[],
+    );
     assert_eq!(broken.code, 2);
     assert!(broken.err.contains("SYN006"), "{}", broken.err);
-    let said = hop(text("scenarios/estates/n3.toml"), &[]);
+    let said = hop(callboard_tests::fresh::read("scenarios/estates/n3.toml"), &[]);
     assert_eq!(said.code, 4, "{}", said.out);
 }
 
 #[test]
 fn what_is_wrong_in_the_directory_has_a_place() {
-    let estate = |more: &str| text(K2D) + more;
+    let estate = |more: &str| callboard_tests::fresh::read(K2D) + more;
     for (more, message) in [
         ("\n[[directory.account]]\nkind = \"user\"\n", "no `name`"),
         ("\n[[directory.account]]\nname = \"a\"\n[[directory.account]]\nname = \"A\"\n", "listed twice"),

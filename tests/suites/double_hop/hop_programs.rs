@@ -1,7 +1,5 @@
 //! The second hop beyond the KDC: what the client program, the service, and one machine for both decide.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::delegation::directory::Directory;
 use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::delegation::hop::{FirstHop, Hop, ImpersonationLevel, Mechanism, SameMachine};

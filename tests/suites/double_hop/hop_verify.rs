@@ -1,7 +1,5 @@
 //! `hop verify`: recorded cases against what the program plays.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
 use proptest::prelude::*;
 use serde_json::{Value, json};

@@ -1,10 +1,9 @@
 //! The page of `lesson double-hop --format html`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use callboard_tests::json::items;
 use callboard_tests::{Overlay, browser, callboard, callboard_on, workspace};
 use serde_json::{Value, json};
 
@@ -19,18 +18,14 @@ static DATA: LazyLock<Value> = LazyLock::new(|| {
     serde_json::from_str(rest.split_once("</script>").unwrap().0).unwrap()
 });
 
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().unwrap().iter()
-}
-
 fn look_up(pool: &str, index: &Value) -> &'static Value {
     &DATA[pool][usize::try_from(index.as_u64().unwrap()).unwrap()]
 }
 
 /// The key of every combination of the options that the page offers.
 fn reachable(experiment: &Value) -> BTreeSet<String> {
-    items(&experiment["settings"]).fold(BTreeSet::from([String::new()]), |keys, setting| {
-        let ids = || items(&setting["options"]).map(|option| option["id"].as_str().unwrap());
+    items(&experiment["settings"]).iter().fold(BTreeSet::from([String::new()]), |keys, setting| {
+        let ids = || items(&setting["options"]).iter().map(|option| option["id"].as_str().unwrap());
         keys.iter()
             .flat_map(|key| ids().map(move |id| format!("{key}.{id}").trim_start_matches('.').to_owned()))
             .collect()
@@ -40,7 +35,7 @@ fn reachable(experiment: &Value) -> BTreeSet<String> {
 /// Runs the command that the page shows on the estate that the page shows.
 fn hop(experiment: &Value, state: &Value) -> Value {
     let lines: Vec<&str> =
-        items(&state["estate"]).map(|line| look_up("lines", line).as_str().unwrap()).collect();
+        items(&state["estate"]).iter().map(|line| look_up("lines", line).as_str().unwrap()).collect();
     let files = Overlay([("lab.toml".to_owned(), lines.join("\n").into_bytes())].into());
     let command = experiment["command"].as_str().unwrap().split(' ').skip(1);
     let said = callboard_on(files, &command.chain(["--format", "json"]).collect::<Vec<_>>());
@@ -62,8 +57,9 @@ fn every_reachable_state_has_the_answer_of_the_command_line() {
                 assert_eq!(shown.pointer(field).unwrap_or(&Value::Null), value, "{field} of {name}");
             }
             assert_ne!(shown["verdict"], "unknown", "{name} has no answer to predict");
-            let refused =
-                items(&state["exchanges"]).filter(|one| look_up("exchanges", one)["is_refused"] == true);
+            let refused = items(&state["exchanges"])
+                .iter()
+                .filter(|one| look_up("exchanges", one)["is_refused"] == true);
             assert_eq!(
                 refused.count(),
                 steps.iter().filter(|step| step["allowed"] == false).count(),
@@ -87,7 +83,7 @@ fn of_chain(chain: &Value) -> (Value, Vec<&Value>) {
         "/fix/powershell": chain["fixes"][0]["powershell"],
         "/fix/afterwards": chain["fixes"][0]["afterwards"],
     });
-    (expected, items(hops).flat_map(|hop| items(&hop["steps"])).collect())
+    (expected, items(hops).iter().flat_map(|hop| items(&hop["steps"])).collect())
 }
 
 fn of_ssis(hops: &Value) -> (Value, Vec<&Value>) {
@@ -98,17 +94,18 @@ fn of_ssis(hops: &Value) -> (Value, Vec<&Value>) {
         "/message": hop["seen"][0]["text"],
         "/computers/0": hop["computer"],
     });
-    (expected, items(&hop["steps"]).collect())
+    (expected, items(&hop["steps"]).iter().collect())
 }
 
 #[test]
 fn each_chain_starts_with_an_anonymous_logon() {
     let mut titles = Vec::new();
     for experiment in items(&DATA["experiments"]) {
-        let defaults =
-            items(&experiment["settings"]).map(|setting| setting["options"][0]["id"].as_str().unwrap());
+        let defaults = items(&experiment["settings"])
+            .iter()
+            .map(|setting| setting["options"][0]["id"].as_str().unwrap());
         let state = &experiment["states"][defaults.collect::<Vec<_>>().join(".")];
-        let last = look_up("exchanges", items(&state["exchanges"]).last().unwrap());
+        let last = look_up("exchanges", items(&state["exchanges"]).iter().last().unwrap());
         assert_eq!((&last["label"], &last["is_refused"]), (&json!("anonymous"), &json!(true)));
         titles.push(experiment["title"].as_str().unwrap());
     }
@@ -126,7 +123,7 @@ fn the_tgt_is_seen_to_stay_behind_with_the_reason() {
         ("WS1.computer.unconstrained.none", None),
         ("WEB1.computer.none.none", None),
     ] {
-        let mut exchanges = items(&web[key]["exchanges"]).map(|one| look_up("exchanges", one));
+        let mut exchanges = items(&web[key]["exchanges"]).iter().map(|one| look_up("exchanges", one));
         let stays = exchanges.find(|one| one["to"] == one["hop"]).map(|one| one["text"].as_str().unwrap());
         assert_eq!(stays.is_some(), reason.is_some(), "{key}");
         assert!(stays.zip(reason).is_none_or(|(text, reason)| text.contains(reason)), "{key}: {stays:?}");
@@ -141,9 +138,9 @@ fn a_result_that_needs_the_loopback_check_changed_says_so() {
 
 #[test]
 fn a_fix_that_gives_up_the_identity_of_the_user_says_so() {
-    for fix in items(&DATA["outcomes"]).map(|outcome| &outcome["fix"]).filter(|fix| fix.is_object()) {
+    for fix in items(&DATA["outcomes"]).iter().map(|outcome| &outcome["fix"]).filter(|fix| fix.is_object()) {
         let warns =
-            items(&fix["cautions"]).any(|one| one.as_str().unwrap().contains("every user's identity"));
+            items(&fix["cautions"]).iter().any(|one| one.as_str().unwrap().contains("every user's identity"));
         assert_eq!(warns, fix["change"].as_str().unwrap().contains("its own account"), "{fix}");
     }
 }
@@ -156,7 +153,7 @@ fn the_terms_are_in_alphabetical_order() {
 
 #[test]
 fn unconstrained_delegation_and_credssp_come_with_a_warning() {
-    let settings = items(&DATA["experiments"]).flat_map(|experiment| items(&experiment["settings"]));
+    let settings = items(&DATA["experiments"]).iter().flat_map(|experiment| items(&experiment["settings"]));
     for option in settings.flat_map(|setting| items(&setting["options"])) {
         let weakens = option["id"] == "unconstrained" || option["id"] == "credssp";
         assert_eq!(option["warning"].is_string(), weakens, "{option}");
@@ -184,7 +181,8 @@ fn the_plan_for_trainers_has_the_results_of_the_lab() {
     for row in plan.lines().map(|line| line.split(" | ").collect::<Vec<_>>()) {
         let [_, _, address, result, _] = row[..] else { continue };
         let Some((id, key)) = address.trim_matches(['`', '#']).split_once('/') else { continue };
-        let experiment = items(&DATA["experiments"]).find(|experiment| experiment["id"] == id).unwrap();
+        let experiment =
+            items(&DATA["experiments"]).iter().find(|experiment| experiment["id"] == id).unwrap();
         let failing_hop = look_up("outcomes", &experiment["states"][key]["outcome"])["failing_hop"].as_u64();
         assert_eq!(
             failing_hop.map_or_else(|| "works".to_owned(), |hop| format!("refused at hop {hop}")),

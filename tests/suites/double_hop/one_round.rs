@@ -1,7 +1,5 @@
 //! One round is enough: after all questions, the fix of `hop --error` works, or names the fact that it could not read.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::call_chain::{CallRoute, all_routes};
 use callboard_sim::delegation::policy::NtlmPolicy;
 use callboard_sim::model::service_type::AcceptedProtocols;

@@ -1,7 +1,5 @@
 //! `hop` takes messages and answers as people paste them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::chains::estate;
 use serde_json::{Value, json};
 

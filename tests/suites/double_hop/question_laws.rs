@@ -1,7 +1,5 @@
 //! The questions of `hop --error` lead to a hidden fault. The file has neither the fault nor any account.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::call_chain::{CallRoute, HopProtocol, all_routes};

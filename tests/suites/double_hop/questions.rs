@@ -1,7 +1,5 @@
 //! The questions of `hop --error`, and `--answer`. `.ci/collector` asks a domain controller the first one.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::chains::{ESTATE, chains, estate, text};
 use callboard_tests::{Overlay, Said, laid_out, powershell};
 use serde_json::{Value, json};

@@ -1,8 +1,6 @@
 //! `simulate_hop` and `simulate_chain` each put the exchanges with a KDC in order. A hop and the chain of two
 //! calls that says the same must end alike, and as the recorded domain controllers did.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
 

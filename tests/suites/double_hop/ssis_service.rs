@@ -1,8 +1,6 @@
 //! The SSIS service, from the first answers of a user to its error messages.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::{callboard, powershell};
 
 #[test]
@@ -101,7 +99,7 @@ fn an_error_in_a_shipped_file_says_how_to_copy_it() {
 
 #[test]
 fn a_plan_outside_the_cluster_names_its_restart_and_its_script_refuses_placeholders() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     change.run("new cluster --servers A,B --name PAYSQL --witness disk --ssis not-clustered -o @c.toml");
     change.run("plan @c-before.toml @c.toml -o @plan.json");
     change.run("apply @plan.json --backend script -o @out");
@@ -123,7 +121,7 @@ fn a_plan_outside_the_cluster_names_its_restart_and_its_script_refuses_placehold
 
 #[test]
 fn the_report_of_a_layout_is_headed_by_its_listed_name() {
-    let shown = Change::between("", "").run("report shipped:ssis-same-role -o @report.html").out;
+    let shown = TestFolder::between("", "").run("report shipped:ssis-same-role -o @report.html").out;
     assert!(shown.lines().next().unwrap().contains("ssis-same-role") && !shown.contains("K2"), "{shown}");
 }
 

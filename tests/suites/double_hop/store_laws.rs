@@ -1,8 +1,6 @@
 //! `hop`, `compare`, `what-if`, scenarios and `explain` agree on who can use which package store.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::{Change, erp};
+use callboard_tests::changes::{TestFolder, erp};
 use serde_json::Value;
 
 /// Each layout with its column in `compare`, and its options.
@@ -22,7 +20,7 @@ const STATED: &str =
     r"client = [{ name = 'WORKSTATION', user = 'CORP\anna', groups = ['BUILTIN\Administrators'] }]";
 const DISABLED: &str = "directory.account = [{ name = 'anna', user-account-control = ['ACCOUNTDISABLE'] }]";
 
-fn ask(change: &Change, line: &str) -> Value {
+fn ask(change: &TestFolder, line: &str) -> Value {
     let said = change.run(&format!("{line} --format json"));
     serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{line}: {said:?}"))
 }

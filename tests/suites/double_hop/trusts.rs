@@ -1,7 +1,5 @@
 //! Each kind of delegation across each kind of trust, and the fixes that go with it.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::chains::{chains, edited, estate};
 use serde_json::{Value, json};
 

@@ -1,7 +1,5 @@
 //! Availability groups with replicas, through the library: what no scenario file can expect, and a law over any script.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::canonical::canonical;
 use callboard_sim::chain::{self, WhatIfSequence};
 use callboard_sim::choices::Nominal;

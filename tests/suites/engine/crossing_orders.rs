@@ -1,7 +1,5 @@
 //! An order that comes while another one is being carried out does not redirect it.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{Overlay, callboard_on};
 
 /// Where the group G of three nodes is in the end, when it is moved to N3 and something else happens meanwhile.

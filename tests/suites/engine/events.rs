@@ -1,7 +1,5 @@
 //! What Windows would log, on which node and in which order, and the status bits beside the states.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::ids::Id;
 use callboard_sim::run::{Run, run};

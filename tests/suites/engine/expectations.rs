@@ -1,7 +1,5 @@
 //! What `[expect]` asks for is judged, or the scenario is refused: nothing of it is dropped in silence.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{Overlay, Said, callboard_on};
 
 /// Plays a scenario on one of the shipped estates.

@@ -1,7 +1,5 @@
 //! Laws that hold for every estate and every script, tried on thousands of small ones.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::cell::Cell;
 
 use callboard_sim::choices::{Nominal, Recording, Replay, Seeded};

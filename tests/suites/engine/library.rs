@@ -3,8 +3,6 @@
 //! The goldens `library-*` hold each run as data, so that a changed answer stands out. The wording is in `text-scenarios`,
 //! for a few scenarios in full, and in `text-timeline`, for each reason once.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeMap;
 
 use callboard::json::status::StatusV1;
@@ -15,6 +13,7 @@ use callboard_sim::run::{self, Run};
 use callboard_sim::world::World;
 use callboard_tests::answers::labelled;
 use callboard_tests::fresh::assert_golden;
+use callboard_tests::json::items;
 use callboard_tests::traces::{self, shipped_scenarios, short_name};
 use callboard_tests::{Overlay, callboard, workspace};
 use callboard_validator::check;
@@ -69,10 +68,6 @@ fn simulate(path: &str) -> Option<(Scenario, Run)> {
     let scenario = check::scenario(&Overlay::default(), path).1?.scenario;
     let run = run::run(&scenario, &mut FixedChoices::new(&scenario.choices));
     Some((scenario, run))
-}
-
-fn items(list: &Value) -> &[Value] {
-    list.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// A value without the punctuation of JSON.

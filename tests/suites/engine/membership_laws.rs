@@ -1,7 +1,5 @@
 //! Whatever happens to nodes, networks and the witness, and in whatever order: every side finds out, and votes add up.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::library::BuiltInFileReader;
 use callboard_sim::chain;
 use callboard_sim::choices::Seeded;

@@ -1,7 +1,5 @@
 //! What real clusters were seen to do: the page about it, and what scenarios can't expect.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::answers::shown_under;
 use callboard_tests::fresh::{assert_fresh, read};
 use callboard_tests::{Overlay, callboard, callboard_on};
@@ -26,7 +24,7 @@ const WITHOUT_SCENARIO: [[&str; 5]; 3] = [
         "https://github.com/jmaughmer/foreman_hyperv", "can't be expressed", "No verb removes a role."],
 ];
 
-fn json(arguments: &str) -> Value {
+fn run_line_json(arguments: &str) -> Value {
     serde_json::from_str(&callboard(&arguments.split(' ').chain(["--format=json"]).collect::<Vec<_>>()).out)
         .unwrap()
 }
@@ -39,7 +37,7 @@ fn the_page_lists_every_observation() {
         })
         .into();
     let (mut agree, mut judged) = (0, 0);
-    for run in json("run scenarios/observed")["runs"].as_array().unwrap() {
+    for run in run_line_json("run scenarios/observed")["runs"].as_array().unwrap() {
         let [id, seen, path] = ["id", "title", "path"].map(|key| run[key].as_str().unwrap());
         let text = read(path);
         let comments: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("# ")).collect();
@@ -79,13 +77,16 @@ fn the_page_lists_every_observation() {
 
 #[test]
 fn a_run_says_how_long_both_sides_had_a_role() {
-    let run = json("run shipped:o-017-both-sides-have-the-role");
+    let run = run_line_json("run shipped:o-017-both-sides-have-the-role");
     assert_eq!(
         run["runs"][0]["overlaps"],
         json!([{ "role": "Role", "node": "N2", "from_ms": 10_600, "online_from_ms": 11_600, "to_ms": 21_200 }])
     );
     assert!(run["answer"].to_string().contains("for 10.6 s, because"));
-    assert_eq!(json("what-if shipped:ag3 network-cut between=N1,N2+N3")["run"]["overlaps"], Value::Null);
+    assert_eq!(
+        run_line_json("what-if shipped:ag3 network-cut between=N1,N2+N3")["run"]["overlaps"],
+        Value::Null
+    );
 }
 
 #[test]
@@ -100,7 +101,7 @@ fn a_survival_by_coin_toss_is_no_yes() {
         ("ag2 shutdown N2", "yes-if", false),
         ("ag2w lose N1", "yes-if", false),
     ] {
-        let answer = &json(&format!("what-if shipped:{question}"))["answer"];
+        let answer = &run_line_json(&format!("what-if shipped:{question}"))["answer"];
         assert_eq!(
             (&answer["verdict"], answer["by_coin_toss"] == true),
             (&json!(verdict), by_coin_toss),
@@ -113,7 +114,7 @@ fn a_survival_by_coin_toss_is_no_yes() {
 
 #[test]
 fn a_sweep_finds_the_short_interruption_of_the_standby() {
-    let points = json("sweep shipped:ag2w")["points_of_failure"].clone();
+    let points = run_line_json("sweep shipped:ag2w")["points_of_failure"].clone();
     let hits = |fault: &str| {
         points.as_array().unwrap().iter().any(|point| point["fault"] == fault && point["resource"] == "AG")
     };

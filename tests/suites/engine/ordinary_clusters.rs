@@ -1,7 +1,5 @@
 //! Clusters as people have them: several subnets, Setup's names, facts that nobody wrote down, more than one SSIS.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::ids::Id;
 use callboard_sim::model::object::Object;

@@ -1,7 +1,5 @@
 //! Compares the choice of an owner node (`wsfc:W-PLC-01` and following) with a second implementation, for every small case.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::model::version::WindowsVersion;

@@ -1,7 +1,5 @@
 //! Promises of an estate: how they are read, and what a run says of them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{Overlay, Said, callboard_on};
 use callboard_validator::check;
 

@@ -4,8 +4,6 @@
 //! A golden holds a digest for each group of runs. The digests are of data, never of sentences. To see what moved, run the
 //! suite before and after the change with `REPLAY=FOLDER`, and compare the two folders.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 

@@ -1,7 +1,5 @@
 //! `set`: what it refuses, before the run and in it, and what it changes.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::choices::Nominal;
 use callboard_sim::reason::Reason;
 use callboard_sim::record::RecordKind;

@@ -1,7 +1,5 @@
 //! Each clustering feature exists in exactly the releases of Windows Server that have it.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fmt::Debug;
 
 use callboard_sim::choices::{Nominal, Seeded};

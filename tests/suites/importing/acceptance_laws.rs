@@ -1,37 +1,32 @@
 //! Accepting one fault of the catalogue takes it off the to-do list, and changes nothing else.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::flaws::ask;
+use callboard_tests::json::items;
 use callboard_tests::layouts::Layout;
 use serde_json::{Value as Json, json};
 
 use super::accepted::{FILE, printed_entries};
 use super::collect_all::query;
-use crate::verdicts::faults::sample;
 
 const SEED: u64 = 125;
 /// The number of other faults beside which each fault is accepted in the long law.
 const PARTNERS: usize = 4;
 const REASON: &str = "change 4711";
 
-fn items(list: &Json) -> impl Iterator<Item = &Json> {
-    list.as_array().into_iter().flatten()
-}
-
 /// Returns the entries that `validate` prints for an input, ready for use.
-fn entries_of(files: &Change, input: &str) -> Vec<String> {
+fn entries_of(files: &TestFolder, input: &str) -> Vec<String> {
     let printed = printed_entries(&files.run(&format!("validate @{input} --show accept")));
     printed.iter().map(|entry| entry.replace("YYYY-MM-DD", "2099-12-31")).collect()
 }
 
 /// Returns the entries that a fault adds to those of its sound cluster.
 fn entries_for(fault: &Fault) -> String {
-    let files = Change::between(&cluster(&[fault], &[]), &cluster(&[fault], &[&fault.patch]));
+    let files = TestFolder::between(&cluster(&[fault], &[]), &cluster(&[fault], &[&fault.patch]));
     let usual = entries_of(&files, "current.toml");
     entries_of(&files, "desired.toml").into_iter().filter(|entry| !usual.contains(entry)).collect()
 }
@@ -43,11 +38,11 @@ fn has_entry(entries: &str, fact: &Json) -> bool {
             .iter()
             .all(|key| fact[key] == entry["fact"][key].as_str().unwrap_or(""))
     };
-    items(&toml::from_str::<Json>(entries).unwrap()["accept"]).any(is_same)
+    items(&toml::from_str::<Json>(entries).unwrap()["accept"]).iter().any(is_same)
 }
 
 /// Returns the results of `current.toml` that rest on a simulation, and so must not depend on an acceptance.
-fn simulated_results(files: &Change) -> Json {
+fn simulated_results(files: &TestFolder) -> Json {
     let answer = ask(files, "what-if @current.toml lose N1")["answer"].take();
     let plan: Json =
         files.run("plan @current.toml --change patch --format json").out.parse().unwrap_or_default();
@@ -63,7 +58,7 @@ fn simulated_results(files: &Change) -> Json {
 }
 
 /// Lists what is wrong with the report of `current.toml` once `entries` are accepted.
-fn compare_reports(files: &Change, entries: &str) -> Vec<&'static str> {
+fn compare_reports(files: &TestFolder, entries: &str) -> Vec<&'static str> {
     let before = ask(files, "report @current.toml");
     files.write(FILE, entries);
     let said = files.run("report @current.toml --fail-on problem --format json");
@@ -78,7 +73,7 @@ fn compare_reports(files: &Change, entries: &str) -> Vec<&'static str> {
     }
     let is_red = ["mistakes", "broken-now"].iter().any(|status| after["clusters"][0]["status"] == *status);
     let differs = |path: &str| before.pointer(path).unwrap() != after.pointer(path).unwrap();
-    let offers = |report: &Json| items(&report["estates"][0]["offered_entries"]).count();
+    let offers = |report: &Json| items(&report["estates"][0]["offered_entries"]).len();
     let accepted = Vec::from_iter(items(&after["clusters"][0]["acceptances"]["causes"]));
 
     let checks = [
@@ -114,7 +109,8 @@ fn check_pairs(count: usize, partners: usize) {
         for (number, other) in
             sample(seed, all.iter().filter(can_meet).collect(), partners).into_iter().enumerate()
         {
-            let files = Change::between(&cluster(&[accepted, other], &[&accepted.patch, &other.patch]), "");
+            let files =
+                TestFolder::between(&cluster(&[accepted, other], &[&accepted.patch, &other.patch]), "");
             // Plans are slow, so each fault gets one.
             let before = (number == 0).then(|| {
                 files.run("what-if @current.toml lose N1 --save-scenario @scenario.toml");
@@ -145,11 +141,12 @@ fn no_accepted_fault_changes_another_fault_or_a_simulation() {
 }
 
 /// Lists what is wrong once all printed entries of `current.toml` are accepted.
-fn check_formats(files: &Change) -> Vec<String> {
+fn check_formats(files: &TestFolder) -> Vec<String> {
     let entries = entries_of(files, "current.toml");
     files.write(FILE, &entries.concat());
     let validated = ask(files, "validate @current.toml");
-    let has_finding = items(&validated["findings"]).any(|finding| finding["accepted"]["reason"] == REASON);
+    let has_finding =
+        items(&validated["findings"]).iter().any(|finding| finding["accepted"]["reason"] == REASON);
 
     let count = format!("; {} accepted", entries.len());
     let mut shown = vec![
@@ -178,9 +175,12 @@ fn check_formats(files: &Change) -> Vec<String> {
     if validated["summary"]["error"] == 0 {
         let plan = ask(files, "plan @current.toml --change fix");
         let left = items(&plan["answer"]["problems"]["broken_now"])
+            .iter()
             .chain(items(&plan["answer"]["problems"]["mistakes"]));
         wrong.extend(left.map(|problem| format!("a problem is left: {}", problem["text"])));
-        wrong.extend(items(&plan["steps"]).map(|step| format!("the fix plan has a step: {}", step["title"])));
+        wrong.extend(
+            items(&plan["steps"]).iter().map(|step| format!("the fix plan has a step: {}", step["title"])),
+        );
     }
     wrong
 }
@@ -188,7 +188,7 @@ fn check_formats(files: &Change) -> Vec<String> {
 fn check_each_fault(count: usize) {
     let mut wrong = Vec::new();
     for fault in sample(SEED, Fault::of(&Layout::THREE_NODES), count) {
-        let files = Change::between(&cluster(&[&fault], &[&fault.patch]), "");
+        let files = TestFolder::between(&cluster(&[&fault], &[&fault.patch]), "");
         wrong.extend(check_formats(&files).iter().map(|what| format!("{}: {what}", fault.name)));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -207,7 +207,7 @@ fn each_accepted_fault_shows_in_every_format_and_gets_no_fix() {
 
 fn check_sources(count: usize) {
     for fault in sample(SEED, Fault::of(&[Layout::TwoGroups]), count) {
-        let files = Change::between(&cluster(&[&fault], &[&fault.patch]), "");
+        let files = TestFolder::between(&cluster(&[&fault], &[&fault.patch]), "");
         fs::create_dir_all(files.path("week/raw")).unwrap();
         for server in ["N1", "N2"] {
             files.write(&format!("week/raw/{server}.txt"), &query(&files, server, ""));
@@ -220,7 +220,7 @@ fn check_sources(count: usize) {
             let row = ask(&files, &format!("report @{input}"))["clusters"][0].take();
             json!({ "acceptances": row["acceptances"], "warnings": row["warnings"], "status": row["status"] })
         });
-        assert_eq!(items(&raw["acceptances"]["causes"]).count(), entries.len(), "{}: {raw}", fault.name);
+        assert_eq!(items(&raw["acceptances"]["causes"]).len(), entries.len(), "{}: {raw}", fault.name);
         assert_eq!([&imported, &folder], [&raw; 2], "{}", fault.name);
     }
 }

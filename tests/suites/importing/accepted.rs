@@ -1,14 +1,12 @@
 //! The owner's decisions: `callboard-accepted.toml`, `[[acknowledge]]`, and `needed` in an approved plan.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 
 use callboard_tests::Said;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::flaws::ask;
+use callboard_tests::saved_results::unpadded;
 
-use super::saved_results::unpadded;
 use super::weekly::{run_jobs, save_results};
 use crate::verdicts::gate_laws::approve;
 
@@ -54,7 +52,7 @@ fn pair(manual: &[&str], objects: &[&str]) -> String {
 }
 
 /// Saves the query results of an estate in a folder, as collected so many days after 2024-10-04.
-fn collect(files: &Change, folder: &str, day: i64, estate: &str) {
+fn collect(files: &TestFolder, folder: &str, day: i64, estate: &str) {
     files.write("current.toml", estate);
     save_results(files, folder, &["N1", "N2"], "", day, |grids| vec![unpadded(grids)]);
 }
@@ -66,14 +64,14 @@ pub(super) fn printed_entries(said: &Said) -> Vec<String> {
 }
 
 /// Accepts the causes of an input whose entries contain a word.
-fn accept(files: &Change, input: &str, word: &str) {
+fn accept(files: &TestFolder, input: &str, word: &str) {
     let mut entries = printed_entries(&files.run(&format!("validate @{input} -v")));
     entries.retain(|entry| entry.contains(word));
     assert!(!entries.is_empty(), "no entry for {word}");
     files.write(FILE, &entries.concat());
 }
 
-fn report(files: &Change, arguments: &str) -> Said {
+fn report(files: &TestFolder, arguments: &str) -> Said {
     files.run(&format!("report {arguments} --fail-on problem -o @page.html"))
 }
 
@@ -89,7 +87,7 @@ fn assert_says(said: &Said, code: u8, words: &[&str]) {
 
 #[test]
 fn a_problem_is_new_again_on_another_group_and_after_its_entry_ends() {
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     let week = |number: i64, manual: &[&str]| {
         collect(&files, &format!("w{number}"), 7 * number, &pair(manual, &[]));
         let since = if number > 0 { format!("--since @{}.json", number - 1) } else { String::new() };
@@ -111,7 +109,7 @@ fn a_problem_is_new_again_on_another_group_and_after_its_entry_ends() {
 
 #[test]
 fn a_mistake_in_the_file_is_named_with_its_line_and_accepts_nothing() {
-    let files = Change::between(&pair(&["Archive"], &[]), "");
+    let files = TestFolder::between(&pair(&["Archive"], &[]), "");
     for (right, wrong, line, words) in [
         ("reason", "raeson", 4, "did you mean `reason`?"),
         ("'change 4711'", "' '", 4, "`reason` is empty"),
@@ -141,7 +139,7 @@ fn a_mistake_in_the_file_is_named_with_its_line_and_accepts_nothing() {
 
 #[test]
 fn the_file_is_read_as_windows_saves_it_and_only_within_the_allowed_folder() {
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     collect(&files, "week", 0, &pair(&["Archive"], &[]));
     let text = format!("\u{feff}{}", MANUAL_ARCHIVE.replace('\n', "\r\n"));
     let bytes = Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes));
@@ -158,7 +156,7 @@ fn the_file_is_read_as_windows_saves_it_and_only_within_the_allowed_folder() {
 #[test]
 fn an_accepted_login_is_reported_again_when_it_gets_worse() {
     let disabled = pair(&[], &[r"kind = 'login', name = 'CORP\app', disabled-on = ['N2']"]);
-    let files = Change::between(&disabled, &disabled.replace("disabled-on", "missing-on"));
+    let files = TestFolder::between(&disabled, &disabled.replace("disabled-on", "missing-on"));
     files.write("moved.toml", &disabled.replace("owner-node = 'N1'", "owner-node = 'N2'"));
     accept(&files, "current.toml", "login");
 
@@ -179,7 +177,7 @@ fn one_object_of_a_list_is_accepted_without_the_others() {
     let logins =
         ["powerbi", "shop"].map(|name| format!("kind = 'login', name = '{name}', missing-on = ['N2']"));
     let needed = pair(&[], &[&logins[0], &logins[1]]);
-    let files = Change::between(&needed, &needed.replace("missing-on", "needed = false, missing-on"));
+    let files = TestFolder::between(&needed, &needed.replace("missing-on", "needed = false, missing-on"));
 
     accept(&files, "desired.toml", "powerbi");
     let finding = &ask(&files, "validate @desired.toml --only CLU060")["findings"][0];
@@ -196,7 +194,7 @@ fn one_object_of_a_list_is_accepted_without_the_others() {
 #[test]
 fn a_fix_plan_opens_no_automatic_failover_to_a_replica_with_an_accepted_fault() {
     let estate = pair(&["Archive", "Sales"], &["kind = 'login', name = 'shop', missing-on = ['N2']"]);
-    let files = Change::between(&estate, "");
+    let files = TestFolder::between(&estate, "");
     accept(&files, "current.toml", "shop");
 
     let (said, plan) = files.plan("--change fix");
@@ -216,7 +214,7 @@ fn the_fix_for_a_new_fault_does_not_undo_an_accepted_manual_failover() {
         "'SYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'",
         "'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'",
     );
-    let files = Change::between(&estate, "");
+    let files = TestFolder::between(&estate, "");
     files.write(FILE, MANUAL_ARCHIVE);
 
     for said in [report(&files, "@current.toml"), files.plan("--change fix").0] {
@@ -231,7 +229,7 @@ fn the_fix_for_a_new_fault_does_not_undo_an_accepted_manual_failover() {
 #[test]
 fn clusters_of_one_name_need_a_node_in_their_entries() {
     let estate = pair(&["Archive"], &[]);
-    let files = Change::between(&estate, &estate.replace("'N1'", "'T1'").replace("'N2'", "'T2'"));
+    let files = TestFolder::between(&estate, &estate.replace("'N1'", "'T1'").replace("'N2'", "'T2'"));
     files.write(FILE, MANUAL_ARCHIVE);
     let said = report(&files, "@current.toml @desired.toml -v");
     assert_says(&said, 1, &["2 need a fix", "cluster name is ambiguous"]);
@@ -242,7 +240,7 @@ fn clusters_of_one_name_need_a_node_in_their_entries() {
 
 #[test]
 fn a_scenario_tolerates_an_accepted_finding_but_not_its_outage() {
-    let files = Change::between(&pair(&["Archive"], &[]), "");
+    let files = TestFolder::between(&pair(&["Archive"], &[]), "");
     files.run("what-if @current.toml lose N2 --save-scenario @secondary.toml");
     files.run("what-if @current.toml lose N1 --save-scenario @primary.toml");
     // A saved scenario tolerates the findings of its day.
@@ -262,7 +260,7 @@ fn gate_keeps_the_owners_decisions_but_no_guess_of_the_import_and_no_later_entry
     let job = "kind = 'job', name = 'Migration', missing-on = ['N2']";
     let login = "kind = 'login', name = 'shop', missing-on = ['N2']";
     let planned = pair(&["Archive"], &[job, &format!("{login}, needed = false")]);
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     collect(&files, "planned", 0, &planned);
     collect(&files, "unchanged", 7, &planned);
     collect(&files, "in-use", 7, &pair(&["Archive"], &[job, login]));
@@ -287,7 +285,7 @@ fn gate_keeps_the_owners_decisions_but_no_guess_of_the_import_and_no_later_entry
 fn an_acknowledged_rule_is_named_and_excuses_no_other_cause() {
     let estate = pair(&["Sales"], &[]) + ACKNOWLEDGE;
     let strict = "['SalesData'], required-synchronized-secondaries-to-commit = 1";
-    let files = Change::between(&estate, &estate.replace("['SalesData']", strict));
+    let files = TestFolder::between(&estate, &estate.replace("['SalesData']", strict));
     assert_says(&report(&files, "@current.toml"), 0, &["Sales cannot fail over", "acknowledged: by hand"]);
 
     let kinds = || {
@@ -304,7 +302,7 @@ fn an_acknowledged_rule_is_named_and_excuses_no_other_cause() {
 
 #[test]
 fn a_further_cause_under_an_acknowledged_rule_is_new_once() {
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     let week = |estate: &str, since: &str, result: &str| {
         files.write("current.toml", estate);
         files.run(&format!("report @current.toml {since} --fail-on new -o @{result}.json"))
@@ -323,7 +321,7 @@ fn a_further_cause_under_an_acknowledged_rule_is_new_once() {
 
 #[test]
 fn the_page_imports_the_exports_and_does_not_take_the_file_for_an_estate() {
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     collect(&files, "week", 0, &pair(&["Archive"], &[]));
     files.write(FILE, MANUAL_ARCHIVE);
 
@@ -341,6 +339,6 @@ fn the_page_imports_the_exports_and_does_not_take_the_file_for_an_estate() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_weekly_job_is_quiet_for_an_accepted_cause_and_for_nothing_else() {
-    let files = Change::between(&pair(&["Archive"], &[]), &pair(&["Archive", "Sales"], &[]));
+    let files = TestFolder::between(&pair(&["Archive"], &[]), &pair(&["Archive", "Sales"], &[]));
     run_jobs(&files, ". $env:TESTS/weekly/accepted.ps1");
 }

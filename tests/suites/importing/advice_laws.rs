@@ -1,33 +1,31 @@
 //! Every command that advises on a fault of the catalogue names the fix of its row, once. The commands of a recovery
 //! work, and a fix plan makes no decision.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::faults::{Fault, cluster, has_words};
 use callboard_tests::fresh;
 use callboard_tests::layouts::Layout;
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
 
 use super::collect_all::collect;
-use crate::changes::serve::holds;
 
-fn with_fault(fault: &Fault) -> Change {
-    Change::between(&cluster(&[fault], &[&fault.patch]), "")
+fn with_fault(fault: &Fault) -> TestFolder {
+    TestFolder::between(&cluster(&[fault], &[&fault.patch]), "")
 }
 
 /// Runs a script on each cluster, all in one PowerShell. Returns whether there is one.
-fn on_each(clusters: &[Change], script: impl Fn(&Change) -> String) -> bool {
+fn on_each(clusters: &[TestFolder], script: impl Fn(&TestFolder) -> String) -> bool {
     let scripts =
         clusters.iter().map(|one| format!("Open-Folder '{}'\n{}\n", one.0.path().display(), script(one)));
-    holds(&clusters[0], &String::from_iter(scripts))
+    run_script_or_skip(&clusters[0], &String::from_iter(scripts))
 }
 
-fn export_each(clusters: &[Change]) -> bool {
+fn export_each(clusters: &[TestFolder]) -> bool {
     on_each(clusters, |one| {
         one.write("collect.ps1", EXPORT_SCRIPT_TEXT);
         collect(one, "export", "")
@@ -45,7 +43,7 @@ fn labelled<'a>(answer: &'a str, labels: &'a [&str]) -> impl Iterator<Item = &'a
 }
 
 /// Returns each answer whose advice does not fit the row of a fault.
-fn check_advice(files: &Change, input: &str, fault: &Fault) -> Vec<String> {
+fn check_advice(files: &TestFolder, input: &str, fault: &Fault) -> Vec<String> {
     let role = fault.layout.role();
     let mut calls = vec![
         format!("report @{input} -o @page.html"),
@@ -119,7 +117,7 @@ fn each_typed_fault_has_one_fix_in_every_command() {
 }
 
 /// Writes the recoveries from the loss of N1 that need nothing but commands. Returns how many there are.
-fn write_recoveries(files: &Change) -> usize {
+fn write_recoveries(files: &TestFolder) -> usize {
     let answer: Json = files.run("what-if @current.toml lose N1 --format json").out.parse().unwrap();
     let has_command = |step: &Json| step["simulated"] == false || step["command"].is_string();
     let ways = Vec::from_iter(answer["answer"]["advice"].as_array().unwrap().iter().filter(|one| {
@@ -166,7 +164,7 @@ fn a_fix_plan_from_an_export_makes_no_decision() {
     let file: toml::Table = fresh::read("tests/fixtures/decisions.toml").parse().unwrap();
     let rows: Vec<Decision> = file["decision"].clone().try_into().unwrap();
     let clusters =
-        Vec::from_iter(rows.iter().map(|row| Change::between(&row.layout.with(&[&row.patch]), "")));
+        Vec::from_iter(rows.iter().map(|row| TestFolder::between(&row.layout.with(&[&row.patch]), "")));
     if !export_each(&clusters) {
         return;
     }

@@ -1,18 +1,16 @@
 //! Plans on imported clusters: they equal those on the estate itself, and `gate` sees what a new plan would see.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 use std::ops::Range;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
 use callboard_tests::flaws::ask;
 use callboard_tests::groups::{ASYNCHRONOUS, AUTOMATIC, MANUAL};
+use callboard_tests::json::step_titles;
+use callboard_tests::saved_results::{run_query, unpadded};
 use serde_json::Value;
 use toml::Table;
-
-use super::saved_results::{run_query, unpadded};
 
 const MONDAY: i64 = 20_000;
 const SATURDAY: i64 = MONDAY + 5;
@@ -141,7 +139,7 @@ impl Cluster {
     }
 
     /// Runs the query on each replica, saves the results in `FOLDER-results`, and imports them into the folder.
-    fn import(&self, event: Event, day: i64, change: &Change, folder: &str) {
+    fn import(&self, event: Event, day: i64, change: &TestFolder, folder: &str) {
         change.write("current.toml", &self.to_toml(event));
         fs::create_dir(change.path(&format!("{folder}-results"))).unwrap();
         for node in (1..=self.modes.len()).map(|node| format!("N{node}")) {
@@ -155,7 +153,7 @@ impl Cluster {
     }
 
     /// Returns the arguments of `plan` for a goal. For a failover it edits a copy of the estate, as the manual says.
-    fn arguments(&self, goal: Goal, change: &Change, estate: &str) -> String {
+    fn arguments(&self, goal: Goal, change: &TestFolder, estate: &str) -> String {
         match goal {
             Goal::Patch => format!("plan @{estate} --change patch --update KB1"),
             Goal::DrTest => format!("plan @{estate} --change dr-test"),
@@ -171,20 +169,16 @@ impl Cluster {
     }
 }
 
-fn titles(plan: &Value) -> Vec<&Value> {
-    plan["steps"].as_array().unwrap().iter().map(|step| &step["title"]).collect()
-}
-
 fn assert_same_steps(seeds: Range<u64>) {
     for seed in seeds {
         let cluster = Cluster::draw(seed);
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         cluster.import(NOTHING, MONDAY, &change, "prod");
         for goal in GOALS {
             let [written, imported] = ["current.toml", "prod/estate.toml"]
                 .map(|estate| ask(&change, &cluster.arguments(goal, &change, estate)));
             assert_eq!(imported["gate"]["open"], true, "{seed}, {goal:?}, {cluster:?}: {}", imported["gate"]);
-            assert_eq!(titles(&written), titles(&imported), "{seed}, {goal:?}, {cluster:?}");
+            assert_eq!(step_titles(&written), step_titles(&imported), "{seed}, {goal:?}, {cluster:?}");
         }
     }
 }
@@ -206,7 +200,7 @@ fn assert_gate_agrees(seed: u64) -> bool {
     let cluster = Cluster::draw(seed);
     let at = seed as usize;
     let goal = GOALS[at % GOALS.len()];
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     cluster.import(NOTHING, MONDAY, &change, "monday");
     let said =
         change.run(&format!("{} -o @plan.json", cluster.arguments(goal, &change, "monday/estate.toml")));

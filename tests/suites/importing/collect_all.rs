@@ -1,16 +1,13 @@
 //! What the query and `collect.ps1 -All` read from a simulated cluster gives the verdicts of that cluster.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fmt::Write;
 
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::drawn;
+use callboard_tests::saved_results;
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::{EXPORT_SCRIPT_TEXT, REPLICA_QUERY};
 use serde_json::Value;
-
-use super::saved_results;
-use crate::changes::serve::holds;
 
 /// A cluster with one or two groups, whose modes, states, votes, subnets and listeners a seed draws.
 /// Returns its text and the number of its nodes. N1 runs, and has a replica of each group.
@@ -105,11 +102,11 @@ fn draw_estate(seed: u64) -> (String, usize) {
 }
 
 /// The results of the query on an instance, as `sqlcmd -W` prints them.
-pub(super) fn query(change: &Change, server: &str, faults: &str) -> String {
+pub(super) fn query(change: &TestFolder, server: &str, faults: &str) -> String {
     saved_results::unpadded(&saved_results::run_query(change, server, faults, 0))
 }
 
-pub(super) fn lose(change: &Change, file: &str, node: &str) -> Value {
+pub(super) fn lose(change: &TestFolder, file: &str, node: &str) -> Value {
     let said = change.run(&format!("what-if @{file} lose {node} --format json"));
     serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
 }
@@ -125,7 +122,7 @@ fn assert_query_suffices(seeds: std::ops::Range<u64>) {
     let mut verdicts = std::collections::BTreeSet::new();
     for seed in seeds {
         let (text, running) = draw_estate(seed);
-        let change = Change::between(&text, "");
+        let change = TestFolder::between(&text, "");
         let result = query(&change, "N1", "");
         if result.contains("RESOLVING") || !result.contains("NORMAL_QUORUM") {
             continue;
@@ -163,7 +160,7 @@ fn the_collector_runs_the_query_that_is_printed() {
 }
 
 /// A script that runs these commands, and then `collect.ps1 -All` into a new folder.
-pub(super) fn collect(change: &Change, folder: &str, before: &str) -> String {
+pub(super) fn collect(change: &TestFolder, folder: &str, before: &str) -> String {
     format!(
         "Open-Cluster; {before}; $null = New-Item -ItemType Directory {folder}; $ProgressPreference = 'SilentlyContinue'
          & '{}' -All -Folder {folder} | Set-Content {folder}.said\n",
@@ -177,9 +174,9 @@ fn one_run_of_the_collector_gives_the_verdicts_of_the_cluster() {
     for (shipped, nodes) in
         [("k2d", "N1 N2"), ("two-data-centers", "N1 N2 N3"), ("clustered-replica", "N1 N2 N3")]
     {
-        let change = Change::between(&estate(shipped, &[]), "");
+        let change = TestFolder::between(&estate(shipped, &[]), "");
         change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-        if !holds(&change, &collect(&change, "all", "")) {
+        if !run_script_or_skip(&change, &collect(&change, "all", "")) {
             return;
         }
         assert!(change.read("all.said").contains("Everything could be read."), "{}", change.read("all.said"));
@@ -197,11 +194,11 @@ fn one_run_of_the_collector_gives_the_verdicts_of_the_cluster() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_collector_lists_what_it_cannot_reach_and_goes_on() {
-    let change = Change::between(&estate("replica-pair", &[]), "");
+    let change = TestFolder::between(&estate("replica-pair", &[]), "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
     let script = collect(&change, "refused", "$env:CALLBOARD_SQL_FAULTS = 'N1=no-login'")
         + &collect(&change, "off", "$env:CALLBOARD_SQL_FAULTS = ''; Stop-Computer N2 -Force; Start-Sleep 60");
-    if !holds(&change, &script) {
+    if !run_script_or_skip(&change, &script) {
         return;
     }
     assert!(

@@ -1,17 +1,17 @@
 //! A flaw that is put into a simulated cluster comes back from the collector and the import.
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::flaws::{self, conditions};
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
 use super::collect_all::{collect, lose, query};
-use crate::changes::serve::holds;
 
 /// Collects an estate into the folder `all`, after these commands; `None` without PowerShell.
-fn collected(text: &str, before: &str) -> Option<Change> {
-    let change = Change::between(text, "");
+fn collected(text: &str, before: &str) -> Option<TestFolder> {
+    let change = TestFolder::between(text, "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    holds(&change, &collect(&change, "all", before)).then_some(change)
+    run_script_or_skip(&change, &collect(&change, "all", before)).then_some(change)
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn each_flaw_of_a_replica_comes_back_from_the_query() {
     let on_primary = "resource = [{ name = 'Orders AG', automated-backup-preference = 'PRIMARY' }]";
     let without_job = ("log-backups = []\nlog-backup-jobs = []", "Log backup");
     for (keys, words) in flaws::OF_REPLICAS.into_iter().chain([without_job]) {
-        let change = Change::between(&flaws::group(keys, on_primary), "");
+        let change = TestFolder::between(&flaws::group(keys, on_primary), "");
         std::fs::create_dir(change.path("all")).expect("the folder is ours");
         for node in ["N1", "N2", "N3"] {
             change.write(&format!("all/{node}.txt"), &query(&change, node, ""));

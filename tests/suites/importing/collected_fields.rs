@@ -1,8 +1,6 @@
 //! Each field of the collector changes the estate or a finding, or is listed with the reason why it does not. A harmless
 //! row of `every_value` cannot show that.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fs;
 
@@ -14,10 +12,8 @@ use serde_json::{Value, json};
 
 /// The file with the values to try, further rows for the samples, and the unused fields.
 fn fixture() -> Value {
-    toml::from_str(
-        &fs::read_to_string(workspace().join("tests/fixtures/collected-fields.toml")).unwrap(),
-    )
-    .unwrap()
+    toml::from_str(&fs::read_to_string(workspace().join("tests/fixtures/collected-fields.toml")).unwrap())
+        .unwrap()
 }
 
 /// Returns the files that an import writes. The estate has its findings.

@@ -1,10 +1,10 @@
 //! The link of a distributed availability group, from the query to each command.
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::saved_results::{FORMATS, Format, unpadded};
 
 use super::fact_laws::cluster;
 use super::measured_faults::one_line;
-use super::saved_results::{FORMATS, Format, unpadded};
 use super::weekly::save_results;
 
 const SQLCMD: Format = FORMATS[0].1;
@@ -33,8 +33,8 @@ fn linked(state: &str) -> String {
     cluster(2, "kind = 'job'", "").replace("databases =", &keys)
 }
 
-fn collect(state: &str, format: Format) -> Change {
-    let change = Change::between(&linked(state), "");
+fn collect(state: &str, format: Format) -> TestFolder {
+    let change = TestFolder::between(&linked(state), "");
     save_results(&change, "results", &["N1", "N2"], "", 0, format);
     change
 }
@@ -68,7 +68,7 @@ fn the_health_of_a_link_is_read_in_every_format() {
 #[test]
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn every_command_follows_a_link_that_breaks_and_is_repaired() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     let weeks = [
         ("healthy", "NOTHING TO FIX"),
         ("disconnected", "WORSE"),

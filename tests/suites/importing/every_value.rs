@@ -1,20 +1,18 @@
 //! Every value that a real server can have gets the answer that a DBA expects. The rows are in `tests/values`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::platform::python_or_skip;
+use callboard_tests::saved_results::run_query;
 use callboard_tests::{program, workspace};
 use callboard_validator::import::REPLICA_QUERY;
 use serde_json::Value;
 
 use super::collected_fields::collector_fields;
 use super::fact_laws::cluster;
-use super::saved_results::run_query;
 
 /// The parts of a row that stand for the results of the query.
 const QUERY_PARTS: [&str; 8] =
@@ -43,7 +41,7 @@ fn read(path: &Path) -> Value {
 }
 
 fn collected() -> BTreeSet<String> {
-    let change = Change::between(&cluster(3, "kind = 'job', missing-on = ['N2']", ""), "");
+    let change = TestFolder::between(&cluster(3, "kind = 'job', missing-on = ['N2']", ""), "");
     let columns = run_query(&change, "N1", "", 20_000).into_iter().flat_map(|grid| grid.columns);
     let is_kind =
         |text: &&str| text.starts_with("HAS_") && text.chars().all(|c| c.is_ascii_uppercase() || c == '_');

@@ -1,15 +1,12 @@
 //! However the results of a cluster are saved, named, mixed or damaged, its report shows its fault or says on which
 //! server it could not check. A healthy cluster gets no fault, and importing first changes nothing.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
+use callboard_tests::saved_results::{FORMATS, Format, Grid, merged, run_query};
 use serde_json::Value;
-
-use super::saved_results::{FORMATS, Format, Grid, merged, run_query};
 
 const TODAY: i64 = 20_000;
 
@@ -94,7 +91,7 @@ pub(super) fn cluster(count: usize, object: &str, secondary: &str) -> String {
 }
 
 fn results(estate: &str, count: usize, day: i64) -> Vec<Vec<Grid>> {
-    let change = Change::between(estate, "");
+    let change = TestFolder::between(estate, "");
     (1..=count).map(|node| run_query(&change, &format!("N{node}"), "", day)).collect()
 }
 
@@ -135,7 +132,7 @@ fn spoil(
     vec![all(&new)]
 }
 
-fn report(change: &Change, folder: &str) -> Value {
+fn report(change: &TestFolder, folder: &str) -> Value {
     let said = change.run(&format!("report @{folder} --format json"));
     serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
 }
@@ -161,7 +158,7 @@ fn check(seed: usize, has_fault: bool) -> Option<String> {
     let new = results(&estates[usize::from(has_fault)], count, TODAY);
     let imports = spoil(mishap, save, new, &old, &mut genes);
 
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     for (step, files) in imports.iter().enumerate() {
         fs::create_dir(change.path(&format!("step{step}"))).unwrap();
         for (at, text) in files.iter().enumerate() {
@@ -233,7 +230,7 @@ fn the_results_of_two_clusters_are_split_although_their_groups_have_one_name() {
     let merged = FORMATS[..5].iter().map(|(format, save)| (format, save(&merged(&mixed))));
     let appended = [0, 1, 5, 6].map(|at| (&FORMATS[at].0, FORMATS[at].1(&mixed.concat())));
     for (format, files) in merged.chain(appended) {
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         fs::create_dir(change.path("all")).unwrap();
         files.iter().enumerate().for_each(|(at, text)| change.write(&format!("all/{at}.txt"), text));
         for (name, has_fault) in [("CLU", false), ("CLUB", true)] {

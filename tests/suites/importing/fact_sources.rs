@@ -1,17 +1,15 @@
 //! Where the facts of each rule come from: the page that lists it, and the law that an export keeps each fault.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::fresh::assert_fresh;
 use callboard_tests::pages::{as_estate, examples};
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::{COLLECTOR_PARTS, EXPORT_SCRIPT_TEXT, Relevance};
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::RULES;
 use serde_json::Value;
 
 use super::collect_all::collect;
-use crate::changes::serve::holds;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Source {
@@ -103,7 +101,7 @@ fn each_part_of_the_collector_states_its_facts() {
 }
 
 /// Returns the verdict of a report, with both kinds of problem as one; `None` if nothing can be simulated.
-fn verdict(change: &Change, file: &str) -> Option<String> {
+fn verdict(change: &TestFolder, file: &str) -> Option<String> {
     let report: Value = change.run(&format!("report @{file} --format json")).out.parse().ok()?;
     Some(report["answer"]["parts"]["word"].as_str()?.replace("BROKEN NOW", "FIX NEEDED"))
 }
@@ -136,12 +134,12 @@ fn assert_exports_agree(is_chosen: impl Fn(&Rule) -> bool, count: usize) {
                 continue;
             }
             let text = String::from_utf8_lossy(&files.0[&name]).replace("= \"k2", "= \"shipped:estates/k2");
-            let change = Change::between(&text, "");
+            let change = TestFolder::between(&text, "");
             if !change.run("what-if @current.toml patch --format json").out.contains("what-if/") {
                 continue;
             }
             change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-            if !holds(&change, &collect(&change, "all", "")) {
+            if !run_script_or_skip(&change, &collect(&change, "all", "")) {
                 return;
             }
             tried += 1;

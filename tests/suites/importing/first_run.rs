@@ -1,8 +1,6 @@
 //! The errors of the scripts, and the values of a real cluster.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use serde_json::{Value, json};
 
 use super::fact_laws::cluster;
@@ -19,7 +17,7 @@ fn import_and_explain_agree_on_a_failed_query() {
         ("Sqlcmd: Error: SSL Provider: The target principal name is incorrect.", "does not have the name"),
         ("Msg 297, Level 16, State 1, Server N1, Line 3", "lacks a permission"),
     ] {
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         std::fs::create_dir(change.path("results")).unwrap();
         change.write("results/n1.txt", message);
         for line in [
@@ -38,7 +36,7 @@ fn import_and_explain_agree_on_a_failed_query() {
 fn an_error_that_is_not_about_rights_or_the_network_is_ours() {
     let sound = Results::of("", 0).0;
     let import = |rows: &[Value], not_read: Value| {
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         change.write(
             "all.json",
             &json!({ "schema": "collected/1", "sql_server": rows, "not_read": not_read }).to_string(),
@@ -66,7 +64,7 @@ fn an_error_that_is_not_about_rights_or_the_network_is_ours() {
 #[test]
 fn what_a_real_cluster_adds_to_an_estate_makes_no_plan_stale() {
     let typed = cluster(2, "kind = 'job'", "");
-    let change = Change::between(&typed, "");
+    let change = TestFolder::between(&typed, "");
     let (_, plan) = change.plan("--change patch");
     let gate = |today: &str| {
         change.write("today.toml", today);

@@ -1,18 +1,16 @@
 //! A part that fails costs only the answers that need it, and never makes a cluster look better.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::flaws::ask;
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::{COLLECTOR_PARTS, EXPORT_SCRIPT_TEXT};
 use serde_json::{Value, json};
 
 use super::collect_all::collect;
 use super::fact_laws::cluster;
 use super::measured_faults::{REVOKED, Results, one_line};
-use crate::changes::serve::holds;
 
 /// Returns the results once for each part of the query, with an error in that part.
 fn with_each_part_failed(results: &Results) -> Vec<(String, String)> {
@@ -33,7 +31,7 @@ fn with_each_part_failed(results: &Results) -> Vec<(String, String)> {
 }
 
 fn assert_never_better(before: &str, afterwards: Vec<(String, String)>) {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     change.write("before.json", before);
     change.run("report @before.json -o @week1.json");
     for (part, after) in afterwards {
@@ -51,7 +49,7 @@ fn assert_never_better(before: &str, afterwards: Vec<(String, String)>) {
 #[test]
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn a_failed_part_of_the_query_is_named_with_its_error() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     for (part, text) in with_each_part_failed(&Results::of("", 0)) {
         change.write("all.json", &text);
         let said = one_line(&change, "report @all.json -o @page.html");
@@ -82,10 +80,10 @@ fn a_failed_part_of_the_query_fixes_nothing() {
 
 /// Returns the collector's file for a pair; `None` without PowerShell.
 fn collected(keys: &str) -> Option<String> {
-    let change = Change::between(&cluster(2, "kind = 'job'", keys), "");
+    let change = TestFolder::between(&cluster(2, "kind = 'job'", keys), "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
     let script = collect(&change, "all", "") + "Get-ChildItem all | Copy-Item -Destination all.json\n";
-    holds(&change, &script).then(|| change.read("all.json"))
+    run_script_or_skip(&change, &script).then(|| change.read("all.json"))
 }
 
 fn with_each_block_failed(file: &str) -> Vec<(String, String)> {
@@ -105,7 +103,7 @@ fn with_each_block_failed(file: &str) -> Vec<(String, String)> {
 #[ignore = "long: in .ci/full"]
 fn a_failed_part_of_the_collector_costs_only_what_it_could_decide() {
     let Some((sound, faulty)) = collected("").zip(collected(REVOKED)) else { return };
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     let mut harmless = Vec::new();
     for (part, text) in with_each_block_failed(&sound) {
         change.write("all.json", &text);
@@ -140,7 +138,7 @@ fn a_failed_part_of_the_collector_costs_only_what_it_could_decide() {
 #[test]
 fn the_names_of_files_do_not_decide_a_contradiction() {
     for states in [["Up", "Paused"], ["Paused", "Up"]] {
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         for (file, state) in ["a.csv", "b.csv"].into_iter().zip(states) {
             change.write(file, &format!("Name,State,NodeWeight\nN1,Up,1\nN2,{state},1\n"));
         }

@@ -1,17 +1,14 @@
 //! How long a replica may stay down, from the rows of the query to the answers. Sizes are in GB.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::sync::LazyLock;
 
 use callboard_sim::impact::headroom::{GrowingLogs, Headroom};
 use callboard_sim::model::space::{DatabaseLog, DiskSpace, GroupLogs, LogFile, LogRate};
 use callboard_tests::answers::labelled;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::saved_results::{FORMATS, Grid, json_rows, run_query};
 use callboard_tests::{drawn, fresh};
 use serde_json::{Value, json};
-
-use super::saved_results::{FORMATS, Grid, json_rows, run_query};
 
 const PAGES: u64 = 1 << 17;
 const BYTES: u64 = 1 << 30;
@@ -28,7 +25,7 @@ fn pair(has_figures: bool) -> String {
 }
 
 fn query(estate: &str, faults: &str) -> [Vec<Grid>; 2] {
-    let change = Change::between(estate, "");
+    let change = TestFolder::between(estate, "");
     SERVERS.map(|server| run_query(&change, server, faults, 20_000))
 }
 
@@ -97,8 +94,8 @@ impl Export {
         format!("{:#}", json!(self.0))
     }
 
-    fn save(&self) -> Change {
-        let change = Change::between("", "");
+    fn save(&self) -> TestFolder {
+        let change = TestFolder::between("", "");
         change.write("all.json", &self.to_json());
         change
     }
@@ -119,7 +116,7 @@ impl Export {
 }
 
 #[track_caller]
-fn says(change: &Change, line: &str, texts: &[&str]) -> String {
+fn says(change: &TestFolder, line: &str, texts: &[&str]) -> String {
     let said = change.run(line);
     let out = said.out.replace('"', "");
     assert!(
@@ -393,7 +390,7 @@ fn without_figures_a_note_says_that_the_log_grows() {
 fn stated_figures_come_back_through_the_query_in_every_format() {
     let results = query(&pair(true), "");
     for (_, format) in FORMATS {
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         std::fs::create_dir(change.path("results")).unwrap();
         for (server, grids) in SERVERS.iter().zip(&results) {
             for (number, text) in format(grids).iter().enumerate() {

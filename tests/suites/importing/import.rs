@@ -1,7 +1,5 @@
 //! `import`: every format says the same, nothing is invented, and nothing that people wrote is lost.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
@@ -404,7 +402,7 @@ fn a_configuration_file_among_exports_is_checked_whether_or_not_they_make_a_clus
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_collector_only_reads_and_reports_what_it_cannot() {
-    let Some(mut shell) = powershell::or_skip("collect.Tests.ps1") else { return };
+    let Some(mut shell) = powershell::with_pester_or_skip("collect.Tests.ps1") else { return };
     let script = "$run = Invoke-Pester $env:SUITE -PassThru; exit [int]($run.Result -ne 'Passed' -or $run.PassedCount -lt 50)";
     let suite = powershell::file("collector/collect.Tests.ps1");
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));

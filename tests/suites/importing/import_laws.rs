@@ -1,7 +1,5 @@
 //! Import invents nothing, whatever stands between the listings and wherever a file is cut off.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fs;
 

@@ -1,7 +1,5 @@
 //! `import` of the replicas of availability groups, in every form in which people save them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 
 use callboard_tests::{callboard, workspace};
@@ -19,7 +17,10 @@ const PRIMARY: [&str; 3] = [
 ];
 
 fn sample(name: &str) -> String {
-    decode(fs::read(workspace().join("tests/fixtures").join(name)).unwrap()).unwrap().text.replace("\r\n", "\n")
+    decode(fs::read(workspace().join("tests/fixtures").join(name)).unwrap())
+        .unwrap()
+        .text
+        .replace("\r\n", "\n")
 }
 
 fn result(name: &str) -> String {

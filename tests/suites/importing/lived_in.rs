@@ -1,7 +1,5 @@
 //! Healthy but untidy clusters raise no alarm and block no patch. The clusters are in `tests/lived-in`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::platform::python_or_skip;
 use callboard_tests::{program, workspace};
 

@@ -1,13 +1,11 @@
 //! A fault that the query reads is a fault, and what only looks like one is not.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
+use callboard_tests::saved_results::{json_rows, run_query};
 use callboard_validator::tsql::LOCAL_SYSTEM_SID;
 use serde_json::{Value, json};
 
 use super::fact_laws::cluster;
-use super::saved_results::{json_rows, run_query};
 
 /// The rows of the query on both replicas of a pair.
 #[derive(Clone)]
@@ -16,7 +14,7 @@ pub(super) struct Results(pub(super) Vec<Value>);
 impl Results {
     /// `keys` are those of the secondary, each with a comma.
     pub(super) fn of(keys: &str, day: i64) -> Results {
-        let change = Change::between(&cluster(2, "kind = 'job'", keys), "");
+        let change = TestFolder::between(&cluster(2, "kind = 'job'", keys), "");
         let grids = ["N1", "N2"].map(|server| run_query(&change, server, "", 20_000 + day)).concat();
         Results(json_rows(&grids).as_array().unwrap().clone())
     }
@@ -31,7 +29,7 @@ impl Results {
     }
 
     fn run(&self, line: &str) -> String {
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         change.write("all.json", &self.to_json());
         one_line(&change, line)
     }
@@ -43,7 +41,7 @@ impl Results {
     }
 }
 
-pub(super) fn one_line(change: &Change, line: &str) -> String {
+pub(super) fn one_line(change: &TestFolder, line: &str) -> String {
     let said = change.run(line);
     Vec::from_iter((said.out + &said.err).split_whitespace()).join(" ")
 }
@@ -160,7 +158,7 @@ fn a_failed_adapter_counts_only_where_a_role_needs_it() {
         let networks = format!(
             "network = [{{ name = 'Public', failed-adapters = {public} }}, {{ name = 'Spare', role = 1, failed-adapters = {spare} }}]"
         );
-        let change = Change::between(&estate("replica-pair", &["network = false", &networks]), "");
+        let change = TestFolder::between(&estate("replica-pair", &["network = false", &networks]), "");
         let said = one_line(&change, "report @current.toml -o @page.html");
         assert!(said.starts_with(report) && said.contains("adapter"), "{said}");
         let said = one_line(&change, "what-if @current.toml lose N1");
@@ -174,7 +172,7 @@ fn a_listener_needs_an_spn_if_its_instances_have_one() {
         let account = format!(
             "directory.account = [{{ name = 'svc-sql', service-principal-name = ['MSSQLSvc/n1.example.com:1433', {further}] }}]"
         );
-        let change = Change::between(&estate("replica-pair", &[&account]), "");
+        let change = TestFolder::between(&estate("replica-pair", &[&account]), "");
         let said = one_line(&change, "validate @current.toml");
         assert_eq!(said.contains("has no SPN"), is_reported, "{said}");
     }

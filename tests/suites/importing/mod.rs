@@ -22,7 +22,6 @@ mod measured_faults;
 mod redact;
 mod redact_laws;
 mod repair_laws;
-mod saved_results;
 mod server_objects;
 mod source_laws;
 mod source_pairs;

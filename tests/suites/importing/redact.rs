@@ -1,7 +1,5 @@
 //! `redact`: what it writes, what it refuses, and the way back.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 
 use callboard_tests::schemas::Schema;

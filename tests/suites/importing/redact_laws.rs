@@ -1,7 +1,5 @@
 //! A redacted estate answers as its original does, and holds none of its names.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::difference::estates::{faults, idle_simulation};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;

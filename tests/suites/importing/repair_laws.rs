@@ -1,22 +1,21 @@
 //! On a collected cluster with several faults, the report names all, and no order of repairs is ever for the worse.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout;
+use callboard_tests::served::run_script_or_skip;
+use callboard_tests::weeks::Week;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
 use super::collect_all::collect;
-use crate::changes::serve::holds;
-use crate::verdicts::faults::{Week, sample};
 
 /// Collects the cluster with each subset of the faults, as the bits of a number, and tries each single repair.
 fn check(seed: u64, layout: Layout, count: usize) -> Vec<String> {
     let all = Fault::of(&[layout]);
     let faults = sample(seed, all.iter().filter(|one| one.is_collected).collect(), count);
     let members = |set: usize| (0..count).filter(move |at| set & (1 << at) != 0);
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     files.write("collect.ps1", EXPORT_SCRIPT_TEXT);
     let mut script = String::new();
     for set in (0..1 << count).rev() {
@@ -25,7 +24,7 @@ fn check(seed: u64, layout: Layout, count: usize) -> Vec<String> {
         script +=
             &format!("Copy-Item {set}.toml current.toml; {}", collect(&files, &format!("set{set}"), ""));
     }
-    if !holds(&files, &script) {
+    if !run_script_or_skip(&files, &script) {
         return Vec::new();
     }
     let mut wrong = Vec::new();

@@ -1,16 +1,14 @@
 //! What differs between the instances of a simulated group comes back through the query and `import`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
 use callboard_tests::groups::{between, with_keys};
+use callboard_tests::saved_results::{Grid, run_query, with_heading};
 use serde_json::Value;
 
 use super::collect_all::query;
-use super::saved_results::{Grid, run_query, with_heading};
 
 const SERVERS: [&str; 3] = ["N1", "N2", "N3"];
 const FILES: &str = "@N1.txt @N2.txt @N3.txt";
@@ -24,7 +22,7 @@ const KINDS: [(&str, &[&str]); 5] = [
 ];
 
 /// A group whose secondaries differ from its primary in objects that a seed draws.
-fn draw(seed: u64) -> Change {
+fn draw(seed: u64) -> TestFolder {
     let mut genes = drawn::bytes(seed, 100).into_iter();
     let mut below = |limit: usize| usize::from(genes.next().unwrap()) % limit;
     let objects: Vec<String> = (0..=below(5))
@@ -46,7 +44,7 @@ fn draw(seed: u64) -> Change {
 }
 
 /// Runs the query on each instance, and returns the estate that `import` makes of the results.
-fn read_back(change: &Change, faults: &str) -> String {
+fn read_back(change: &TestFolder, faults: &str) -> String {
     for server in SERVERS {
         change.write(&format!("{server}.txt"), &query(change, server, faults));
     }
@@ -72,7 +70,7 @@ fn differences(estate: &str) -> BTreeSet<[String; 4]> {
     all
 }
 
-fn answer(change: &Change, file: &str, question: &str) -> Value {
+fn answer(change: &TestFolder, file: &str, question: &str) -> Value {
     let said = change.run(&format!("what-if @{file} {question} --format json"));
     serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
 }

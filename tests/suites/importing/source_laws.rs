@@ -1,24 +1,24 @@
 //! A cluster with faults has not changed just because it was typed, queried or collected.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout;
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
 use super::collect_all::{collect, query};
-use crate::changes::serve::holds;
 use crate::verdicts::gate_laws::approve;
 
 /// `names` has a fault that every source shows and a fix plan repairs.
 fn assert_unchanged(layout: Layout, names: &[&str]) {
     let all = Fault::of(&[layout]);
     let faults = Vec::from_iter(names.iter().map(|name| all.iter().find(|one| one.name == *name).unwrap()));
-    let files =
-        Change::between(&cluster(&faults, &Vec::from_iter(faults.iter().map(|one| one.patch.as_str()))), "");
+    let files = TestFolder::between(
+        &cluster(&faults, &Vec::from_iter(faults.iter().map(|one| one.patch.as_str()))),
+        "",
+    );
     files.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    if !holds(&files, &collect(&files, "collected", "")) {
+    if !run_script_or_skip(&files, &collect(&files, "collected", "")) {
         return;
     }
     std::fs::create_dir(files.path("queried")).unwrap();

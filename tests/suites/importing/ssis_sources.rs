@@ -1,18 +1,16 @@
 //! An SSIS cluster gets the same answers whether it is typed with an ordinary workstation, or collected.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::pages::{as_estate, examples};
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use callboard_validator::rules::RULES;
 use serde_json::Value;
 
 use super::collect_all::collect;
-use crate::changes::serve::holds;
 
 /// The examples that differ, each with what only one source shows.
 const NOT_SEEN: &[(&str, &str)] = &[
@@ -36,11 +34,11 @@ fn with_workstation(text: &str) -> String {
     )
 }
 
-fn ask(change: &Change, line: &str) -> Value {
+fn ask(change: &TestFolder, line: &str) -> Value {
     serde_json::from_str(&change.run(&format!("{line} --format json")).out).unwrap_or_default()
 }
 
-fn answers(change: &Change, estate: &str) -> Vec<String> {
+fn answers(change: &TestFolder, estate: &str) -> Vec<String> {
     let hop = ask(change, &format!("hop @{estate}"))["answer"]["parts"]["word"].to_string();
     // Without SSIS, no workstation is assumed.
     if ["null", "\"NO HOP\""].contains(&hop.as_str()) {
@@ -96,7 +94,7 @@ fn clusters() -> Vec<(String, ClusterDescription)> {
 }
 
 fn assert_sources_agree(is_chosen: impl Fn(&str) -> bool) {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
     let (mut script, mut labels, mut seen) = (String::new(), Vec::new(), BTreeSet::new());
     for (label, cluster) in clusters().into_iter().filter(|(label, _)| is_chosen(label)) {
@@ -119,7 +117,7 @@ fn assert_sources_agree(is_chosen: impl Fn(&str) -> bool) {
         script += &format!("Open-Folder '{}'; {}", change.path(&label), collect(&change, "all", ""));
         labels.push(label);
     }
-    if !holds(&change, &script) {
+    if !run_script_or_skip(&change, &script) {
         return;
     }
     let mut wrong = Vec::new();

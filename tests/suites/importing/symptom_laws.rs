@@ -1,17 +1,15 @@
 //! On a collected cluster, a true cause holds, no other does, and one whose fact was read is not left open.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::faults::Fault;
 use callboard_tests::fresh;
 use callboard_tests::layouts::Layout;
+use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value as Json;
 use toml::{Table, Value};
 
 use super::collect_all::{collect, query};
-use crate::changes::serve::holds;
 
 /// A faulty cluster is asked about its own symptoms, and about one in so many of the others.
 const OTHER_SYMPTOMS: usize = 4;
@@ -36,7 +34,7 @@ fn is_true_in(row: &Value, id: &str) -> bool {
 }
 
 /// Writes the cluster of a row as `current.toml`, and keeps a copy under its position.
-fn write_cluster(files: &Change, at: usize, row: &Value, common: &Value) {
+fn write_cluster(files: &TestFolder, at: usize, row: &Value, common: &Value) {
     let layout = if text(row, "layout") == "group" { Layout::Group } else { Layout::Instance };
     let faults = Fault::of(&[layout]);
     let setup = layout.setup();
@@ -54,7 +52,7 @@ fn write_cluster(files: &Change, at: usize, row: &Value, common: &Value) {
 }
 
 /// Returns the mismatches of one row, whose position selects the other symptoms.
-fn judge(files: &Change, at: usize, row: &Value, fixture: &Table) -> Vec<String> {
+fn judge(files: &TestFolder, at: usize, row: &Value, fixture: &Table) -> Vec<String> {
     let causes = read("cli/messages/causes.toml");
     let symptoms = read("cli/messages/symptoms.toml");
     let mut limits = vec![row, &fixture[text(row, "layout")]];
@@ -109,7 +107,7 @@ fn judge(files: &Change, at: usize, row: &Value, fixture: &Table) -> Vec<String>
 
 /// Lists the messages that a cause can give, but that do not find it in the export of a row.
 fn messages_that_miss<'a>(
-    files: &Change,
+    files: &TestFolder,
     at: usize,
     symptom: &'a Value,
     (id, cause): (&str, &'a Value),
@@ -142,7 +140,7 @@ fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
     let rows = Vec::from_iter(
         fixture["row"].as_array().unwrap().iter().enumerate().filter(|(_, row)| is_wanted(row)),
     );
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     files.write("collect.ps1", EXPORT_SCRIPT_TEXT);
     let mut script = String::new();
     for &(at, row) in &rows {
@@ -160,7 +158,7 @@ fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
             files.write(&format!("{folder}/{node}.txt"), &query(&files, node, ""));
         }
     }
-    if script.is_empty() || holds(&files, &script) {
+    if script.is_empty() || run_script_or_skip(&files, &script) {
         let wrong = Vec::from_iter(rows.into_iter().flat_map(|(at, row)| judge(&files, at, row, &fixture)));
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }

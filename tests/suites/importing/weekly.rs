@@ -1,15 +1,13 @@
 //! Each instance with a replica is read, or named with its reason and fix.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::saved_results::{FORMATS, Format, run_query};
+use callboard_tests::served::run_script_or_skip;
 
 use super::fact_laws::cluster;
 use super::measured_faults::{REVOKED, one_line};
-use super::saved_results::{FORMATS, Format, run_query};
-use crate::changes::serve::holds;
 
 /// The bits of a layout. Every layout has the group Sales on N1 and N2.
 const SECOND_INSTANCE: u8 = 1;
@@ -87,14 +85,14 @@ impl Layout {
     }
 }
 
-pub(super) fn run_jobs(change: &Change, script: &str) {
+pub(super) fn run_jobs(change: &TestFolder, script: &str) {
     change.run("import --weekly -o @weekly.ps1");
     change.run("import --collector -o @collect.ps1");
-    holds(change, &format!(". $env:TESTS/weekly/job.ps1; {script}"));
+    run_script_or_skip(change, &format!(". $env:TESTS/weekly/job.ps1; {script}"));
 }
 
 fn test_layouts(layouts: impl IntoIterator<Item = (u8, String)>) {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     let mut script = String::new();
     for (bits, starts) in layouts {
         change.write(&format!("layout{bits}.toml"), &Layout(bits).estate());
@@ -126,19 +124,19 @@ fn sound_pair() -> String {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_each_missing_permission_is_named_with_its_server() {
-    run_jobs(&Change::between(&sound_pair(), ""), "$Server = 'N2'; . $env:TESTS/weekly/rights.ps1");
+    run_jobs(&TestFolder::between(&sound_pair(), ""), "$Server = 'N2'; . $env:TESTS/weekly/rights.ps1");
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn each_missing_permission_of_the_listed_server_is_named() {
-    run_jobs(&Change::between(&sound_pair(), ""), "$Server = 'N1'; . $env:TESTS/weekly/rights.ps1");
+    run_jobs(&TestFolder::between(&sound_pair(), ""), "$Server = 'N1'; . $env:TESTS/weekly/rights.ps1");
 }
 
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_job_fails_for_what_is_new_and_while_a_server_is_missing() {
-    let change = Change::between(&cluster(3, "kind = 'job'", ""), &cluster(3, "kind = 'job'", REVOKED));
+    let change = TestFolder::between(&cluster(3, "kind = 'job'", ""), &cluster(3, "kind = 'job'", REVOKED));
     run_jobs(&change, ". $env:TESTS/weekly/weeks.ps1");
 }
 
@@ -146,11 +144,14 @@ fn slow_the_job_fails_for_what_is_new_and_while_a_server_is_missing() {
 #[ignore = "slow: in .ci/run"]
 fn slow_no_run_loses_the_results_of_another() {
     let other = sound_pair().replace("'N1'", "'T1'").replace("'N2'", "'T2'").replace("'CLU'", "'OTHER'");
-    run_jobs(&Change::between(&Layout(SECOND_INSTANCE).estate(), &other), ". $env:TESTS/weekly/history.ps1");
+    run_jobs(
+        &TestFolder::between(&Layout(SECOND_INSTANCE).estate(), &other),
+        ". $env:TESTS/weekly/history.ps1",
+    );
 }
 
 pub(super) fn save_results(
-    change: &Change,
+    change: &TestFolder,
     folder: &str,
     servers: &[&str],
     faults: &str,
@@ -167,7 +168,8 @@ pub(super) fn save_results(
 
 #[test]
 fn a_report_names_the_instances_without_a_result_in_every_format() {
-    let change = Change::between(&Layout(SECOND_INSTANCE).estate().replace(", missing-on = ['N2']", ""), "");
+    let change =
+        TestFolder::between(&Layout(SECOND_INSTANCE).estate().replace(", missing-on = ['N2']", ""), "");
     for (at, (name, format)) in FORMATS.into_iter().enumerate() {
         save_results(&change, &format!("r{at}"), &["N1", "N2"], "", 0, format);
         let said = change.run(&format!("report @r{at} -o @page.html --fail-on unknown"));
@@ -184,7 +186,7 @@ fn a_report_names_the_instances_without_a_result_in_every_format() {
 
 #[test]
 fn an_unread_instance_is_new_beside_a_known_problem_and_a_removed_one_is_not_missed() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     let all = ["N1", "N2", r"N1\HR", r"N2\HR"];
     let weeks = [
         (0, 2, "FIX NEEDED"),
@@ -203,7 +205,7 @@ fn an_unread_instance_is_new_beside_a_known_problem_and_a_removed_one_is_not_mis
 
 #[test]
 fn every_command_names_the_rights_that_a_refused_query_lacks() {
-    let change = Change::between(&sound_pair(), "");
+    let change = TestFolder::between(&sound_pair(), "");
     for at in [0, 6] {
         save_results(&change, &format!("r{at}"), &["N1", "N2"], "*=no-rights", 0, FORMATS[at].1);
         for line in ["import @r# -o @prod", "report @r# -o -", "what-if @r# lose N1"] {
@@ -235,7 +237,7 @@ fn only_a_refused_windows_account_gets_a_grant_and_only_the_network_a_port() {
             "NAME,PORT",
         ),
     ] {
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         fs::create_dir(change.path("results")).unwrap();
         change.write("results/N1.result.txt", &format!("weekly.ps1: {message}"));
         let said = one_line(&change, "report @results -o -");

@@ -1,7 +1,5 @@
 //! Anything may be in a file: the answer is a message with a place, never a panic, never a long wait.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 use std::path::PathBuf;
 

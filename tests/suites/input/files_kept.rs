@@ -1,7 +1,5 @@
 //! Users' files are never lost: what callboard changes is whole, where it was, and as it was but for the change.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 use std::path::Path;
 

@@ -1,7 +1,5 @@
 //! Nothing that an estate names or a folder holds stops callboard: it is a file, or it is reported.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 use std::path::Path;
 

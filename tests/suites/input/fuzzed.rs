@@ -1,7 +1,5 @@
 //! What fuzzing has found, and inputs that reach far: each is asked what the fuzz targets ask of any bytes.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::disk::files_below;
 use callboard_tests::fuzzing::Target;
 use callboard_tests::workspace;
@@ -51,7 +49,8 @@ fn mutate(input: &[u8], other: &[u8], seed: u64) -> Vec<u8> {
 fn damaged_inputs_hold() {
     let mut failed = Vec::new();
     for target in [Target::ExportText, Target::ExportTree, Target::ExportLog, Target::Tsql] {
-        let folder = std::fs::read_dir(workspace().join("tests/fixtures/fuzzed").join(target.name())).unwrap();
+        let folder =
+            std::fs::read_dir(workspace().join("tests/fixtures/fuzzed").join(target.name())).unwrap();
         let mut inputs: Vec<_> = folder.map(|entry| std::fs::read(entry.unwrap().path()).unwrap()).collect();
         inputs.sort();
         for (seed, input) in (0..20_000).zip(inputs.iter().cycle()) {

@@ -1,7 +1,5 @@
 //! Windows does not tell names and paths apart by case: an estate typed in other letters is the same estate.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{Overlay, callboard_on, workspace};
 use toml::Value;
 

@@ -1,10 +1,9 @@
 //! Files as Windows, PowerShell, editors and git save them, and results as other programs read them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::io::Read;
 
 use callboard_tests::fresh::read;
+use callboard_tests::json::parse_output;
 use callboard_tests::{Overlay, Said, callboard, callboard_on};
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
 use callboard_validator::source::input::{self, FileFormat, ReadError};
@@ -24,13 +23,9 @@ fn with(name: &str, bytes: impl Into<Vec<u8>>, arguments: &[&str]) -> Said {
     callboard_on(Overlay([(name.to_owned(), bytes.into())].into()), arguments)
 }
 
-fn json(said: &Said) -> Value {
-    serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{said:?}"))
-}
-
 /// What the service works with, given one of its files.
 fn effective(name: &str, bytes: &[u8]) -> Value {
-    json(&with(name, bytes, &["what-if", K2, "restart", "SSIS", "--format=json"]))["after"]["resources"]["SSIS"]["effective"].take()
+    parse_output(&with(name, bytes, &["what-if", K2, "restart", "SSIS", "--format=json"]))["after"]["resources"]["SSIS"]["effective"].take()
 }
 
 #[test]
@@ -172,7 +167,8 @@ fn stored_results_are_read_however_they_were_saved() {
 
     let first = callboard(&["sample", RATES, "--runs=4", "--shard=0/2"]).out;
     let copy = "scenarios/estates/copy.toml";
-    let second = |estate: String| json(&with(copy, estate, &["sample", copy, "--runs=4", "--shard=1/2"]));
+    let second =
+        |estate: String| parse_output(&with(copy, estate, &["sample", copy, "--runs=4", "--shard=1/2"]));
     let same = second(
         read(RATES)
             .replace('\n', " # a note\r\n")
@@ -188,15 +184,18 @@ fn stored_results_are_read_however_they_were_saved() {
 
 #[test]
 fn results_for_programs_hold_what_the_text_holds() {
-    let runs =
-        json(&with("s.toml", "title = 't'\nestate = 'nowhere.toml'", &["run", "s.toml", "--format=json"]));
+    let runs = parse_output(&with(
+        "s.toml",
+        "title = 't'\nestate = 'nowhere.toml'",
+        &["run", "s.toml", "--format=json"],
+    ));
     assert_eq!((&runs["failed"], &runs["runs"][0]["findings"][0]["rule"]), (&1.into(), &"SYN007".into()));
     for id in ["seed:059", "wsfc:W-FO-02"] {
-        let source = &json(&callboard(&["explain", id, "--format=json"]))["source"];
+        let source = &parse_output(&callboard(&["explain", id, "--format=json"]))["source"];
         assert!(callboard(&["explain", id]).out.contains(source["says"].as_str().unwrap()));
     }
     let harm = ["validate", "--show-harm", "SYN001", "--format=json"];
-    assert_eq!(json(&callboard(&harm))["note"], callboard(&harm[..3]).out.trim());
+    assert_eq!(parse_output(&callboard(&harm))["note"], callboard(&harm[..3]).out.trim());
     let lasting =
         callboard(&["what-if", K2, "fail", "SSIS", "--then", "pause", "N2", "--diff", "--format=lines"]).out;
     assert!(lasting.lines().count() == 1 && lasting.contains("node=N2 action=paused"), "{lasting}");
@@ -209,7 +208,7 @@ fn an_estate_is_judged_for_itself_and_no_finding_is_shown_twice() {
     );
     let broken = read(K2).replace("[\"SQL Server\", \"Disk S\"]", "[\"Disk S\"]");
     let files = Overlay([("a.toml".to_owned(), repairs.into()), (K2.to_owned(), broken.into())].into());
-    let found = json(&callboard_on(files, &["validate", "a.toml", K2, K2, "--format=json"]));
+    let found = parse_output(&callboard_on(files, &["validate", "a.toml", K2, K2, "--format=json"]));
     let count = |rule: &str| {
         found["findings"].as_array().unwrap().iter().filter(|finding| finding["rule"] == rule).count()
     };
@@ -219,7 +218,12 @@ fn an_estate_is_judged_for_itself_and_no_finding_is_shown_twice() {
 #[test]
 fn an_alert_stays_the_same_when_its_message_changes_and_goes_when_it_is_accepted() {
     let alerts = |estate: String, only: &str| {
-        json(&with(K2, estate, &["validate", K2, "--only", only, "--hide-acknowledged", "--format=sarif"]))["runs"][0]["results"].take()
+        parse_output(&with(
+            K2,
+            estate,
+            &["validate", K2, "--only", only, "--hide-acknowledged", "--format=sarif"],
+        ))["runs"][0]["results"]
+            .take()
     };
     let [one, other] = ["SQL IP", "SQLV1"].map(|name| {
         alerts(read(K2).replace("[\"SQL Server\", \"Disk S\"]", &format!("[\"{name}x\"]")), "CLU001")[0]
@@ -257,7 +261,7 @@ fn stored_runs_are_paired_by_their_files_when_titles_and_folders_have_changed() 
     let old =
         new.replace("\"title\": \"", "\"title\": \"once: ").replace("shipped:ssis/registry-key", "scenarios");
     let diff = |old: &str| {
-        json(&callboard_on(
+        parse_output(&callboard_on(
             Overlay([("a".to_owned(), old.into()), ("b".to_owned(), new.clone().into())].into()),
             &["diff", "a", "b", "--format=json"],
         ))

@@ -1,7 +1,5 @@
 //! The reader of T-SQL, and its queries.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode};
 use callboard_tests::drawn;
 use callboard_tests::tsql::{TwoViews, hold};

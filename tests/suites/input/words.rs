@@ -1,7 +1,5 @@
 //! Words as people type them and as Windows prints them: the same estate as with the plain word, or the real cause.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::answers::labelled;
 use callboard_tests::fresh::read;
 use callboard_tests::{Overlay, Said, callboard, callboard_on};

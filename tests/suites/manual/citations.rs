@@ -1,7 +1,5 @@
 //! Readers see a source by title and address. Its id appears only in JSON and behind `-v`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::disk::{files_below, portable_file_name};
 use callboard::{citations, coverage, fidelity, messages};
 use callboard_tests::fresh::{assert_fresh, read};

@@ -6,8 +6,6 @@
 //!
 //! Commands that a page shows without their output run afterwards, and must not end in an error.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::Path;

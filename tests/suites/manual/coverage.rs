@@ -1,7 +1,5 @@
 //! Every statement of the source page is carried by something that can fail, for everything it asks for.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::coverage::{EvidenceIndex, StatementKind, advice, page_conflicts, statements};
 use callboard_tests::callboard;
 use callboard_tests::fresh::{assert_fresh, read};

@@ -2,8 +2,6 @@
 //!
 //! `callboard_tests::manual` describes the kinds of blocks.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
 use callboard::io::Io;

@@ -1,7 +1,5 @@
 //! `docs/contributing/fidelity.md` is fresh, leaves no clustering rule out, and names only evidence that exists.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::disk::{files_below, portable_file_name};
 use callboard::fidelity::{ClusteringRule, RuleCoverage, clustering_rules};
 use callboard_sim::model::assumptions::ASSUMPTIONS;

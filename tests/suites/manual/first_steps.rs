@@ -1,15 +1,12 @@
 //! The ways in for a newcomer: an estate from a few answers, and the tutorial.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::io::Io;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::fresh::read;
 use callboard_tests::manual::Manual;
+use callboard_tests::served::run_script_or_skip;
 use callboard_tests::{Overlay, callboard, callboard_on};
 use serde_json::Value;
-
-use crate::changes::serve::holds;
 
 /// Runs a command on the estate that some answers give, and returns its JSON.
 fn ask(answers: &str, command: &[&str]) -> Value {
@@ -83,7 +80,7 @@ fn a_cause_in_an_account_says_if_that_account_is_a_guess() {
 
 #[test]
 fn the_page_of_a_plan_without_steps_says_what_a_person_must_do() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     assert_eq!(change.run("new cluster --servers A,B --witness none -o @pair.toml").code, 0);
     change.run("plan @pair.toml --change fix -o @plan.html");
     assert!(change.read("plan.html").contains("file share or cloud witness"));
@@ -154,7 +151,7 @@ fn a_terminal_refuses_a_wrong_answer_at_once_and_keeps_the_others() {
 
 #[test]
 fn no_answer_is_typed_in_vain() {
-    let folder = Change::between("", "");
+    let folder = TestFolder::between("", "");
     std::fs::write(folder.path("mine.toml"), "name = 'mine'").unwrap();
     let [_, prompts] = interview("cluster", &folder.path("mine.toml"), "A");
     assert!(prompts.starts_with("error: cannot write"), "{prompts}");
@@ -166,7 +163,7 @@ fn no_answer_is_typed_in_vain() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     let block_with = |page: &str, words: &str| {
         Manual::parse(&read(page)).blocks.into_iter().find(|block| block.text.contains(words)).unwrap().text
     };
@@ -180,7 +177,10 @@ fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
         assert_eq!(change.run(line).code, 0, "{line}");
     }
     let rehearsal = block_with("docs/serve.md", "./apply.ps1 -Undo");
-    if !holds(&change, &format!("Set-Alias callboard '{}'\n{rehearsal}", callboard_tests::program())) {
+    if !run_script_or_skip(
+        &change,
+        &format!("Set-Alias callboard '{}'\n{rehearsal}", callboard_tests::program()),
+    ) {
         return;
     }
     assert_eq!(change.run("run @failover.toml --estate @after").code, 0);
@@ -200,7 +200,7 @@ fn the_steps_for_ssis_use_the_names_that_were_given() {
         ("same-role --ssis-name ETL", "'ETL'"),
         ("own-role --ssis-name ETL", "'ETL'"),
     ] {
-        let folder = Change::between("", "");
+        let folder = TestFolder::between("", "");
         let names = "--servers A,B --name PAYSQL --sql-role Payroll --ssis-disk Disk7";
         assert_eq!(
             folder.run(&format!("new cluster {names} --witness disk --ssis {layout} -o @c.toml")).code,
@@ -214,14 +214,14 @@ fn the_steps_for_ssis_use_the_names_that_were_given() {
 #[test]
 fn a_name_for_ssis_outside_the_cluster_is_refused_and_not_ignored() {
     let line = "new cluster --servers A,B --name PAYSQL --ssis not-clustered --ssis-name ETL -o @c.toml";
-    let said = Change::between("", "").run(line);
+    let said = TestFolder::between("", "").run(line);
     assert!(said.code == 2 && said.err.contains("go with own-role"), "{said:?}");
 }
 
 #[test]
 fn each_layout_of_ssis_can_be_planned_and_its_files_warn_of_placeholders() {
     for layout in ["same-role", "own-role", "not-clustered"] {
-        let change = Change::between("", "");
+        let change = TestFolder::between("", "");
         for line in [
             &format!("new cluster --servers A,B --name PAYSQL --witness disk --ssis {layout} -o @c.toml"),
             "plan @c-before.toml @c.toml -o @plan.json --override known",

@@ -1,7 +1,5 @@
 //! Lessons: each one plays, its answers are what the engine says, and who was not told them cannot read them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::io::Cursor;
 

@@ -1,9 +1,7 @@
 //! Statements of the source page that are carried by a test: `seed_NNN_...`. `callboard rules --coverage` lists them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::callboard;
-use callboard_tests::changes::{self, Change, clustering_ssis};
+use callboard_tests::changes::{self, TestFolder, clustering_ssis};
 
 fn said(arguments: &[&str]) -> String {
     let said = callboard(arguments);
@@ -120,7 +118,7 @@ fn seed_023_in_different_groups_packages_go_over_the_wire_until_one_node_has_bot
 }
 
 /// The steps of the documented procedure that a plan carries out, in its order, and the state of each of the four tasks.
-fn documented(change: &Change) -> (String, Vec<String>) {
+fn documented(change: &TestFolder) -> (String, Vec<String>) {
     let (_, plan) = change.plan("");
     let each = |list: &str, key: &str| {
         plan[list].as_array().unwrap().iter().map(|one| one[key].clone()).collect::<Vec<_>>()
@@ -139,7 +137,7 @@ fn seed_007_045_046_049_067_068_the_plan_has_four_tasks_and_each_documented_step
 #[test]
 fn seed_008_010_047_the_plan_installs_ssis_on_each_node_first() {
     let bare = "node = [{ name = 'N1', service = false, registry = false, file = false }, { name = 'N2', service = false, registry = false, file = false }]";
-    let change = Change::between(&changes::estate("k2-before", &[bare]), &changes::estate("k2", &[]));
+    let change = TestFolder::between(&changes::estate("k2-before", &[bare]), &changes::estate("k2", &[]));
     assert!(documented(&change).0.starts_with("A3 A3 B1"), "{:?}", documented(&change));
     assert_eq!(change.plan("").0.code, 0, "{}", change.plan("").0.out);
 }
@@ -150,7 +148,7 @@ fn seed_029_034_035_the_plan_is_stopped_in_the_wrong_role_or_without_bringing_ss
         ("ssis.placement = 'different-group'", "SSIS003", "step 10"),
         ("resource = [{ name = 'SSIS', state = 'Offline' }]", "SSIS019", "missing"),
     ] {
-        let change = Change::between(&changes::estate("k2-before", &[]), &changes::estate("k2", &[flaw]));
+        let change = TestFolder::between(&changes::estate("k2-before", &[]), &changes::estate("k2", &[flaw]));
         assert!(change.plan("").1["gate"]["objections"].to_string().contains(code));
         assert_eq!(documented(&change).1[3], last_task);
     }

@@ -1,20 +1,17 @@
 //! Whatever the time zones, date formats, forms and languages of the logs, the history has each change once and at
 //! the right moment, or says what it could not settle.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
+use callboard_tests::logs::day::{
+    Day, ERROR_LOGS, Event, Failover, GROUP, Log, OTHER_LOGS, Region, SERVERS, STALL, days, logs,
+};
 use callboard_validator::logs::{
     Cause, Change, ClockDoubt, ClockSetting, DateFormat, Host, LogDiagnosis, LogSet,
 };
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-
-use super::day::{
-    Day, ERROR_LOGS, Event, Failover, GROUP, Log, OTHER_LOGS, Region, SERVERS, STALL, days, logs,
-};
 
 /// The error logs of both servers, and up to three other logs, in any order.
 fn folders() -> impl Strategy<Value = Vec<Log>> {

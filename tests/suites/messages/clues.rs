@@ -1,7 +1,7 @@
 //! The user's words put the causes in order, and stated numbers decide between messages.
 
 use callboard_tests::callboard;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::layouts::Layout::Group;
 use serde_json::Value;
 
@@ -60,7 +60,7 @@ fn an_error_number_without_a_source_gets_both_meanings() {
 #[test]
 fn a_missing_job_is_not_blamed_for_the_failure_of_another_job() {
     let job = "server-object = [{ name = 'Purge carts', kind = 'job', availability-group = 'Orders AG', missing-on = ['N2'] }]";
-    let folder = Change::between(&Group.with(&[job]), "");
+    let folder = TestFolder::between(&Group.with(&[job]), "");
     for (which, is_found) in [("purge", true), ("nightly", true), ("maintenance", false)] {
         let answer =
             explain(&[&format!("the {which} job fails on the secondary"), &folder.path("current.toml")]);
@@ -70,7 +70,7 @@ fn a_missing_job_is_not_blamed_for_the_failure_of_another_job() {
 
 #[test]
 fn a_full_log_finds_only_the_causes_of_its_stated_reason_and_keeps_the_general_advice() {
-    let folder = Change::between(&Group.with(&["replica = [{ name = 'N2', redo-time = '4h' }]"]), "");
+    let folder = TestFolder::between(&Group.with(&["replica = [{ name = 'N2', redo-time = '4h' }]"]), "");
     let ask = |reason: &str| {
         let message = format!("The transaction log is full due to '{reason}'. Msg 9002");
         callboard(&["explain", &message, &folder.path("current.toml")]).out

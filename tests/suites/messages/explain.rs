@@ -1,7 +1,5 @@
 //! `explain`: every message and code that is known is found as people have it, and nothing is invented.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
 use callboard::coverage::page_conflicts;

@@ -1,9 +1,7 @@
 //! No answer asks for a log that it was given for that node and time, and the System log decides what it can.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use super::folder::Entry::{self, *};
-use super::folder::{Folder, LEASE, N1_REMOVED, OFFLINE, SHUTDOWN, STOP};
+use callboard_tests::logs::folder::Entry::{self, *};
+use callboard_tests::logs::folder::{Folder, LEASE, N1_REMOVED, OFFLINE, SHUTDOWN, STOP};
 
 /// A routine record of each kind of log, and the words that ask for that kind.
 #[rustfmt::skip]

@@ -1,8 +1,6 @@
 //! `explain FOLDER` lists every change of the primary with its servers and its cause, whatever else is in the
 //! logs. The logs are written here, in the forms that real ones have.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fs;
 

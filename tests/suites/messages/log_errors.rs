@@ -1,7 +1,5 @@
 //! A log says what is still wrong at its end, whatever came before.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::messages::{Code, entries};
 use callboard_tests::callboard;
 use callboard_tests::schemas::Schema;

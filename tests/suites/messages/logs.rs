@@ -1,7 +1,5 @@
 //! `explain FILE` names the first cause of each incident, in whichever form the log arrives.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::fresh::read;

@@ -1,8 +1,6 @@
 //! Laws of the message table: no fix of another error, no destructive advice on a guess, and one look-up for
 //! `explain` and `hop --error`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
 use callboard::messages::find::{advises_destruction, find};
@@ -23,7 +21,7 @@ fn words(text: &str) -> Vec<String> {
         .collect()
 }
 
-fn json(query: &str) -> Value {
+fn explain_json(query: &str) -> Value {
     serde_json::from_str(&callboard(&["explain", query, "--format", "json"]).out).unwrap()
 }
 
@@ -119,7 +117,7 @@ fn an_unknown_inner_error_is_named_and_gets_no_fix() {
     for outer in wrappers().filter(|outer| !outer.traits.covers_any) {
         let message = wrap(outer, 4321).unwrap();
         for text in surroundings(&message).into_iter().chain([message]) {
-            let answer = json(&text);
+            let answer = explain_json(&text);
             let has_fix = answer["matches"].as_array().unwrap().iter().any(|one| one["fix"] != "");
             if has_fix || answer["quality"] != "outer-only" || !answer["parts"].to_string().contains("4321") {
                 wrong.push(format!("{}: {} {}", outer.id, answer["matches"][0]["id"], answer["inner"]));
@@ -195,7 +193,7 @@ fn destructive_advice_follows_its_check_and_says_what_is_lost() {
             [entry.check, advice.action.trim_end_matches('.'), advice.loss].map(|part| out.find(part));
         assert!(places[0].is_some() && places.is_sorted(), "{out}");
     }
-    let cut = json("cannot become the primary replica because the WSFC cluster was started in Force");
+    let cut = explain_json("cannot become the primary replica because the WSFC cluster was started in Force");
     assert_eq!(cut["matches"][0]["id"], "SQL error 41125");
     assert!(!cut.to_string().contains("ALLOW_DATA_LOSS"), "{cut}");
 }
@@ -253,7 +251,7 @@ fn its_own_text_finds_an_entry_with_each_inner_error_that_it_covers() {
 
 #[test]
 fn the_outer_message_is_the_subject_and_an_inner_code_is_known_alone() {
-    let answer = json(
+    let answer = explain_json(
         "The Spooler service failed to start due to the following error: There is not enough space on the disk.",
     );
     assert_eq!(answer["parts"]["clause"], "event 7000 · a service failed to start: the disk is full");

@@ -2,10 +2,8 @@
 
 mod clock_laws;
 mod clues;
-mod day;
 mod explain;
 mod explain_answers;
-mod folder;
 mod given_logs;
 mod history;
 mod log_errors;
@@ -19,7 +17,6 @@ mod symptom_causes;
 mod symptoms;
 mod takeovers;
 mod xel;
-mod xel_writer;
 
 /// Splits a printed command into its arguments. Double quotes keep blanks together.
 fn arguments(command: &str) -> Vec<&str> {

@@ -1,11 +1,9 @@
 //! A recovery by hand ends an outage, and changes neither its cause nor its fix.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
+use callboard_tests::logs::folder::Entry::*;
+use callboard_tests::logs::folder::{Folder, LEASE, N1_REMOVED, SHUTDOWN, STOP};
 use serde_json::{Value, json};
 
-use super::folder::Entry::*;
-use super::folder::{Folder, LEASE, N1_REMOVED, SHUTDOWN, STOP};
 use super::replay_laws::{FAULTS, estate, logs_of, path};
 
 /// Returns the cause, the fix and the intent of each incident.

@@ -1,11 +1,9 @@
 //! An outage is one incident, and the important one comes first.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::callboard;
+use callboard_tests::logs::folder::Entry::*;
+use callboard_tests::logs::folder::{Folder, LEASE, OFFLINE, STOP, column};
 
-use super::folder::Entry::*;
-use super::folder::{Folder, LEASE, OFFLINE, STOP, column};
 use super::replay_laws::{estate, path};
 
 fn stopped() -> Folder {

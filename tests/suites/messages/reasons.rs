@@ -1,9 +1,7 @@
 //! An incident gets the reason that its own node shows just before it, and no other.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use super::folder::Entry::{self, *};
-use super::folder::{FAILURE, Folder, LEASE, OFFLINE, column};
+use callboard_tests::logs::folder::Entry::{self, *};
+use callboard_tests::logs::folder::{FAILURE, Folder, LEASE, OFFLINE, column};
 
 const CALM: Entry<'_> = Counters("12.0, 8400000000.0, 0.001, 0.001");
 const BUSY: Entry<'_> = Counters("99.5, 8400000000.0, 0.001, 0.001");

@@ -1,13 +1,10 @@
 //! The logs of a simulated failure agree with its replay on the same estate, and not with that on another.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::callboard;
 use callboard_tests::fresh::read;
+use callboard_tests::logs::folder::Entry::{self, *};
+use callboard_tests::logs::folder::{Folder, LEASE, OFFLINE};
 use tempfile::NamedTempFile;
-
-use super::folder::Entry::{self, *};
-use super::folder::{Folder, LEASE, OFFLINE};
 
 /// Each fault of the primary NODE, and what that logs.
 pub(super) const FAULTS: [([&str; 2], Entry<'_>); 5] = [

@@ -1,7 +1,5 @@
 //! A cause is found only by a fact that concerns the question. `symptom_laws` tries the causes on collected clusters.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::pages::{as_estate, examples};
 use callboard_tests::{callboard_on, fresh};
 use callboard_validator::rules::by_code;

@@ -1,7 +1,5 @@
 //! Symptoms in the user's own words, with and without facts, and texts with several messages.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::messages::entries;
 use callboard::messages::find::find;
 use callboard_tests::{callboard, fresh};

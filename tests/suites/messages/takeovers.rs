@@ -1,9 +1,7 @@
 //! A takeover has failed if the log of its target says so, and its reason is the first real error there.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use super::folder::Entry::*;
-use super::folder::{Folder, LEASE, column};
+use callboard_tests::logs::folder::Entry::*;
+use callboard_tests::logs::folder::{Folder, LEASE, column};
 
 const FAILS: &str = "[RHS] Online for resource Sales failed.";
 const ONLINE: &str = "[RCM] TransitionToState(Sales) OnlinePending-->Online.";

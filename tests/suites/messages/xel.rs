@@ -1,7 +1,5 @@
 //! The reader of Extended Events files, on real files and on cut and damaged ones.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeMap;
 use std::fs;
 
@@ -32,9 +30,12 @@ fn assert_values<'a>(listed: &Value, read: impl Fn(&str) -> Option<xel::Value<'a
 #[test]
 fn real_files_have_the_listed_events() {
     for name in ["TestXel_0", "Automatic_Seeding_XEvents"] {
-        let path = workspace().join("../shared/samples/xel").join(name);
+        let path = callboard_tests::extra("samples/xel").unwrap_or_default().join(name);
         let Ok(bytes) = fs::read(path.with_extension("xel")) else {
-            return skips::skip("real .xel files", "they are not part of the repository");
+            return skips::skip(
+                "real .xel files",
+                "CONTRIBUTING.md says where to get them for CALLBOARD_EXTRAS",
+            );
         };
         let listed: Value = serde_json::from_slice(&fs::read(path.with_extension("json")).unwrap()).unwrap();
         let (times, summary) = times(&bytes);

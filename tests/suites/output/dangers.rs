@@ -2,13 +2,13 @@
 
 use callboard_tests::callboard;
 use callboard_tests::cases::thinned;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::faults::{Fault, Weight, cluster};
 use callboard_tests::layouts::Layout::{self, Group};
 use serde_json::Value;
 
 fn assert_every_format_has(fault: &Fault) {
-    let folder = Change::between(&cluster(&[fault], &[&fault.patch]), &Group.with(&[]));
+    let folder = TestFolder::between(&cluster(&[fault], &[&fault.patch]), &Group.with(&[]));
     let answer: Value = folder.run("validate @current.toml --format json").out.parse().unwrap();
     let problems = &answer["answer"]["problems"];
     let first = problems["broken_now"].get(0).unwrap_or(&problems["mistakes"][0]);
@@ -44,12 +44,7 @@ fn assert_every_format_has(fault: &Fault) {
 #[test]
 fn a_problem_without_a_rule_reaches_every_format() {
     let faults = Fault::of(&[Group]);
-    assert_every_format_has(
-        faults
-            .iter()
-            .find(|fault| fault.weight == Weight::Broken && fault.patch.contains("redo-time"))
-            .unwrap(),
-    );
+    assert_every_format_has(faults.iter().find(|fault| fault.name == "suspended database").unwrap());
 }
 
 #[test]
@@ -71,7 +66,7 @@ fn the_failure_table_agrees_with_what_if_on_offline_roles_and_data_loss() {
     for name in thinned(["shipped:contoso"].into_iter().chain(names.iter().filter_map(|path| path.to_str())))
     {
         let Some(report) = json(&["report", name]) else { continue };
-        for row in report["estates"][0]["answer"]["table"]["rows"].as_array().into_iter().flatten() {
+        for row in report["answer"]["table"]["rows"].as_array().into_iter().flatten() {
             let cell = |at: usize| row[at].as_str().unwrap();
             let Some(lost) = cell(0).strip_suffix(" is lost") else { continue };
             for target in lost.replace(" or ", ", ").split(", ") {
@@ -102,13 +97,13 @@ fn the_failure_table_agrees_with_what_if_on_offline_roles_and_data_loss() {
 }
 
 /// Returns a group with one database, whose log has these keys. Each replica has 100 MB free.
-fn with_log(keys: &str) -> Change {
+fn with_log(keys: &str) -> TestFolder {
     let disk = r"disk-space = [{ volume-mount-point = 'L:\', total-mb = 90000, free-mb = 100 }]";
     let patch = format!(
         "resource = [{{ name = 'Orders AG', databases = ['Orders'], log-file = [{{ size-mb = 50000, growth-mb = 512, mb-per-day = 24000, {keys} }}] }}]
         replica = [{{ name = 'N1', log-reuse-waits = ['LOG_BACKUP'], {disk} }}, {{ name = 'N2', {disk} }}, {{ name = 'N3', {disk} }}]"
     );
-    Change::between(&Group.with(&[&patch]), "")
+    TestFolder::between(&Group.with(&[&patch]), "")
 }
 
 #[test]

@@ -1,7 +1,5 @@
 //! What strict readers make of the formats of `validate`: every text survives, and none of them does anything.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeMap;
 
 use callboard::formats::FindingsFormat;

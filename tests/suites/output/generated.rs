@@ -1,7 +1,5 @@
 //! Every output of every command that takes an estate, made from generated estates.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

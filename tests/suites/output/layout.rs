@@ -1,7 +1,5 @@
 //! Laws of the default form of an answer: a verdict word, whole commands, one next step, and nothing lost.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::disk::{DiskFiles, files_below, portable_file_name};
 use callboard_tests::{laid_out, workspace};
 use serde_json::Value;

@@ -4,8 +4,6 @@
 //! No golden holds the text of these calls. To compare it between two commits, run the suite on both with `REPLAY=FOLDER`,
 //! and compare the two folders.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
@@ -15,7 +13,7 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::record_text::describe;
 use callboard_sim::run;
-use callboard_tests::changes::{Change, everyday};
+use callboard_tests::changes::{TestFolder, everyday};
 use callboard_tests::estates::made;
 use callboard_tests::fresh::{assert_golden, read, save_for_comparison};
 use callboard_tests::pages::{as_estate, examples, laid_over};
@@ -30,7 +28,7 @@ use serde_json::json;
 use toml::{Table, Value};
 
 use super::layout_laws::Case;
-use crate::changes::{plan_laws, serve};
+use crate::changes::plan_laws;
 
 /// One call in so many is made twice.
 const REPEAT_EVERY: usize = 7;
@@ -98,7 +96,7 @@ impl Answers {
     }
 
     /// Commands that write into a folder, and all that it holds afterwards.
-    fn write(&mut self, group: &str, folder: &Change, lines: &[&str]) {
+    fn write(&mut self, group: &str, folder: &TestFolder, lines: &[&str]) {
         let (mut outcomes, mut all) = (Vec::new(), String::new());
         for line in lines {
             let (said, parts) = folder.run_with_parts(line);
@@ -299,7 +297,7 @@ fn slow_plans_are_handed_over_as_their_golden() {
     let changes = everyday()
         .into_iter()
         .chain((0..12).map(|seed| ("healthy", plan_laws::change(seed))))
-        .chain((0..12).map(|seed| ("untidy", Change::between(&untidy(seed), &untidy(seed + 1)))));
+        .chain((0..12).map(|seed| ("untidy", TestFolder::between(&untidy(seed), &untidy(seed + 1)))));
     for (group, change) in changes {
         answers.write(
             group,
@@ -328,7 +326,7 @@ fn exports_are_imported_as_their_golden() {
         let whole = decode(std::fs::read(&path).unwrap()).unwrap().text;
         let lines: Vec<&str> = whole.split_inclusive('\n').collect();
         let kept = lines.iter().zip(drawn::bytes(1, lines.len())).filter(|(_, gene)| *gene > 15);
-        let folder = Change::between("", "");
+        let folder = TestFolder::between("", "");
         folder.write(
             "nodes.txt",
             "PS> Get-ClusterNode\n\nName  State\n----  -----\nALMA1 Up\nALMA2 Up\nALMA3 Up\n",
@@ -416,7 +414,7 @@ fn slow_drawn_requests_are_served_as_their_golden() {
     let mut answers = Answers::default();
     for seed in 0..60 {
         let requests: Vec<_> = drawn::bytes(seed, 150).chunks(6).map(request).collect();
-        let replies = serve::answers("shipped:k2d", &requests);
+        let replies = callboard_tests::served::serve_requests("shipped:k2d", &requests);
         assert_eq!(replies.len(), requests.len(), "seed {seed}");
         for (request, reply) in requests.iter().zip(replies) {
             let outcome = if reply["error"].is_null() { "done" } else { "refused" };

@@ -1,7 +1,5 @@
 //! Output contracts: schemas are fresh, outputs obey them, the same input gives the same bytes.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::schemas::Schema;
 use callboard_tests::{callboard, workspace};
 use serde_json::Value;

@@ -1,7 +1,5 @@
 //! Words that the house style never uses stand in nothing that users read.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::disk::files_below;
 use callboard_tests::fresh::read;
 use callboard_tests::{callboard, workspace};

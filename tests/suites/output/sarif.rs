@@ -1,7 +1,5 @@
 //! SARIF: the official schema, and what it does not say: indices, fingerprints, suppressions, regions, texts.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 

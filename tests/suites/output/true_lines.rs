@@ -1,10 +1,8 @@
 //! The lines of an answer are true of its run, and none repeats another.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::world::choices::Nominal;
 use callboard_tests::answers::{labelled, shown_under};
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::small_clusters::{SmallCluster, what_if};
 use serde_json::Value;
 
@@ -18,14 +16,14 @@ const QUESTIONS: [&str; 7] = [
     "drain N2",
 ];
 
-fn ask(change: &Change, question: &str) -> Value {
+fn ask(change: &TestFolder, question: &str) -> Value {
     let said = change.run(&format!("what-if @current.toml {question} --format json"));
     said.out.parse::<Value>().unwrap_or_else(|_| panic!("{question}: {}", said.err))["answer"].take()
 }
 
 /// Returns how many lines wait for a node, and how many say that something would stay offline.
 fn assert_lines_are_true(text: &str, question: &str) -> [usize; 2] {
-    let change = Change::between(text, "");
+    let change = TestFolder::between(text, "");
     let answer = ask(&change, question);
     let blocks = answer["parts"]["blocks"].as_array().unwrap().iter();
     let lines = Vec::from_iter(
@@ -83,7 +81,7 @@ fn each_risk_is_true_of_its_run() {
 
 #[test]
 fn a_frozen_instance_is_no_split_brain_and_a_database_may_be_named_like_its_role() {
-    let change = Change::between(&estate("k2", &[]), &estate("replica-pair", &[]));
+    let change = TestFolder::between(&estate("k2", &[]), &estate("replica-pair", &[]));
     let answer = ask(&change, "node-hang N1 lasts=30s");
     assert!(
         shown_under(&answer, &["outage"]).contains("N1 -> N2")
@@ -95,13 +93,13 @@ fn a_frozen_instance_is_no_split_brain_and_a_database_may_be_named_like_its_role
 
 #[test]
 fn a_frozen_role_without_a_disk_or_a_lease_runs_on_both_sides() {
-    let answer = ask(&Change::between(&estate("m3", &[]), ""), "node-hang N1 lasts=60s");
+    let answer = ask(&TestFolder::between(&estate("m3", &[]), ""), "node-hang N1 lasts=60s");
     assert!(shown_under(&answer, &["effect"]).contains("split brain"), "{answer}");
 }
 
 #[test]
 fn the_outage_of_a_role_that_comes_online_without_its_login_says_so() {
     let login = "server-object = [{ kind = 'login', name = 'app', availability-group = 'Sales AG', missing-on = ['N2'] }]";
-    let answer = ask(&Change::between(&estate("replica-pair", &[login]), ""), "lose N1");
+    let answer = ask(&TestFolder::between(&estate("replica-pair", &[login]), ""), "lose N1");
     assert!(shown_under(&answer, &["outage"]).contains("then not working"), "{answer}");
 }

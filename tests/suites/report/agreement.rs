@@ -8,7 +8,7 @@ use callboard_tests::schemas::Schema;
 use callboard_validator::check;
 use serde_json::{Value, json};
 
-use super::{PARTIAL_EXPORT, between, items, json, page, string, text};
+use super::{PARTIAL_EXPORT, between, items, page, run_json, string, text};
 
 /// One estate, with its report and the results of the other commands.
 struct Subject {
@@ -46,7 +46,7 @@ fn a_partial_export_agrees() {
 }
 
 fn assert_agrees(path: &str) {
-    let ask = |command| json(&[command, path]);
+    let ask = |command| run_json(&[command, path]);
     let subject =
         Subject { report: ask("report")["estates"][0].take(), page: page(&[path]), sweep: ask("sweep") };
     subject.assert_cells_are_those_of_sweep();
@@ -124,7 +124,7 @@ impl Subject {
         let cases =
             self.rows().iter().flat_map(|row| items(&row["cases"]).iter().map(move |case| (row, case)));
         for (row, case) in cases.filter(|(_, case)| !case["replay"].is_null()) {
-            let answer = json(&words(string(&case["command"]))[1..])["answer"].take();
+            let answer = run_json(&words(string(&case["command"]))[1..])["answer"].take();
             assert_eq!(case["replay"]["answer"], answer, "{}", case["command"]);
             let verdict = string(&answer["verdict"]);
             let allowed: &[&str] = match verdict {
@@ -259,7 +259,7 @@ fn assert_lanes_show_outages(replay: &Value) {
 #[test]
 fn a_report_obeys_its_schema_and_is_the_same_every_time() {
     let arguments = ["report", "shipped:dr3", "shipped:iis-to-sql-server"];
-    let report = json(&arguments);
+    let report = run_json(&arguments);
     Schema::of("report").assert_valid(&report);
-    assert_eq!((&report["schema"], &report), (&json!("report/1"), &json(&arguments)));
+    assert_eq!((&report["schema"], &report), (&json!("report/1"), &run_json(&arguments)));
 }

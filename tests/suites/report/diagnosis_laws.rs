@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_tests::answers::{plain_words, shown};
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
 use serde_json::{Value as Json, json};
 
@@ -159,7 +159,7 @@ impl Shape {
 }
 
 /// An estate in a folder of its own.
-struct Stated(Change);
+struct Stated(TestFolder);
 
 impl Stated {
     fn new(estate: &Json) -> Stated {
@@ -167,7 +167,7 @@ impl Stated {
     }
 
     fn of_text(text: &str) -> Stated {
-        Stated(Change::between(text, ""))
+        Stated(TestFolder::between(text, ""))
     }
 
     fn ask(&self, command: &str, rest: &str) -> Json {

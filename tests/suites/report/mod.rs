@@ -1,7 +1,5 @@
 //! The HTML pages, and `report/1`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 mod agreement;
 mod answer_laws;
 mod browser;
@@ -12,19 +10,15 @@ mod pages;
 mod templates;
 
 use callboard::disk::DiskFiles;
+use callboard_tests::json::{items, run_json};
 use callboard_tests::{Overlay, callboard, callboard_on, fresh};
 use callboard_validator::files::Files;
 use serde_json::Value;
 
 const CONTOSO: &str = "scenarios/estates/contoso.toml";
 /// Exports in which the dependencies and owners of resources were not read.
-const PARTIAL_EXPORT: [&str; 3] = ["tests/fixtures/exports/powershell-tables.txt", "--windows-server", "2019"];
-
-/// The JSON output of a command.
-fn json(arguments: &[&str]) -> Value {
-    let said = callboard(&[arguments, &["--format", "json"]].concat());
-    serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{arguments:?}: {}", said.err))
-}
+const PARTIAL_EXPORT: [&str; 3] =
+    ["tests/fixtures/exports/powershell-tables.txt", "--windows-server", "2019"];
 
 /// The page of `report`.
 fn page(arguments: &[&str]) -> String {
@@ -70,10 +64,6 @@ fn text(html: &str) -> String {
 fn between<'a>(page: &'a str, start: &str, end: &str) -> &'a str {
     let (_, rest) = page.split_once(start).unwrap_or_else(|| panic!("no {start}"));
     rest.split(end).next().unwrap()
-}
-
-fn items(list: &Value) -> &[Value] {
-    list.as_array().map_or(&[], Vec::as_slice)
 }
 
 fn string(value: &Value) -> &str {

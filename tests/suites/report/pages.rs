@@ -4,7 +4,7 @@ use callboard_tests::answers::{plain_words, shown_under};
 use callboard_tests::{Overlay, callboard};
 
 use super::{
-    CONTOSO, PARTIAL_EXPORT, between, edited_example, items, json, page, page_on, plan, string, text,
+    CONTOSO, PARTIAL_EXPORT, between, edited_example, items, page, page_on, plan, run_json, string, text,
 };
 
 fn first_screen(page: &str) -> String {
@@ -118,7 +118,7 @@ fn a_large_estate_gets_a_bounded_page_that_says_what_it_leaves_out() {
 #[test]
 fn chains_are_drawn_with_the_verdict_of_hop() {
     for estate in ["shipped:iis-to-sql-server", "shipped:listener-with-two-accounts"] {
-        let (page, chains) = (page(&[estate]), json(&["hop", estate])["chains"].take());
+        let (page, chains) = (page(&[estate]), run_json(&["hop", estate])["chains"].take());
         let broken = items(&chains).iter().find(|chain| !chain["failing_hop"].is_null()).unwrap();
         let drawn = between(&page, "<ul class=\"paths\">", "</details>");
         let arrows: Vec<&str> =
@@ -142,7 +142,7 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     let folder = callboard_tests::scratch::folder();
     let path = plan(&folder, &["shipped:k2-before", "shipped:k2"]);
     let stored: serde_json::Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
-    let mut answer = json(&["report", &path])["plan"]["answer"].take();
+    let mut answer = run_json(&["report", &path])["plan"]["answer"].take();
     assert_eq!(answer.as_object_mut().unwrap().remove("parts").unwrap()["word"], "READY");
     assert_eq!(answer, stored["answer"]);
     let shown = text(between(&page(&[&path]), "<main>", "</main>"));
@@ -214,7 +214,7 @@ fn a_closed_gate_offers_no_hash() {
 fn the_page_of_a_what_if_has_its_answer_and_its_exit_code() {
     let question = ["what-if", "shipped:contoso", "patch", "SQL1", "--seed", "7", "--fail-on", "wrong"];
     let (said, answer) =
-        (callboard(&[&question[..], &["--format", "html"]].concat()), json(&question)["answer"].take());
+        (callboard(&[&question[..], &["--format", "html"]].concat()), run_json(&question)["answer"].take());
     assert!(said.code == 1 && said.out.starts_with("<!doctype html>"));
     let (page, lines) =
         (plain_words(&text(&said.out)), shown_under(&answer, &["problem", "cause", "outage", "fix"]));
@@ -230,7 +230,7 @@ fn an_answer_without_a_page_is_drawn_from_its_parts() {
     program.args(["validate", "shipped:contoso"]).env("CALLBOARD_ANSWER_HTML", &file).output().unwrap();
     let html = std::fs::read_to_string(file).unwrap();
     // JSON keeps the path of an example, while people get its listed name.
-    let parts = json(&["validate", "shipped:contoso"])["answer"]["parts"].to_string();
+    let parts = run_json(&["validate", "shipped:contoso"])["answer"]["parts"].to_string();
     let parts: serde_json::Value =
         serde_json::from_str(&parts.replace("estates/contoso.toml", "contoso")).unwrap();
     assert!(

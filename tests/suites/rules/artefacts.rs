@@ -1,11 +1,9 @@
 //! Artefacts without an estate: judged as far as they can be, and what needs an estate is listed as such.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::callboard;
 use serde_json::Value;
 
-fn json(path: &str) -> (u8, Value) {
+fn validate_json(path: &str) -> (u8, Value) {
     let said = callboard(&["validate", path, "--format", "json"]);
     (said.code, serde_json::from_str(&said.out).unwrap())
 }
@@ -24,11 +22,11 @@ fn not_checked(report: &Value) -> Vec<String> {
 fn published_configuration_files_are_judged_alone() {
     let path = |name: &str| format!("tests/fixtures/ssis-config/{name}");
     for sound in ["default-2014.MsDtsSrvr.ini.xml", "named-instance-2014.MsDtsSrvr.ini.xml"] {
-        let (code, report) = json(&path(sound));
+        let (code, report) = validate_json(&path(sound));
         assert_eq!((code, &report["summary"]["error"]), (0, &Value::from(0)), "{sound}");
         assert_eq!(not_checked(&report), ["SSIS015", "SSIS016"], "{sound}");
     }
-    let (code, report) = json(&path("malformed-escaped-brackets-current-docs.MsDtsSrvr.ini.xml"));
+    let (code, report) = validate_json(&path("malformed-escaped-brackets-current-docs.MsDtsSrvr.ini.xml"));
     let first = &report["findings"][0];
     assert_eq!(code, 1);
     assert_eq!((&first["rule"], &first["line"], &first["column"]), (&"SSIS021".into(), &1.into(), &1.into()));
@@ -36,7 +34,7 @@ fn published_configuration_files_are_judged_alone() {
 
 #[test]
 fn a_registry_export_alone_tells_which_shape_its_entry_has() {
-    let (code, report) = json("scenarios/estates/k2/n1.reg");
+    let (code, report) = validate_json("scenarios/estates/k2/n1.reg");
     assert_eq!(code, 0);
     let message = report["findings"][0]["message"].as_str().unwrap();
     assert!(message.starts_with("the configuration path (default value of the key"), "{message}");
@@ -48,7 +46,7 @@ fn a_registry_export_alone_tells_which_shape_its_entry_has() {
     let text = "Windows Registry Editor Version 5.00\r\n\r\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS]\r\n\
                 \"ServiceConfigFile\"=\"S:\\\\SSIS\\\\\"\r\n";
     std::fs::write(&named, text).unwrap();
-    let (code, report) = json(named.to_str().unwrap());
+    let (code, report) = validate_json(named.to_str().unwrap());
     std::fs::remove_dir_all(&folder).unwrap();
     let message = report["findings"][0]["message"].as_str().unwrap();
     assert_eq!(code, 1);
@@ -70,7 +68,7 @@ impl Folder {
     }
 
     fn report(&self) -> (u8, Value) {
-        json(self.0.to_str().unwrap())
+        validate_json(self.0.to_str().unwrap())
     }
 }
 

@@ -1,7 +1,5 @@
 //! Clauses of rules that no page shows: each with a neighbour that is right.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::Overlay;
 use callboard_validator::check;
 use callboard_validator::finding::{Finding, Severity};

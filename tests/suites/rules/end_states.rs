@@ -1,7 +1,5 @@
 //! The law that `validate` reports what `plan` refuses as an end state, and the rules that it rests on.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{Overlay, callboard_on};
 use callboard_validator::check;
 use callboard_validator::finding::Severity;

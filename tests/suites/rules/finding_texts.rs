@@ -1,8 +1,6 @@
 //! What is said of each mistake, word for word: of the examples on the pages of rules, of the shipped scenarios, and of each key
 //! of the formats when it is missing or has a wrong value.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard::disk::files_below;

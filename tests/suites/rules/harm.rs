@@ -1,7 +1,5 @@
 //! Every finding that is an error can be seen hurting, in a scenario that has it and passes.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard::library::BuiltInFileReader;
 use callboard::outcome::{Outcome, RunOptions};
 use callboard_tests::callboard;

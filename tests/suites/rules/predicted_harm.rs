@@ -1,7 +1,5 @@
 //! Harm that a rule predicts happens in the run, and the run gives the same cause.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::choices::Nominal;
 use callboard_sim::decisions::why;
 use callboard_sim::history::record::RecordKind;

@@ -6,8 +6,6 @@
 //! file's copy), `reg node=N1` (replaces that node's export), `hex node=N1` (the same, as bytes), `bytes node=N1`
 //! (the same, as a file of that many blanks). Blocks that follow each other without text between them are one example.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fs;
 

@@ -1,7 +1,5 @@
 //! `validate --only`, `--ignore`, `--per-file-ignore`: what is left out, what never is, and how it ends.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
 use callboard_tests::cases::cases;

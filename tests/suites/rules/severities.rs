@@ -1,7 +1,5 @@
 //! Rules whose severity depends on more than themselves.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::Overlay;
 use callboard_validator::check;
 use callboard_validator::files::Files;

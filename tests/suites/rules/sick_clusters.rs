@@ -1,7 +1,5 @@
 //! `validate` tells about a sick cluster, and skips none.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fs;
 
 use callboard_tests::{Said, callboard};

@@ -1,7 +1,5 @@
 //! What rules suggest works: the finding goes away, no other comes, and nothing else in a file is touched.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
 use callboard_tests::findings::{at_least, more};

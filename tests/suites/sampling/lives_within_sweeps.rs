@@ -1,7 +1,5 @@
 //! Whatever a life of `sample` comes to after a few losses, a sweep over as many has seen: on random small estates.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::sync::Mutex;

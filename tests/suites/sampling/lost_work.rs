@@ -1,7 +1,5 @@
 //! What becomes of packages in a life: what the engine says when it plays each of them, and what can be told beforehand.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 
 use callboard_sim::choices::Nominal;

@@ -1,7 +1,5 @@
 //! Lives that remember are the lives that are played.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_sim::sample::sampled_estate::SampledEstate;

@@ -1,8 +1,6 @@
 //! Models with an exact answer: the share of time without service of each lies in the 99.9 % interval of lives that
 //! are drawn with a fixed seed.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{callboard, workspace};
 
 #[derive(Clone)]

@@ -1,7 +1,5 @@
 //! `sample` and `merge` as a user calls them.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
 
 const PAIR: &str = "tests/oracle/two_node_coverage.toml";
@@ -12,7 +10,7 @@ fn sample(more: &[&str]) -> Said {
     callboard(&arguments)
 }
 
-fn json(said: &Said) -> serde_json::Value {
+fn parse_success(said: &Said) -> serde_json::Value {
     assert_eq!(said.code, 0, "{}", said.err);
     serde_json::from_str(&said.out).unwrap()
 }
@@ -78,11 +76,11 @@ fn one_life_is_told_as_it_was_lived_among_others() {
     let one = |format: &str| {
         callboard(&["sample", PAIR, "--years", "3", "--of", "G", "--run", "5", "-v", "--format", format])
     };
-    let told = json(&one("json"));
+    let told = parse_success(&one("json"));
     let among = |runs: &str| {
         let said =
             callboard(&["sample", PAIR, "--years", "3", "--of", "G", "--runs", runs, "--shard", "0/1"]);
-        json(&said)["down"].as_str().unwrap().parse::<u64>().unwrap()
+        parse_success(&said)["down"].as_str().unwrap().parse::<u64>().unwrap()
     };
     assert_eq!(told["down_ms"], among("6") - among("5"));
     let facts = told["trace"].as_array().unwrap().len();
@@ -101,7 +99,7 @@ fn one_life_is_told_as_it_was_lived_among_others() {
 fn a_wanted_precision_ends_it() {
     let arguments =
         ["sample", PAIR, "--runs", "100000", "--of", "G", "--precision", "40", "--format", "json"];
-    let found = json(&callboard(&arguments));
+    let found = parse_success(&callboard(&arguments));
     let end = |name: &str| found["unavailability"][name].as_f64().unwrap();
     assert!(end("high") - end("mean") <= 0.4 * end("mean"));
     assert!(found["runs"].as_u64().unwrap() < 100_000);
@@ -197,7 +195,7 @@ fn failures_that_overlap_are_one_interruption_until_both_are_mended() {
     let years = (36.9 / 8760.0).to_string();
     let arguments =
         ["sample", "fixed.toml", "--of", "G", "--runs", "3", "--years", &years, "--format", "json"];
-    let found = json(&callboard_on(files, &arguments));
+    let found = parse_success(&callboard_on(files, &arguments));
     // A strikes at 10 and 24 h and is mended at 14 and 28 h, B strikes at 12 and 30 h and is mended at 18 and 36 h: the
     // node is down from 10 to 18, from 24 to 28, and from 30 to 36 h; the cluster forms again 0.9 s after each start.
     let hours = |hours: u64| hours * 3_600_000 + 900;
@@ -250,7 +248,7 @@ fn a_green_service_with_another_configuration_is_no_service() {
         let name = "scenarios/estates/wrong.toml".to_owned();
         let files = Overlay([(name.clone(), format!("{estate}\n{rates}").into_bytes())].into());
         let arguments = ["sample", &name, "--of", "SSIS", "--runs", "20", "--format", "json"];
-        let found = json(&callboard_on(files, &arguments));
+        let found = parse_success(&callboard_on(files, &arguments));
         (found["looks_well"].as_f64().unwrap(), found["unavailability"]["mean"].as_f64().unwrap())
     };
     let (right, wrong) = (share(&estate), share(&wrong));

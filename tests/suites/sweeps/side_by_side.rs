@@ -1,7 +1,5 @@
 //! Roles that are tried side by side give the results of trying every combination of their random outcomes.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;

@@ -1,7 +1,5 @@
 //! The loss of a site in `what-if` and `sweep`, the rows of `sweep`, and random outcomes in `diff`.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::answers::{headline, shown_under};
 use callboard_tests::{Overlay, Said, callboard_on};
 use serde_json::{Value, json};

@@ -1,7 +1,5 @@
 //! `callboard sweep` as a user sees it.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
@@ -10,6 +8,7 @@ use callboard::disk::DiskFiles;
 use callboard::io::Io;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::sweep::vocabulary;
+use callboard_tests::json::parse_output;
 use callboard_tests::schemas::Schema;
 use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
 use callboard_validator::check;
@@ -33,16 +32,12 @@ fn sweep(files: Overlay, more: &[&str]) -> Said {
     callboard_on(files, &[&["sweep", K2], more].concat())
 }
 
-fn json(said: &Said) -> Value {
-    serde_json::from_str(&said.out).unwrap_or_else(|error| panic!("{error}: {said:?}"))
-}
-
 /// S01 reckons that SSIS is back 46.6 s after the loss of its node.
 #[test]
 fn a_promise_is_held_or_broken_to_the_millisecond() {
     for (within, code, held) in [("46.6s", 0, true), ("46.599s", 1, false)] {
         let said = sweep(k2(&promise(within, "any-one-loss")), &["--format", "json", "--only", "nodes"]);
-        let found = json(&said);
+        let found = parse_output(&said);
         assert_eq!((said.code, &found["promises"][0]["held"]), (code, &Value::Bool(held)), "{said:?}");
         assert_eq!((&found["complete"], &found["faults"]), (&Value::Bool(true), &Value::from(1)));
     }
@@ -52,7 +47,7 @@ fn a_promise_is_held_or_broken_to_the_millisecond() {
 fn a_sweep_obeys_its_schema_and_keeps_the_names_of_its_contract() {
     let files = k2(&format!("{}{}", promise("30s", "any-one-loss"), promise("1h", "any-two-faults")));
     let said = sweep(files, &["--format", "json", "--only", "nodes,services", "--assumptions"]);
-    let found = json(&said);
+    let found = parse_output(&said);
     Schema::of("sweep").assert_valid(&found);
     assert_eq!(found["schema"], "sweep/1");
     for key in ["faults", "states", "complete", "promises", "points_of_failure", "assumptions_that_matter"] {
@@ -136,9 +131,9 @@ fn the_words_are_those_of_somebody_who_runs_clusters_and_nothing_is_claimed_beyo
 #[test]
 fn what_was_cut_is_not_complete_and_no_promise_is_called_held() {
     let files = || k2(&promise("3h", "any-two-faults"));
-    let whole = json(&sweep(files(), &["--format", "json", "--only", "services"]));
+    let whole = parse_output(&sweep(files(), &["--format", "json", "--only", "services"]));
     assert_eq!(whole["promises"][0]["held"], true, "{whole}");
-    let cut = json(&sweep(files(), &["--format", "json", "--only", "services", "--max-states", "3"]));
+    let cut = parse_output(&sweep(files(), &["--format", "json", "--only", "services", "--max-states", "3"]));
     assert_eq!((&cut["complete"], &cut["promises"][0]["held"]), (&Value::Bool(false), &Value::Null));
     assert!(cut["not_visited"][0].as_str().unwrap().contains("beyond the limit"), "{cut}");
     assert!(cut["states"].as_u64().unwrap() <= 4 && cut["memory_bytes"].as_u64().unwrap() > 0, "{cut}");
@@ -147,7 +142,7 @@ fn what_was_cut_is_not_complete_and_no_promise_is_called_held() {
 #[test]
 fn a_promise_is_only_as_good_as_what_was_tried() {
     let told = |after: &str, more: &[&str]| {
-        let found = json(&sweep(k2(&promise("1h", after)), &[&["--format", "json"], more].concat()));
+        let found = parse_output(&sweep(k2(&promise("1h", after)), &[&["--format", "json"], more].concat()));
         (found["promises"][0]["held"].clone(), found["promises"][0]["tried"].clone())
     };
     let not_held = |tried: u64| (Value::Null, Value::from(tried));
@@ -200,7 +195,7 @@ fn plain(text: &str, more: &[&str]) -> Said {
 fn two_losses_at_once_are_worse_than_one_after_the_other() {
     let estate = spooler(4, "[[promise]]\ngroup = \"A\"\nis = \"Online\"\nafter = \"any-two-losses\"\n");
     let held = |mode: &str| {
-        let found = json(&plain(&estate, &["--format", "json", "--only", "nodes", "--mode", mode]));
+        let found = parse_output(&plain(&estate, &["--format", "json", "--only", "nodes", "--mode", mode]));
         assert_eq!(found["complete"], true, "{found}");
         found["promises"][0]["held"].clone()
     };
@@ -234,9 +229,9 @@ fn chance_takes_every_course_and_a_counter_example_tells_which() {
     for (estate, choice) in
         [(&slow, "what = \"online-time\"\ntakes = 9000"), (&elsewhere, "what = \"placement\"\ntakes = 1")]
     {
-        let textbook = json(&plain(estate, &["--format", "json", "--only", "nodes", "--textbook"]));
+        let textbook = parse_output(&plain(estate, &["--format", "json", "--only", "nodes", "--textbook"]));
         assert_eq!(textbook["promises"][0]["held"], true, "{textbook}");
-        let every = json(&plain(estate, &["--format", "json", "--only", "nodes"]));
+        let every = parse_output(&plain(estate, &["--format", "json", "--only", "nodes"]));
         let scenario = every["promises"][0]["counterexample"]["scenario"].as_str().unwrap();
         assert!(scenario.contains(choice), "{scenario}");
         let said = run_beside(estate, scenario);
@@ -254,7 +249,7 @@ fn an_assumption_that_changes_a_verdict_is_named_and_others_are_not() {
     let files = k2(
         "[[promise]]\nresource = \"Disk S\"\nis = \"Online\"\nwithin = \"22s\"\nafter = \"any-one-loss\"\n",
     );
-    let found = json(&sweep(files, &["--format", "json", "--only", "nodes", "--assumptions"]));
+    let found = parse_output(&sweep(files, &["--format", "json", "--only", "nodes", "--assumptions"]));
     assert_eq!(found["promises"][0]["held"], true, "{found}");
     assert_eq!(found["assumptions_that_matter"], serde_json::json!(["disk-challenge-wait"]), "{found}");
     assert_eq!(found["combinations"]["left_out"], 0);
@@ -270,7 +265,7 @@ fn twins_are_folded_and_said_to_be() {
         })
         .collect();
     let nodes: String = (1..=5).map(|node| format!("[[node]]\nname = \"N{node}\"\n")).collect();
-    let found = json(&plain(
+    let found = parse_output(&plain(
         &format!("windows-server = \"2019\"\n{nodes}{groups}"),
         &["--format", "json", "--only", "nodes,resources"],
     ));
@@ -359,7 +354,7 @@ group = "G3"
     let text = TWINS.replacen(from, to, 1);
     assert!(from.is_empty() || text != TWINS, "{from}");
     let said = plain(&text, &["--format", "json", "--only", "nodes,resources"]);
-    json(&said)["folded"].as_u64().unwrap()
+    parse_output(&said)["folded"].as_u64().unwrap()
 }
 
 /// A twin of the nodes is two faults less, a lasting and a short one; so is that of the groups.

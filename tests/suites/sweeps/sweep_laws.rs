@@ -1,7 +1,5 @@
 //! Laws of the sweep, tried on random small estates: what makes it fast changes nothing of what it finds.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::cell::Cell;
 use std::sync::atomic::AtomicBool;
 

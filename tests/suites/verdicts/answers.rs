@@ -1,7 +1,5 @@
 //! The answer comes first, fits a screen, and agrees with the full result.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::answers::{headline, labelled, shown};
 use callboard_tests::estates::made;
 use callboard_tests::fresh::{assert_golden, read};

@@ -1,10 +1,9 @@
 //! Verdicts, data loss and advice for availability groups, and the laws between commands on estates with replicas.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::fmt::Write;
 
 use callboard_tests::answers::{ADVICE, headline, shown, shown_under};
+use callboard_tests::json::items;
 use callboard_tests::{Overlay, Said, callboard_on, workspace};
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -41,10 +40,6 @@ fn ask(estates: &[&str], line: &str) -> Value {
 
 fn what_if(estate: &str, steps: &str) -> Value {
     ask(&[estate], &format!("what-if a.toml {steps}"))["answer"].take()
-}
-
-fn items(list: &Value) -> &[Value] {
-    list.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// Asserts that the lines with these labels have the texts, in this order.

@@ -1,7 +1,5 @@
 //! `compare`: the trade-off table, every cell a measurement.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::big_estate::{self, Size};
 use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
 use serde_json::{Value, json};

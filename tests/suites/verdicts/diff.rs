@@ -1,11 +1,9 @@
 //! `diff`: what starts and what stops working between two estates or two runs.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::cases::cases;
 use callboard_tests::fresh::assert_golden;
 use callboard_tests::pages::laid_over;
-use callboard_tests::{Overlay, Said, callboard, callboard_on, estates, workspace};
+use callboard_tests::{Overlay, Said, callboard, callboard_on, estates};
 use callboard_validator::check;
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -14,10 +12,6 @@ const K2: &str = "scenarios/estates/k2.toml";
 const K2D: &str = "scenarios/estates/k2d.toml";
 const MINE: &str = "scenarios/estates/mine.toml";
 const OTHER: &str = "scenarios/estates/other.toml";
-
-fn text(name: &str) -> String {
-    std::fs::read_to_string(workspace().join(name)).unwrap()
-}
 
 /// Two texts beside the standard estates, compared.
 fn compared(a: &str, b: &str, more: &[&str]) -> Said {
@@ -57,7 +51,7 @@ fn two_scenarios_read_as_their_golden() {
 /// The entry of the other node names the file that setup installed: green after a failover, and wrong.
 #[test]
 fn what_is_online_and_not_as_intended_has_stopped_working() {
-    let whole = text(K2).split("[[checkpoint]]").next().unwrap().to_owned();
+    let whole = callboard_tests::fresh::read(K2).split("[[checkpoint]]").next().unwrap().to_owned();
     let changed = laid_over(&whole, "[[node]]\nname = \"N2\"\nregistry = \"k2/default.reg\"\n").unwrap();
     let there = as_json(&compared(&whole, &changed, &["--format", "json"]));
     let lost = after(&there, "node-power-off N1").unwrap();
@@ -75,10 +69,10 @@ fn what_is_online_and_not_as_intended_has_stopped_working() {
 
 #[test]
 fn a_witness_that_is_missing_is_a_cluster_that_stops() {
-    let without = text(K2)
+    let without = callboard_tests::fresh::read(K2)
         .replace("quorum-resource = \"Witness\"\n", "")
         .replace("quorum-type = \"NodeAndDiskMajority\"", "quorum-type = \"NodeMajority\"");
-    let told = as_json(&compared(&text(K2), &without, &["--format", "json"]));
+    let told = as_json(&compared(&callboard_tests::fresh::read(K2), &without, &["--format", "json"]));
     assert!(told["only_in_a"].as_array().unwrap().contains(&json!("witness-loss")), "{told}");
 }
 
@@ -139,7 +133,7 @@ fn what_cannot_be_compared_is_refused() {
 
 #[test]
 fn nothing_in_a_name_commands_a_terminal() {
-    let hostile = text(K2).replace("\"SSIS\"", "\"S\\u001b[31m\\u202e\"");
+    let hostile = callboard_tests::fresh::read(K2).replace("\"SSIS\"", "\"S\\u001b[31m\\u202e\"");
     let changed = hostile.replace("restart-action = 1", "restart-action = 0");
     let said = compared(&hostile, &changed, &[]);
     assert_eq!(said.code, 0, "{}", said.err);

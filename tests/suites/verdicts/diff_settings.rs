@@ -1,7 +1,5 @@
 //! `diff` lists the settings that differ, and no mere spellings.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::answers::labelled;
 use callboard_tests::pages::laid_over;
 use callboard_tests::{Overlay, callboard, callboard_on, drawn, estates, workspace};

@@ -1,7 +1,5 @@
 //! `explain placement` and `explain state`: the engine's own reasons, node by node.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::cases::cases;
 use callboard_tests::fresh::assert_golden;
 use callboard_tests::{Overlay, Said, callboard, callboard_on, estates};

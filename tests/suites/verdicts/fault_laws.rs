@@ -1,18 +1,16 @@
 //! One fault never hides another: adding one is new and fixes nothing, and repairing one makes nothing new.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
+use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::flaws::ask;
 use callboard_tests::layouts::Layout;
 use callboard_tests::pages::{examples, laid_over};
+use callboard_tests::weeks::Week;
 use callboard_validator::rules::RULES;
 use toml::{Table, Value};
-
-use super::faults::{Week, sample};
 
 const SEED: u64 = 94;
 /// The number of pairs that go through `--since` even if their stored reports leave no question.
@@ -35,7 +33,7 @@ const UNDONE: [[&str; 2]; 6] = [
 const UNDONE_FAULTS: [&str; 2] = ["service-missing", "possible owners"];
 
 /// Writes an estate, and stores its report.
-fn store(files: &Change, name: &str, text: &str) -> Option<Week> {
+fn store(files: &TestFolder, name: &str, text: &str) -> Option<Week> {
     files.write(name, text);
     Week::first(files, name)
 }
@@ -45,7 +43,7 @@ fn check_each_fault(count: usize) {
     let mut wrong = Vec::new();
     for fault in sample(SEED, Fault::of(&Layout::THREE_NODES), count) {
         let with = |patches: &[&str]| cluster(&[&fault], patches);
-        let files = Change::between("", "");
+        let files = TestFolder::between("", "");
         store(&files, "none.toml", &with(&[]));
         store(&files, "one.toml", &with(&[&fault.patch]));
         let weight = usize::from(fault.is_problem());
@@ -113,7 +111,7 @@ fn only_adds(first: &Week, both: &Week, other_counts: bool) -> bool {
 }
 
 /// Returns what is wrong between a week with the first fault and one with both. `other_counts` says that the second is a problem.
-fn compare_with_both(files: &Change, first: &str, other_counts: bool) -> Option<String> {
+fn compare_with_both(files: &TestFolder, first: &str, other_counts: bool) -> Option<String> {
     let added = Week::since(files, first, "both.toml");
     let repaired = Week::since(files, "both.toml", first);
     let is_noticed = added.code == 1 && !added.texts("new").is_empty();
@@ -146,7 +144,7 @@ fn check_pairs_of_faults(all: &[Fault], count: usize) {
         are_equal(&cluster(pair, &[&a.patch, &b.patch]), &cluster(pair, &[&b.patch, &a.patch]))
     };
     let mut wrong = Vec::new();
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     let mut singles: BTreeMap<String, (String, Week)> = BTreeMap::new();
     let drawn = sample(SEED, pairs(all).filter(can_meet).collect(), usize::MAX);
     for (number, pair @ [a, b]) in drawn.into_iter().filter(commute).take(count).enumerate() {
@@ -219,7 +217,7 @@ fn rule_examples() -> Vec<Example> {
     all
 }
 
-fn rules_of(files: &Change, file: &str) -> BTreeSet<String> {
+fn rules_of(files: &TestFolder, file: &str) -> BTreeSet<String> {
     let result = ask(files, &format!("validate @{file}"));
     result["findings"]
         .as_array()
@@ -232,7 +230,7 @@ fn rules_of(files: &Change, file: &str) -> BTreeSet<String> {
 /// Pairs up to `count` of the examples that are a problem by themselves, and returns the number of pairs.
 fn check_pairs_of_examples(examples: Vec<Example>, count: usize) -> usize {
     let mut needless = Vec::from(UNDONE);
-    let files = Change::between("", "");
+    let files = TestFolder::between("", "");
     let examine = |example: Example| {
         let alone = store(&files, &example.file, &laid_over(&example.base, &example.patch)?)?;
         let rules = rules_of(&files, &example.file);

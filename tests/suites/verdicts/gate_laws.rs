@@ -1,18 +1,16 @@
 //! Each fault of the catalogue, on the owner, the target and a third node, has the weight and the fix of its row, and
 //! `report --since`, `diff` and `gate` all notice it.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeMap;
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, Weight, cluster, has_words};
 use callboard_tests::layouts::Layout;
-
-use super::faults::{Week, sample};
+use callboard_tests::weeks::Week;
 
 /// Approves a plan, and returns the call of `gate` up to the name of an export.
-pub(crate) fn approve(files: &Change, name: &str, inputs: &str) -> String {
+pub(crate) fn approve(files: &TestFolder, name: &str, inputs: &str) -> String {
     let said = files.run(&format!("plan {inputs} -o @{name}.json"));
     assert_eq!(said.code, 0, "{inputs}: {}{}", said.out, said.err);
     let plan: serde_json::Value = files.read(&format!("{name}.json")).parse().unwrap();
@@ -21,7 +19,7 @@ pub(crate) fn approve(files: &Change, name: &str, inputs: &str) -> String {
 
 /// A sound cluster with its report, and with approved plans for a move to N2 and for a patch.
 struct Approved {
-    files: Change,
+    files: TestFolder,
     move_gate: String,
     patch_gate: Option<String>,
 }
@@ -29,7 +27,7 @@ struct Approved {
 impl Approved {
     fn before(fault: &Fault) -> Approved {
         let files =
-            Change::between(&cluster(&[fault], &[]), &cluster(&[fault], &[&fault.layout.moved_to("N2")]));
+            TestFolder::between(&cluster(&[fault], &[]), &cluster(&[fault], &[&fault.layout.moved_to("N2")]));
         Week::first(&files, "current.toml").unwrap();
         let move_gate = approve(&files, "move", "@current.toml @desired.toml");
         let patch_gate =
@@ -69,7 +67,7 @@ impl Approved {
     }
 }
 
-fn check_report(files: &Change, fault: &Fault) -> Option<String> {
+fn check_report(files: &TestFolder, fault: &Fault) -> Option<String> {
     let word = match fault.weight {
         Weight::None | Weight::Warning => "NOTHING TO FIX",
         Weight::Doubt => "UNKNOWN",
@@ -88,7 +86,7 @@ fn check_report(files: &Change, fault: &Fault) -> Option<String> {
     (!holds).then(|| format!("report should say {word}, `{}` and `{}`\n{report}", fault.words, fault.fix))
 }
 
-fn check_gate(files: &Change, gate: &str, fault: &Fault) -> Option<String> {
+fn check_gate(files: &TestFolder, gate: &str, fault: &Fault) -> Option<String> {
     let said = files.run(&format!("{gate} @faulty.toml"));
     let text = said.out + &said.err;
     (!fault.is_named_in(&text) || text.contains("not checked when"))
@@ -145,7 +143,7 @@ fn assert_named_in_large_cluster(faults: &[Fault]) {
     let mut wrong = Vec::new();
     for alike in faults.chunk_by(|one, next| one.layout == next.layout && one.setup == next.setup) {
         let with = |patch: &str| cluster(&[&alike[0]], &[&ballast, patch]);
-        let files = Change::between(&with(""), &with(""));
+        let files = TestFolder::between(&with(""), &with(""));
         let gate = approve(&files, "plan", "@current.toml @desired.toml");
         for fault in alike {
             files.write("faulty.toml", &with(&fault.patch));

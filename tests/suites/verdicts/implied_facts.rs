@@ -1,7 +1,5 @@
 //! Answers use what an estate implies, and state nothing that was not read.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::{Overlay, callboard_on, fresh};
 use serde_json::Value;
 

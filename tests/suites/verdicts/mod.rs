@@ -7,7 +7,6 @@ mod diff;
 mod diff_settings;
 mod explain_estate;
 mod fault_laws;
-pub(crate) mod faults;
 pub(crate) mod gate_laws;
 mod implied_facts;
 mod objection_laws;

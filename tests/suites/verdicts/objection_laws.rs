@@ -1,12 +1,11 @@
 //! With each kind of objection on the second and on the third node, all five commands answer as its row says.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_sim::impact::readiness::{ConditionState, Gravity, Listing, Meaning, Objection, Occasion};
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_tests::Overlay;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::drawn::sample;
 use callboard_tests::faults::Fault;
 use callboard_tests::flaws::ask;
 use callboard_tests::layouts::Layout::{self, Group, Instance};
@@ -14,7 +13,6 @@ use callboard_tests::layouts::{CALL, SSIS_CLIENT};
 use callboard_validator::check;
 
 use self::Plan::{Current, Stale};
-use super::faults::sample;
 
 /// What a fault makes of a plan for the sound cluster. Any changed setting makes it stale, however harmless it is.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -119,7 +117,7 @@ fn object(keys: &str) -> String {
 
 /// The files of one case: `current` and `desired` are sound, and `faulty` and `faulty-moved` are not.
 struct Trial {
-    files: Change,
+    files: TestFolder,
     role: &'static str,
     node: &'static str,
     title: String,
@@ -131,7 +129,8 @@ impl Trial {
     fn new(layout: Layout, [common, setup]: [&str; 2], fault: &str, plan: Plan, node: &'static str) -> Trial {
         let fault = fault.replace("NODE", node).replace("OTHER", if node == "N2" { "N3" } else { "N2" });
         let moved = layout.moved_to(node);
-        let files = Change::between(&layout.with(&[common, setup]), &layout.with(&[common, setup, &moved]));
+        let files =
+            TestFolder::between(&layout.with(&[common, setup]), &layout.with(&[common, setup, &moved]));
         files.write("faulty.toml", &layout.with(&[common, setup, &fault]));
         files.write("faulty-moved.toml", &layout.with(&[common, setup, &fault, &moved]));
         Trial {

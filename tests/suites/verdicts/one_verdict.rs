@@ -1,8 +1,6 @@
 //! The commands agree on the verdict, the cause, the downtime and the recovery.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::flaws::ask;
 use callboard_tests::layouts::Layout::{Group, Instance};
 use callboard_tests::layouts::{CALL, SSIS_CLIENT};
@@ -14,7 +12,7 @@ const ASYNCHRONOUS_N3: &str = "replica = [{ name = 'N3', availability-mode = 'AS
 const NO_TEMPDB: &str =
     r"node = [{ name = 'N3', service = [{ name = 'MSSQLSERVER', missing-folders = ['T:\TempDB'] }] }]";
 
-fn gate(change: &Change, plan: &Value, today: &str) -> Said {
+fn gate(change: &TestFolder, plan: &Value, today: &str) -> Said {
     change.write("today.toml", today);
     change
         .run(&format!("gate @plan.json --approved {} --current @today.toml", plan["hash"].as_str().unwrap()))
@@ -50,7 +48,7 @@ fn a_plan_is_blocked_whenever_what_if_says_no_and_is_a_no_only_if_blocked() {
             if seed % 2 == 0 { (Group, CALL, of_group) } else { (Instance, SSIS_CLIENT, of_instance) };
         let [one, other] = [(3, first), (4, second)]
             .map(|(at, node)| faults[genes[at] % faults.len()].replace("NODE", node));
-        let change = Change::between(
+        let change = TestFolder::between(
             &layout.with(&[clients, &one, &other]),
             &layout.with(&[clients, &one, &other, &layout.moved_to(target)]),
         );
@@ -80,8 +78,10 @@ fn a_blocked_plan_has_the_words_of_what_if() {
             "not joined the database Billing",
         ),
     ] {
-        let change =
-            Change::between(&Group.with(&[CALL, fault]), &Group.with(&[CALL, fault, &Group.moved_to("N2")]));
+        let change = TestFolder::between(
+            &Group.with(&[CALL, fault]),
+            &Group.with(&[CALL, fault, &Group.moved_to("N2")]),
+        );
         let asked = change.run("what-if @current.toml failover Orders to N2").out;
         let clause = asked.lines().find_map(|line| line.strip_prefix(label)).unwrap().trim();
         let (said, _) = change.plan("");
@@ -98,7 +98,7 @@ fn a_blocked_plan_has_the_words_of_what_if() {
 #[test]
 fn an_override_covers_the_lockout_that_it_names_and_no_further_one() {
     let today = Group.with(&[CALL, OTHER_ACCOUNT]);
-    let change = Change::between(&today, &Group.with(&[CALL, OTHER_ACCOUNT, &Group.moved_to("N2")]));
+    let change = TestFolder::between(&today, &Group.with(&[CALL, OTHER_ACCOUNT, &Group.moved_to("N2")]));
     let (_, plan) = change.plan("--override accepted");
     assert_eq!(gate(&change, &plan, &today).code, 0);
     let second = r"client = [{ name = 'Till', computer = 'WS2', user = 'CONTOSO\till' }]
@@ -109,7 +109,7 @@ fn an_override_covers_the_lockout_that_it_names_and_no_further_one() {
 #[test]
 fn a_long_redo_stops_planned_work_but_a_failure_is_survived() {
     let redo = |seconds: u32| Group.with(&[&format!("replica = [{{ name = 'N2', redo-time = {seconds} }}]")]);
-    let change = Change::between(&redo(2400), "");
+    let change = TestFolder::between(&redo(2400), "");
     for question in ["failover Orders to N2", "patch N1", "reboot N1", "lose N3 then failover Orders to N2"] {
         let said = change.run(&format!("what-if @current.toml {question}"));
         assert!(first_word(&said) == "NO" && said.out.contains("40 min of redo"), "{}", said.out);
@@ -119,7 +119,7 @@ fn a_long_redo_stops_planned_work_but_a_failure_is_survived() {
         let headline = said.lines().next().unwrap();
         assert!(headline.starts_with(word) && headline.contains(" min"), "{said}");
     }
-    let compared = Change::between(&redo(10), &redo(240)).run("diff @current.toml @desired.toml").out;
+    let compared = TestFolder::between(&redo(10), &redo(240)).run("diff @current.toml @desired.toml").out;
     assert!(compared.contains("4 min of redo instead of 10 s"), "{compared}");
 }
 
@@ -133,7 +133,7 @@ fn a_failover_is_worse_only_between_unequal_partners() {
         (Group, "N3", "", true),
         (Group, "N2", manual, true),
     ] {
-        let change = Change::between(&layout.with(&[]), &layout.with(&[&layout.moved_to(node), also]));
+        let change = TestFolder::between(&layout.with(&[]), &layout.with(&[&layout.moved_to(node), also]));
         let said = change.run("diff @current.toml @desired.toml");
         assert!(first_word(&said).ends_with(if is_worse { "WORSE" } else { "DIFFERENT" }), "{}", said.out);
     }
@@ -146,7 +146,7 @@ fn a_recovery_fixes_the_partner_that_has_all_the_data() {
         ("resource = [{ name = 'ORDLSN', possible-owners = ['N1', 'N3'] }]", "Set-ClusterOwnerNode"),
         ("node = [{ name = 'N2', state = 'Paused' }]", "Resume-ClusterNode"),
     ] {
-        let change = Change::between(&Group.with(&[ASYNCHRONOUS_N3, fault]), "");
+        let change = TestFolder::between(&Group.with(&[ASYNCHRONOUS_N3, fault]), "");
         let answer = ask(&change, "what-if @current.toml lose N1");
         let report = change.run("report @current.toml -o @page.html -v").out;
         let row = report.lines().find(|line| line.starts_with("N1 is lost")).expect(&report);
@@ -178,7 +178,8 @@ fn a_lost_database_is_not_sent_to_a_replica_that_would_refuse() {
         ("", "on N3, fail over"),
         (ASYNCHRONOUS_N3, "its permissions on N2, then fail over to N2, which has all the data"),
     ] {
-        let said = Change::between(&Group.with(&[fault, also]), "").run("what-if @current.toml lose Billing");
+        let said =
+            TestFolder::between(&Group.with(&[fault, also]), "").run("what-if @current.toml lose Billing");
         assert!(said.out.contains(words), "{said:?}");
     }
 }
@@ -192,7 +193,7 @@ fn gate_compares_the_recorded_time_of_each_server() {
         format!("replica = [{}]", replicas.collect::<String>())
     };
     let monday = read_on([16; 3]);
-    let change = Change::between(&Group.with(&[&monday]), &Group.with(&[&monday, &Group.moved_to("N2")]));
+    let change = TestFolder::between(&Group.with(&[&monday]), &Group.with(&[&monday, &Group.moved_to("N2")]));
     let (_, plan) = change.plan("");
     for (times, code, words) in [
         (read_on([21; 3]), 0, "2026-11-21 08:00 UTC, 5 days newer"),
@@ -207,7 +208,7 @@ fn gate_compares_the_recorded_time_of_each_server() {
 
 #[test]
 fn a_service_that_the_plan_did_not_list_refuses_only_if_it_is_disabled() {
-    let change = Change::of("k2", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]");
+    let change = TestFolder::of("k2", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]");
     let (_, plan) = change.plan("");
     for (name, start_type, code) in
         [("MSSQLSERVER", "Manual", 0), ("ClusSvc", "Automatic", 0), ("MSSQLSERVER", "Disabled", 2)]
@@ -223,7 +224,7 @@ fn a_service_that_the_plan_did_not_list_refuses_only_if_it_is_disabled() {
 
 #[test]
 fn a_missing_tempdb_folder_is_one_cause_also_beside_a_report_with_two_keys() {
-    let change = Change::between(&Instance.with(&[NO_TEMPDB]), "");
+    let change = TestFolder::between(&Instance.with(&[NO_TEMPDB]), "");
     let mut earlier = ask(&change, "report @current.toml");
     let causes = earlier["clusters"][0]["causes"].as_array_mut().unwrap();
     assert_eq!(Vec::from_iter(causes.iter().map(|one| &one["key"])), ["takeover/sqlg/n3"]);
@@ -245,7 +246,7 @@ fn no_verdict_changes_if_an_object_has_the_name_of_another_kind_of_object() {
         server-object = [{ name = 'app', kind = 'login', availability-group = 'Orders AG', missing-on = ['N3'] }]";
     let text = Group.with(&[pinned]);
     let answers = |text: &str| {
-        let change = Change::between(text, "");
+        let change = TestFolder::between(text, "");
         ["report @current.toml -o @page.html", "what-if @current.toml node-power-off N1"]
             .map(|line| first_word(&change.run(line)).to_owned())
     };
@@ -269,7 +270,7 @@ fn no_verdict_changes_if_an_object_has_the_name_of_another_kind_of_object() {
 #[test]
 fn a_second_folder_named_packages_changes_no_answer() {
     let disk = r"resource = [{ name = 'Disk A', type = 'Physical Disk', group = 'SQLG', volumes = ['A:'], folder = [{ path = 'A:\Packages' }] }]";
-    let change = Change::between(&estate("k2", &[disk]), "");
+    let change = TestFolder::between(&estate("k2", &[disk]), "");
     for (line, word) in
         [("what-if @current.toml patch", "YES"), ("plan @current.toml --change patch", "READY")]
     {

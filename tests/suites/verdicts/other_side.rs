@@ -1,9 +1,7 @@
 //! What does not move with an availability group, and what a failure does besides the outage.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::answers::shown;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::groups::{NO_LISTENER, between, primary, resource, with_keys};
 use serde_json::Value;
 
@@ -12,7 +10,7 @@ const READABLE: &str = "allow-connections = 'READ_ONLY'";
 const FORCE_TO_N3: &str = "failover Orders to N3 allow-data-loss=true";
 
 /// The shipped estate with N1 and N2 as partners and N3 far away, with these patches.
-fn estate(patches: &[&str]) -> Change {
+fn estate(patches: &[&str]) -> TestFolder {
     between(patches, &[])
 }
 
@@ -20,7 +18,7 @@ fn object(kind: &str, keys: &str) -> String {
     format!("server-object = [{{ kind = '{kind}', name = 'thing', availability-group = 'Orders', {keys} }}]")
 }
 
-fn what_if(change: &Change, question: &str) -> Value {
+fn what_if(change: &TestFolder, question: &str) -> Value {
     let said = change.run(&format!("what-if @current.toml {question} --format json"));
     serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
 }

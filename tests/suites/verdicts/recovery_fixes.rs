@@ -1,7 +1,5 @@
 //! A recovery fixes a node before it loses data, and every command states the loss of that recovery.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use callboard_tests::small_clusters::files_with;
 use callboard_tests::{callboard_on, workspace};
 use serde_json::Value;

@@ -1,7 +1,5 @@
 //! Laws of recoveries: each does what it says, and none that loses nothing is missed.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::{BTreeSet, VecDeque};
 use std::fmt::Write;
 

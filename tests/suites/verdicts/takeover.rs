@@ -1,13 +1,13 @@
 //! Whether the other node can take over: each flaw is named by each command, and a sound cluster has none.
 
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::flaws::{self, ask, conditions};
 
 const REPORT: &str = "report @current.toml -o @page.html";
 const PATCH: &str = "plan @current.toml --change patch -o @plan.json";
 
 #[track_caller]
-fn assert_says(change: &Change, line: &str, start: &str, words: &str) {
+fn assert_says(change: &TestFolder, line: &str, start: &str, words: &str) {
     let said = change.run(line);
     assert!(
         said.out.starts_with(start) && said.out.contains(words),
@@ -20,7 +20,7 @@ fn assert_says(change: &Change, line: &str, start: &str, words: &str) {
 #[test]
 fn each_command_names_each_flaw_of_an_instance() {
     for (seed, flaw) in (0..).zip(flaws::of_instances()) {
-        let change = Change::between(&flaws::instance(seed, &flaw.patch), &flaws::instance(seed, ""));
+        let change = TestFolder::between(&flaws::instance(seed, &flaw.patch), &flaws::instance(seed, ""));
         for question in ["lose SQL1", "move Ledger to SQL2", "drain SQL1", "patch"] {
             let line = format!("what-if @current.toml {question}");
             assert_says(&change, &line, &flaw.verdict.to_uppercase(), flaw.words);
@@ -38,7 +38,7 @@ fn each_command_names_each_flaw_of_an_instance() {
 #[test]
 fn a_database_setting_that_stays_behind_is_named_only_where_the_group_goes() {
     for (keys, words) in flaws::OF_REPLICAS {
-        let change = Change::between(&flaws::group(keys, ""), "");
+        let change = TestFolder::between(&flaws::group(keys, ""), "");
         assert_says(&change, REPORT, "", words);
         assert_says(&change, "what-if @current.toml lose N1", "YES", words);
         assert!(!change.run("what-if @current.toml lose N3").out.contains(words), "{words}");
@@ -48,7 +48,7 @@ fn a_database_setting_that_stays_behind_is_named_only_where_the_group_goes() {
 #[test]
 fn a_well_built_cluster_has_no_problem_and_no_warning() {
     for text in (0..4).map(|seed| flaws::instance(seed, "")).chain([flaws::group("", "")]) {
-        let change = Change::between(&text, "");
+        let change = TestFolder::between(&text, "");
         let said = change.run(REPORT).out;
         assert!(
             said.contains("FAILURE") && !said.contains("\nProblem") && !said.contains("\nWarning"),
@@ -69,7 +69,7 @@ fn a_flaw_that_is_no_longer_read_is_neither_passed_nor_fixed() {
         let service = format!("{{ name = 'MSSQLSERVER', missing-folders = {value} }}");
         flaws::instance(0, &format!("node = [{{ name = 'SQL2', service = [{service}] }}]"))
     };
-    let change = Change::between(&folders(r"['T:\TempDB']"), &folders("false"));
+    let change = TestFolder::between(&folders(r"['T:\TempDB']"), &folders("false"));
     assert_eq!(conditions(&change, "desired.toml")[1], "not-checked");
     assert_says(&change, "what-if @desired.toml lose SQL1", "YES", "Not checked");
     assert_says(&change, "diff @current.toml @desired.toml", "UNKNOWN", "");
@@ -77,7 +77,7 @@ fn a_flaw_that_is_no_longer_read_is_neither_passed_nor_fixed() {
 
 #[test]
 fn redo_counts_as_downtime_and_stops_a_plan() {
-    let change = Change::between(&flaws::group("redo-time = '4h'", ""), "");
+    let change = TestFolder::between(&flaws::group("redo-time = '4h'", ""), "");
     let answer = ask(&change, "what-if @current.toml lose N1");
     assert_eq!(answer["answer"]["roles"][0]["redo_ms"], 4 * 3_600_000, "{answer:#}");
     assert_says(&change, "what-if @current.toml lose N1", "", "4 h");
@@ -88,7 +88,7 @@ fn redo_counts_as_downtime_and_stops_a_plan() {
 fn a_replica_that_cannot_restart_takes_over_but_must_not_be_patched() {
     let locked =
         "directory = { domain = 'contoso.example', account = [{ name = 'svc-n2', locked-out = true }] }";
-    let change = Change::between(&flaws::group(r"account = 'CONTOSO\svc-n2'", locked), "");
+    let change = TestFolder::between(&flaws::group(r"account = 'CONTOSO\svc-n2'", locked), "");
     assert_says(&change, "what-if @current.toml lose N1", "YES", "locked out");
     assert_says(&change, "what-if @current.toml patch", "NO", "locked out");
     assert_says(&change, PATCH, "NOT READY", "locked out");
@@ -98,9 +98,10 @@ fn a_replica_that_cannot_restart_takes_over_but_must_not_be_patched() {
 fn backups_and_replication_are_named_when_a_failure_stops_them() {
     let keys = |keys: &str| format!("resource = [{{ name = 'Orders AG', {keys} }}]");
     let on_primary = keys("automated-backup-preference = 'PRIMARY'");
-    let change = Change::between(&flaws::group("log-backups = []\nlog-backup-jobs = []", &on_primary), "");
+    let change =
+        TestFolder::between(&flaws::group("log-backups = []\nlog-backup-jobs = []", &on_primary), "");
     assert_says(&change, "what-if @current.toml lose N1", "YES", "Log backup");
-    let change = Change::between(&flaws::group("", &keys("replicated-databases = ['Orders']")), "");
+    let change = TestFolder::between(&flaws::group("", &keys("replicated-databases = ['Orders']")), "");
     assert_says(&change, "what-if @current.toml lose N3", "YES", "replication");
 }
 
@@ -111,7 +112,7 @@ fn a_service_of_one_replica_is_named_and_makes_a_diff_worse() {
         ("name = 'MSSQLSERVER', certificate = 'not-found'", "may not restart"),
     ] {
         let patch = format!("node = [{{ name = 'N2', service = [{{ {service} }}] }}]");
-        let change = Change::between(&flaws::group("", &patch), &flaws::group("", ""));
+        let change = TestFolder::between(&flaws::group("", &patch), &flaws::group("", ""));
         for line in [REPORT, PATCH, "what-if @current.toml lose N1"] {
             assert!(change.run(line).out.replace('"', "").contains(words), "{line}: {words}");
         }
@@ -121,7 +122,7 @@ fn a_service_of_one_replica_is_named_and_makes_a_diff_worse() {
 
 #[test]
 fn the_site_of_the_witness_decides_a_cut_between_sites() {
-    let change = Change::between("", "");
+    let change = TestFolder::between("", "");
     let text = change.run("new cluster --servers A,B --dr B --witness file-share -o -").out;
     for (site, verdict) in [(Some("Main"), "YES"), (Some("Recovery"), "NO"), (None, "UNKNOWN")] {
         let mut estate: toml::Table = text.parse().expect("it is TOML");
@@ -138,7 +139,7 @@ fn the_site_of_the_witness_decides_a_cut_between_sites() {
 fn the_witness_comes_online_on_a_paused_node() {
     for estate in ["replica-pair", "k2"] {
         let line = format!("what-if shipped:{estate} drain N1 then lose N2 --show after");
-        assert_says(&Change::between("", ""), &line, "NO", "Cluster Group Online on N1");
+        assert_says(&TestFolder::between("", ""), &line, "NO", "Cluster Group Online on N1");
     }
 }
 
@@ -153,7 +154,7 @@ fn an_agent_that_does_not_start_by_itself_on_one_replica_is_named() {
         format!("node = [{}]", [("N1", own), ("N2", "Manual")].map(node).join(", "))
     };
     for (on_primary, is_named) in [("Automatic", true), ("Manual", false)] {
-        let change = Change::between(&flaws::group("", &agents(on_primary)), "");
+        let change = TestFolder::between(&flaws::group("", &agents(on_primary)), "");
         let said = change.run("what-if @current.toml failover Orders to N2").out;
         assert_eq!(said.contains("Agent does not start automatically on N2"), is_named, "{said}");
     }
@@ -162,7 +163,7 @@ fn an_agent_that_does_not_start_by_itself_on_one_replica_is_named() {
 #[test]
 fn a_recovery_says_if_its_target_lacks_a_login() {
     let lacking = "server-object = [{ kind = 'login', name = 'shop', availability-group = 'Orders AG', missing-on = ['N2'] }]";
-    let change = Change::between(&flaws::group("failover-mode = 'MANUAL'", lacking), "");
+    let change = TestFolder::between(&flaws::group("failover-mode = 'MANUAL'", lacking), "");
     let said = change.run("what-if @current.toml lose N1").out;
     assert!(said.contains("would not work yet, because login \"shop\" is missing"), "{said}");
 }
@@ -170,7 +171,8 @@ fn a_recovery_says_if_its_target_lacks_a_login() {
 #[test]
 fn databases_on_a_local_drive_make_a_move_unknown() {
     let local = r"resource = [{ name = 'SQL Server', data-folders = ['Z:\Archive'] }]";
-    let said =
-        Change::between(&flaws::instance(1, local), "").run("what-if @current.toml move Ledger to SQL2").out;
+    let said = TestFolder::between(&flaws::instance(1, local), "")
+        .run("what-if @current.toml move Ledger to SQL2")
+        .out;
     assert!(said.starts_with("UNKNOWN") && said.contains("is on no clustered disk"), "{said}");
 }

@@ -1,16 +1,11 @@
 //! If the report says that a role would not start or work on a node, nothing that puts it there is approved.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
+use callboard_tests::json::items;
 use callboard_tests::pages::{as_estate, examples};
 use callboard_tests::{Overlay, callboard_on, flaws};
 use callboard_validator::rules::RULES;
 use serde_json::Value;
-
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
-}
 
 /// Returns the number of roles that would fail on another node, and adds each answer that approves anyway.
 fn check(title: &str, name: &str, files: &Overlay, wrong: &mut Vec<String>) -> usize {
@@ -21,11 +16,13 @@ fn check(title: &str, name: &str, files: &Overlay, wrong: &mut Vec<String>) -> u
     let text = String::from_utf8_lossy(&files.0[name]);
     let has_replicas = text.contains("[[replica]]");
     let has_two_nodes = text.matches("[[node]]").count() == 2;
-    let folder = Change::between("", "");
+    let folder = TestFolder::between("", "");
     let mut count = 0;
     for row in items(&report["estates"][0]["takeover"]) {
         let fails = |condition| {
-            items(&row["conditions"]).any(|one| one["condition"] == condition && one["state"] == "failed")
+            items(&row["conditions"])
+                .iter()
+                .any(|one| one["condition"] == condition && one["state"] == "failed")
         };
         if !fails("starts") && !fails("works") {
             continue;

@@ -1,7 +1,5 @@
 //! Laws between `what-if`, `sweep` and `explain`, on small estates with the usual defects.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeSet;
 use std::fmt::Write;
 

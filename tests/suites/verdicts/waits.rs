@@ -1,7 +1,7 @@
 //! A what-if is judged over the whole time of a temporary fault.
 
 use callboard_tests::cases::share_of;
-use callboard_tests::changes::Change;
+use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
 use callboard_tests::layouts::Layout::Group;
 use serde_json::Value;
@@ -9,7 +9,7 @@ use serde_json::Value;
 const MANUAL: &str = "replica = [{ name = 'N2', failover-mode = 'MANUAL' }]";
 
 fn what_if(patches: &[&str], steps: &str) -> String {
-    Change::between(&Group.with(patches), "").run(&format!("what-if @current.toml {steps}")).out
+    TestFolder::between(&Group.with(patches), "").run(&format!("what-if @current.toml {steps}")).out
 }
 
 #[test]
@@ -17,7 +17,7 @@ fn a_role_that_waits_for_its_server_gets_the_downtime_and_the_cause() {
     let objective = "promise = [{ group = 'Orders', is = 'Online', within = '4h', after = 'any-one-loss' }]";
     for (patch, steps, verdict) in [
         ("", "lose N1 lasts=72h", "NO"),
-        ("", "lose N1 then start N1 --at 2h", "NO"),
+        ("", "lose N1 then start N1 at=2h", "NO"),
         ("", "lose N1 lasts=10min", "YES"),
         (objective, "lose N1 lasts=2h", "YES"),
     ] {
@@ -37,8 +37,10 @@ fn ordered_downtime_and_a_fault_that_the_cluster_survives_keep_their_verdict() {
 
 #[test]
 fn the_downtime_limit_of_a_scenario_counts_as_the_objective_also_in_a_stored_plan() {
-    let folder =
-        Change::between(&Group.with(&[MANUAL]), &Group.with(&[MANUAL, "cluster.same-subnet-threshold = 30"]));
+    let folder = TestFolder::between(
+        &Group.with(&[MANUAL]),
+        &Group.with(&[MANUAL, "cluster.same-subnet-threshold = 30"]),
+    );
     folder.run("what-if @current.toml lose N1 lasts=1h --save-scenario @wait.toml");
     assert_eq!(folder.run("run @wait.toml").code, 1);
 
@@ -66,8 +68,8 @@ fn a_fault_that_leaves_a_role_offline_is_never_a_yes_if_it_lasts_three_days() {
             ),
             pick(2, &["", "node = [{ name = 'N2', node-weight = 0 }]"]),
         ]);
-        let folder = Change::between(&estate, "");
-        let fault = pick(3, &["node-power-off N1", "node-hang N1", "node-power-off N2", "network-cut on=N1"]);
+        let folder = TestFolder::between(&estate, "");
+        let fault = pick(3, &["node-power-off N1", "node-hang N1", "node-power-off N2", "network-cut N1"]);
         let ask = |more: &str| {
             let said = folder.run(&format!("what-if @current.toml {fault} {more} --format json"));
             said.out.parse::<Value>().unwrap_or_else(|_| panic!("{said:?}"))["answer"].clone()

@@ -1,7 +1,5 @@
 //! `what-if`: the same verbs as a script, on one line.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard::disk::files_below;
@@ -36,7 +34,7 @@ fn what_if(estate: &str, line: &str) -> Said {
     callboard(&[&["what-if", estate], words.as_slice()].concat())
 }
 
-fn json(said: &Said) -> Value {
+fn parse_clean_output(said: &Said) -> Value {
     assert_eq!(said.complaints(), "");
     serde_json::from_str(&said.out).unwrap()
 }
@@ -46,8 +44,8 @@ fn assert_twins(files: &Overlay, scenario: &str, estate: &str, arguments: &[Stri
     let horizon = format!("{}ms", horizon.0);
     let fixed = ["what-if", estate, "--format", "json", "--horizon", &horizon];
     let arguments: Vec<&str> = fixed.into_iter().chain(arguments.iter().map(String::as_str)).collect();
-    let asked = json(&callboard_on(files.clone(), &arguments));
-    let played = json(&callboard_on(files.clone(), &["run", scenario, "--format", "json"]));
+    let asked = parse_clean_output(&callboard_on(files.clone(), &arguments));
+    let played = parse_clean_output(&callboard_on(files.clone(), &["run", scenario, "--format", "json"]));
     for key in ["trace", "final", "outages", "clients", "lost_work", "assumptions", "intended"] {
         assert_eq!(asked["run"][key], played["runs"][0][key], "{scenario}: {key}\n{arguments:?}");
     }
@@ -176,12 +174,12 @@ proptest! {
         if said.code != 0 {
             return Ok(());
         }
-        let asked = json(&said);
+        let asked = parse_clean_output(&said);
         let moments = asked["asked"].as_array().unwrap().iter().map(|asked| asked["at_ms"].as_u64());
         let Some(moments) = moments.collect::<Option<Vec<u64>>>() else { return Ok(()) };
         let end = asked["end"]["at_ms"].as_u64().unwrap();
         put_scenario(&mut files, &lines, &moments, SimTime(end + 600_000));
-        let played = json(&callboard_on(files.clone(), &["run", SCENARIO, "--format", "json"]));
+        let played = parse_clean_output(&callboard_on(files.clone(), &["run", SCENARIO, "--format", "json"]));
         let (asked, played) = (asked["run"]["trace"].as_array().unwrap(), played["runs"][0]["trace"].as_array().unwrap());
         prop_assert!(asked.len() <= played.len());
         prop_assert_eq!(asked.as_slice(), &played[..asked.len()], "{:?}", &all);
@@ -203,7 +201,7 @@ proptest! {
         if said.code != 0 {
             return Ok(());
         }
-        assert_same_facts(&said.out, &json(&ask("json"))["run"]["trace"]);
+        assert_same_facts(&said.out, &parse_clean_output(&ask("json"))["run"]["trace"]);
     }
 }
 
@@ -223,8 +221,10 @@ fn what_waits_for_rest_gives_way_to_what_is_due() {
         files.0.insert(MINE.to_owned(), estate(retry).into_bytes());
         let line = format!("fail r --then {then}");
         let words: Vec<&str> = line.split(' ').collect();
-        let asked =
-            json(&callboard_on(files, &[&["what-if", MINE, "--format", "json"], words.as_slice()].concat()));
+        let asked = parse_clean_output(&callboard_on(
+            files,
+            &[&["what-if", MINE, "--format", "json"], words.as_slice()].concat(),
+        ));
         asked["asked"][1]["at_ms"].as_u64().unwrap()
     };
     assert_eq!(begins("90s", "pause N2"), 1_000);
@@ -475,7 +475,7 @@ fn an_estate_with_findings_is_played() {
 
 #[test]
 fn several_targets_are_one_moment_and_words_may_stand_behind_flags() {
-    let both = json(&what_if(K2, "node-power-off N1 N2 --format json"));
+    let both = parse_clean_output(&what_if(K2, "node-power-off N1 N2 --format json"));
     let injected =
         both["run"]["trace"].as_array().unwrap().iter().filter(|record| record["kind"] == "injected");
     assert_eq!(injected.map(|record| record["t_ms"].as_u64().unwrap()).collect::<Vec<_>>(), [0, 0]);

@@ -3,13 +3,13 @@
 use proptest::prelude::*;
 use proptest::sample::select;
 
-pub(super) const SERVERS: [&str; 2] = ["ORCA", "PIKE"];
-pub(super) const GROUP: &str = "St Mary's";
+pub const SERVERS: [&str; 2] = ["ORCA", "PIKE"];
+pub const GROUP: &str = "St Mary's";
 /// The seconds after which a stalled primary logs the loss of its role.
-pub(super) const STALL: i64 = 360;
+pub const STALL: i64 = 360;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Event {
+pub enum Event {
     Move,
     Reboot,
     CutOff,
@@ -17,24 +17,24 @@ pub(super) enum Event {
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Failover {
+pub struct Failover {
     /// The seconds since March 2026 began, in UTC.
-    pub(super) at: i64,
-    pub(super) event: Event,
-    pub(super) from: usize,
-    pub(super) to: usize,
+    pub at: i64,
+    pub event: Event,
+    pub from: usize,
+    pub to: usize,
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Day {
+pub struct Day {
     start: i64,
     /// The minutes by which each server is ahead of UTC.
     zones: [i64; 2],
-    pub(super) failovers: Vec<Failover>,
+    pub failovers: Vec<Failover>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Form {
+pub enum Form {
     ErrorLog,
     ErrorLogList,
     ErrorLogCsv,
@@ -48,8 +48,8 @@ pub(super) enum Form {
     EventsXml,
 }
 
-pub(super) const ERROR_LOGS: &[Form] = &[Form::ErrorLog, Form::ErrorLogList, Form::ErrorLogCsv];
-pub(super) const OTHER_LOGS: &[Form] = &[
+pub const ERROR_LOGS: &[Form] = &[Form::ErrorLog, Form::ErrorLogList, Form::ErrorLogCsv];
+pub const OTHER_LOGS: &[Form] = &[
     Form::ApplicationLog,
     Form::HealthXml,
     Form::HealthGrid,
@@ -61,7 +61,7 @@ pub(super) const OTHER_LOGS: &[Form] = &[
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Region {
+pub enum Region {
     Iso,
     American,
     British,
@@ -69,17 +69,17 @@ pub(super) enum Region {
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Log {
-    pub(super) server: usize,
-    pub(super) form: Form,
-    pub(super) region: Region,
-    pub(super) is_translated: bool,
+pub struct Log {
+    pub server: usize,
+    pub form: Form,
+    pub region: Region,
+    pub is_translated: bool,
     states_offset: bool,
     /// The failover around which a log of the cluster was cut out.
     piece: Option<usize>,
 }
 
-pub(super) fn days() -> impl Strategy<Value = Day> {
+pub fn days() -> impl Strategy<Value = Day> {
     let zone = || select(vec![0, 60, 60, -300, -420, 330, 540]);
     // Whole hours between failovers let logs meet at a wrong offset.
     let pause = prop_oneof![3 => 600..14_000_i64, 1 => Just(3_600)];
@@ -98,10 +98,7 @@ pub(super) fn days() -> impl Strategy<Value = Day> {
     })
 }
 
-pub(super) fn logs(
-    server: impl Strategy<Value = usize>,
-    forms: &'static [Form],
-) -> impl Strategy<Value = Log> {
+pub fn logs(server: impl Strategy<Value = usize>, forms: &'static [Form]) -> impl Strategy<Value = Log> {
     let region = select(vec![Region::Iso, Region::American, Region::British, Region::German]);
     (server, select(forms), region, any::<bool>(), any::<bool>(), prop::option::of(0..6_usize)).prop_map(
         |(server, form, region, is_translated, states_offset, piece)| Log {
@@ -137,13 +134,13 @@ fn stamp(time: i64, region: Region) -> String {
 }
 
 impl Log {
-    pub(super) fn path(&self, number: usize) -> String {
+    pub fn path(&self, number: usize) -> String {
         let file = if self.form == Form::ErrorLog { "ERRORLOG".to_owned() } else { format!("{number}.txt") };
         format!("{}/{file}", SERVERS[self.server])
     }
 
     /// Returns the minutes by which its times are ahead of UTC.
-    pub(super) fn offset(&self, day: &Day) -> i64 {
+    pub fn offset(&self, day: &Day) -> i64 {
         let is_utc = matches!(
             self.form,
             Form::HealthXml | Form::HealthGrid | Form::HealthList | Form::ClusterLog | Form::EventsXml
@@ -163,7 +160,7 @@ impl Log {
         Vec::from_iter(text.split(' ').map(word)).join(" ")
     }
 
-    pub(super) fn write(&self, day: &Day) -> String {
+    pub fn write(&self, day: &Day) -> String {
         let offset = self.offset(day) * 60;
         let mut text = self.heading(day);
         if matches!(self.form, Form::ClusterLog | Form::LocalClusterLog | Form::EventViewer | Form::EventsXml)

@@ -5,11 +5,11 @@ const START: u64 = (1_778_544_000 + 11_644_473_600) * 10_000_000;
 const UNICODE_STRING: u32 = 6 << 28 | 20 << 10;
 const PACKAGE: u32 = 8 << 28;
 
-pub(super) struct Event {
+pub struct Event {
     /// The second of that day.
-    pub(super) second: u32,
-    pub(super) name: String,
-    pub(super) fields: Vec<(String, String)>,
+    pub second: u32,
+    pub name: String,
+    pub fields: Vec<(String, String)>,
 }
 
 #[derive(Default)]
@@ -43,7 +43,7 @@ impl Bytes {
     }
 }
 
-pub(super) fn write(events: &[Event]) -> Vec<u8> {
+pub fn write(events: &[Event]) -> Vec<u8> {
     let mut package = Bytes::default();
     package.zeros(26).raw(&START.to_le_bytes()).raw(&1_u64.to_le_bytes());
     package.head(PACKAGE, "package0").zeros(38).number(events.len(), 4);

@@ -1,31 +1,27 @@
 //! Writes the LOG folders of some servers, two hours ahead of UTC, around one failure.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use std::collections::BTreeMap;
 use std::fs;
 
-use callboard_tests::callboard;
+use crate::callboard;
 use serde_json::Value;
 
 use super::xel_writer::{self, Event};
 
 /// The second of the day in UTC from which all times count: 09:30:00 in local time.
-pub(super) const FAILURE: i32 = 27_000;
+pub const FAILURE: i32 = 27_000;
 const UTC_OFFSET: i32 = 7_200;
-pub(super) const LEASE: &str = "the lease between the local availability replica and WSFC has expired";
-pub(super) const OFFLINE: &str = "the availability group is going offline";
+pub const LEASE: &str = "the lease between the local availability replica and WSFC has expired";
+pub const OFFLINE: &str = "the availability group is going offline";
 
-pub(super) const STOP: Entry<'_> =
-    Entry::ErrorLog("SQL Server is terminating in response to a 'stop' request.");
-pub(super) const SHUTDOWN: Entry<'_> =
-    Entry::ErrorLog("SQL Server is terminating because of a system shutdown.");
-pub(super) const N1_REMOVED: Entry<'_> =
+pub const STOP: Entry<'_> = Entry::ErrorLog("SQL Server is terminating in response to a 'stop' request.");
+pub const SHUTDOWN: Entry<'_> = Entry::ErrorLog("SQL Server is terminating because of a system shutdown.");
+pub const N1_REMOVED: Entry<'_> =
     Entry::SystemLog("FailoverClustering", 1135, "Cluster node 'N1' was removed from the active membership.");
 
 /// One entry of a log.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Entry<'a> {
+pub enum Entry<'a> {
     ErrorLog(&'a str),
     ClusterLog(&'a str),
     /// The source, the id and the message.
@@ -37,7 +33,7 @@ pub(super) enum Entry<'a> {
 }
 
 #[derive(Default)]
-pub(super) struct Folder {
+pub struct Folder {
     texts: BTreeMap<String, Vec<(i32, String)>>,
     sessions: BTreeMap<String, Vec<Event>>,
 }
@@ -49,7 +45,7 @@ fn local_time(second: i32) -> String {
 
 impl Folder {
     /// Starts two replicas of Sales, hours before the failure.
-    pub(super) fn of_pair(primary: &str, secondary: &str) -> Folder {
+    pub fn of_pair(primary: &str, secondary: &str) -> Folder {
         let mut folder = Folder::default();
         for node in [primary, secondary] {
             let name = format!("Server name is '{node}'.");
@@ -63,13 +59,13 @@ impl Folder {
     }
 
     /// Moves Sales from N1, which gives this reason, to N2.
-    pub(super) fn of_failover(because: &str) -> Folder {
+    pub fn of_failover(because: &str) -> Folder {
         let mut folder = Folder::of_pair("N1", "N2");
         folder.leaves("N1", 0, because).waits("N2", 1).takes_over("N2", 9);
         folder
     }
 
-    pub(super) fn add(&mut self, node: &str, second: i32, entry: Entry<'_>) -> &mut Folder {
+    pub fn add(&mut self, node: &str, second: i32, entry: Entry<'_>) -> &mut Folder {
         let time = local_time(second);
         let (file, line) = match entry {
             Entry::ErrorLog(text) => ("ERRORLOG", format!("2026-05-12 {time}.00 spid9s      {text}\n")),
@@ -103,37 +99,31 @@ impl Folder {
         self
     }
 
-    pub(super) fn state(
-        &mut self,
-        node: &str,
-        second: i32,
-        [from, to]: [&str; 2],
-        because: &str,
-    ) -> &mut Folder {
+    pub fn state(&mut self, node: &str, second: i32, [from, to]: [&str; 2], because: &str) -> &mut Folder {
         let text = format!(
             "The state of the local availability replica in availability group 'Sales' has changed from '{from}' to '{to}'.  The state changed because {because}."
         );
         self.add(node, second, Entry::ErrorLog(&text))
     }
 
-    pub(super) fn leaves(&mut self, node: &str, second: i32, because: &str) -> &mut Folder {
+    pub fn leaves(&mut self, node: &str, second: i32, because: &str) -> &mut Folder {
         self.state(node, second, ["PRIMARY_NORMAL", "RESOLVING_NORMAL"], because)
     }
 
-    pub(super) fn waits(&mut self, node: &str, second: i32) -> &mut Folder {
+    pub fn waits(&mut self, node: &str, second: i32) -> &mut Folder {
         self.state(node, second, ["SECONDARY_NORMAL", "RESOLVING_NORMAL"], "the group has changed")
     }
 
-    pub(super) fn takes_over(&mut self, node: &str, second: i32) -> &mut Folder {
+    pub fn takes_over(&mut self, node: &str, second: i32) -> &mut Folder {
         self.state(node, second, ["PRIMARY_PENDING", "PRIMARY_NORMAL"], "the group has changed")
     }
 
-    pub(super) fn follows(&mut self, node: &str, second: i32) -> &mut Folder {
+    pub fn follows(&mut self, node: &str, second: i32) -> &mut Folder {
         self.state(node, second, ["RESOLVING_NORMAL", "SECONDARY_NORMAL"], "the group has changed")
     }
 
     /// Lets a user fail Sales over to a replica that waits. That takes 2 s.
-    pub(super) fn is_recovered(&mut self, node: &str, second: i32) -> &mut Folder {
+    pub fn is_recovered(&mut self, node: &str, second: i32) -> &mut Folder {
         self.state(
             node,
             second,
@@ -143,7 +133,7 @@ impl Folder {
         .takes_over(node, second + 2)
     }
 
-    pub(super) fn starts(&mut self, node: &str, second: i32) -> &mut Folder {
+    pub fn starts(&mut self, node: &str, second: i32) -> &mut Folder {
         self.add(node, second, Entry::ErrorLog("Microsoft SQL Server 2019 (RTM)")).add(
             node,
             second,
@@ -152,12 +142,12 @@ impl Folder {
     }
 
     /// Returns the answer of `explain` in JSON.
-    pub(super) fn explain(&self, more: &[&str]) -> Value {
+    pub fn explain(&self, more: &[&str]) -> Value {
         serde_json::from_str(&self.told(&[more, &["--format", "json"]].concat())).unwrap()
     }
 
-    pub(super) fn told(&self, more: &[&str]) -> String {
-        let root = callboard_tests::scratch::folder();
+    pub fn told(&self, more: &[&str]) -> String {
+        let root = crate::scratch::folder();
         let texts = self.texts.iter().map(|(name, lines)| {
             let mut lines = lines.clone();
             lines.sort_by_key(|(second, _)| *second);
@@ -179,6 +169,6 @@ impl Folder {
 }
 
 /// Lists one field of each object in a list.
-pub(super) fn column<'a>(list: &'a Value, field: &str) -> Vec<&'a str> {
+pub fn column<'a>(list: &'a Value, field: &str) -> Vec<&'a str> {
     list.as_array().unwrap().iter().map(|one| one[field].as_str().unwrap()).collect()
 }

@@ -1,26 +1,26 @@
 //! The result of the query on a simulated instance, in each way in which people save it.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
-use callboard_tests::changes::Change;
+use crate::changes::TestFolder;
+use crate::served::serve_requests;
 use callboard_validator::import::REPLICA_QUERY;
 use serde_json::{Value, json};
 
-use crate::changes::serve::answers;
-
 #[derive(Clone)]
-pub(super) struct Grid {
-    pub(super) columns: Vec<String>,
-    pub(super) rows: Vec<Vec<String>>,
+/// One result set of a query.
+pub struct Grid {
+    /// The names of the columns.
+    pub columns: Vec<String>,
+    /// The cells of each row.
+    pub rows: Vec<Vec<String>>,
 }
 
 /// Runs the query on a day after 1970.
-pub(super) fn run_query(change: &Change, server: &str, faults: &str, day: i64) -> Vec<Grid> {
+pub fn run_query(change: &TestFolder, server: &str, faults: &str, day: i64) -> Vec<Grid> {
     let request = json!({
         "do": "sql", "name": server, "text": REPLICA_QUERY, "how": "batch", "on": server, "faults": faults,
         "began": day * 86_400_000,
     });
-    let said = answers(&change.path("current.toml"), &[request]).remove(0);
+    let said = serve_requests(&change.path("current.toml"), &[request]).remove(0);
     assert!(said["error"].is_null() && (!faults.is_empty() || said["result"]["error"].is_null()), "{said}");
     let cell = |value: &Value| match value.get("id").unwrap_or(value) {
         Value::Null => "NULL".to_owned(),
@@ -37,9 +37,10 @@ pub(super) fn run_query(change: &Change, server: &str, faults: &str, day: i64) -
 }
 
 /// The ways to save one result, each of which gives the texts of its files.
-pub(super) type Format = fn(&[Grid]) -> Vec<String>;
+pub type Format = fn(&[Grid]) -> Vec<String>;
 
-pub(super) const FORMATS: [(&str, Format); 9] = [
+/// The ways to save a result, by name.
+pub const FORMATS: [(&str, Format); 9] = [
     ("sqlcmd -W", |grids| vec![unpadded(grids)]),
     ("sqlcmd", |grids| vec![grids.iter().map(padded).collect()]),
     ("copied grids", |grids| vec![grids.iter().map(|grid| with_heading(grid, "\t") + "\n").collect()]),
@@ -62,11 +63,13 @@ fn lines(rows: &[Vec<String>], separator: &str) -> String {
     rows.iter().map(|row| row.join(separator) + "\n").collect()
 }
 
-pub(super) fn with_heading(grid: &Grid, separator: &str) -> String {
+/// Writes a result set with its column names, and `separator` between cells.
+pub fn with_heading(grid: &Grid, separator: &str) -> String {
     grid.columns.join(separator) + "\n" + &lines(&grid.rows, separator)
 }
 
-pub(super) fn unpadded(grids: &[Grid]) -> String {
+/// Writes result sets as text without padding.
+pub fn unpadded(grids: &[Grid]) -> String {
     let table = |grid: &Grid| {
         let heading = grid.columns.join(" ");
         format!("{heading}\n{}\n{}", heading.replace(|c| c != ' ', "-"), lines(&grid.rows, " "))
@@ -99,7 +102,8 @@ fn objects(grids: &[Grid], [start, end]: [&str; 2], property: fn(&str, &str) -> 
     text
 }
 
-pub(super) fn json_rows(grids: &[Grid]) -> Value {
+/// Returns each row as a JSON object.
+pub fn json_rows(grids: &[Grid]) -> Value {
     let value = |cell: &String| if cell == "NULL" { Value::Null } else { json!(cell) };
     let object = |grid: &Grid, row: &[String]| {
         Value::from_iter(grid.columns.iter().cloned().zip(row.iter().map(value)))
@@ -108,7 +112,7 @@ pub(super) fn json_rows(grids: &[Grid]) -> Value {
 }
 
 /// Merges the results of registered servers as Management Studio does.
-pub(super) fn merged(results: &[Vec<Grid>]) -> Vec<Grid> {
+pub fn merged(results: &[Vec<Grid>]) -> Vec<Grid> {
     let with = |first: String, rest: &[String]| [&[first], rest].concat();
     let grid = |at: usize| Grid {
         columns: with("Server Name".to_owned(), &results[0][at].columns),

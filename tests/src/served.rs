@@ -1,0 +1,59 @@
+//! Runs PowerShell scripts and protocol requests against the simulated cluster of `callboard serve`.
+
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::changes::TestFolder;
+use crate::skips::skip_test;
+use crate::{powershell, workspace};
+
+/// Returns a command that starts PowerShell in the folder, with `current.toml` as its cluster.
+/// Without PowerShell, it reports the test as skipped.
+pub fn session_or_skip(change: &TestFolder) -> Option<Command> {
+    if cfg!(windows) {
+        skip_test("the PowerShell module of `serve` does not run on Windows");
+        return None;
+    }
+    let mut command = powershell::command().inspect_err(|why| skip_test(why)).ok()?;
+    assert_eq!(change.run("serve --module @modules").code, 0);
+    let program = command.get_program().to_owned();
+    command.env("PWSH", program).current_dir(change.0.path()).env_remove("COMPUTERNAME").envs([
+        ("PSModulePath", change.path("modules").as_str()),
+        ("CALLBOARD_PROGRAM", crate::program()),
+        ("CALLBOARD_CLUSTER", "current.toml"),
+        ("XDG_CACHE_HOME", workspace().join("target/tmp").to_str().unwrap()),
+        ("TESTS", powershell::file("").to_str().unwrap()),
+        ("NO_COLOR", "1"),
+    ]);
+    Some(command)
+}
+
+/// Runs a script that must not fail, with `harness.ps1`. Returns `false` if it was skipped for want of PowerShell.
+pub fn run_script_or_skip(change: &TestFolder, script: &str) -> bool {
+    let Some(mut command) = session_or_skip(change) else { return false };
+    change.write("test.ps1", &format!(". $env:HARNESS; $null = . {{ {script}\n}}"));
+    let output =
+        command.env("HARNESS", powershell::file("harness.ps1")).args(["-File", "test.ps1"]).output().unwrap();
+    assert!(
+        output.status.success(),
+        "{}{}",
+        String::from_utf8_lossy(&output.stderr),
+        String::from_utf8_lossy(&output.stdout)
+    );
+    true
+}
+
+/// Returns the answers of a cluster to requests of the protocol.
+pub fn serve_requests(estate: &str, requests: &[Value]) -> Vec<Value> {
+    let input = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&input, requests.iter().map(|request| request.to_string() + "\n").collect::<String>())
+        .unwrap();
+    let said = Command::new(crate::program())
+        .args(["serve", estate])
+        .stdin(input.reopen().unwrap())
+        .output()
+        .unwrap();
+    assert!(said.status.success(), "{}", String::from_utf8_lossy(&said.stderr));
+    serde_json::Deserializer::from_slice(&said.stdout).into_iter().map(Result::unwrap).collect()
+}
