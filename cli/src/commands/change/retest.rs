@@ -1,4 +1,8 @@
-//! Runs the scenarios of a stored plan on a fresh export, and decides whether they stop it.
+//! Runs the scenarios of a stored plan on a fresh export, and decides whether they stop the plan.
+//!
+//! The rule: a scenario stops the plan if it ends worse than at approval. Once the change has begun, it holds back
+//! only the steps that interrupt a role. For example, "lose N1" fails after N2 was patched. The failover to N2 must
+//! wait, but N2 may still be resumed.
 
 use std::path::Path;
 
@@ -13,15 +17,16 @@ use crate::json::plan::{PlanScenarioV1, PlanV1};
 use crate::plan::stops::{StopCause, held_steps, restores_failover};
 use crate::scenarios::guard;
 
-/// The knowledge about a run that does not come from an export.
+/// What the progress file or the command line says about the run of a plan.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum RunState {
     Unrecorded,
     Begun,
-    /// No scenario counts, as in a rollback.
+    /// Scenarios cannot stop this run, for example because it is a rollback.
     Unguarded,
 }
 
+/// The result of running a plan's scenarios again.
 pub(super) struct Retest {
     pub(super) stops_plan: bool,
     /// The reasons for a refusal.
@@ -31,33 +36,39 @@ pub(super) struct Retest {
 }
 
 impl LoadedPlan {
+    /// Notes whether the progress file in a folder records any work on this plan.
     pub(super) fn read_progress_in(&mut self, folder: &Path) {
         self.run_state =
             if records_work(folder, &self.regenerated_json) { RunState::Begun } else { RunState::Unrecorded };
     }
 
-    /// `done` is the number of steps that an export shows. Those of a fix plan may be somebody's own repairs.
+    /// Returns whether the change has started. `done` is the number of steps that the export shows as done. For a fix
+    /// plan, that number proves no start, because people also make repairs by hand.
     pub(super) fn has_begun(&self, done: usize) -> bool {
         self.run_state != RunState::Unrecorded || done > 0 && !self.rehearsed_plan.is_fix
     }
 
-    /// `ends` has today's cluster before and after the steps that follow the first `done`.
+    /// Runs the plan's scenarios again. `ends` holds today's cluster, and that cluster after the remaining steps.
+    /// `done` is the number of steps that are already done.
     pub(super) fn test_again(&self, done: usize, ends: Option<&[ClusterDescription; 2]>) -> Retest {
         if self.run_state == RunState::Unguarded {
             return Retest { stops_plan: false, problems: Vec::new(), remarks: Vec::new() };
         }
+
         let PlanV1 { steps, origin, scenarios: approved, .. } = &self.regenerated_json;
         let results = ends.map(|[start, end]| guard::run_all(&origin.scenarios, approved, start, Some(end)));
         let results = results.unwrap_or_default();
         let worse = results.iter().zip(approved).filter(|(now, then)| guard::is_worse(now, then));
         let worse = Vec::from_iter(worse.map(|(now, _)| now.to_blocker()));
+
         let state = |label| Vec::from_iter(worse.iter().map(|one| one.to_statement(label)));
         let mut retest = Retest {
-            // Without a result for each, the steps were not completed.
+            // Results are missing if the remaining steps could not be simulated.
             stops_plan: !worse.is_empty() || results.len() != approved.len(),
             problems: state(LabelV1::Problem),
             remarks: state_scenarios(&results),
         };
+
         if !worse.is_empty() && self.has_begun(done) && done < steps.len() {
             let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Scenario);
             match held.into_iter().find(|step| *step > done) {
@@ -93,6 +104,7 @@ impl LoadedPlan {
     }
 }
 
+/// Words the results of the scenarios, followed by their warnings.
 pub(super) fn state_scenarios(results: &[PlanScenarioV1]) -> Vec<Statement> {
     let warnings = results.iter().flat_map(|one| &one.warnings);
     let warnings = warnings.map(|text| Statement::verbatim(LabelV1::Warning, text));

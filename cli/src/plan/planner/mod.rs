@@ -19,6 +19,7 @@ pub(crate) mod cloud;
 pub(crate) mod databases;
 pub(crate) mod differences;
 pub(crate) mod dr_test;
+mod drift;
 pub(crate) mod gate;
 pub(crate) mod health;
 mod open_work;

@@ -1,4 +1,8 @@
-//! Reads from an export which repairs and copies of a fix plan are made. People make them in any order.
+//! Reads from an export which repairs and copies of a fix plan have been made.
+//!
+//! The rule: people make repairs in any order, so the plan continues at the first one that is still needed. For
+//! example, step 1 resumes N2, and step 2 copies a login. If somebody has copied the login by hand, the plan still
+//! starts at step 1.
 
 use std::collections::BTreeSet;
 
@@ -12,8 +16,8 @@ use super::repaired::SettingMismatch;
 use super::{Plan, SimulatedStep};
 use crate::analysis::checkup::causes::Evidence;
 
-/// Corrects the number of steps that the settings of the cluster show as done. Fails if the subject of a repair is
-/// neither as it was nor repaired.
+/// Returns the number of steps before the first one that is still needed. `by_settings` is that number according to
+/// the cluster settings alone. Fails if an object is neither as the plan found it, nor repaired.
 pub(super) fn count_done(
     plan: &Plan,
     export: &LiveCluster,
@@ -52,7 +56,8 @@ impl<'a> WorkReader<'a> {
         WorkReader { export, open, evidence: Evidence::of_checks(export.estate()) }
     }
 
-    /// Returns `None` for any other setting, and if the export does not show it.
+    /// Returns the present state of a repair or a copy. Returns `None` for other settings, and if the export does not
+    /// show the state.
     pub(super) fn read(&self, setting: &Setting) -> Option<Value> {
         match setting {
             Setting::Repair(repair) => read_repair(self, repair),
@@ -62,10 +67,13 @@ impl<'a> WorkReader<'a> {
     }
 }
 
+/// Returns the faulty value if the export still needs a repair, and the repaired value if its check was made and
+/// passed.
 fn read_repair(WorkReader { export, open, evidence }: &WorkReader<'_>, repair: &Repair) -> Option<Value> {
     let instance = export.estate().replicas.iter().find(|one| same_name(&one.server_name, repair.place()));
     let has_checked =
         |check| instance.is_some_and(|one| evidence.has_checked_instance(&one.server_name, check));
+
     let is_read = match repair {
         Repair::ResumeNode { node } => return read_node(export, node),
         Repair::ResumeDatabases { group, server, .. } => {
@@ -89,10 +97,12 @@ fn read_repair(WorkReader { export, open, evidence }: &WorkReader<'_>, repair: &
         Repair::GrantConnect { .. } => has_checked(ReplicaCheck::Connect),
         Repair::StartEndpoint { .. } => has_checked(ReplicaCheck::Endpoint),
     };
+
     let [faulty, repaired] = Value::around(repair);
     if open.contains(&repair.identity()) { Some(faulty) } else { is_read.then_some(repaired) }
 }
 
+/// Returns the state of a node that the plan resumes, if the export can tell paused from up.
 fn read_node(export: &LiveCluster, node: &str) -> Option<Value> {
     let setting = Setting::Node(node.to_owned());
     let state = export.read(&setting);
@@ -104,6 +114,7 @@ fn read_node(export: &LiveCluster, node: &str) -> Option<Value> {
     (export.is_known(&setting) && !is_hidden).then_some(state)
 }
 
+/// Returns whether a login or job has been copied to a replica, if the export has compared that kind of object.
 fn read_task(export: &LiveCluster, task: &ReplicaTask) -> Option<Value> {
     let ReplicaOperation::Supply(gap) = &task.operation else { return None };
     let (view, id) = export.find_replica(&task.availability_group, &task.replica).ok()?;

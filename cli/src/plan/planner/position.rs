@@ -1,35 +1,35 @@
 //! Determines from an export how far a real cluster has progressed through a plan.
+//!
+//! The rule: the position is the point of the plan whose settings differ least from the export, and what still
+//! differs there is a mismatch. For example, step 1 sets N2 to manual failover, and step 2 pauses N2. If N2 is manual
+//! and up, one step is done. `drift.rs` compares the settings that no step changes.
 
 use std::collections::BTreeSet;
 
-use callboard_sim::decisions::availability::AvailabilityGroupView;
-use callboard_sim::model::ids::ReplicaId;
-use callboard_sim::model::version::ssis_versions_of_service;
-use callboard_validator::change::ssis::stores::is_made_by_setup;
-use callboard_validator::change::{Key, LiveCluster, Setting, SqlOption, Value, Witness};
+use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
-use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
-use super::other_source::{agree_on_nodes_of_instance, cannot_show, is_from_query};
-use super::recheck::setup_progress::{is_hidden_release, is_hidden_service};
+use super::differences::is_specified_in_estate;
+use super::drift::{find_drift, find_replica_drift};
+use super::other_source::{cannot_show, is_from_query};
+use super::recheck::setup_progress::is_hidden_release;
 use super::rehearsal::conditions::{StepCondition, roles_owned_by};
 use super::repaired::{RepairJudge, SettingMismatch};
 use super::step::owning_object;
 use super::unseen_work::leaves_no_trace;
 use super::{Plan, open_work};
-use crate::analysis::checkup::Checkup;
 
 /// The point of a plan that is closest to an export.
 pub(crate) struct Position<'a> {
-    /// The number of steps before it.
+    /// The number of steps that are done at this point.
     pub(crate) done: usize,
     /// The cluster that the plan expects there, which can be in the middle of a step.
     pub(super) cluster: &'a LiveCluster,
-    /// Empty if the export matches it.
+    /// The settings in which the export differs from this point.
     pub(crate) mismatches: Vec<SettingMismatch>,
 }
 
+/// Finds the point of a plan at which an export stands.
 pub(crate) fn locate<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> {
     let mut position = locate_by_settings(plan, export);
     if plan.is_fix && position.mismatches.is_empty() {
@@ -41,6 +41,7 @@ pub(crate) fn locate<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> {
     position
 }
 
+/// Finds the closest point by the cluster settings alone, without the repairs and copies of a fix plan.
 fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> {
     let judge = RepairJudge::new(plan, export);
     let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
@@ -48,35 +49,9 @@ fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> 
     });
     let planned =
         Vec::from_iter(plan.changed_settings.iter().filter(|setting| shows_setting(export, setting)));
-    let found: Vec<Value> = planned
-        .iter()
-        .map(|setting| match setting {
-            Setting::Property(_, property)
-                if !property.has_default()
-                    && !export
-                        .description()
-                        .is_marked_unknown(owning_object(setting).1, property.estate_key()) =>
-            {
-                export.read(setting)
-            }
-            // A new folder inherits rights from its drive, usually all of them for the administrators.
-            Setting::Rights { volume, path, .. }
-                if export.read(setting).to_string() == "F"
-                    && plan.initial_cluster.read(&Setting::Folder(volume.clone(), path.clone()))
-                        == Value::None =>
-            {
-                plan.final_cluster.read(setting)
-            }
-            Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } => export.read(setting),
-            _ if export.may_default_to(setting, &plan.initial_cluster.read(setting))
-                && plan.initial_cluster.may_default_to(setting, &export.read(setting)) =>
-            {
-                plan.initial_cluster.read(setting)
-            }
-            _ if export.is_known(setting) => judge.as_planned(setting, export.read(setting)),
-            _ => Value::Unknown,
-        })
-        .collect();
+    let found: Vec<Value> =
+        planned.iter().map(|setting| read_planned_setting(plan, export, &judge, setting)).collect();
+
     let compared = points.chain([(plan.steps.len(), &plan.final_cluster)]).map(|(done, point)| {
         let all = planned
             .iter()
@@ -89,6 +64,7 @@ fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> 
     });
     let compared: Vec<_> = compared.collect();
     let fewest = compared.iter().map(|(distance, ..)| *distance).min();
+
     // Some states have the same planned settings, such as the start and end of a patch plan. The other
     // settings tell them apart.
     let mut nearest = compared.into_iter().filter(|(distance, ..)| Some(*distance) == fewest).map(
@@ -104,8 +80,10 @@ fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> 
             Position { done, cluster: point, mismatches: differences }
         },
     );
+
     let mut best = nearest.next().expect("a plan has an end");
-    // The possible owners show how far Setup has come, and no refusal may ask to put an upgraded node back on them.
+    // Prefer a point with the same possible owners. They show how far an upgrade by Setup has come, and a
+    // refusal must not ask to make an upgraded node a possible owner again.
     let has_other_owners = |position: &Position<'_>| {
         position.mismatches.iter().any(|one| matches!(one.setting, Setting::PossibleOwners(_)))
     };
@@ -120,6 +98,42 @@ fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> 
     best
 }
 
+/// Reads a setting that the plan changes from the export, in the form in which the plan has it.
+fn read_planned_setting(
+    plan: &Plan,
+    export: &LiveCluster,
+    judge: &RepairJudge<'_>,
+    setting: &Setting,
+) -> Value {
+    match setting {
+        Setting::Property(_, property)
+            if !property.has_default()
+                && !export
+                    .description()
+                    .is_marked_unknown(owning_object(setting).1, property.estate_key()) =>
+        {
+            export.read(setting)
+        }
+        // A new folder inherits rights from its drive, usually all of them for the administrators.
+        Setting::Rights { volume, path, .. }
+            if export.read(setting).to_string() == "F"
+                && plan.initial_cluster.read(&Setting::Folder(volume.clone(), path.clone()))
+                    == Value::None =>
+        {
+            plan.final_cluster.read(setting)
+        }
+        Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } => export.read(setting),
+        _ if export.may_default_to(setting, &plan.initial_cluster.read(setting))
+            && plan.initial_cluster.may_default_to(setting, &export.read(setting)) =>
+        {
+            plan.initial_cluster.read(setting)
+        }
+        _ if export.is_known(setting) => judge.as_planned(setting, export.read(setting)),
+        _ => Value::Unknown,
+    }
+}
+
+/// Returns whether the export has the same replicas as a state of the plan, with the same modes.
 pub(super) fn has_modes_of(planned_state: &LiveCluster, export: &LiveCluster) -> bool {
     find_replica_drift(planned_state, export).is_empty()
 }
@@ -191,7 +205,8 @@ pub(super) fn shows_setting(export: &LiveCluster, setting: &Setting) -> bool {
     }
 }
 
-/// Whether a setting is a state that the query cannot show. The script reads it before it acts.
+/// Returns whether a setting is a state that this kind of export cannot show, such as a paused node in the results of
+/// the replica query. The script reads such a state itself.
 pub(super) fn is_hidden_state(planned_state: &LiveCluster, export: &LiveCluster, setting: &Setting) -> bool {
     let (kind, name) = owning_object(setting);
     match setting {
@@ -207,7 +222,8 @@ pub(super) fn is_hidden_state(planned_state: &LiveCluster, export: &LiveCluster,
     }
 }
 
-fn find_setting_mismatch(
+/// Returns a mismatch if the value that was `found` is not the one in the planned state.
+pub(super) fn find_setting_mismatch(
     planned_state: &LiveCluster,
     setting: &Setting,
     found: Value,
@@ -217,196 +233,4 @@ fn find_setting_mismatch(
     let allows_any = setting.key() == Some(Key::Volumes) && expected.is_equivalent_to(&Value::None);
     (!allows_any && !expected.is_equivalent_to(&found))
         .then(|| SettingMismatch::new(setting.clone(), expected, found))
-}
-
-/// Whether an option of a group has left the default with which it was rehearsed, in a cluster that is too large
-/// for the examination that would show its harm.
-fn is_unexamined_option(planned_state: &LiveCluster, export: &LiveCluster, setting: &Setting) -> bool {
-    let Some(option) = setting.key().and_then(SqlOption::of) else { return false };
-    let default = option.value(&serde_json::Value::Null);
-    default.is_some()
-        && !Checkup::is_affordable(export.estate())
-        && planned_state.is_known(setting)
-        && matches!(export.read(setting), Value::Other(found) if option.value(&found) != default)
-}
-
-/// Finds the settings that no step changes, but whose value on the real cluster differs from the planned
-/// state. Only settings that both estates specify are compared.
-fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
-    let planned: BTreeSet<String> = plan.changed_settings.iter().map(Setting::identity).collect();
-    let touched: BTreeSet<String> = plan
-        .steps
-        .iter()
-        .flat_map(|step| &step.step.changes)
-        .filter_map(|change| change.role())
-        .map(str::to_lowercase)
-        .collect();
-    let as_read = plan.initial_cluster.description().clone().with_unread_as_absent(false);
-    let is_compared = |setting: &Setting| {
-        let (kind, name) = owning_object(setting);
-        !planned.contains(&setting.identity())
-            && !replicas::is_derived_from_replicas(setting, [planned_state, export])
-            && (is_specified_in_estate(planned_state, setting)
-                || is_unexamined_option(planned_state, export, setting))
-            && is_specified_in_estate(export, setting)
-            && !is_hidden_state(planned_state, export, setting)
-            && !is_hidden_service(planned_state, export, setting)
-            && !cannot_show(export, planned_state, kind, name)
-            && !cannot_show(planned_state, export, kind, name)
-            && match setting {
-                Setting::PossibleOwners(_) if agree_on_nodes_of_instance([planned_state, export], name) => {
-                    false
-                }
-                // A typed estate need not list what Setup installs, and no earlier export has.
-                Setting::File(_, path)
-                    if is_made_by_setup(path)
-                        && [planned_state, export].iter().any(|one| one.read(setting) == Value::None) =>
-                {
-                    false
-                }
-                Setting::File(..) | Setting::RegistryValue { .. } if as_read.is_unseen(setting) => false,
-                // Only the rights that a step grants are known of a folder that the plan's estate does not have.
-                Setting::Rights { volume, path, .. }
-                    if plan.initial_cluster.read(&Setting::Folder(volume.clone(), path.clone()))
-                        == Value::None =>
-                {
-                    false
-                }
-                // The collector has only the SID of a domain account.
-                Setting::Other { .. } if setting.key() == Some(Key::DcomAccess) => {
-                    let [planned, found] = [planned_state, export]
-                        .map(|one| one.read(setting).to_string().contains("S-1-5-21-"));
-                    planned == found
-                        || plan.initial_cluster.description().is_collected()
-                            && export.description().is_collected()
-                }
-                // Each source has its own labels for subnets. The nodes of each network are compared.
-                Setting::Other { .. } if setting.key() == Some(Key::Subnet) => {
-                    let [planned, found] = [planned_state, export]
-                        .map(|one| (is_from_query(one), one.description().is_collected()));
-                    planned == found && plan.initial_cluster.description().has(kind, name)
-                }
-                Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) => true,
-                // Objects that the plan adds have Windows defaults, which the estate does not predict.
-                _ if [&plan.initial_cluster, planned_state, export]
-                    .iter()
-                    .any(|cluster| !cluster.description().has(kind, name)) =>
-                {
-                    false
-                }
-                // A network on "all nodes" cannot be compared unless all nodes are listed.
-                Setting::Other { .. } if setting.key() == Some(Key::NetworkNodes) => {
-                    let is_listed = |cluster: &&LiveCluster| {
-                        [Key::Nodes, Key::Networks]
-                            .iter()
-                            .all(|all| !cluster.description().is_marked_unknown("", *all))
-                    };
-                    let [planned, found] =
-                        [planned_state, export].map(|cluster| Value::Set(cluster.nodes_of_network(name)));
-                    [planned_state, export].iter().all(is_listed) && !planned.is_equivalent_to(&found)
-                }
-                // An import lists a resource type only if a resource of that type exists.
-                Setting::Other { .. } if setting.key() == Some(Key::ResourceTypes) => {
-                    let [planned, found] = [planned_state, export].map(resource_types);
-                    let is_used = |name: &&String| {
-                        [&plan.initial_cluster, export].iter().all(|one| {
-                            one.estate().resources.iter().any(|its| same_name(&its.type_name, name))
-                        })
-                    };
-                    planned
-                        .keys()
-                        .chain(found.keys())
-                        .filter(is_used)
-                        .any(|name| planned.get(name) != found.get(name))
-                }
-                // A share whose path is unknown matches any share.
-                Setting::Witness => match [planned_state, export].map(|cluster| cluster.read(setting)) {
-                    [Value::Witness(Witness::Share(one), _), Value::Witness(Witness::Share(other), _)] => {
-                        one.is_some() && other.is_some()
-                    }
-                    _ => true,
-                },
-                // Few exports include this property, and it affects only virtual machine roles.
-                Setting::Property(_, property) if property.estate_key() == Key::ResiliencyPeriod => {
-                    planned_state.role(name).is_ok_and(|id| planned_state.estate().groups[id].virtual_machine)
-                }
-                // People do not type the services that come with Windows and SQL Server.
-                Setting::StartType { service, .. } | Setting::ServiceAccount { service, .. }
-                    if export.read(setting) == Value::None
-                        && as_read.is_collected()
-                        && !export.description().is_collected() =>
-                {
-                    ssis_versions_of_service(service).next().is_some()
-                }
-                // A service that the plan's estate did not list is unknown, not absent.
-                Setting::StartType { .. } | Setting::ServiceAccount { .. }
-                    if planned_state.read(setting) == Value::None =>
-                {
-                    is_disabled_service(export, setting)
-                }
-                Setting::RegistryValue { node, .. } => planned_state.description().registry(node).is_some(),
-                Setting::Owner(role) => touched.contains(&role.to_lowercase()),
-                Setting::State(_) => {
-                    planned_state.resource(name).is_ok_and(|id| !planned_state.estate().is_alternative(id))
-                }
-                Setting::Service { .. } | Setting::Folder(..) => false,
-                Setting::Other { .. } => !matches!(setting.key(), Some(Key::Shares | Key::Directory)),
-                _ => true,
-            }
-    };
-    union_of_settings(planned_state, export)
-        .iter()
-        .filter(|setting| is_compared(setting))
-        .filter(|setting| !planned_state.may_default_to(setting, &export.read(setting)))
-        .filter(|setting| !export.may_default_to(setting, &planned_state.read(setting)))
-        .filter_map(|setting| find_setting_mismatch(planned_state, setting, export.read(setting)))
-        .collect()
-}
-
-fn is_disabled_service(cluster: &LiveCluster, setting: &Setting) -> bool {
-    matches!(setting, Setting::StartType { .. }) && same_name(&cluster.read(setting).to_string(), "Disabled")
-}
-
-/// Finds the replicas that were added, removed or given other modes, in the groups whose replicas both
-/// clusters list.
-fn find_replica_drift(planned_state: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
-    let describe = |group: AvailabilityGroupView<'_>, replica: Option<ReplicaId>| {
-        replica.map_or(Value::None, |replica| {
-            let (name, modes) =
-                (&group.estate.replicas[replica].server_name, group.world.replica(replica).modes);
-            let (availability, failover) = (modes.availability_mode.name(), modes.failover_mode.name());
-            Value::Text(format!(
-                "{name} of {} with {availability} and {failover}",
-                availability_group_name(group)
-            ))
-        })
-    };
-    let mut mismatches = Vec::new();
-    for planned in availability_groups(planned_state) {
-        let Some(exported) = export.availability_group(availability_group_name(planned)) else { continue };
-        let known =
-            planned.group.replicas.iter().map(|id| (Some(*id), matching_replica(planned, *id, export)));
-        let added = exported
-            .group
-            .replicas
-            .iter()
-            .filter(|id| matching_replica(exported, **id, planned_state).is_none());
-        for (one, other) in known.chain(added.map(|id| (None, Some(*id)))) {
-            let modes = one
-                .zip(other)
-                .map(|(one, other)| [planned.world.replica(one).modes, exported.world.replica(other).modes]);
-            if modes.is_none_or(|[expected, found]| expected != found) {
-                let (expected, found) = (describe(planned, one), describe(exported, other));
-                let names = |id: ReplicaId| {
-                    [
-                        availability_group_name(planned).to_owned(),
-                        planned.estate.replicas[id].server_name.clone(),
-                    ]
-                };
-                let mismatch = SettingMismatch::new(Setting::from_key("", Key::Replicas), expected, found);
-                mismatches.push(SettingMismatch { replica: one.map(names), modes, ..mismatch });
-            }
-        }
-    }
-    mismatches
 }

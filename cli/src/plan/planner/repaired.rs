@@ -1,4 +1,8 @@
 //! Tells the repairs that were made since a plan was approved from other changes of the cluster.
+//!
+//! The rule: a repair does not make a plan stale, unless the steps were made for the fault. For example, the witness
+//! was offline at approval and is Online today, so the plan may run. But if a patch plan skips the paused node N3,
+//! and N3 is up today, the plan must be made again.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +20,7 @@ use crate::analysis::checkup::Fix;
 use crate::analysis::checkup::causes::{Observation, State, Weight, compare};
 use crate::json::plan::Leeway;
 
-/// The most settings for which the export is examined with their old value.
+/// The limit on calls of `try_old_value` that examine the cluster, because each examination is costly.
 const MAX_TRIALS: usize = 24;
 
 /// A setting whose value in an export of the real cluster is not the one that the plan expects.
@@ -26,7 +30,7 @@ pub(crate) struct SettingMismatch {
     pub(crate) actual: Value,
     /// The expected and the actual modes of `replica`, if it is still there.
     pub(crate) modes: Option<[ReplicaModes; 2]>,
-    /// The group and the name of the replica that differs, if it is one.
+    /// If the mismatch is about a replica, the names of its group and its server.
     pub(crate) replica: Option<[String; 2]>,
     /// Whether `expected` is a fault, which nobody should put back.
     pub(crate) expects_fault: bool,
@@ -43,8 +47,9 @@ impl SettingMismatch {
 enum Meaning {
     /// A fault was repaired, and the steps do not rely on it.
     Repair,
-    /// The steps were made for a fault that has changed.
+    /// The steps were made for a fault that has since changed, so the plan must be made again.
     ChangedFault,
+    /// Any other change since the approval.
     Drift,
 }
 
@@ -59,8 +64,8 @@ impl Plan {
         self.steps.iter().flat_map(|one| &one.step.changes)
     }
 
-    /// Returns whether a node was paused or down, and the steps are right if it is up instead. A rolling patch would
-    /// skip it, or restart it without a drain.
+    /// Returns whether the plan stays right if a node that was paused or down at approval is up now. A rolling patch
+    /// does not: it would skip that node, or restart it without a drain.
     pub(crate) fn may_find_up(&self, node: &str) -> bool {
         let is_about_node = |setting: &Setting| {
             matches!(setting, Setting::Node(name) if same_name(name, node))
@@ -71,7 +76,8 @@ impl Plan {
             && !self.changed_settings.iter().any(is_about_node)
     }
 
-    /// Returns which other values repair the fault that a change of a fix plan is for.
+    /// Returns the range of values that are as good as the one that a fix step sets, such as any higher failover
+    /// threshold.
     pub(crate) fn leeway(&self, change: &SettingChange) -> Option<Leeway> {
         match (change.setting.key().filter(|_| self.is_fix)?, &change.to) {
             (Key::FailoverThreshold, Value::Number(limit)) => Some(Leeway::AtLeast(*limit)),
@@ -102,9 +108,9 @@ pub(super) struct RepairJudge<'a> {
     /// The changes of each planned setting, by its identity.
     changes: BTreeMap<String, Vec<&'a SettingChange>>,
     today: OnceCell<Observation>,
-    /// The faults of the plan's estate that the export does not show. The setting that differs decides whether one is fixed.
+    /// The cached result of [`Self::gone`].
     gone: OnceCell<BTreeSet<CauseId>>,
-    /// Whether the old value of a setting brings one of those back, by its identity.
+    /// For each setting that [`Self::try_old_value`] has tested, whether its new value is a repair.
     trials: RefCell<BTreeMap<String, bool>>,
 }
 
@@ -124,13 +130,14 @@ impl<'a> RepairJudge<'a> {
         }
     }
 
-    /// Returns the change that cures a fault. A setting that a plan changes and changes back has none.
+    /// Returns the change with which a fix plan corrects a setting. Returns `None` if the plan changes that setting
+    /// only temporarily.
     fn cure_of(&self, setting: &Setting) -> Option<&'a SettingChange> {
         let changes = self.changes.get(&setting.identity())?;
         (self.plan.is_fix && changes.len() == 1).then(|| changes[0])
     }
 
-    /// Returns the planned value in place of one that is as good.
+    /// Returns the planned value if the value that was `found` fixes the same fault, and otherwise `found`.
     pub(super) fn as_planned(&self, setting: &Setting, found: Value) -> Value {
         let cure = self
             .cure_of(setting)
@@ -138,7 +145,8 @@ impl<'a> RepairJudge<'a> {
         cure.map_or(found, |cure| cure.to.clone())
     }
 
-    /// Removes the repairs from the mismatches with one state of the plan, and returns their number.
+    /// Removes the mismatches that are harmless repairs, and returns how many it removed. `state` is the cluster that
+    /// the plan expects.
     pub(super) fn drop_repairs(&self, state: &LiveCluster, mismatches: &mut Vec<SettingMismatch>) -> usize {
         let count = mismatches.len();
         mismatches.retain_mut(|mismatch| {
@@ -152,6 +160,7 @@ impl<'a> RepairJudge<'a> {
         count - mismatches.len()
     }
 
+    /// Decides whether one differing setting is a repair, a changed fault or drift.
     fn judge(&self, SettingMismatch { setting, expected, actual, .. }: &SettingMismatch) -> Meaning {
         // `open_work` reads a node that the plan resumes.
         if matches!(setting, Setting::Node(node) if self.changes.contains_key(&Repair::ResumeNode { node: node.clone() }.identity()))
@@ -164,6 +173,7 @@ impl<'a> RepairJudge<'a> {
         if let Some(cure) = self.cure_of(setting) {
             return Meaning::of_fault(cure.to.is_equivalent_to(actual));
         }
+
         match setting {
             Setting::Node(node) if [Value::PAUSED, Value::DOWN].contains(expected) => {
                 Meaning::of_fault(*actual == Value::UP && self.plan.may_find_up(node))
@@ -182,7 +192,7 @@ impl<'a> RepairJudge<'a> {
         }
     }
 
-    /// A node beside other voters should have a vote, even where quorum holds without it.
+    /// Returns whether a node that should vote has been given its vote again.
     fn has_vote_back(&self, node: &str, weight: &Value) -> bool {
         let start = &self.plan.initial_cluster;
         *weight == Value::Number(1)
@@ -193,7 +203,8 @@ impl<'a> RepairJudge<'a> {
         [&self.plan.initial_cluster, self.export].iter().any(|cluster| matches!(cluster.read(&Setting::Witness), Value::Witness(_, name) if same_name(&name, resource)))
     }
 
-    /// Other plans than fixes have no step that restarts a resource which was offline.
+    /// Judges a resource that was offline at approval and is Online now. That is a repair, unless the plan
+    /// reconfigures its role and so lacks a restart for it.
     fn judge_start(&self, resource: &str) -> Meaning {
         let start = &self.plan.initial_cluster;
         let role = start.description().role_of(resource);
@@ -202,6 +213,7 @@ impl<'a> RepairJudge<'a> {
         if !self.is_witness(resource) && !find_defects(start.estate()).iter().any(is_about) {
             return Meaning::Drift;
         }
+
         let is_reconfigured = self
             .plan
             .changes()
@@ -209,7 +221,8 @@ impl<'a> RepairJudge<'a> {
         Meaning::of_fault(self.plan.is_fix || !is_reconfigured)
     }
 
-    /// The steps around a failover or a restart depend on the modes.
+    /// Judges a replica whose modes have changed. Making it synchronous or automatic can be a repair, but a plan that
+    /// moves roles or restarts nodes was made for the old modes.
     fn judge_modes(&self, state: &LiveCluster, [group, server]: &[String; 2]) -> Meaning {
         let modes = |cluster: &LiveCluster| {
             let (view, id) = cluster.find_replica(group, server).ok()?;
@@ -220,6 +233,7 @@ impl<'a> RepairJudge<'a> {
         let [Some(first), Some(expected), Some(last), Some(actual)] = clusters.map(modes) else {
             return Meaning::Drift;
         };
+
         let is_repaired = |(at, kind): (usize, CauseKind)| {
             let was_fault = || {
                 self.plan.is_fix && last[at] || self.gone().contains(&CauseId::new(kind).of(group).on(server))
@@ -229,13 +243,15 @@ impl<'a> RepairJudge<'a> {
         if ![CauseKind::Asynchronous, CauseKind::ManualFailover].into_iter().enumerate().all(is_repaired) {
             return Meaning::Drift;
         }
+
         let moves_roles = |setting: &Setting| {
             matches!(setting, Setting::Owner(_) | Setting::Node(_)) || setting.serviced_node().is_some()
         };
         Meaning::of_fault(self.plan.is_fix || !self.plan.changed_settings.iter().any(moves_roles))
     }
 
-    /// A new value is a repair if it fixes a fault of the plan's estate, and brings no problem. Hiding one is no repair.
+    /// Tests whether a changed setting is a repair, by examining today's cluster with the old value put back. The new
+    /// value must fix a cause that the plan's estate had, and bring no new problem.
     fn try_old_value(&self, setting: &Setting) -> Meaning {
         let mut trials = self.trials.borrow_mut();
         let may_try = trials.len() < MAX_TRIALS && !self.gone().is_empty();
@@ -247,6 +263,7 @@ impl<'a> RepairJudge<'a> {
             run_until_stable(&mut cluster);
             let changes =
                 compare(&observe(&cluster, &cluster.snapshot(), self.export).faults, &self.today().faults);
+
             // A fault of a clustered instance counts for each of its nodes, and so for a new possible owner.
             let has_only_spread = |new: &CauseId| {
                 let mut known = changes.iter().filter(|one| one.state == State::Same);
@@ -258,14 +275,17 @@ impl<'a> RepairJudge<'a> {
                     one.state == State::New && one.later >= Some(Weight::Problem) && !has_only_spread(&one.id)
                 })
         };
+
         let is_repair = *trials.entry(setting.identity()).or_insert_with(|| may_try && fixes_fault());
         if is_repair { Meaning::Repair } else { Meaning::Drift }
     }
 
+    /// Returns the causes of today's export, examining it on the first call.
     fn today(&self) -> &Observation {
         self.today.get_or_init(|| observe(self.export, self.export.description(), &self.plan.initial_cluster))
     }
 
+    /// Returns the causes that the cluster had at approval and no longer shows.
     fn gone(&self) -> &BTreeSet<CauseId> {
         self.gone.get_or_init(|| {
             let start = &self.plan.initial_cluster;

@@ -7,22 +7,24 @@ use callboard_sim::impact::cause::CauseId;
 
 use super::older_reports::{self, OlderReport};
 use super::row::Row;
-use crate::analysis::checkup::causes::{self, Check, Evidence, Fault, Faults, Stage, State, Weight, keys};
+use crate::analysis::checkup::causes::{
+    self, CauseSnapshot, CauseStatus, Check, Evidence, Stage, State, Weight, keys,
+};
 use crate::json::fleet::{CauseFactV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 
-fn to_fault(cause: &ClusterCauseV1) -> Fault {
+fn to_fault(cause: &ClusterCauseV1) -> CauseStatus {
     let stage = cause.stage.as_deref().map_or_else(|| older_reports::stage_of(cause), Stage::named);
-    Fault { stage, ..Fault::new(Weight::of_problem(cause.broken_now)) }
+    CauseStatus { stage, ..CauseStatus::new(Weight::of_problem(cause.broken_now)) }
 }
 
-fn to_faults(row: &ClusterRowV1, evidence: Evidence) -> Faults {
+fn to_faults(row: &ClusterRowV1, evidence: Evidence) -> CauseSnapshot {
     let facts = |state| {
         row.causes
             .iter()
             .filter(move |cause| cause.state == state)
             .filter_map(|cause| Some((cause.id()?, to_fault(cause))))
     };
-    Faults {
+    CauseSnapshot {
         shown: facts(CauseStateV1::New).chain(facts(CauseStateV1::Same)).collect(),
         unconfirmed: facts(CauseStateV1::NotChecked).collect(),
         masked: row.masked.iter().flatten().filter_map(CauseFactV1::to_id).collect(),

@@ -1,4 +1,9 @@
-//! The one comparison of a cluster at two times. `diff`, `report --since`, `gate` and `apply` filter its result.
+//! Compares the causes that a cluster shows at two times. `diff`, `report --since`, `gate` and `apply` all use this
+//! result.
+//!
+//! The rule: a cause is New only if the earlier export would have shown it, and Fixed only if the later one would.
+//! For example, N2 lagged last week. Today it is suspended, so its lag is Hidden, not Fixed. When N2 is resumed and
+//! lags again, the lag is Same, not New.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,10 +19,11 @@ pub(crate) enum Weight {
     Minor,
     /// A choice or a small difference, such as a manual replica. It makes a cluster neither worse nor better.
     Remark,
-    /// It leaves a takeover open.
+    /// A fact that leaves it unknown whether a node can take over.
     Doubt,
-    /// It makes a cluster worse, although `report` asks for no repair.
+    /// A fact that makes a cluster worse, although `report` asks for no repair.
     Warning,
+    /// A mistake for which `report` asks for a repair.
     Problem,
     /// A problem that does harm already.
     Broken,
@@ -29,42 +35,43 @@ impl Weight {
     }
 }
 
-/// One cause as it is at one time.
+/// How serious one cause is at one time.
 #[derive(Clone)]
-pub(crate) struct Fault {
+pub(crate) struct CauseStatus {
     pub(crate) weight: Weight,
     pub(crate) stage: Option<Stage>,
-    /// The server that has what this one lacks. The cause shows only if that was read too.
+    /// For a missing login or job, the server that has it. The cause shows only if both servers were read.
     pub(crate) source: Option<String>,
 }
 
-impl Fault {
-    pub(crate) fn new(weight: Weight) -> Fault {
-        Fault { weight, stage: None, source: None }
+impl CauseStatus {
+    pub(crate) fn new(weight: Weight) -> CauseStatus {
+        CauseStatus { weight, stage: None, source: None }
     }
 }
 
-/// All that is wrong with a cluster at one time.
+/// All causes of a cluster at one time, with what was read to find them.
 #[derive(Default)]
-pub(crate) struct Faults {
-    pub(crate) shown: BTreeMap<CauseId, Fault>,
-    /// Those of an earlier time that are not known to be fixed.
-    pub(crate) unconfirmed: BTreeMap<CauseId, Fault>,
-    /// What those that are shown explain or would hide.
+pub(crate) struct CauseSnapshot {
+    pub(crate) shown: BTreeMap<CauseId, CauseStatus>,
+    /// The causes from earlier reports that do not show now, but are not known to be fixed.
+    pub(crate) unconfirmed: BTreeMap<CauseId, CauseStatus>,
+    /// The causes that cannot show while the shown ones last; see `masks.rs`.
     pub(crate) masked: BTreeSet<CauseId>,
     pub(crate) evidence: Evidence,
 }
 
+/// The result of comparing one cause at two times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum State {
-    /// It has come since, or has got worse.
+    /// The cause has appeared since the earlier time, or has got worse.
     New,
-    /// It still holds, or a repair has only uncovered it.
+    /// The cause still holds, or a repair has only uncovered it.
     Same,
     Fixed,
-    /// It no longer shows, but another problem would hide it.
+    /// The cause no longer shows, but another problem would hide it.
     Hidden,
-    /// It shows at one time, and its facts were not read at the other.
+    /// The cause shows at one time, and its facts were not read at the other.
     NotRead,
 }
 
@@ -85,8 +92,8 @@ impl Change {
 }
 
 /// Says of each cause of either time what has become of it.
-pub(crate) fn compare(earlier: &Faults, later: &Faults) -> Vec<Change> {
-    let weight_now = |id| later.shown.get(id).map(|fault| fault.weight);
+pub(crate) fn compare(earlier: &CauseSnapshot, later: &CauseSnapshot) -> Vec<Change> {
+    let weight_now = |id| later.shown.get(id).map(|status| status.weight);
     let ended = earlier
         .shown
         .iter()
@@ -94,6 +101,7 @@ pub(crate) fn compare(earlier: &Faults, later: &Faults) -> Vec<Change> {
     let times = Times { earlier, later, ended: ended.map(|(_, old)| old.weight).max() };
     let ids =
         BTreeSet::from_iter(earlier.shown.keys().chain(earlier.unconfirmed.keys()).chain(later.shown.keys()));
+
     let mut changes = Vec::new();
     for id in ids {
         let old = earlier.shown.get(id).or(earlier.unconfirmed.get(id));
@@ -111,19 +119,19 @@ pub(crate) fn compare(earlier: &Faults, later: &Faults) -> Vec<Change> {
     changes
 }
 
-impl Faults {
+impl CauseSnapshot {
     fn has_problem(&self, id: &CauseId) -> bool {
-        self.shown.get(id).is_some_and(|fault| fault.weight >= Weight::Problem)
+        self.shown.get(id).is_some_and(|status| status.weight >= Weight::Problem)
     }
 
-    /// Returns whether some database still has the cause of a whole replica.
+    /// Returns whether a replica that did not synchronize at all still has a database that does not.
     fn has_part_of(&self, id: &CauseId) -> bool {
         let mut parts = self.shown.range(id..).take_while(|(other, _)| {
             (other.kind, &other.object, &other.server) == (id.kind, &id.object, &id.server)
         });
         id.kind == CauseKind::NotSynchronizing
             && id.item.is_empty()
-            && parts.any(|(_, fault)| fault.weight >= Weight::Problem)
+            && parts.any(|(_, status)| status.weight >= Weight::Problem)
     }
 
     /// Returns whether a cause could be there without showing.
@@ -131,18 +139,21 @@ impl Faults {
         self.masks(id) || self.hides_server_of(id)
     }
 
-    /// The code of a rule alone stands for all that the rule could find.
+    /// Returns whether a shown problem masks this cause. A mask that names only a rule covers all findings of that
+    /// rule.
     fn masks(&self, id: &CauseId) -> bool {
         self.masked.contains(id)
             || matches!(id.kind, CauseKind::Rule(_)) && self.masked.contains(&CauseId::new(id.kind))
     }
 
-    /// A node that is down, a replica that is cut off and a service that is missing tell nothing about their details.
+    /// Returns whether the cause's node is down, its replica is cut off, or its service is missing. Details such as a
+    /// suspended database cannot be read then.
     fn hides_server_of(&self, id: &CauseId) -> bool {
         let host = id.server.split('\\').next().unwrap_or_default();
         let whole = id.clone().about("");
         let is_cut_off = id.kind == CauseKind::NotSynchronizing
             && (self.has_problem(&whole) || self.masked.contains(&whole));
+
         let service = CauseId { kind: CauseKind::Flaw(FlawKind::ServiceMissing), ..id.clone() };
         let is_local = matches!(id.kind, CauseKind::Flaw(_) | CauseKind::NotSynchronizing);
         is_cut_off
@@ -152,39 +163,49 @@ impl Faults {
     }
 }
 
+/// The two snapshots that are compared.
 struct Times<'a> {
-    earlier: &'a Faults,
-    later: &'a Faults,
-    /// The weight of the worst problem that has ended.
+    earlier: &'a CauseSnapshot,
+    later: &'a CauseSnapshot,
+    /// The weight of the worst problem that was repaired between the two times.
     ended: Option<Weight>,
 }
 
 impl Times<'_> {
-    /// Judges a cause that weighs more than before.
-    fn judge_rise(&self, id: &CauseId, old: Option<Weight>, new: &Fault) -> State {
+    /// Decides whether a cause that has appeared, or has got more serious, is really new.
+    fn judge_rise(&self, id: &CauseId, old: Option<Weight>, new: &CauseStatus) -> State {
         let was_problem = old >= Some(Weight::Problem);
-        // Only a repair uncovers something, and only that of an outage uncovers another. But any can let a service
-        // start, which then meets the errors that were known.
-        let is_known_error = was_problem && matches!(id.kind, CauseKind::Rule(_));
-        let is_repaired = self.ended >= Some(new.weight) || is_known_error && self.ended.is_some();
-        // No database of a replica synchronizes while the whole of it does not.
+
+        // N2 was disconnected, so none of its databases could show that it is suspended.
         let was_cut_off = id.kind == CauseKind::NotSynchronizing && self.earlier.hides_server_of(id);
-        if is_repaired && (self.earlier.masks(id) || was_cut_off) {
-            State::Same
-        } else if !was_problem && self.earlier.evidence.may_overlook(id, new, &self.later.evidence) {
-            State::NotRead
-        } else {
-            State::New
+        let was_hidden = self.earlier.masks(id) || was_cut_off;
+        // Resuming N2 can uncover its lag. Correcting a mistake that did no harm yet cannot uncover an outage.
+        let follows_equal_repair = self.ended >= Some(new.weight);
+        // SSIS could not start. After any repair it may run, and meet the wrong ServerName that was already reported.
+        let wakes_known_error = was_problem && matches!(id.kind, CauseKind::Rule(_)) && self.ended.is_some();
+        if was_hidden && (follows_equal_repair || wakes_known_error) {
+            return State::Same;
         }
+
+        // N2 lacks a login today, but its logins were not read last week.
+        let was_unread = !was_problem && self.earlier.evidence.may_overlook(id, new, &self.later.evidence);
+        if was_unread { State::NotRead } else { State::New }
     }
 
-    /// Judges a cause that no longer shows, or that weighs less and is no problem.
-    fn judge_fall(&self, id: &CauseId, old: &Fault) -> State {
-        if self.later.hides(id) {
+    /// Decides whether a cause that has disappeared, or is no longer a problem, is really fixed.
+    fn judge_fall(&self, id: &CauseId, old: &CauseStatus) -> State {
+        // N2 is down today, so its stopped Agent cannot show.
+        let is_hidden = self.later.hides(id);
+        // N2 lacked a login last week, and today's export has no logins.
+        let is_unread = !self.later.evidence.has_read_again(id, old, &self.earlier.evidence);
+        // The login is still missing although nobody uses it now, or N2 is connected but Orders stays suspended.
+        let remains = self.later.evidence.still_holds(id) || self.later.has_part_of(id);
+
+        if is_hidden {
             State::Hidden
-        } else if !self.later.evidence.has_read_again(id, old, &self.earlier.evidence) {
+        } else if is_unread {
             State::NotRead
-        } else if self.later.evidence.still_holds(id) || self.later.has_part_of(id) {
+        } else if remains {
             State::Same
         } else {
             State::Fixed
@@ -201,19 +222,19 @@ mod tests {
         CauseId::new(kind).of("Sales").on("N2")
     }
 
-    fn set(shown: &[(CauseKind, bool)], masked: &[CauseKind]) -> Faults {
-        Faults {
+    fn set(shown: &[(CauseKind, bool)], masked: &[CauseKind]) -> CauseSnapshot {
+        CauseSnapshot {
             shown: shown
                 .iter()
-                .map(|(kind, is_broken)| (id(*kind), Fault::new(Weight::of_problem(*is_broken))))
+                .map(|(kind, is_broken)| (id(*kind), CauseStatus::new(Weight::of_problem(*is_broken))))
                 .collect(),
             masked: masked.iter().copied().map(id).collect(),
             evidence: Evidence::complete(),
-            ..Faults::default()
+            ..CauseSnapshot::default()
         }
     }
 
-    fn state(earlier: &Faults, later: &Faults, kind: CauseKind) -> State {
+    fn state(earlier: &CauseSnapshot, later: &CauseSnapshot, kind: CauseKind) -> State {
         compare(earlier, later).iter().find(|one| one.id == id(kind)).expect("one time has it").state
     }
 

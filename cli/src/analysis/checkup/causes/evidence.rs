@@ -1,4 +1,7 @@
-//! Decides whether the facts that would show a cause were read.
+//! Decides whether an export has read the facts that would show a cause.
+//!
+//! The rule: the absence of a cause means something only if its check was made. For example, last week N2 lacked the
+//! login shop_app. Today's export has no logins of N2, so that cause is NotRead, not Fixed.
 
 use std::collections::BTreeSet;
 
@@ -17,21 +20,22 @@ use callboard_sim::verdict::diagnosis::Defect;
 
 use super::check::{Check, PlacedCheck, checks_of, place_of};
 use super::states::of_link;
-use super::{Fault, Weight, lingering};
+use super::{CauseStatus, Weight, lingering};
 use crate::analysis::checkup::settings::of_replica;
 use crate::analysis::checkup::{Exam, is_primary};
 
-/// The evidence that a cause which an examination did not find is not there. The default is none.
+/// A record of what an export has read, and so of which absent causes are really absent. By default, nothing was
+/// read.
 #[derive(Clone, Default)]
 pub(crate) struct Evidence {
     /// The facts that hold although they are no problem now.
     lingering: BTreeSet<CauseId>,
-    /// The modes that were read and are right, which no doubt about a failover changes.
+    /// The causes that the replica modes disprove, even if the result of a failover is in doubt.
     right_modes: BTreeSet<CauseId>,
     /// The checks that were not made.
     pub(super) unread: BTreeSet<PlacedCheck>,
-    /// The import warnings that could decide. `None` if these and `unread` are not all that can keep a cause from
-    /// showing, as in a stored report or a cluster without quorum.
+    /// The import warnings that could hide a cause. `None` if more may be hidden than these and `unread` say,
+    /// as in a stored report or a cluster without quorum.
     import_warnings: Option<BTreeSet<String>>,
     /// Whether any server was read. Otherwise the estate was typed, or comes from exports of the cluster alone.
     has_read_servers: bool,
@@ -42,6 +46,7 @@ pub(crate) struct Evidence {
 }
 
 impl Evidence {
+    /// Returns the evidence of an export that has read everything.
     pub(crate) fn complete() -> Evidence {
         Evidence {
             has_states: true,
@@ -57,7 +62,7 @@ impl Evidence {
         Evidence { unread: unread.into_iter().collect(), ..Evidence::complete() }
     }
 
-    /// Knows only which checks were made, which takes no simulation.
+    /// Lists the checks that an estate lacks. Unlike [`Self::of`], this needs no simulation, and tells nothing else.
     pub(crate) fn of_checks(estate: &Estate) -> Evidence {
         let mut evidence = Evidence::default();
         evidence.add_unread_of_cluster(estate);
@@ -66,6 +71,7 @@ impl Evidence {
         evidence
     }
 
+    /// Collects the evidence of an examined cluster.
     pub(crate) fn of(exam: &Exam) -> Evidence {
         let Exam { estate, diagnosis, .. } = exam;
         let runs = !diagnosis.defects.contains(&Defect::NoQuorum);
@@ -73,6 +79,7 @@ impl Evidence {
         let deciding = estate.import_warnings.iter().filter(|warning| warning.could_decide);
         let warnings = BTreeSet::from_iter(deciding.map(|warning| warning.text.clone()));
         let has_settings = runs && warnings.is_empty();
+
         let mut evidence = Evidence {
             lingering: lingering::find(exam),
             right_modes: right_modes(estate),
@@ -95,6 +102,7 @@ impl Evidence {
         evidence
     }
 
+    /// Returns the missing checks that a report stores for a later `--since`.
     pub(crate) fn checks_to_store(&self) -> impl Iterator<Item = &PlacedCheck> {
         self.unread.iter().filter(|one| one.can_decide())
     }
@@ -107,34 +115,36 @@ impl Evidence {
         !self.unread.contains(check)
     }
 
+    /// Returns whether the fact behind a cause is still true, although it is no problem at present.
     pub(super) fn still_holds(&self, id: &CauseId) -> bool {
         self.lingering.contains(id)
     }
 
     /// Returns whether a cause that a `later` export shows could have been there without showing in this one.
-    pub(super) fn may_overlook(&self, id: &CauseId, fault: &Fault, later: &Evidence) -> bool {
+    pub(super) fn may_overlook(&self, id: &CauseId, status: &CauseStatus, later: &Evidence) -> bool {
         // People type the problems that they know of, but not each detail that only earns a warning.
-        let is_detail = matches!(id.kind, CauseKind::Flaw(_)) && fault.weight < Weight::Problem;
+        let is_detail = matches!(id.kind, CauseKind::Flaw(_)) && status.weight < Weight::Problem;
         is_detail && !self.has_read_servers && later.has_read_servers
-            || self.lacks_check_of(later, id, fault)
+            || self.lacks_check_of(later, id, status)
             || self.may_hang_on_any_fact(id) && !self.has_failovers && !self.reads_as_much_as(later)
     }
 
     /// Returns whether this export would show a cause that an `earlier` one has shown.
-    pub(super) fn has_read_again(&self, id: &CauseId, fault: &Fault, earlier: &Evidence) -> bool {
-        !self.lacks_check_of(earlier, id, fault) && (self.was_read(id) || self.reads_as_much_as(earlier))
+    pub(super) fn has_read_again(&self, id: &CauseId, status: &CauseStatus, earlier: &Evidence) -> bool {
+        !self.lacks_check_of(earlier, id, status) && (self.was_read(id) || self.reads_as_much_as(earlier))
     }
 
-    /// A check that the other export has done without is not needed to show the cause.
-    fn lacks_check_of(&self, other: &Evidence, id: &CauseId, fault: &Fault) -> bool {
-        checks_of(id, fault.source.as_deref())
+    /// Returns whether this export has skipped a check for the cause that the `other` export has made.
+    fn lacks_check_of(&self, other: &Evidence, id: &CauseId, status: &CauseStatus) -> bool {
+        checks_of(id, status.source.as_deref())
             .iter()
             .any(|check| !self.has_made(check) && other.has_made(check))
     }
 
+    /// Returns whether this export has made every check that the `other` has made, and has no further import warning.
     fn reads_as_much_as(&self, other: &Evidence) -> bool {
         let warnings = self.import_warnings.as_ref().zip(other.import_warnings.as_ref());
-        // These two come and go with the state of a replica or a takeover, whatever was read.
+        // Lag and takeover checks depend on the state of the cluster, and not on what was collected.
         let unread = self.unread.iter().filter(|one| !matches!(one.check, Check::Lag | Check::Cell(_)));
         let mut unread = unread.filter(
             |one| !matches!(one.check, Check::Flaw(FlawCheck::Replica(check)) if check.is_optional()),
@@ -159,7 +169,7 @@ impl Evidence {
         }
     }
 
-    /// Returns whether nothing is open that could hide a cause, whatever another export has read.
+    /// Returns whether this export has all the facts that are needed to rule a cause out.
     #[deny(
         clippy::wildcard_enum_match_arm,
         reason = "a kind without a check would be fixed by not being read"
@@ -240,6 +250,7 @@ impl Evidence {
                     id,
                 )));
             }
+
             let uncompared = ServerObjectKind::all().filter(|kind| !replica.compared.contains(kind));
             self.unread.extend(uncompared.map(|kind| Check::Objects(kind).at(&replica.server_name)));
             let unchecked = checks().filter(|check| replica.is_unchecked(*check)).map(FlawCheck::Replica);
@@ -251,6 +262,7 @@ impl Evidence {
                 );
             }
         }
+
         let objects = estate.availability_groups.iter().flat_map(|group| group.server_objects.iter());
         self.unread.extend(objects.filter(|one| one.is_need_unknown).map(|one| Check::Need.at(&one.name)));
         let links = estate.links().filter(|(_, link)| link.state == LinkState::Unread);
@@ -264,6 +276,7 @@ impl Evidence {
         let is_unknown = |of, key| estate.unknown.contains(&UnknownFact { of, key });
         let with_folders = checked(|on| on.folders);
         let with_certificate = checked(|on| on.certificate);
+
         for (id, node) in estate.cluster.nodes.pairs() {
             let has_services = !is_unknown(Object::Node(id), "service");
             // A typed estate means what it says.
@@ -278,12 +291,14 @@ impl Evidence {
                 self.add_unread(check, [&node.name]);
             }
         }
+
         if is_unknown(Object::Cluster, "directory") {
             self.add_unread(FlawCheck::Directory, []);
         }
     }
 }
 
+/// Returns the causes "manual failover" and "asynchronous commit" that the modes of the replicas disprove.
 fn right_modes(estate: &Estate) -> BTreeSet<CauseId> {
     let mut all = BTreeSet::new();
     for (id, replica) in estate.replicas.pairs() {
@@ -293,7 +308,7 @@ fn right_modes(estate: &Estate) -> BTreeSet<CauseId> {
     all
 }
 
-/// Nothing is known about the replicas of a group that lists none.
+/// Returns whether the estate has an availability group without any of its replicas.
 fn has_unlisted_replicas(estate: &Estate) -> bool {
     estate
         .resources

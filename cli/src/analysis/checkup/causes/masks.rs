@@ -1,4 +1,7 @@
-//! Lists what the problems of a cluster would hide. While they last it is not fixed, and when they end it is not new.
+//! Lists the causes that cannot show while a cluster has its present problems.
+//!
+//! The rule: a masked cause does not count as fixed while the problem lasts, nor as new when the problem ends. For
+//! example, while N2 is down, nothing shows whether N2 is also paused, or whether its replica lags.
 
 use std::collections::BTreeSet;
 
@@ -21,6 +24,7 @@ use crate::analysis::checkup::effects::wrong_configuration;
 use crate::analysis::checkup::settings::{barring, of_replica, wrong_modes};
 use crate::analysis::checkup::{Exam, Symptom, WrongSetting};
 
+/// Returns every cause that the defects, rule errors and simulated harms of a cluster would hide.
 pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     let estate = &exam.estate;
     let mut all = BTreeSet::new();
@@ -28,14 +32,16 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
         all.extend(behind_defect(exam, defect));
     }
     all.extend(estate.replicas.ids().filter_map(|id| behind_stopped_instance(estate, id)));
+
     let errors = || exam.findings.iter().filter(|one| one.severity == Severity::Error);
     let hidden = errors().filter_map(|one| by_code(one.code)).flat_map(|rule| rule.hides);
     all.extend(hidden.copied().map(CauseKind::Rule).map(CauseId::new));
     if errors().any(|one| one.effect() == RuleEffect::ServiceNotRun) {
         all.extend(dormant_errors(exam));
     }
+
     for symptom in &exam.symptoms {
-        // The grid shows the same refusal without its client.
+        // The takeover table reports the same refusal as a failed authentication.
         if matches!(symptom, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::Refusal)) {
             all.insert(CauseId::new(CauseKind::Authentication));
         }
@@ -61,7 +67,8 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
     all
 }
 
-/// Returns the stopped Agent of a replica whose instance is stopped, since nothing shows whether Agent would run.
+/// Returns the cause "Agent is stopped" for a replica whose instance is stopped, because Agent cannot run there
+/// anyway.
 fn behind_stopped_instance(estate: &Estate, id: ReplicaId) -> Option<CauseId> {
     let (node, instance) = estate.stand_alone_instance(id)?;
     let node = &estate.cluster.nodes[node].name;
@@ -69,7 +76,7 @@ fn behind_stopped_instance(estate: &Estate, id: ReplicaId) -> Option<CauseId> {
     is_stopped.then(|| CauseId::from_flaw(FlawKind::AgentStopped, "", node, &agent_service_name(instance)))
 }
 
-/// These are known, but do their harm only once a service runs.
+/// Returns the configuration errors that are already reported, but do harm only once their service starts.
 fn dormant_errors(exam: &Exam) -> Vec<CauseId> {
     let errors = exam.findings.iter().filter(|one| {
         matches!(one.effect(), RuleEffect::WrongConfiguration | RuleEffect::NoStart)
@@ -78,6 +85,7 @@ fn dormant_errors(exam: &Exam) -> Vec<CauseId> {
     errors.flat_map(|one| one.causes().into_owned()).collect()
 }
 
+/// Returns the causes that one present defect hides, such as the lag of a replica on a node that is down.
 fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
     let estate = &exam.estate;
     match *defect {
@@ -104,13 +112,15 @@ fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
     }
 }
 
-/// A replica shows only its worst state, and is no possible owner until it is ready.
+/// Returns the causes that a replica hides while it is not ready for a failover: its lag, its redo queue, and its
+/// absence from the possible owners.
 fn behind_unready(estate: &Estate, id: ReplicaId) -> Vec<CauseId> {
     let mut all = Vec::from([CauseKind::Lag, CauseKind::Redo].map(|kind| of_replica(estate, kind, id)));
     all.extend(of_stated_owners(estate, id));
     all
 }
 
+/// Returns the cause "not a possible owner" for each node of a replica that its group's list of owners lacks.
 fn of_stated_owners(estate: &Estate, id: ReplicaId) -> Vec<CauseId> {
     let group = estate.replicas[id].availability_group;
     let Some(owners) = estate.availability_group(group).and_then(|one| one.initial_possible_owners) else {
@@ -120,17 +130,18 @@ fn of_stated_owners(estate: &Estate, id: ReplicaId) -> Vec<CauseId> {
     barred.flat_map(|node| WrongSetting::NotPossibleOwner(group, node).causes(estate)).collect()
 }
 
-/// A role that does not come back shows nothing of how it would work.
+/// Returns the causes that would show only if a role came online, such as a wrong configuration or a refused client.
 fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     let of_role = |kind| CauseId::new(kind).of(&estate.groups[role].name);
     let mut all = vec![of_role(CauseKind::Outage), of_role(CauseKind::DataLoss)];
     let services = estate.intended.iter().filter(|ssis| estate.resources[ssis.resource].group == role);
     all.extend(services.map(|ssis| wrong_configuration(estate, ssis.resource)));
     all.extend(of_clients(estate, role));
+
     let owners = possible_owners(estate, role);
     if owners.len() < 2 && estate.availability_group_in_role(role).is_none() {
         for node in estate.cluster.all_nodes().difference(owners).iter() {
-            // These count only on the node that the role would get first.
+            // The faults of another node count only once that node becomes a possible owner.
             let rules = RULES.iter().filter(|rule| {
                 !estate.intended.is_empty()
                     && (rule.effect == RuleEffect::Refusal
@@ -147,6 +158,7 @@ fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     all
 }
 
+/// Returns the causes that stand for a role's clients being refused, or failing to authenticate.
 fn of_clients(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     let has_ssis = !estate.stores.is_empty() && !estate.clients.is_empty();
     let clients = estate.clients.iter().filter(|_| has_ssis);
@@ -157,7 +169,8 @@ fn of_clients(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     all
 }
 
-/// Any secondary of a group without automatic failover may become its partner.
+/// Returns the causes that a group without automatic failover hides: what each replica would lack as the automatic
+/// partner.
 fn of_other_partners(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     let mut all = Vec::new();
     for &id in estate.availability_group_in_role(role).into_iter().flat_map(|group| &group.replicas) {

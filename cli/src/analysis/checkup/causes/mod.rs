@@ -29,7 +29,7 @@ use callboard_validator::rules::by_code;
 
 use self::calls::{FailingCall, FailingCalls};
 pub(crate) use self::check::Check;
-pub(crate) use self::comparison::{Change, Fault, Faults, State, Weight, compare};
+pub(crate) use self::comparison::{CauseSnapshot, CauseStatus, Change, State, Weight, compare};
 pub(crate) use self::evidence::Evidence;
 pub(crate) use self::objections::{PlacedObjection, find_twin};
 pub(crate) use self::observation::{Observation, Selection};

@@ -11,13 +11,13 @@ use callboard_sim::model::server_object::Cost;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::{Evidence, Fault, Faults, PlacedObjection, Stage, Weight};
+use super::{CauseSnapshot, CauseStatus, Evidence, PlacedObjection, Stage, Weight};
 use crate::analysis::checkup::Checkup;
 
 /// The faults of a cluster, with what shows each of them.
 pub(crate) struct Observation {
     pub(crate) checkup: Checkup,
-    pub(crate) faults: Faults,
+    pub(crate) faults: CauseSnapshot,
     pub(super) signs: Vec<Sign>,
 }
 
@@ -63,14 +63,17 @@ impl Observation {
         let shown = causes.all.iter().map(|cause| {
             (
                 cause.id.clone(),
-                Fault { stage: cause.stage(estate), ..Fault::new(Weight::of_problem(cause.is_broken_now)) },
+                CauseStatus {
+                    stage: cause.stage(estate),
+                    ..CauseStatus::new(Weight::of_problem(cause.is_broken_now))
+                },
             )
         });
-        let faults = Faults {
+        let faults = CauseSnapshot {
             shown: shown.collect(),
             masked: causes.masked,
             evidence: Evidence::of(&checkup.exam),
-            ..Faults::default()
+            ..CauseSnapshot::default()
         };
         let mut observation = Observation { checkup, faults, signs: Vec::new() };
         observation.add_findings(findings);
@@ -111,8 +114,8 @@ impl Observation {
     }
 
     /// Gives a cause at least this weight.
-    pub(super) fn raise(&mut self, id: &CauseId, weight: Weight) -> &mut Fault {
-        let fault = self.faults.shown.entry(id.clone()).or_insert(Fault::new(weight));
+    pub(super) fn raise(&mut self, id: &CauseId, weight: Weight) -> &mut CauseStatus {
+        let fault = self.faults.shown.entry(id.clone()).or_insert(CauseStatus::new(weight));
         fault.weight = fault.weight.max(weight);
         fault
     }
