@@ -22,6 +22,7 @@
 //! `docs/contributing/library.md` in the repository has a complete program for each use.
 
 use std::borrow::Cow;
+use std::cell::RefCell;
 use std::ffi::OsString;
 use std::sync::LazyLock;
 
@@ -282,6 +283,16 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
     })
 }
 
+/// Parses a command line that needs neither help nor an error message. Building the parser costs more than most
+/// answers do, so each thread keeps its own for the next call.
+fn parse_valid(program: &clap::Command, arguments: &[OsString]) -> Option<Cli> {
+    thread_local!(static PARSER: RefCell<Option<clap::Command>> = const { RefCell::new(None) });
+    let matches = PARSER.with_borrow_mut(|parser| {
+        parser.get_or_insert_with(|| program.clone()).try_get_matches_from_mut(arguments)
+    });
+    Cli::from_arg_matches(&matches.ok()?).ok()
+}
+
 /// Parses a command line. The name of the result file becomes the default of `--format`, so that option wins.
 fn parse(program: &clap::Command, arguments: &[OsString]) -> Result<Cli, clap::Error> {
     let detail =
@@ -289,7 +300,7 @@ fn parse(program: &clap::Command, arguments: &[OsString]) -> Result<Cli, clap::E
     let parse_with = |program| {
         Cli::from_arg_matches(&overview::with_grouped_help(program, detail).try_get_matches_from(arguments)?)
     };
-    let cli = parse_with(program.clone())?;
+    let cli = parse_valid(program, arguments).map_or_else(|| parse_with(program.clone()), Ok)?;
     match cli.files.named_format().filter(|format| cli.command.lets_name_choose(format)) {
         Some(format) => parse_with(with_default_format(program.clone(), format)),
         None => Ok(cli),

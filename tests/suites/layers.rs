@@ -305,3 +305,17 @@ fn the_answer_of_a_command_uses_only_shared_modules() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+#[test]
+fn no_analysis_or_answer_decides_by_the_code_of_a_rule() {
+    let folders = ["analysis", "answer", "text"].map(|name| workspace().join("cli/src").join(name));
+    for file in
+        folders.iter().flat_map(|folder| sources(folder)).filter(|file| !file.ends_with("causes/keys.rs"))
+    {
+        let text = fs::read_to_string(&file).expect("a source is text");
+        let code = text.split('"').find(|part| {
+            part.ends_with(char::is_numeric) && callboard_validator::rules::by_code(part).is_some()
+        });
+        assert_eq!(code, None, "{}: give the rule an implication, and ask for that", file.display());
+    }
+}

@@ -7,7 +7,7 @@ use callboard_sim::verdict::CallChainSweep;
 use super::chains::wording::format_chain_path;
 use super::chains::{cause_statements, describe_owner_nodes, result};
 use super::phrases::actions::describe_action;
-use super::{Answer, Priority, Statement, Weight};
+use super::{Answer, Priority, Prominence, Statement};
 use crate::analysis::checkup::causes::calls::FailingCall;
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::json::parts::{CommandV1, LabelV1};
@@ -129,7 +129,7 @@ pub(super) fn add_chains_to_diff(answer: &mut Answer, diff: &DiffV1) {
         count_with_noun(count, "case"),
         singular_or_plural(worse, "is", "are")
     );
-    answer.add(Statement::new(LabelV1::Change, lead).weighing(Weight::First));
+    answer.add(Statement::new(LabelV1::Change, lead).weighing(Prominence::First));
     answer.state_first(
         MAX_LISTED_DIFFERING_CHAINS,
         LabelV1::Change,

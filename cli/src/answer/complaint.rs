@@ -173,7 +173,8 @@ fn judged_causes(
     let title = &complaint.title;
     let judged = Vec::from_iter(ranked.iter().map(|one| (one.cause, facts.inquiry.judge(one.cause))));
     let mut answer = Answer::default();
-    if judged.iter().any(|(_, standing)| standing.holds()) {
+    let is_found = judged.iter().any(|(_, standing)| standing.holds());
+    if is_found {
         answer.head(found(complaint));
     } else {
         answer.head(
@@ -200,7 +201,8 @@ fn judged_causes(
     }
     let causes = facts.add_causes(&mut answer, &judged);
 
-    let count = if is_verbose { usize::MAX } else { usize::from(!answer.has_label(LabelV1::Fix)) };
+    let count =
+        if is_verbose { usize::MAX } else { usize::from(!is_found && !answer.has_label(LabelV1::Fix)) };
     let open = judged.iter().filter(|(_, standing)| matches!(standing, Standing::NotChecked)).take(count);
     answer.add_all(open.filter_map(|(cause, _)| advise(&format!("if {}", cause.text), cause, is_verbose)));
 

@@ -214,7 +214,7 @@ fn describe_cases(diff: &DiffV1, summary: &ComparisonSummary) -> String {
     match (summary.better_case_count, summary.worse_case_count) {
         (0, 0) if diff.differences.is_empty() => describe_same_results(diff, &compared),
         (0, 0) => format!(
-            "{b} is neither better nor worse than {a}; details differ in {} of {compared}",
+            "no simulated failure ends better or worse; details differ in {} of {compared}",
             diff.compared - diff.same
         ),
         (better, 0) => format!("{b} is better than {a} in {better} of {compared}, and worse in none"),
@@ -258,7 +258,10 @@ fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary) {
         let faults = (!faults.is_empty()).then(|| count_with_noun(faults.len(), "fault"));
         answer.state(
             LabelV1::Note,
-            [format!("only in {file}, so not compared: {}", join_list(named.chain(faults), "and"))],
+            [format!(
+                "not compared, because only {file} has them: {}",
+                join_list(named.chain(faults), "and")
+            )],
         );
     }
 }
@@ -399,11 +402,8 @@ fn change_table_row(row: &ChangeRow, case: &str) -> Vec<String> {
         ComparedValue::DataLoss(loss) => data_loss::data_loss_label(*loss),
         ComparedValue::ClientVerdict(verdict) => format_access_verdict(verdict),
     });
-    let a = if matches!(row.compared_values[0], ComparedValue::ClientVerdict(_)) {
-        format!("access: {a}")
-    } else {
-        a
-    };
+    let is_access = matches!(row.compared_values[0], ComparedValue::ClientVerdict(_));
+    let [a, b] = [a, b].map(|value| if is_access { format!("access: {value}") } else { value });
     let case = if case == NO_FAULT { "normal operation" } else { case };
     let more = if row.case_count > 1 {
         format!(", and {}", count_with_noun(row.case_count - 1, "other case"))

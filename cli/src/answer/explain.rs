@@ -10,6 +10,7 @@ use callboard_sim::verdict::{
     unknown_settings_for_state,
 };
 
+use super::Priority;
 use super::phrases::wording::{self, simulation_disclaimer, spell_out_states};
 use super::phrases::{failure_causes, unknown};
 use super::simulation::uncertainty;
@@ -19,6 +20,7 @@ use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::placement::{NodeEvaluationV1, PlacementV1};
 use crate::json::reasons::VerdictReasonV1;
 use crate::json::state::StatesV1;
+use crate::text::phrases::quote_argument;
 use crate::text::phrases::{display_duration, display_host, quoted_name};
 
 const MAX_TABLE_ROWS: usize = 16;
@@ -62,12 +64,23 @@ pub(crate) fn placement_answer(
             describe_uncertainty(estate, assessment, Some(role)).or(harm)
         },
     );
+    let has_caveat = caveat.is_some();
     let destination =
         caveat.map_or_else(|| destination.clone(), |caveat| format!("{destination}, but {caveat}"));
     let clause = format!("if {}, role {} {destination}", result.cause, quoted_name(&result.group));
     let mut answer = Answer::new(Headline::new(ToneV1::Neutral, "PLACEMENT").saying(clause));
-    answer
-        .add(Statement::new(LabelV1::Note, format!("until then it is {}", spell_out_states(&result.state))));
+    answer.add(Statement::new(
+        LabelV1::Note,
+        format!("before that, {} is {}", quoted_name(&result.group), spell_out_states(&result.state)),
+    ));
+    if has_caveat {
+        answer.suggest(
+            Priority::Look,
+            "see the problems and their fixes",
+            format!("report {}", quote_argument(path)),
+        );
+    }
+
     let row = |node: &NodeEvaluationV1| {
         vec![
             display_host(&node.node),

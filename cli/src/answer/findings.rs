@@ -8,7 +8,7 @@ use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
 use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
-use super::{Answer, Headline, Priority, Statement, Unknown, Weight, checkup};
+use super::{Answer, Headline, Priority, Prominence, Statement, Unknown, checkup};
 use crate::json::accepted::AcceptancesV1;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
@@ -148,7 +148,7 @@ pub(crate) fn validation_answer(
         let have = singular_or_plural(fixes, "has", "have");
         let advice =
             format!("{} {have} an automatic fix: add --suggest to see it", count_with_noun(fixes, "finding"));
-        answer.add(Statement::to_do(advice).weighing(Weight::Verbose));
+        answer.add(Statement::to_do(advice).weighing(Prominence::Verbose));
     }
     let skipped = || {
         reports
@@ -238,7 +238,8 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
 
             Severity::Info => LabelV1::Note,
         };
-        let weight = if has_worse && label == LabelV1::Note { Weight::Verbose } else { Weight::Normal };
+        let weight =
+            if has_worse && label == LabelV1::Note { Prominence::Verbose } else { Prominence::Normal };
         // A fix means nothing without its finding, so it stays beside it in the sentences too.
         let say = |label, text: &str| Statement::verbatim(label, text).weighing(weight).without_advice();
         lines.push(say(label, &format!("{} {file_location}: {}", finding.code, finding.message)));
@@ -255,15 +256,6 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
             }
             None => lines.extend(fixes),
         }
-    }
-    let notes =
-        reports.iter().flat_map(|report| &report.findings).filter(|one| one.severity == Severity::Info);
-    let codes: BTreeSet<String> = notes.map(|note| note.code.to_owned()).collect();
-    if has_worse && !codes.is_empty() {
-        lines.push(
-            Statement::new(LabelV1::Note, format!("for information only: {} (-v)", join_list(codes, "and")))
-                .weighing(Weight::Count),
-        );
     }
     answer.add_group(lines);
     answer.tables = Some(Vec::new());

@@ -33,4 +33,6 @@ pub(crate) mod sample;
 pub(crate) mod sweep;
 pub(crate) mod what_if;
 
-pub(crate) use model::{Answer, Halves, Headline, Priority, Statement, Subject, Unknown, Weight, unquote};
+pub(crate) use model::{
+    Answer, Halves, Headline, Priority, Prominence, Statement, Subject, Unknown, unquote,
+};

@@ -75,7 +75,9 @@ pub(crate) fn what_if_answer(
     let workstation = super::phrases::packages::describe_assumed_workstation(estate);
     answer.state(LabelV1::Assumed, workstation.clone().filter(|_| !clauses.is_empty()));
     answer.assumed.extend(workstation);
-    answer.state_first(MAX_SSIS_SERVICES, LabelV1::Effect, clauses);
+    let state =
+        |own: Vec<String>| own.into_iter().map(|clause| Statement::new(LabelV1::Effect, clause)).collect();
+    answer.add_first(MAX_SSIS_SERVICES, clauses.into_iter().map(state).collect());
     let left_behind = msdbs_left_behind(last_estate, &outcome.before, &outcome.run.last);
     answer.state(LabelV1::Caution, describe_msdbs_left_behind(last_estate, &left_behind));
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {

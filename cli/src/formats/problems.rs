@@ -16,7 +16,8 @@ pub(super) static PROBLEM: Rule = Rule {
     summary: "a cluster should work now, and survive the failures that it is built for",
     grade: Grade::Derived,
     sources: &[],
-    page: "Something is broken now, or a simulated failover fails. `callboard report` has the details.",
+    page: "# PROBLEM · cluster-problem\n\n\
+           Something is broken now, or a simulated failover fails. `callboard report` has the details.",
     harm: HarmDemonstration::None("`report` shows it"),
     checks: &[],
     implies: &[],

@@ -34,7 +34,7 @@ struct EscapingWriter<W>(W);
 impl<W: Write> Write for EscapingWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let mut done = 0;
-        if bytes.iter().any(|byte| *byte == b'#' || *byte > b'~') {
+        if !bytes.is_ascii() || bytes.contains(&b'#') || bytes.contains(&0x7f) {
             let text = str::from_utf8(bytes).map_err(io::Error::other)?;
             for (at, c) in
                 text.char_indices().filter(|(at, c)| is_unprintable(*c) || is_ci_log_command_at(text, *at))

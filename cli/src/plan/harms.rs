@@ -34,7 +34,8 @@ pub(crate) fn known_harms(stored: &StoredPlan, plan: &Plan, document: &PlanV1) -
 fn misplaced_step(step: &PlanStep) -> Option<String> {
     match &step.last_change().setting {
         Setting::CloudTaskDone(task) => Some(format!(
-            "the plan leaves out what clients and nodes need at the load balancer or in the cloud network ({task})"
+            "the plan leaves out what clients and nodes need at the load balancer or in the cloud network \
+             ({task})"
         )),
         Setting::ReplicaTaskDone(task) => match task.operation {
             ReplicaOperation::Remove(_) if step.cluster_before().is_basic_group(&task.availability_group) => {
@@ -42,7 +43,8 @@ fn misplaced_step(step: &PlanStep) -> Option<String> {
                 Some(format!("the plan gives the basic AG {group} a third replica, which SQL Server refuses"))
             }
             ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, .. } => Some(format!(
-                "the plan restarts another instance before {}; a new account must be tried on a secondary first",
+                "the plan restarts another instance before {}; a new account must be tried on a secondary \
+                 first",
                 task.replica
             )),
             _ => None,
@@ -75,11 +77,15 @@ fn empty_contained_group(stored: &StoredPlan, step: &PlanStep) -> Option<String>
         let reuse = OptionName::ReuseSystemDatabases.keyword();
         if is_undo && !has(reuse) {
             Some(format!(
-                "the rollback creates the contained AG {group} without {reuse}, so it would lose its logins and jobs"
+                "the rollback creates the contained AG {group} without {reuse}, so it would lose its logins \
+                 and jobs"
             ))
         } else {
             has(&quote_identifier(&system_database)).then(|| {
-                format!("the plan lists the system databases of the contained AG {group}, which SQL Server refuses")
+                format!(
+                    "the plan lists the system databases of the contained AG {group}, which SQL Server \
+                     refuses"
+                )
             })
         }
     })

@@ -62,10 +62,7 @@ impl<'a> ChangeSummary<'a> {
         let mut follow_ups = plan.not_included.clone();
         let mut downtime = plan.interruption_lines();
         if plan.sets_up_ssis {
-            downtime.push(
-                "The failover test afterwards is no step of the plan, and interrupts the whole role."
-                    .to_owned(),
-            );
+            downtime.push("Your failover test afterwards takes the whole role offline once more.".to_owned());
         }
         if plan.sets_up_ssis && plan.origin.ssis.is_none() {
             follow_ups.extend(SSIS_FOLLOW_UPS.map(str::to_owned));

@@ -5,8 +5,10 @@ use std::io;
 use super::answer::{print_advice, print_answer_sentences, print_footer, print_table};
 use super::layout::LayoutWriter;
 use super::parts::{SentencePrinter, print_lines};
+use crate::answer::Headline;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
+use crate::json::answer::Verdict;
 use crate::json::parts::{LabelV1, LineV1, PartsV1, ToneV1};
 use crate::text::phrases::truncate_chars;
 use crate::text::printable;
@@ -49,7 +51,15 @@ fn in_lines(answer: &AnswerV1) -> io::Result<String> {
     // The verdict in front already says what the word of line 1 does.
     let headline = answer.headline().filter(|_| answer.verdict.is_none()).unwrap_or(&answer.parts.clause);
     after_verdict(answer, &|layout| {
-        writeln!(layout.out, "{}", printable(headline))?;
+        // The clause after "YES, IF" begins with the condition.
+        let lead = if answer.verdict == Some(Verdict::YesIf)
+            && answer.parts.word == Headline::of_verdict(Verdict::YesIf).word
+        {
+            "if "
+        } else {
+            ""
+        };
+        writeln!(layout.out, "{lead}{}", printable(headline))?;
         let next = answer.parts.has_next_step().then_some(&answer.parts.next);
         print_lines(reasons(&answer.parts).into_iter().chain(next), layout)
     })

@@ -12,7 +12,7 @@ use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
 use crate::answer::phrases::wording::quoted_group_name;
-use crate::answer::{Answer, Statement, Weight};
+use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
 use crate::text::like_groups;
@@ -76,8 +76,11 @@ impl DataLossRiskV1 {
         }
         // The table has a column for data loss, so neither good news nor a second case needs a line.
         for (at, clause) in clauses.iter().enumerate() {
-            let weight =
-                if worst.is_none() || further_cases.contains(&at) { Weight::Verbose } else { Weight::Normal };
+            let weight = if worst.is_none() || further_cases.contains(&at) {
+                Prominence::Verbose
+            } else {
+                Prominence::Normal
+            };
             answer.add(Statement::new(LabelV1::Data, clause).weighing(weight));
         }
         DataLossRiskV1 {

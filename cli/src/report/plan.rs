@@ -171,8 +171,13 @@ impl PlanReportV1 {
         let summary = ChangeSummary::of(document);
         let older_errors =
             document.older_errors.iter().map(|error| format!("Existing error {}", error.to_line()));
-        let answer =
-            answer::plan::plan_answer(plan, document, remaining, answer::plan::PlanPlace::File(path), None);
+        let answer = answer::plan::plan_answer(
+            plan,
+            document,
+            remaining,
+            answer::plan::PlanPlace::File(path),
+            answer::plan::Hints::default(),
+        );
         PlanReportV1 {
             path: path.to_owned(),
             title: document.title.clone(),

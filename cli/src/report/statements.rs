@@ -215,7 +215,7 @@ pub(super) fn describe_component_failure(estate: &Estate, parts: &[&Component<'_
         describe_alike(estate, &networks, |count| format!("one of {count} networks fails")),
         describe_alike(estate, &adapters, |count| format!("one of {count} servers loses its network")),
     ];
-    join_list(clauses.into_iter().filter(|clause| !clause.is_empty()).chain(others), "or")
+    Vec::from_iter(clauses.into_iter().filter(|clause| !clause.is_empty()).chain(others)).join(", or ")
 }
 
 /// Names the faults of one or two components, and counts more.

@@ -54,7 +54,12 @@ pub(super) fn describe_replays<'a>(
     let problems = describe_problems(checkup);
     let mut describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome),
                         assessment: &Assessment| {
-        let checkup = (is_evident || assessment.verdict >= Verdict::Unknown).then_some(checkup);
+        let mut assessment = assessment.clone();
+        assessment.judge_waits(&what_if, &outcome);
+        let assessment = &assessment;
+
+        let checkup = (is_evident || assessment.verdict >= Verdict::Unknown || assessment.wait.is_some())
+            .then_some(checkup);
         let stated = Stated { report, new_findings: &[], checkup, problems: Some(&problems) };
         let ways_out = WaysOut::of_what_if(&what_if, &outcome, assessment);
         recoveries.record(&what_if, &ways_out);

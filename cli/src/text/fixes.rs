@@ -13,6 +13,7 @@ use callboard_sim::model::platform::Platform;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::finding::Finding;
+use callboard_validator::rule::Implication;
 use callboard_validator::suggestion::{Edit, EstateEdit};
 
 use super::count_with_noun;
@@ -144,9 +145,10 @@ fn describe_among(names: &dyn Names, fix: &Fix, all: &[Fix]) -> String {
         ),
         Fix::StartType(on, service, start_type) => {
             format!(
-                "set the startup type of the service {} on {} to {start_type}",
+                "set the startup type of the service {} on {} to {}",
                 quoted_name(service),
-                node(on)
+                node(on),
+                start_type.name()
             )
         }
         Fix::Install(on, service) => format!("install the service {} on {}", quoted_name(service), node(on)),
@@ -252,10 +254,10 @@ fn is_half_upgraded(estate: &Estate, role: GroupId) -> bool {
 pub(crate) fn describe_suggestion(finding: &Finding) -> String {
     match (&finding.suggestion[..], &finding.help) {
         // One edit corrects every such value of the resource, and the help names only one.
-        _ if finding.code == "SSIS022" => {
+        _ if finding.implies(Implication::VersionSkew) => {
             "use the service name, registry key and paths of the installed SSIS version".to_owned()
         }
-        // The help on a checkpoint also asks for work that the checkpoint makes needless.
+        // A simulated fix needs no condition, unlike the help of the rule.
         ([Edit::Estate(EstateEdit::Checkpoint { resource, key })], _) => {
             format!("give {} a registry checkpoint for `{key}`", quoted_name(resource))
         }

@@ -102,6 +102,18 @@ pub enum StartType {
     Disabled,
 }
 
+impl StartType {
+    /// Returns the word that Windows and an estate use for it.
+    #[doc(hidden)]
+    pub fn name(self) -> &'static str {
+        match self {
+            StartType::Automatic => "Automatic",
+            StartType::Manual => "Manual",
+            StartType::Disabled => "Disabled",
+        }
+    }
+}
+
 /// Returns the name of the database engine service of a SQL Server instance.
 #[doc(hidden)]
 pub fn engine_service_name(instance: &str) -> String {

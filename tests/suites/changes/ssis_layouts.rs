@@ -268,3 +268,12 @@ fn hop_names_a_port_that_the_estate_does_not_confirm() {
     let said = with_second_server("HRBOX", "ERPSQL,1533").run("hop @current.toml").out;
     assert!(said.contains("listens on port 1533"), "{said}");
 }
+
+#[test]
+fn a_plan_that_lacks_the_group_of_its_users_offers_the_option_that_makes_it_ready() {
+    let folder = TestFolder::between("", "");
+    let plan = "plan shipped:ssis-before --change ssis --ssis same-role";
+    let blocked = folder.run(plan);
+    assert!(blocked.code == 1 && blocked.out.contains(r"--ssis-group 'CONTOSO\OPS'"), "{blocked:?}");
+    assert_eq!(folder.run(&format!(r"{plan} --ssis-group CONTOSO\OPS")).code, 0);
+}

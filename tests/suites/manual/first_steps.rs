@@ -234,3 +234,12 @@ fn each_layout_of_ssis_can_be_planned_and_its_files_warn_of_placeholders() {
         assert!(layout == "not-clustered" || checklist.contains("DCOM permissions"), "{checklist}");
     }
 }
+
+#[test]
+fn the_reports_of_the_first_examples_have_nothing_that_was_not_checked() {
+    let folder = TestFolder::between("", "");
+    for name in ["tutorial/before.json", "tutorial/after.json", "erp.json", "contoso", "ssis-same-role"] {
+        let said = folder.run(&format!("report shipped:{name} -o @page.html"));
+        assert!(said.code == 0 && !said.out.to_lowercase().contains("not checked"), "{said:?}");
+    }
+}

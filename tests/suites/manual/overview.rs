@@ -97,8 +97,8 @@ fn every_listed_example_can_be_copied_and_read() {
         let file = if name.ends_with(".json") { name.replace('/', "-") } else { format!("{name}.toml") };
         let copy = folder.path().join(file).display().to_string();
         assert_eq!(callboard(&["example", name, "-o", &copy]).out, "");
-        let findings = callboard(&["validate", &copy, "--only", "SYN"]).out;
-        assert!(findings.starts_with("NO ERRORS"), "{findings}");
+        let said = callboard(&["validate", &copy, "--only", "SYN", "--fail-on", "warning"]);
+        assert_eq!(said.code, 0, "{said:?}");
     });
     assert!(copies.count() > 30);
 }

@@ -183,7 +183,9 @@ fn every_entry_is_found_by_its_name_and_says_what_to_do() {
     let mut seen = BTreeSet::new();
     for entry in entries() {
         assert!(seen.insert(entry.id), "{} stands there twice", entry.id);
-        assert_eq!(ids(entry.id).first(), Some(&entry.id));
+        // "error 9002" names no source, so the meaning of SQL Server may come first.
+        let of_sql_server = format!("SQL {}", entry.id);
+        assert_eq!(ids(entry.id).into_iter().find(|id| *id != of_sql_server), Some(entry.id));
         for part in [entry.title, entry.cause, entry.fix] {
             assert!(!part.is_empty(), "{}", entry.id);
         }

@@ -4,6 +4,7 @@ use callboard_tests::callboard;
 use callboard_tests::cases::thinned;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::faults::{Fault, Weight, cluster};
+use callboard_tests::json::items;
 use callboard_tests::layouts::Layout::{self, Group};
 use serde_json::Value;
 
@@ -24,11 +25,7 @@ fn assert_every_format_has(fault: &Fault) {
     for format in ["sarif", "junit", "github", "csv", "brief"] {
         let said =
             folder.run(&format!("validate @current.toml @desired.toml --ignore SSIS001 --format {format}"));
-        let has_rule = first["findings"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .any(|code| said.out.contains(code.as_str().unwrap()));
+        let has_rule = items(&first["findings"]).iter().any(|code| said.out.contains(code.as_str().unwrap()));
         assert!(
             letters(&said.out).contains(&summary) || has_rule,
             "{} in {format}: {}",
@@ -78,10 +75,9 @@ fn the_failure_table_agrees_with_what_if_on_offline_roles_and_data_loss() {
                 let answer = &run["answer"];
                 let case = format!("{name}: {row}");
 
-                let needs_person =
-                    answer["roles"].as_array().unwrap().iter().any(|role| role["needs_person"] == true);
+                let needs_person = items(&answer["roles"]).iter().any(|role| role["needs_person"] == true);
                 assert!(!needs_person || cell(1) != "automatic", "{case}");
-                let advice = answer["advice"].as_array().unwrap();
+                let advice = items(&answer["advice"]);
                 let leaves_role = advice.iter().any(|one| {
                     one["kind"] == "recovery"
                         && ["stays offline", "stay offline"]

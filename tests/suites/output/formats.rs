@@ -106,8 +106,8 @@ fn junit_has_a_case_for_every_rule_that_was_judged() {
     let [scenario, _, file] = &suites.test_suites[..] else { panic!("{names:?}") };
     assert_eq!(
         scenario.test_cases.len(),
-        RULES.len() - 4,
-        "all but EXP001 to EXP003, and CLU041 for exports"
+        RULES.len() - 4 + 1,
+        "PROBLEM, and all rules but EXP001 to EXP003, and CLU041 for exports"
     );
     let failed = |suite: &quick_junit::TestSuite| -> Vec<String> {
         let cases = suite.test_cases.iter();

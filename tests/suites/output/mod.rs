@@ -1,5 +1,6 @@
 //! Output formats, schemas and wording.
 
+mod closed_pipe;
 mod dangers;
 mod formats;
 mod generated;

@@ -31,7 +31,7 @@ fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
     let table = failure_table(&page);
     for row in [
         "SQL1 is lost affects Finance Online, but not working until you act none",
-        "forced failover to SQL3 until you act about 4 s",
+        "forced failover to SQL3; Documents and Finance stay offline until you act about 4 s",
         "SQL3, the witness or site Branch is lost automatic none none",
     ] {
         assert!(table.contains(row), "{row}\n{table}");

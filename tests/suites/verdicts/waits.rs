@@ -3,6 +3,7 @@
 use callboard_tests::cases::share_of;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
+use callboard_tests::json::items;
 use callboard_tests::layouts::Layout::Group;
 use serde_json::Value;
 
@@ -75,7 +76,7 @@ fn a_fault_that_leaves_a_role_offline_is_never_a_yes_if_it_lasts_three_days() {
             said.out.parse::<Value>().unwrap_or_else(|_| panic!("{said:?}"))["answer"].clone()
         };
 
-        if ask("")["roles"].as_array().unwrap().iter().any(|role| role["needs_person"] == true) {
+        if items(&ask("")["roles"]).iter().any(|role| role["needs_person"] == true) {
             compared += 1;
             assert!(!ask("lasts=72h")["verdict"].as_str().unwrap().starts_with("yes"), "{fault} on {estate}");
             assert!(

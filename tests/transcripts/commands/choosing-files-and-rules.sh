@@ -11,11 +11,12 @@ END
 callboard validate estate.toml --only CLU009,CLU016 --hide-acknowledged
 #> 1 ERROR  in estate.toml
 #>
+#> Problem  the whole cluster can stop if N1 fails
+#> Cause    it has no other server
+#> Fix      add a server, so that quorum survives any single failure (not simulated)
 #> Error    CLU016 estate.toml:4: Network Name `SHOP` cannot come online, because it depends on no IP Address
 #> Fix      add an IP Address of the same role to its dependencies
 #>
-#> Next     read more about the first finding:
-#>            callboard explain CLU016
 #> Only files were checked, not your cluster. More: -v
 #> [exit 1]
 
@@ -47,17 +48,17 @@ callboard validate k2d.toml --only SSIS015 | head -1
 ## A pattern of files ignores letter case, and has at most 64 pairs of braces
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > Lab.toml
 callboard validate Lab.toml --only CLU009 --per-file-ignore 'LAB.*:CLU009' | head -1
-#> NO ERRORS  in Lab.toml
+#> FIX NEEDED  1 problem in Lab.toml: the whole cluster can stop if N1 fails
 braces() { for n in $(seq $1); do printf '{'; done; printf Lab; for n in $(seq $1); do printf '}'; done; }
 callboard validate Lab.toml --only CLU009 --per-file-ignore "$(braces 64).toml:CLU009" | head -1
-#> NO ERRORS  in Lab.toml
+#> FIX NEEDED  1 problem in Lab.toml: the whole cluster can stop if N1 fails
 callboard validate Lab.toml --per-file-ignore "$(braces 65).toml:CLU009" | grep -o 'a pattern has.*'
 #> a pattern has at most 64 pairs of braces
 
 ## A file that is named twice is checked once
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > estate.toml
 callboard validate estate.toml ./estate.toml --only CLU009 | head -1
-#> 1 WARNING  in estate.toml
+#> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
 
 ## A configuration file alone leaves open whether it fits its cluster
 take scenarios/estates/k2d/MsDtsSrvr.ini.xml
@@ -180,7 +181,7 @@ callboard validate estate.toml | sed 's/.* is not text/... is not text/'
 
 ## An estate can come from standard input
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" | callboard validate - --only CLU009 | head -1
-#> 1 WARNING  in -
+#> FIX NEEDED  1 problem in -: the whole cluster can stop if N1 fails
 
 ## A path through a file is not called a folder
 touch notes
@@ -192,7 +193,7 @@ callboard validate notes/estate.toml
 mkdir prod
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/estate.toml
 callboard validate 'prod\estate.toml' --only CLU009 | head -1
-#> 1 WARNING  in prod/estate.toml
+#> FIX NEEDED  1 problem in prod/estate.toml: the whole cluster can stop if N1 fails
 
 ## Help and the version go to standard output, and a usage error to standard error
 "$PROGRAM" --help 2> /dev/null | head -1

@@ -98,7 +98,7 @@ mkdir prod
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\nN2   Up\n' > prod/nodes.txt
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/as-imported
 callboard validate prod/as-imported --only CLU009 | head -1
-#> 1 WARNING  in prod
+#> FIX NEEDED  1 problem in prod: the whole cluster can stop if N1 fails
 
 ## In a folder of exports, configuration files are checked by themselves, and the cluster's own exports are not
 mkdir exports && cd exports
@@ -107,8 +107,8 @@ echo '<project/>' > pom.xml
 callboard validate . --windows-server 2019 --only SSIS021 | grep -v '^warning' | head -4
 #> 1 ERROR  in 2 files
 #>
-#> Error    SSIS021 ./unclosed.ini.xml:8: `<ServerName>` is not closed
-#> Fix      write `</ServerName>` before `</Folder>`
+#> Problem  "SQL Server (SALES)" can move to ALMA3, but would not work there (in .)
+#> Cause    "SQL IP Address 1 (SQLB)" fails on ALMA3 (its node has no network adapter for this address)
 
 ## An export that makes no cluster is refused, unless other files beside it can be checked
 mkdir exports && cd exports

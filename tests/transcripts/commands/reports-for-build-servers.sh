@@ -28,18 +28,24 @@ node = [{ name = 'N1' }]
 END
 callboard validate estate.toml --format junit --only CLU009,CLU011
 #> <?xml version="1.0" encoding="UTF-8"?>
-#> <testsuites name="callboard validate" tests="2" skipped="0" failures="0" errors="0">
-#>     <testsuite name="estate.toml" tests="2" skipped="0" errors="0" failures="0">
+#> <testsuites name="callboard validate" tests="3" skipped="0" failures="0" errors="0">
+#>     <testsuite name="estate.toml" tests="3" skipped="0" errors="0" failures="0">
 #>         <testcase name="CLU009 one-node-cluster" classname="estate.toml" file="estate.toml" line="2">
 #>             <system-out>warning[CLU009]: `N1` is the only node, so nothing can fail over
 #>   --&gt; estate.toml:2:18
 #>   help: add a second node, or acknowledge CLU009</system-out>
 #>         </testcase>
 #>         <testcase name="CLU011 ambiguous-name" classname="estate.toml" file="estate.toml"/>
+#>         <testcase name="PROBLEM" classname="estate.toml" file="estate.toml">
+#>             <system-out>warning[PROBLEM]: the whole cluster can stop if N1 fails, because it has no other server
+#>   help: Add a server, so that quorum survives any single failure (not simulated).</system-out>
+#>         </testcase>
 #>     </testsuite>
 #> </testsuites>
 callboard validate estate.toml --format junit --only CLU009 --fail-on warning | grep -e '<failure' -e system-out -e exit
 #>             <failure message="`N1` is the only node, so nothing can fail over" type="warning">warning[CLU009]: `N1` is the only node, so nothing can fail over
+#>             <system-out>warning[PROBLEM]: the whole cluster can stop if N1 fails, because it has no other server
+#>   help: Add a server, so that quorum survives any single failure (not simulated).</system-out>
 #> [exit 1]
 
 ## JUnit skips a rule whose facts are unknown, and passes it with a remark where it found something as well
@@ -73,15 +79,18 @@ node = [{ name = 'N1' }]
 END
 for name in monday tuesday; do printf "title = '$name'\nestate = 'estate.toml'\n" > $name.toml; done
 callboard validate . --only CLU009 --fail-on warning --format junit | grep '<testsuite'
-#> <testsuites name="callboard validate" tests="3" skipped="0" failures="3" errors="0">
-#>     <testsuite name="./estate.toml" tests="1" skipped="0" errors="0" failures="1">
+#> <testsuites name="callboard validate" tests="4" skipped="0" failures="3" errors="0">
+#>     <testsuite name="./estate.toml" tests="2" skipped="0" errors="0" failures="1">
 #>     <testsuite name="./monday.toml" tests="1" skipped="0" errors="0" failures="1">
 #>     <testsuite name="./tuesday.toml" tests="1" skipped="0" errors="0" failures="1">
 callboard validate . --only CLU009 --format sarif | grep -e '"ruleId"' -e occurrenceCount
 #>           "ruleId": "CLU009",
 #>           "occurrenceCount": 3,
+#>           "ruleId": "PROBLEM",
+#>           "occurrenceCount": 1,
 callboard validate . --only CLU009 --format github
 #> ::warning file=estate.toml,line=2,col=18,title=CLU009 one-node-cluster::`N1` is the only node, so nothing can fail over%0Ahelp: add a second node, or acknowledge CLU009
+#> ::warning file=estate.toml,title=PROBLEM::the whole cluster can stop if N1 fails, because it has no other server%0Ahelp: Add a server, so that quorum survives any single failure (not simulated).
 
 ## SARIF describes only the rules that it mentions, and makes a notification of what was not checked
 cat > estate.toml <<'END'
@@ -124,6 +133,7 @@ printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > 1:/estate.toml
 callboard validate 1:/estate.toml --only CLU009 --format sarif | grep '"uri"'
 #>             "uri": "1%3A/estate.toml"
 #>                   "uri": "1%3A/estate.toml"
+#>                   "uri": "1%3A/estate.toml"
 
 ## CSV names an instance for SQL Server and SSIS, and for no other resource
 cat > estate.toml <<'END'
@@ -147,6 +157,7 @@ callboard validate estate.toml --only CLU013 --format csv | cut -d, -f1-5
 #> CLU,Misspelled,CLU013 pending-timeout-is-capped,Cluster,Warning
 #> CLU,,CLU013 pending-timeout-is-capped,Cluster,Warning
 #> CLU,,CLU013 pending-timeout-is-capped,Cluster,Warning
+#> CLU,,PROBLEM,Cluster,Warning
 
 ## JUnit of a suite has a case for each expectation, and an error for a scenario that can't be simulated
 cat > failover.toml <<'END'

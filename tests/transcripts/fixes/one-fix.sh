@@ -43,7 +43,7 @@ done
 #> N1 is lost                                                    manual failover to N3  until you act     none
 #> N1 is lost                                forced failover to N2  until you act     possible
 #> N1 is lost                                                    manual failover to N3  until you act     none
-#> N1 is lost                                manual: bring it back  until you act     since last backup
+#> N1 is lost                                manual: bring it back; Sales stays offline  until you act     since last backup
 
 ## A plan does not solve an outage that a suspended partner still causes afterwards
 trio '' "$suspended"
@@ -61,11 +61,11 @@ callboard plan e.toml --change fix | without_basis
 #>
 #> Problem  needs a manual fix: Sales stays offline if N1 fails
 #> Cause    replica N2 is set to manual failover
-#> Fix      manual step: set replica N2 of Sales to automatic failover
+#> Fix      manual step: keep manual failover until all replicas are upgraded; then set replica N2 of Sales to automatic failover
 #>          this removes the cause, but a failover also needs the other problems fixed (simulated)
-#>          side effect: a failover to N2 then upgrades the databases for good
+#>          side effect: if you do not wait, a failover to N2 upgrades the databases for good
 #> Problem  needs a manual fix: replica N2 of Sales runs SQL Server 2022 and the primary 2019, so a failover to it upgrades the databases for good (CLU049)
-#> Fix      finish the upgrade: "callboard plan" gives the remaining steps (not simulated)
+#> Fix      finish the upgrade; for the steps, give "callboard plan" a desired estate with the new version (not simulated)
 #>
 #> Your cluster was not touched. More: -v
 

@@ -46,7 +46,7 @@ for fault in 'lose N1' 'reboot N1' 'service-kill Sales'; do callboard what-if e.
 ## The table offers no forced failover to a copy that would not start
 trio '' "$stalled, reverting-databases = ['Cards']" "$stalled, suspect-databases = ['Cards']"
 callboard report e.toml 2> /dev/null | grep '^N1 is lost'
-#> N1 is lost                                manual: bring it back  until you act     since last backup
+#> N1 is lost                                manual: bring it back; Sales stays offline  until you act     since last backup
 
 ## Neither a recovery nor a fix plan resumes a node in the middle of an upgrade
 trio '' 'sql-server = "2022"'; sed -i 's/{ name = "N2"/&, state = "Paused"/' e.toml

@@ -85,13 +85,12 @@ callboard report shipped:contoso
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
 #>
-#> FAILURE                                   RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
-#> SQL1 is lost                              Online, but not working  until you act   none
-#> site "Head office" is lost                forced failover to SQL3  until you act   about 4 s
-#> SQL2 is lost                              automatic                about 35 s      none
-#> SQL3, the witness or site Branch is lost  automatic                none            none
-#> network "Head office LAN" fails           forced failover to SQL3  until you act   about 25 s
-#> ... and 4 more rows (-v)
+#> FAILURE                                   RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
+#> SQL1 is lost                              Online, but not working                                      until you act   none
+#> site "Head office" is lost                forced failover to SQL3; Documents and Finance stay offline  until you act   about 4 s
+#> SQL2 is lost                              automatic                                                    about 35 s      none
+#> SQL3, the witness or site Branch is lost  automatic                                                    none            none
+#> ... and 5 more rows (-v)
 #>
 #> Next         plan the fix:
 #>                callboard plan shipped:contoso --change fix

@@ -21,7 +21,9 @@ END
 callboard run s.toml | head -1
 #> PASS  A test: 3 of 3 expectations met
 findings s.toml --only SYN
-#> NO ERRORS
+#> Problem  client Console loses access to packages if N2 fails
+#> Fix      see with `callboard hop` which folder fails; move its packages to a store that fails over with SSIS (not simulated)
+#> Only files were checked, not your cluster. More: -v
 
 ## A server name reaches a local instance in any letter case, and a clustered one only by its instance name
 answer() {

@@ -19,7 +19,7 @@ use super::object::{ObjectMetadata, UnsimulatedState, list_items, list_items_mut
 use super::registry::{Registry, RegistryData};
 use super::server_objects::DeferredLogins;
 use super::setting::{Setting, Value};
-use crate::check;
+
 use crate::document::keys::{ChangedBy, Key};
 use crate::finding::Severity;
 use crate::words::names::{folded, same_name};
@@ -69,7 +69,7 @@ pub struct LiveCluster {
 }
 
 fn build_model(description: &ClusterDescription) -> Result<Estate, Refusal> {
-    let (_, report) = description.write_and_validate(check::build_model_without_rules);
+    let (_, report) = description.write_and_validate(super::recent_models::build_or_reuse);
     let mut errors: Vec<_> =
         report.findings.iter().filter(|finding| finding.severity == Severity::Error).collect();
     errors.retain(|finding| finding.code.starts_with("SYN") || ["CLU001", "CLU011"].contains(&finding.code));

@@ -241,6 +241,14 @@ impl ClusterDescription {
         list_as_strings(self.value(name, key))
     }
 
+    /// Returns the groups of all clients, followed by their users.
+    #[doc(hidden)]
+    pub fn client_principals(&self) -> Vec<String> {
+        let clients = || self.value("", Key::Clients).as_array().into_iter().flatten();
+        let users = clients().filter_map(|client| client["user"].as_str().map(str::to_owned));
+        clients().flat_map(|client| list_as_strings(&client["groups"])).chain(users).collect()
+    }
+
     /// Whether the estate has an explicit value for a key on the named object.
     pub fn has_explicit_value(&self, name: &str, key: Key) -> bool {
         !self.value(name, key).is_null()

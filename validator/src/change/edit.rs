@@ -50,7 +50,8 @@ impl ClusterDescription {
 
     /// Returns a copy with the automatic fixes of the findings that `is_wanted` selects.
     pub fn with_suggestions(&self, is_wanted: impl Fn(&Finding) -> bool) -> Option<ClusterDescription> {
-        let (WrittenEstate { mut files, .. }, report) = self.write_and_validate(check::estate);
+        let (WrittenEstate { mut files, .. }, report) =
+            self.write_and_validate(|files, name| check::estate(files, name));
         for file in corrected(&report, is_wanted) {
             files.0.insert(file.name, encode(&file.after, file.encoding));
         }

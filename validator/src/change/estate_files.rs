@@ -18,7 +18,7 @@ use super::storage::path_of_entry;
 use crate::check;
 use crate::document::keys::{Key, TableKind};
 use crate::finding::{Finding, Report, Severity};
-use crate::source::files::{Files, MemoryFiles};
+use crate::source::files::MemoryFiles;
 use crate::source::text::{Encoding, encode};
 use crate::survey::DEFAULT_NETWORK_NAME;
 use crate::survey::paths::canonical;
@@ -70,7 +70,7 @@ impl ClusterDescription {
     /// Writes the estate and the files that it refers to. Promises (`promise` tables), clients and the like
     /// are omitted while they name a missing object.
     pub fn files(&self) -> MemoryFiles {
-        self.write_and_validate(check::build_model_without_rules).0.files
+        self.write_and_validate(super::recent_models::build_or_reuse).0.files
     }
 
     /// Sets `allows_shortcuts` in every model that is made of the description.
@@ -81,7 +81,7 @@ impl ClusterDescription {
 
     /// Validates the description, and returns the same report as `callboard validate`.
     pub fn report(&self) -> Report {
-        self.write_and_validate(check::estate).1
+        self.write_and_validate(|files, name| check::estate(files, name)).1
     }
 
     /// Returns true only if both would write the same [`files`](Self::files), without writing them.
@@ -120,7 +120,7 @@ impl ClusterDescription {
 
     pub(super) fn write_and_validate(
         &self,
-        mut check: impl FnMut(&dyn Files, &str) -> Report,
+        mut check: impl FnMut(&MemoryFiles, &str) -> Report,
     ) -> (WrittenEstate, Report) {
         let mut left_out = BTreeSet::new();
         loop {

@@ -65,7 +65,7 @@ impl ClusterDescription {
                 self.with_value(resource(id), Key::RequiredSynchronizedSecondaries, json!(count))
             }
             Fix::StartType(id, service, start_type) => {
-                self.with_service_value(node(id), service, Key::StartType, json!(start_type))
+                self.with_service_value(node(id), service, Key::StartType, json!(start_type.name()))
             }
             Fix::Install(id, service) => {
                 self.with_service_value(node(id), service, Key::StartType, json!("Manual"))

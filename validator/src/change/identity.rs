@@ -66,7 +66,9 @@ fn of_setting(setting: &Setting) -> String {
         Setting::Release(software) => of_software(software),
         Setting::GroupTaskDone(task) => of_group_task(task),
         Setting::Update(node) => format!("update of {node}"),
-        Setting::Other { kind, name, key: "" } => format!("the {} {name}", of_kind(*kind)),
+        Setting::Other { kind, name, .. } if setting.is_existence() => {
+            format!("the {} {name}", of_kind(*kind))
+        }
         Setting::Other { name, key, .. } if name.is_empty() => format!("the setting {key}"),
         Setting::Other { kind, name, key } => format!("the setting {key} of the {} {name}", of_kind(*kind)),
     }
@@ -216,7 +218,7 @@ mod tests {
             (Setting::SqlFilePathsUpdated(a()), "new file paths in a"),
             (Setting::Adapter(Box::new(adapter)), "subnet of a in c"),
             (Setting::Update(a()), "update of a"),
-            (Setting::Other { kind: Kind::Role, name: a(), key: "" }, "the role a"),
+            (Setting::existence(Kind::Role, a()), "the role a"),
             (Setting::Other { kind: Kind::Estate, name: String::new(), key: "k" }, "the setting k"),
             (Setting::Other { kind: Kind::Node, name: a(), key: "k" }, "the setting k of the node a"),
             (Setting::Release(Software::FunctionalLevel), "functional level of the cluster"),

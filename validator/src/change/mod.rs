@@ -27,6 +27,7 @@ mod object;
 mod options;
 mod properties;
 mod read;
+mod recent_models;
 mod registry;
 mod releases;
 mod rename;

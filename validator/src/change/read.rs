@@ -1,7 +1,7 @@
 //! Lists the settings of a simulated cluster, and reads their values.
 
 use callboard_sim::model::cluster::WitnessKind;
-use callboard_sim::model::service::StartType;
+
 use callboard_sim::model::states::{NodeState, NodeStatus, ResourceState};
 use serde_json::Value as Json;
 
@@ -32,7 +32,7 @@ impl LiveCluster {
         let of_kind: &[fn(String) -> Setting] = match kind {
             Kind::Estate | Kind::Cluster => &[],
             Kind::Quorum => &[|_| Setting::Witness],
-            Kind::Network => &[|name| Setting::Other { kind: Kind::Network, name, key: "" }],
+            Kind::Network => &[|name| Setting::existence(Kind::Network, name)],
             Kind::Node => &[Setting::Node],
             Kind::Role => &[Setting::Role, Setting::Owner, Setting::PreferredOwners],
             Kind::Resource => {
@@ -130,11 +130,7 @@ impl LiveCluster {
                 .any(|checkpoint| same_name(checkpoint.0, resource) && same_name(checkpoint.1, key))
                 .then_some(Value::PRESENT)?,
             Setting::StartType { node, service } => {
-                Value::Word(match estate.services[self.service(node, service).ok()?].start_type {
-                    StartType::Automatic => "Automatic",
-                    StartType::Manual => "Manual",
-                    StartType::Disabled => "Disabled",
-                })
+                Value::Word(estate.services[self.service(node, service).ok()?].start_type.name())
             }
             Setting::ServiceAccount { node, service } => Value::Text(
                 self.installed_service_table(node, service)[Key::ServiceAccount].as_str()?.to_owned(),
@@ -175,7 +171,7 @@ impl LiveCluster {
             Setting::Update(node) => {
                 description.metadata(Kind::Node, node).has_installed_updates.then_some(Value::DONE)?
             }
-            Setting::Other { kind, name, key: "" } => {
+            Setting::Other { kind, name, .. } if setting.is_existence() => {
                 description.has(*kind, name).then_some(Value::PRESENT)?
             }
             Setting::Other { name, .. } => Value::Other(description.value(name, setting.key()?).clone()),
@@ -330,7 +326,7 @@ impl LiveCluster {
             | Setting::SqlFilePathsUpdated(_) => true,
             Setting::Release(_) | Setting::Adapter(_) => exists(),
             Setting::ObjectName { kind, old, new } => lists(*kind, old) || lists(*kind, new),
-            Setting::Other { kind, name, key: "" } => lists(*kind, name),
+            Setting::Other { kind, name, .. } if setting.is_existence() => lists(*kind, name),
             Setting::Other { name, .. } => setting.key().is_some_and(|key| has(name, key)),
         }
     }

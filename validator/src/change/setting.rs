@@ -129,6 +129,17 @@ impl Setting {
         }
     }
 
+    /// Returns the setting that says whether an object exists, for a kind without a variant of its own.
+    pub(crate) fn existence(kind: Kind, name: String) -> Setting {
+        Setting::Other { kind, name, key: "" }
+    }
+
+    /// Whether this setting says that an object such as a network exists.
+    #[doc(hidden)]
+    pub fn is_existence(&self) -> bool {
+        matches!(self, Setting::Other { key, .. } if key.is_empty())
+    }
+
     /// Returns the estate key that stores this setting, if there is one.
     pub fn key(&self) -> Option<Key> {
         match self {

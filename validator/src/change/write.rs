@@ -76,7 +76,9 @@ impl LiveCluster {
             Setting::PossibleOwners(resource) => self.set_possible_owners(resource, to),
             Setting::Dependencies(resource) => self.set_dependencies(resource, to),
             Setting::Checkpoint { resource, key } => self.set_checkpoint(resource, key, *to != Value::None),
-            Setting::Other { kind, name, key: "" } => self.set_object_exists(*kind, name, *to != Value::None),
+            Setting::Other { kind, name, .. } if setting.is_existence() => {
+                self.set_object_exists(*kind, name, *to != Value::None)
+            }
             Setting::Other { kind, name, key } => match setting.key() {
                 Some(key) => self.set_key(name, key, value_to_json(to)),
                 None => Err(Refusal(format!("a {} has no key `{key}`", kind.display_name()))),

@@ -90,7 +90,9 @@ pub(super) fn state_after(
 impl LoadedScenario {
     /// Returns the steps as `what-if` runs them: until the cluster is stable, unless the file has a `horizon`.
     pub(super) fn to_what_if(&self) -> WhatIfSequence {
-        let mut scenario = Scenario { expect: Expectations::default(), ..self.scenario.clone() };
+        // A downtime limit also says how long a role may wait for the end of a fault.
+        let expect = Expectations { impact: self.scenario.expect.impact.clone(), ..Expectations::default() };
+        let mut scenario = Scenario { expect, ..self.scenario.clone() };
         let mut ends = StopCondition::AtHorizon;
         if !self.pacing.has_horizon {
             ends = StopCondition::AtRest;

@@ -189,6 +189,9 @@ pub(super) fn note_skipped(exports: &[ParsedExport], inventory: &mut Inventory, 
     let what = match parts[..] {
         [] => return,
         [part] => format!("{}: the collector did not run its part `{}`", part.facts, part.name),
+        [first, second] => {
+            format!("{}; {}: the collector did not run those parts", first.facts, second.facts)
+        }
         _ => format!(
             "the parts that the collector did not run: {}",
             Vec::from_iter(parts.iter().map(|part| part.name)).join(", ")

@@ -21,7 +21,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::Scenario("scenarios/validation/another-second-hop.toml"),
     checks: &[Check::Estate(check_remote_package_folders)],
     effect: None,
-    implies: [ClientRefused],
+    implies: [SecondHop, ClientRefused],
 };
 
 fn check_remote_package_folders(survey: &Survey, findings: &mut Findings<'_>) {

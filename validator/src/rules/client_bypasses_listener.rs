@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::None("connection strings are not simulated; `what-if` names the clients"),
     checks: &[Check::Estate(check_clients)],
     effect: None,
+    implies: [LeftBehind],
 };
 
 fn check_clients(survey: &Survey, findings: &mut Findings<'_>) {

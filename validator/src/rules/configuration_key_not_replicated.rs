@@ -45,8 +45,8 @@ fn check_configuration_checkpoint(survey: &Survey, findings: &mut Findings<'_>) 
         findings
             .report(&facts.name.value, facts.name.place, message)
             .help(format!(
-                "set the path on every node, then add a checkpoint for `{}`",
-                profile.configuration_key
+                "give `{}` a registry checkpoint for `{}`, while it runs on a node with the right path",
+                facts.name.value, profile.configuration_key
             ))
             .suggest(Edit::Estate(EstateEdit::Checkpoint {
                 resource: facts.name.value.clone(),

@@ -24,7 +24,7 @@ pub(super) static RULE: Rule = rule! {
     ),
     checks: &[Check::Estate(check_double_hop)],
     effect: None,
-    implies: [ClientRefused],
+    implies: [SecondHop, ClientRefused],
 };
 
 /// A SQL Server to which SSIS would have to pass a user's credentials.

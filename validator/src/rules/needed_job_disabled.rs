@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::None("jobs are not simulated; `what-if` names those that do not run"),
     checks: &[Check::Estate(check_jobs)],
     effect: None,
+    implies: [LeftBehind],
 };
 
 fn check_jobs(survey: &Survey, findings: &mut Findings<'_>) {

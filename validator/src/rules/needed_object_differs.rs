@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::None("the group comes Online, so only `what-if` and `report` show the harm"),
     checks: &[Check::Estate(check_needed_objects)],
     effect: None,
-    implies: [NeededObjectDiffers],
+    implies: [LeftBehind, NeededObjectDiffers],
 };
 
 fn check_needed_objects(survey: &Survey, findings: &mut Findings<'_>) {

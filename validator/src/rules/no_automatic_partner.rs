@@ -34,7 +34,7 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
         let Some(primary) = survey.initial_primary(resource).filter(is_stand_alone) else { continue };
         let name = &survey.resources[resource].name.value;
         let partners = survey.automatic_failover_partners(resource);
-        let reasons: Vec<String> =
+        let (reasons, advice): (Vec<String>, Vec<&str>) =
             partners.iter().filter_map(|partner| explain_unready_partner(survey, partner)).collect();
         // A group without a secondary has no mode that could be accepted.
         let has_secondary = survey.replicas_of(resource).count() > 1;
@@ -54,11 +54,7 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
         } else if partners.is_empty() {
             ("no secondary has the failover mode AUTOMATIC".to_owned(), set_modes)
         } else if reasons.len() == partners.len() {
-            let help = match reasons.iter().all(|reason| reason.ends_with(LACKS_PERMISSIONS)) {
-                true => r"grant NT AUTHORITY\SYSTEM its permissions there (CLU043)",
-                false => "repair that replica, and wait until it is SYNCHRONIZED",
-            };
-            (reasons.join(", and "), help)
+            (reasons.join(", and "), advice[0])
         } else {
             if partners.iter().all(|partner| {
                 partner.is_sync_state_unknown || explain_unready_partner(survey, partner).is_some()
@@ -75,18 +71,27 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 /// Explains why a replica that is set up for automatic failover cannot take over now; `None` if it can.
-fn explain_unready_partner(survey: &Survey, partner: &ReplicaFacts) -> Option<String> {
+fn explain_unready_partner(survey: &Survey, partner: &ReplicaFacts) -> Option<(String, &'static str)> {
     let is_node_state =
         |state| survey.initial_replica_node(partner).is_some_and(|node| survey.is_node_in_state(node, state));
-    let why = match partner.synchronization_state {
-        _ if is_node_state("Down") => "is on a node that is Down",
-        _ if is_node_state("Paused") => "is on a node that is Paused",
-        SynchronizationState::Synchronizing => "is SYNCHRONIZING",
-        SynchronizationState::NotSynchronizing => "is NOT SYNCHRONIZING",
+    let (why, advice) = match partner.synchronization_state {
+        _ if is_node_state("Down") => {
+            ("is on a node that is Down", "start that node, and wait until its replica is SYNCHRONIZED")
+        }
+        _ if is_node_state("Paused") => {
+            ("is on a node that is Paused", "resume that node when its maintenance is over")
+        }
+        SynchronizationState::Synchronizing => (
+            "is SYNCHRONIZING",
+            "wait until that replica is SYNCHRONIZED, and find out why if it stays behind",
+        ),
+        SynchronizationState::NotSynchronizing => {
+            ("is NOT SYNCHRONIZING", "repair that replica, and wait until it is SYNCHRONIZED")
+        }
         _ if partner.missing_permissions.as_ref().is_some_and(|missing| !missing.is_empty()) => {
-            LACKS_PERMISSIONS
+            (LACKS_PERMISSIONS, r"grant NT AUTHORITY\SYSTEM its permissions there (CLU043)")
         }
         SynchronizationState::Synchronized => return None,
     };
-    Some(format!("its partner `{}` {why}", partner.name.value))
+    Some((format!("its partner `{}` {why}", partner.name.value), advice))
 }

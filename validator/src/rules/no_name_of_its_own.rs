@@ -35,7 +35,7 @@ fn check_own_network_name(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "`{}` has no network name of its own. Microsoft asks for one in the role of `{}`.",
+            "`{}` shares the network name of `{}`, but one Microsoft page asks for a separate name",
             name.value, survey.resources[sql].name.value
         );
         findings

@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::None("backup jobs are not simulated; `what-if` says when they are skipped"),
     checks: &[Check::Estate(check_backups)],
     effect: None,
+    implies: [MinorLeftBehind],
 };
 
 fn check_backups(survey: &Survey, findings: &mut Findings<'_>) {

@@ -22,6 +22,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::None("nothing shows that the group uses these objects"),
     checks: &[Check::Estate(check_other_objects)],
     effect: None,
+    implies: [MinorLeftBehind],
 };
 
 /// The most objects that the message names for each kind of difference. The estate has all.

@@ -57,7 +57,10 @@ fn check_quorum_loss(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_
             message,
         )
         .severity(Severity::Error)
-        .help("add a witness, reorder the steps, or leave more time between them");
+        .help(format!(
+            "{}, reorder the steps, or leave more time between them",
+            if estate.cluster.witness.is_some() { "keep the witness online" } else { "add a witness" }
+        ));
 }
 
 /// Reports single failures that would stop the cluster in its initial state.

@@ -49,7 +49,8 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
             None => {
                 let key = version.ssis_names().configuration_key;
                 let message = format!(
-                    "no node has the registry entry `{key}`, so SSIS loads each node's local configuration file"
+                    "no node has the registry entry `{key}`, so SSIS loads each node's local configuration \
+                     file"
                 );
                 let elsewhere: Vec<_> =
                     owners.iter().flat_map(|node| survey.misplaced_path_values(*node, key)).collect();
@@ -63,7 +64,9 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
             }
             Some(found) if unchanged => {
                 let message = match found.value.data.trim().is_empty() {
-                    true => "the ServiceConfigFile entry is empty, so SSIS loads each node's local file (event 274)".to_owned(),
+                    true => "the ServiceConfigFile entry is empty, so SSIS loads each node's local file \
+                             (event 274)"
+                        .to_owned(),
                     false => format!(
                         "the ServiceConfigFile entry is still `{}`, so SSIS loads each node's local file",
                         found.value.data
@@ -146,7 +149,8 @@ fn check_configuration_path<'f>(
         (format!("the ServiceConfigFile entry on `{node}` names a folder, not a file: `{path}`"), with_name)
     } else if is_file_missing(survey, kind, path, found.node) {
         let message = format!(
-            "the ServiceConfigFile entry on `{node}` names the missing file `{path}`, so SSIS uses its defaults (event 272)"
+            "the ServiceConfigFile entry on `{node}` names the missing file `{path}`, so SSIS uses its \
+             defaults (event 272)"
         );
         (message, "copy the file there, or correct the path".to_owned())
     } else if !file_name(path).eq_ignore_ascii_case("MsDtsSrvr.ini.xml") {
@@ -191,7 +195,8 @@ fn check_registry_export(export: &RegistryExport, findings: &mut Findings<'_>) {
     let values = values(export);
     let mut checked: Vec<Place> = Vec::new();
     if !values.iter().any(is_configuration_path_of_any_release) {
-        let message = "the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)";
+        let message = "the export has no ServiceConfigFile entry, so SSIS loads its default file (event \
+                       274, normal after setup)";
         findings.report_about(Subject::Other, "ServiceConfigFile", export.keys.first().map(|key| key.path.place), message)
             .severity(Severity::Info)
             .help(r"check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`");
@@ -203,7 +208,8 @@ fn check_registry_export(export: &RegistryExport, findings: &mut Findings<'_>) {
             value.has_key_and_name(&key.0, &key.1) || value.has_key_and_name(&named.0, &named.1)
         });
         for value in values.iter().filter(|value| value.has_key_and_name(&of_32_bit, "") && !is_there) {
-            let message = "the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit service does not read";
+            let message = "the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit \
+                           service does not read";
             findings
                 .report_about(Subject::Other, &*value.key, value.place, message)
                 .severity(Severity::Warning)

@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::None("readers are not simulated; `what-if` says where they land"),
     checks: &[Check::Estate(check_routing), Check::Estate(check_addresses)],
     effect: None,
+    implies: [MinorLeftBehind],
 };
 
 fn check_routing(survey: &Survey, findings: &mut Findings<'_>) {

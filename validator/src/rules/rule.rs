@@ -175,6 +175,18 @@ pub enum Implication {
     /// The finding says that a fact was not read, and not that it is wrong.
     #[doc(hidden)]
     UnreadFact,
+    /// SSIS must pass a client's credentials on to another server.
+    #[doc(hidden)]
+    SecondHop,
+    /// A resource has values of another SSIS version, which one edit corrects together.
+    #[doc(hidden)]
+    VersionSkew,
+    /// A failover leaves something behind. A report words such warnings first.
+    #[doc(hidden)]
+    LeftBehind,
+    /// Like `LeftBehind`, but a report words these warnings after those.
+    #[doc(hidden)]
+    MinorLeftBehind,
 }
 
 impl Rule {

@@ -180,7 +180,10 @@ impl FileCheck<'_> {
         let addition = format!("add a folder whose `ServerName` is `{wanted}`");
         let restart = self.configuration.restart_advice();
         finding
-            .help(format!("{addition}, then {restart}; keep `{}` if it has packages", folder.written.value))
+            .help_with_restart(format!(
+                "{addition}, then {restart}; keep `{}` if it has packages",
+                folder.written.value
+            ))
             .suggest(Edit::add_folder(
                 folder.start_tag,
                 FolderKind::SqlServer,
@@ -206,7 +209,10 @@ impl FileCheck<'_> {
         // The place of an empty element includes its tags.
         let has_text = !folder.written.value.trim().is_empty();
         finding
-            .help(format!("set `ServerName` to `{wanted}`, then {}", self.configuration.restart_advice()))
+            .help_with_restart(format!(
+                "set `ServerName` to `{wanted}`, then {}",
+                self.configuration.restart_advice()
+            ))
             .suggest(has_text.then(|| Edit::element_text(folder.written.place, &wanted)));
     }
 

@@ -2,6 +2,7 @@
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{FolderKind, unused_folder_name};
+use crate::finding::Finding;
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -134,7 +135,7 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             let all = configuration.file.configuration.as_ref().map_or(&[][..], |file| &file.folders);
             let title = unused_folder_name("File System", all);
             finding.message += &format!(", and the role's own folder `{path}` is not listed");
-            finding.help(format!(
+            finding.help_with_restart(format!(
                 "add a folder whose `StorePath` is `{path}`, then {}",
                 configuration.restart_advice()
             ));
@@ -142,7 +143,7 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             continue;
         }
         let Some(path) = free_path.take_if(|_| problem.may_be_replaced) else {
-            finding.help(advise_person(configuration, folder));
+            advise_person(finding, configuration, folder);
             continue;
         };
         let nodes = if folder.resolved.shared().is_some() { "" } else { " on each node" };
@@ -152,7 +153,7 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             Some(copy) => format!("{copy}, set `StorePath` to that folder"),
             None => format!("set `StorePath` to `{path}`"),
         };
-        finding.help(format!("{edit}, then {}", configuration.restart_advice()));
+        finding.help_with_restart(format!("{edit}, then {}", configuration.restart_advice()));
         finding.suggest(Edit::element_text(written.place, &path)).manual_step = copy;
     }
 }
@@ -177,22 +178,22 @@ fn may_have_packages(configuration: &ResolvedConfiguration, folder: &FileFolder)
         || configuration.nodes.iter().any(|node| folder.resolved.existence_on(*node) != Existence::Missing)
 }
 
-/// Returns the advice for a path that no automatic fix may change.
-fn advise_person(configuration: &ResolvedConfiguration, folder: &FileFolder) -> String {
+/// Adds the advice for a path that no automatic fix may change.
+fn advise_person(finding: &mut Finding, configuration: &ResolvedConfiguration, folder: &FileFolder) {
     const TARGET: &str = "a folder of their own on a shared disk of the role";
-    let restart = configuration.restart_advice();
-    match folder.resolved.form {
+    let edit = match folder.resolved.form {
         PathForm::Share(StoreServer::AccessPoint(_) | StoreServer::Outside | StoreServer::Unknown) => {
-            "use a folder on a shared disk of the role, or check who can reach it with `callboard hop`"
-                .to_owned()
+            finding.help(
+                "use a folder on a shared disk of the role, or check who can reach it with `callboard hop`",
+            );
+            return;
         }
         _ if may_have_packages(configuration, folder) => {
-            format!("copy the packages to {TARGET}, set `StorePath` to its full path, then {restart}")
+            format!("copy the packages to {TARGET}, set `StorePath` to its full path")
         }
-        _ => format!(
-            "set `StorePath` to the full path of an existing folder, or remove the entry, then {restart}"
-        ),
-    }
+        _ => "set `StorePath` to the full path of an existing folder, or remove the entry".to_owned(),
+    };
+    finding.help_with_restart(format!("{edit}, then {}", configuration.restart_advice()));
 }
 
 /// The existing folder `Packages` on the disks of the SSIS role.

@@ -20,7 +20,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
     checks: &[Check::Estate(check_release_consistency)],
     effect: WrongConfiguration,
-    implies: [ShowsAtFailover],
+    implies: [VersionSkew, ShowsAtFailover],
 };
 
 fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {

@@ -138,9 +138,16 @@ pub(crate) fn check_disks(replica: &ReplicaDocument, faults: &mut Vec<EntryFault
     let mut by_set = BTreeMap::new();
     for table in &replica.disk_space {
         let fault = match to_disk(&table.value) {
-   Ok(DiskSpace { file_set, mount_point, .. }) => by_set.insert(file_set, mount_point.clone()).map(|other| format!("`{other}` and `{mount_point}` both have `file-set` {file_set}, so the fuller one counts")),
-   Err(why) => Some(format!("a volume is not checked: {why}")),
-  };
+            Ok(DiskSpace { file_set, mount_point, .. }) => {
+                by_set.insert(file_set, mount_point.clone()).map(|other| {
+                    format!(
+                        "`{other}` and `{mount_point}` both have `file-set` {file_set}, so the fuller one \
+                         counts"
+                    )
+                })
+            }
+            Err(why) => Some(format!("a volume is not checked: {why}")),
+        };
         faults.extend(fault.map(|text| (table.place, text)));
     }
 }

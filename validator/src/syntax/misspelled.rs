@@ -114,12 +114,28 @@ pub(super) fn report_unknown_keys(
                 misread
                     .skipped_names
                     .extend(tables.filter_map(|table| table.get("name")?.text()).map(folded));
-                format!("allowed here: {}", known.join(", "))
+                describe_alternatives(&key.value, known)
             };
             (format!("unknown key `{}`", key.value), Some(help))
         });
         complaints.misread.extend(misread);
     }
+}
+
+/// Lists the keys of a small table, or else the few that are closest to an unknown one.
+fn describe_alternatives(written: &str, known: &[&str]) -> String {
+    const MAX_LISTED: usize = 12;
+    const MAX_COMPARED_LETTERS: usize = 64;
+    if known.len() <= MAX_LISTED {
+        return format!("allowed here: {}", known.join(", "));
+    }
+
+    let written = property_to_key(&String::from_iter(written.chars().take(MAX_COMPARED_LETTERS)));
+    let likeness = |key: &str| strsim::sorensen_dice(&written, key) + strsim::jaro_winkler(&written, key);
+    let mut ranked = Vec::from_iter(known.iter().map(|key| (likeness(key), *key)));
+    ranked.sort_by(|one, other| other.0.total_cmp(&one.0));
+    let [first, second, third] = [0, 1, 2].map(|at| ranked[at].1);
+    format!("the nearest keys are `{first}`, `{second}` and `{third}`; docs/keys.md lists all")
 }
 
 /// Reports and removes a list of tables under the plural of its key, where that plural is the key of a single

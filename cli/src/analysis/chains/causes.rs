@@ -16,7 +16,7 @@ use callboard_validator::document::keys::Key;
 use super::SimulatedChain;
 use super::reason;
 use crate::reference::messages::Entry;
-use crate::reference::symptoms::{CAUSES, Cause, Finding, MISSING_SPN, Situation, all_causes};
+use crate::reference::symptoms::{CAUSES, Finding, LogonCause, MISSING_SPN, Situation, all_causes};
 
 pub(crate) struct RankedCause<'a> {
     /// The call that would give the message.
@@ -42,13 +42,13 @@ pub(crate) enum Evidence<'a> {
     /// The directory has SPNs for another port or name than the assumed one, so the assumption may be what is wrong.
     OtherAddress { owner: FactOwner, fact: ChainFact },
     /// The call fits a known cause that cannot be simulated.
-    Row { row: &'static Cause, call: Situation<'a>, finding: Finding },
+    Row { row: &'static LogonCause, call: Situation<'a>, finding: Finding },
     /// The message states the reason. It takes the id of the general cause that it narrows down, if there is one.
     Message { entry: &'static Entry, id: &'static str },
 }
 
 impl<'a> RankedCause<'a> {
-    pub(super) fn of_row(row: &'static Cause, call: Situation<'a>, odds: Odds) -> Option<Self> {
+    pub(super) fn of_row(row: &'static LogonCause, call: Situation<'a>, odds: Odds) -> Option<Self> {
         let finding = row.finding(&call);
         let odds = if finding.is_proved() { Odds::Expected } else { odds };
         (finding != Finding::RuledOut).then_some(RankedCause {
@@ -117,7 +117,7 @@ impl<'a> RankedCause<'a> {
 }
 
 /// Whether a row has a placeholder for one end of a call. The other rows are about the user or the domain.
-fn differs_by_call(row: &Cause) -> bool {
+fn differs_by_call(row: &LogonCause) -> bool {
     let mut placeholders = row.text.split(['{', '}']).skip(1).step_by(2);
     placeholders.any(|name| !matches!(name, "user" | "arrived"))
 }
@@ -218,8 +218,9 @@ pub(crate) fn other_faults<'a>(answer: &'a ChainAnswer, trace: &'a ErrorTrace) -
 }
 
 /// Lists the common causes of a message on any chain, those without a condition first.
-pub(crate) fn common_rows(symptom: Symptom) -> Vec<&'static Cause> {
-    let mut rows: Vec<&Cause> = CAUSES.iter().filter(|row| row.odds(symptom) >= Some(Odds::Common)).collect();
+pub(crate) fn common_rows(symptom: Symptom) -> Vec<&'static LogonCause> {
+    let mut rows: Vec<&LogonCause> =
+        CAUSES.iter().filter(|row| row.odds(symptom) >= Some(Odds::Common)).collect();
     rows.sort_by_key(|row| (!row.only.is_empty(), Reverse(row.odds(symptom))));
     rows
 }
@@ -244,7 +245,7 @@ fn proved_rows<'a>(calls: &[Situation<'a>], trace: &ErrorTrace) -> Vec<RankedCau
         // An earlier call has let the user in, but with NTLM it leaves nothing to pass on.
         let may_use_ntlm = symptom == Symptom::Anonymous
             && call.call().observed_authentication != Some(Authentication::Kerberos);
-        let explains = |row: &&Cause| {
+        let explains = |row: &&LogonCause| {
             (trace.hops.contains(&call.hop) || may_use_ntlm && row.is_about_computer())
                 && row.explains(symptom)
         };

@@ -6,9 +6,9 @@ use callboard_sim::model::logon_check::{CheckKind, Concern};
 use super::SimulatedChain;
 use super::causes::{Evidence, RankedCause};
 use super::warnings::Warning;
-use crate::reference::symptoms::{Cause, Proof, Situation};
+use crate::reference::symptoms::{LogonCause, Proof, Situation};
 
-pub(crate) type Cure<'a> = (&'static Cause, Situation<'a>);
+pub(crate) type Cure<'a> = (&'static LogonCause, Situation<'a>);
 
 /// `listed` has the causes of a message, if there is one.
 pub(crate) fn cures_beside<'a>(
@@ -44,7 +44,7 @@ pub(crate) fn cures_beside<'a>(
 }
 
 /// Whether the simulation follows the cause itself, such as a CNAME, so that its fix has dealt with it.
-fn is_simulated(row: &Cause) -> bool {
+fn is_simulated(row: &LogonCause) -> bool {
     match row.proof {
         Proof::Derived(_) => row.odds(Symptom::ClockSkew).is_none(),
         Proof::Check(kind) => kind == CheckKind::Impersonation,

@@ -9,7 +9,7 @@ use callboard_validator::import::ChainQuestion;
 
 use super::causes::{Evidence, RankedCause};
 use super::reason::named_causes;
-use crate::reference::symptoms::{Cause, Situation};
+use crate::reference::symptoms::{LogonCause, Situation};
 
 /// What the user has handed back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,7 +32,13 @@ pub(crate) fn next_question(
     replies: &[Reply],
 ) -> Option<OpenQuestion> {
     let about_causes = questions_about_causes(&answer.route, error, causes);
-    let about_fix = if leads_to_fix(causes) { questions_about_fix(answer) } else { Vec::new() };
+    // If no question can confirm an assumed cause, facts for its fix would only distract from the check.
+    let is_assumed = causes.first().is_some_and(|first| {
+        !first.is_proved() && matches!(first.evidence, Evidence::Simulated { is_stated: false, .. })
+    });
+    let awaits_check = is_assumed && about_causes.is_empty() && replies.is_empty();
+    let about_fix =
+        if leads_to_fix(causes) && !awaits_check { questions_about_fix(answer) } else { Vec::new() };
     let useful =
         ChainQuestion::ALL.into_iter().filter(|one| about_causes.contains(one) || about_fix.contains(one));
     let question = first_unanswered(useful.collect(), replies)?;
@@ -156,7 +162,7 @@ fn bears_on(question: ChainQuestion, route: &CallRoute, cause: &RankedCause<'_>)
     }
 }
 
-fn question_for_row(row: &Cause, call: &Situation<'_>, odds: Odds) -> Option<ChainQuestion> {
+fn question_for_row(row: &LogonCause, call: &Situation<'_>, odds: Odds) -> Option<ChainQuestion> {
     if let Some((owner, fact)) = row.fact(call) {
         return source_of(call.route, &owner, fact);
     }

@@ -8,11 +8,11 @@ use callboard_sim::model::logon_check::{CallEnd, CheckKind, Concern, LogonCheck}
 
 use super::causes::{Evidence, RankedCause};
 use super::{SimulatedChain, without_repeats};
-use crate::reference::symptoms::{Cause, Proof, Situation, all_causes};
+use crate::reference::symptoms::{LogonCause, Proof, Situation, all_causes};
 
 pub(crate) enum Warning<'a> {
     Row {
-        row: &'static Cause,
+        row: &'static LogonCause,
         call: Situation<'a>,
     },
     /// A failed check that is no cause for any call of the chain.
@@ -42,7 +42,7 @@ impl Warning<'_> {
 
 impl<'a> SimulatedChain<'a> {
     /// Returns the cause that has the words for a failed check.
-    pub(crate) fn row_of(self, cause: &FailureCause) -> Option<(&'static Cause, Situation<'a>)> {
+    pub(crate) fn row_of(self, cause: &FailureCause) -> Option<(&'static LogonCause, Situation<'a>)> {
         let ChainFault::CheckFailed { kind, end } = cause.fault else { return None };
         let call = self.situation(cause.hop_index);
         let rows = all_causes().filter(|row| row.kind() == Some(kind) && row.end() == end);

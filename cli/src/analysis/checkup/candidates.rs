@@ -161,7 +161,7 @@ fn suggested_start_type(estate: &Estate, finding: &Finding) -> Option<Fix> {
         .services
         .iter()
         .find(|one| *cause == cause.clone().on(&estate.cluster.nodes[one.node].name).about(&one.name))?;
-    let start_type = ["Automatic", "Manual"].into_iter().find(|word| word == value)?;
+    let start_type = [StartType::Automatic, StartType::Manual].into_iter().find(|one| one.name() == value)?;
     Some(Fix::StartType(service.node, service.name.clone(), start_type))
 }
 
@@ -302,7 +302,7 @@ fn for_replica(estate: &Estate, group: &AvailabilityGroup, node: NodeId) -> Opti
     edits.extend(for_gaps(estate, partner));
     let instance = &estate.services[instance];
     if instance.start_type != StartType::Automatic {
-        edits.push(Fix::StartType(node, instance.name.clone(), "Automatic"));
+        edits.push(Fix::StartType(node, instance.name.clone(), StartType::Automatic));
     }
     if group.initial_possible_owners.is_some_and(|owners| !owners.contains(node)) {
         edits.push(Fix::ResetOwners(group.resource));

@@ -50,7 +50,8 @@ enum Credential {
 impl AuthExchange {
     /// Creates the exchange of a logon of which only the error is known.
     pub(crate) fn reported_refusal(hop: usize) -> AuthExchange {
-        let text = "This logon gives your message. The steps above are what the file expects; the cause can break one of them.";
+        let text = "This logon gives your message. The steps above are what the file expects; the cause can \
+                    break one of them.";
         AuthExchange::refusal(hop, "your message", text.to_owned())
     }
 
@@ -149,7 +150,8 @@ impl AuthHopDescriber<'_> {
             StepKind::ClientForward if step.is_allowed() => {
                 let AuthHopDescriber { caller, callee, client_name: user, .. } = self;
                 let text = format!(
-                    "{callee} is trusted for unconstrained delegation, so {caller} sends a copy of the TGT along."
+                    "{callee} is trusted for unconstrained delegation, so {caller} sends a copy of the TGT \
+                     along."
                 );
                 self.logon_exchange(Credential::Tgt, user, text)
             }
@@ -217,7 +219,8 @@ impl AuthHopDescriber<'_> {
         match (step.kind, step.refusal()) {
             (StepKind::BackNtlm, _) => {
                 let text = format!(
-                    "{caller} falls back to NTLM, but does not have {user}'s password. {callee} sees ANONYMOUS LOGON and refuses."
+                    "{caller} falls back to NTLM, but does not have {user}'s password. {callee} sees \
+                     ANONYMOUS LOGON and refuses."
                 );
                 self.logon_exchange(Credential::Ntlm, "anonymous", text)
             }
@@ -255,7 +258,8 @@ impl AuthHopDescriber<'_> {
                 Credential::Tgt,
                 (*user).to_owned(),
                 format!(
-                    "{user} logs on and gets a ticket-granting ticket (TGT), which is needed to request other tickets."
+                    "{user} logs on and gets a ticket-granting ticket (TGT), which is needed to request \
+                     other tickets."
                 ),
             ),
             StepKind::ClientAs | StepKind::FrontAs => (
@@ -268,7 +272,8 @@ impl AuthHopDescriber<'_> {
             }
             StepKind::S4u2Self => {
                 let request = format!(
-                    "{caller} got no ticket from {user}, so it requests one for itself in that name (S4U2Self)."
+                    "{caller} got no ticket from {user}, so it requests one for itself in that name \
+                     (S4U2Self)."
                 );
                 (Credential::Ticket, format!("{user} for {caller}"), request)
             }
@@ -305,7 +310,9 @@ fn describe_kdc_reply(step: &HopStep) -> String {
         (Some(refusal), _) => format!(" Refused: {}.", refusal.why),
         (_, Some(ticket)) => match &ticket.target {
             TicketTarget::Account(_) if step.kind == StepKind::S4u2Self && !ticket.flags.forwardable => {
-                " It gets one, but not a forwardable one. That needs protocol transition, and a user who is not sensitive.".to_owned()
+                " It gets one, but not a forwardable one. That needs protocol transition, and a user who is \
+                 not sensitive."
+                    .to_owned()
             }
             TicketTarget::Account(account) => {
                 format!(" It is issued, and encrypted for the account `{account}`.")

@@ -245,11 +245,15 @@ impl Player<'_> {
         let harms = RunHarms::new(&what_if.scenario.estate, &assessment, &outcome.run.last);
         problems.iter().position(|problem| {
             let victim = problem.lead().victim(&exam.estate);
-            let is_of_role = matches!(victim, Some(HarmedObject::Role(own)) if exam.estate.groups[own].name == self.estate.groups[role].name);
+            let is_same = |own: GroupId| exam.estate.groups[own].name == self.estate.groups[role].name;
+            let is_of_role = matches!(victim, Some(HarmedObject::Role(own)) if is_same(own));
             match harms.involvement(&exam.estate, problem) {
                 Involvement::Cause(_) => is_of_role || victim == Some(HarmedObject::Cluster),
                 // What is broken on the day of the export may be a result of the incident.
-                Involvement::AlreadyBroken | Involvement::Complication | Involvement::ReportedByRun | Involvement::Unrelated => false,
+                Involvement::AlreadyBroken
+                | Involvement::Complication
+                | Involvement::ReportedByRun
+                | Involvement::Unrelated => false,
             }
         })
     }

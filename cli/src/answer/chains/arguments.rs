@@ -33,7 +33,7 @@ impl CallChainWithFix<'_> {
         let (clause, prompt) = match guess.kind {
             GuessKind::AssumedAccount => (
                 format!(
-                    "look up the account of {service}; if it is not {account}, state it as `account` and run hop again"
+                    "check that {service} runs as {account}; if not, set `account` in your file and run hop again"
                 ),
                 "Account, without its domain",
             ),

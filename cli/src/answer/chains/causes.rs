@@ -164,12 +164,14 @@ impl CallChainDescriber<'_> {
                 self.display_account(user)
             ),
             ChainFault::NotAllowedToAuthenticate { user, accounts } => format!(
-                "the trust has selective authentication, and {} lacks the right \"Allowed to authenticate\" on {}",
+                "the trust has selective authentication, and {} lacks the right \"Allowed to authenticate\" \
+                 on {}",
                 self.display_account(user),
                 self.display_accounts(accounts)
             ),
             ChainFault::TargetInOtherDomain { account, target, is_listed } => format!(
-                "{} is in the domain {}, and does not accept delegation from {front}{hedge}; {} delegation list of {front} works only within {}",
+                "{} is in the domain {}, and does not accept delegation from {front}{hedge}; {} delegation \
+                 list of {front} works only within {}",
                 self.account_as_sentence_subject(target),
                 self.domain_of(target),
                 if *is_listed { "the SPN is listed, but the" } else { "the" },
@@ -187,18 +189,21 @@ impl CallChainDescriber<'_> {
             ChainFault::ReturnsToUsersForest { account } => about(
                 account,
                 &format!(
-                    "is in a different forest from the user and {to}. No constrained delegation leads back into the user's forest (KDC_ERR_POLICY)"
+                    "is in a different forest from the user and {to}. No constrained delegation leads back \
+                     into the user's forest (KDC_ERR_POLICY)"
                 ),
             ),
             ChainFault::PackageNeedsTgt { account } => format!(
-                "a package of {from} that is started from another computer needs the caller's TGT, and {} gets none; constrained delegation does not help",
+                "a package of {from} that is started from another computer needs the caller's TGT, and {} \
+                 gets none; constrained delegation does not help",
                 self.display_account(account)
             ),
             ChainFault::PackageNeedsWindowsLogin => {
                 format!("a SQL login cannot start a package of {to} (error 27123)")
             }
             ChainFault::NoAutomaticLogon => format!(
-                "the browser does not log on to {to} by itself, because the site is not in the Local intranet zone or in the browser's list; it asks for a password, or shows error 401"
+                "the browser does not log on to {to} by itself, because the site is not in the Local \
+                 intranet zone or in the browser's list; it asks for a password, or shows error 401"
             ),
             ChainFault::OutcomeUnknown(uncertainty) => self.describe_unknown_result(*hop, uncertainty),
             ChainFault::OtherKdcRefusal(refusal) => {
@@ -232,8 +237,8 @@ impl CallChainDescriber<'_> {
         let is_kernel = self.call_route.endpoint(hop, self.role_placement).decrypts_in_kernel();
         let mode = if is_kernel { " in kernel mode" } else { "" };
         format!(
-            "the ticket for {spn} is encrypted for {owner}{hedge}, but {to} decrypts it with the key of {key}{mode} \
-             (KRB_AP_ERR_MODIFIED)"
+            "the ticket for {spn} is encrypted for {owner}{hedge}, but {to} decrypts it with the key of \
+             {key}{mode} (KRB_AP_ERR_MODIFIED)"
         )
     }
 
@@ -285,7 +290,8 @@ impl CallChainDescriber<'_> {
             CipherMismatch::NoAllowedType => "has no encryption type that the domain controllers allow",
         };
         format!(
-            "{} {reason} (KDC_ERR_ETYPE_NOSUPP); some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON",
+            "{} {reason} (KDC_ERR_ETYPE_NOSUPP); some clients continue with NTLM, and the next server then \
+             sees ANONYMOUS LOGON",
             self.account_as_sentence_subject(account)
         )
     }
@@ -313,37 +319,45 @@ impl CallChainDescriber<'_> {
     fn describe_unknown_result(self, hop: usize, uncertainty: &UnknownOutcomeReason) -> String {
         let (from, to) = (self.caller_as_subject(hop), self.display_callee(hop));
         match uncertainty {
-            UnknownOutcomeReason::UndocumentedDelegation => {
-                "it is not documented that constrained delegation works from a remote session to SQL Server, even if it is allowed".to_owned()
-            }
+            UnknownOutcomeReason::UndocumentedDelegation => "it is not documented that constrained \
+                                                             delegation works from a remote session to SQL \
+                                                             Server, even if it is allowed"
+                .to_owned(),
             UnknownOutcomeReason::KernelModeWithDomainAccount => format!(
-                "{from} runs as a domain account, and kernel mode decrypts tickets as the computer; Microsoft does not document which of the two delegates"
+                "{from} runs as a domain account, and kernel mode decrypts tickets as the computer; \
+                 Microsoft does not document which of the two delegates"
             ),
             UnknownOutcomeReason::ConflictingFileShareDocs => format!(
-                "only the account of {from} may delegate to the share, with any protocol; Microsoft's pages differ on whether the computer account must too"
+                "only the account of {from} may delegate to the share, with any protocol; Microsoft's pages \
+                 differ on whether the computer account must too"
             ),
             UnknownOutcomeReason::NeedsMatchingLocalAccount(account) => format!(
-                "the local account {} works only if the computer of {to} has one with the same name and password",
+                "the local account {} works only if the computer of {to} has one with the same name and \
+                 password",
                 truncate_identifier(account)
             ),
             UnknownOutcomeReason::AccountNotStated(service) => {
                 format!("the file does not state the account of {}; add its `account`", quoted_name(service))
             }
             UnknownOutcomeReason::TrustNotStated(domain) => format!(
-                "the call crosses a domain boundary, and the file lists no trust with {}; add a [[directory.trust]]",
+                "the call crosses a domain boundary, and the file lists no trust with {}; add a \
+                 [[directory.trust]]",
                 truncate_identifier(domain)
             ),
             UnknownOutcomeReason::AcrossTrust(doubt) => describe_trust_doubt(*doubt).to_owned(),
             UnknownOutcomeReason::RightToAuthenticate { user, accounts } => format!(
-                "the trust has selective authentication, and the file does not show that {} has the right \"Allowed to authenticate\" on {} (`allowed-to-authenticate`)",
+                "the trust has selective authentication, and the file does not show that {} has the right \
+                 \"Allowed to authenticate\" on {} (`allowed-to-authenticate`)",
                 self.display_account(user),
                 self.display_accounts(accounts)
             ),
-            UnknownOutcomeReason::PackageUnderExecuteAs => {
-                "it is not documented which account a package runs as when a T-SQL job step or EXECUTE AS starts it".to_owned()
-            }
+            UnknownOutcomeReason::PackageUnderExecuteAs => "it is not documented which account a package \
+                                                            runs as when a T-SQL job step or EXECUTE AS \
+                                                            starts it"
+                .to_owned(),
             UnknownOutcomeReason::ListNotRead { account, fact } => format!(
-                "the list `{}` of {} was only partly collected, so it may contain the entry that this call needs",
+                "the list `{}` of {} was only partly collected, so it may contain the entry that this call \
+                 needs",
                 Key::of_fact(*fact),
                 self.display_account(account)
             ),
@@ -351,22 +365,37 @@ impl CallChainDescriber<'_> {
                 let spn = truncate_identifier(self.outcome.hops[hop].spn.as_deref().unwrap_or_default());
                 match protocol {
                     Authentication::Ntlm => format!(
-                        "the call was seen to use NTLM, but according to the file it uses Kerberos, so {spn} is missing or on two accounts, or the caller uses another name; once it is fixed, remove `observed-authentication`"
+                        "the call was seen to use NTLM, but according to the file it uses Kerberos, so \
+                         {spn} is missing or on two accounts, or the caller uses another name; once it is \
+                         fixed, remove `observed-authentication`"
                     ),
-                    _ => format!("the call was seen to use Kerberos, so an account has {spn}, but the file does not say which"),
+                    _ => format!(
+                        "the call was seen to use Kerberos, so an account has {spn}, but the file does not \
+                         say which"
+                    ),
                 }
             }
             UnknownOutcomeReason::OtherRealmObserved(realm) => format!(
-                "the ticket for {spn} was seen to come from {realm}, but according to the file the account of {to} is in another domain, so its `account` or `computer` is wrong, or another account has the SPN; once it is fixed, remove `observed-realm`",
+                "the ticket for {spn} was seen to come from {realm}, but according to the file the account \
+                 of {to} is in another domain, so its `account` or `computer` is wrong, or another account \
+                 has the SPN; once it is fixed, remove `observed-realm`",
                 spn = self.display_spn(hop),
                 realm = truncate_identifier(realm)
             ),
             UnknownOutcomeReason::AccountNotFound(account) => {
-                let reason = if is_computer_account(self.call_route, account) { "the computer is outside the domain" } else { "it was deleted" };
-                format!("the directory has no account {}: the name in the file is wrong, or {reason}", self.display_account(account))
+                let reason = if is_computer_account(self.call_route, account) {
+                    "the computer is outside the domain"
+                } else {
+                    "it was deleted"
+                };
+                format!(
+                    "the directory has no account {}: the name in the file is wrong, or {reason}",
+                    self.display_account(account)
+                )
             }
             UnknownOutcomeReason::PortNotStated => format!(
-                "the list has only the instance name of {to}, but over TCP {from} asks for the SPN with the port"
+                "the list has only the instance name of {to}, but over TCP {from} asks for the SPN with the \
+                 port"
             ),
             UnknownOutcomeReason::ErrorReported => "the file does not say why the message appears".to_owned(),
             UnknownOutcomeReason::AccountNotImported(account) => format!(
@@ -403,10 +432,12 @@ impl CallChainDescriber<'_> {
 fn describe_trust_doubt(doubt: TrustDoubt) -> &'static str {
     match doubt {
         TrustDoubt::ExternalTrust => {
-            "this needs Kerberos over an external trust, which may work, fail, or fail intermittently; Microsoft requires a forest trust"
+            "this needs Kerberos over an external trust, which may work, fail, or fail intermittently; \
+             Microsoft requires a forest trust"
         }
         TrustDoubt::ShortHostName => {
-            "a forest trust routes an SPN by its DNS suffix, and it is not documented what happens to a short host name"
+            "a forest trust routes an SPN by its DNS suffix, and it is not documented what happens to a \
+             short host name"
         }
         TrustDoubt::OneWayTrust => {
             "it is not documented whether constrained delegation works across a one-way trust"
@@ -415,10 +446,12 @@ fn describe_trust_doubt(doubt: TrustDoubt) -> &'static str {
             "it is not documented whether resource-based delegation works through three forests"
         }
         TrustDoubt::SelectiveTrust => {
-            "the delegating account itself must cross a trust with selective authentication, and it is not documented which rights it needs"
+            "the delegating account itself must cross a trust with selective authentication, and it is not \
+             documented which rights it needs"
         }
         TrustDoubt::ClientIgnoresTrust => {
-            "the client forwards its TGT to any server, and it is not documented whether that TGT works behind a trust that does not enable it"
+            "the client forwards its TGT to any server, and it is not documented whether that TGT works \
+             behind a trust that does not enable it"
         }
     }
 }

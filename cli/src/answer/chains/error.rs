@@ -16,7 +16,7 @@ use crate::analysis::chains::causes::{Evidence, RankedCause, common_rows};
 use crate::json::chains::{CauseKind, ErrorCauseV1};
 use crate::reference::messages::Entry;
 use crate::reference::symptoms::commands::READ_CLOCK;
-use crate::reference::symptoms::{Cause, Finding, Place, Restart, Situation};
+use crate::reference::symptoms::{Finding, LogonCause, Place, Restart, Situation};
 use crate::text::phrases::to_sentence;
 use crate::text::powershell::string_literal_for_console as literal;
 
@@ -125,7 +125,7 @@ fn describe_reason(entry: &Entry, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
     }
 }
 
-pub(super) fn describe_row(row: &Cause, call: &Situation<'_>) -> ErrorCauseV1 {
+pub(super) fn describe_row(row: &LogonCause, call: &Situation<'_>) -> ErrorCauseV1 {
     let in_text = |placeholder: &str| truncate_identifier(&name_of(placeholder, call));
     let in_command = |placeholder: &str| {
         command_of(placeholder, call).unwrap_or_else(|| literal(&name_of(placeholder, call)))
@@ -167,7 +167,7 @@ pub(super) fn describe_row(row: &Cause, call: &Situation<'_>) -> ErrorCauseV1 {
 }
 
 /// Words the cure of a row without its restart.
-pub(super) fn describe_cure(row: &Cause, call: &Situation<'_>) -> String {
+pub(super) fn describe_cure(row: &LogonCause, call: &Situation<'_>) -> String {
     fill(row.cure, &|placeholder| truncate_identifier(&name_of(placeholder, call)))
 }
 
@@ -184,7 +184,7 @@ pub(crate) fn common_causes(error: &ReportedError) -> Vec<String> {
         }
         .to_owned()
     };
-    let describe = |row: &Cause| match row.only {
+    let describe = |row: &LogonCause| match row.only {
         "" => fill(row.text, &general),
         only => format!("{only}: {}", fill(row.text, &general)),
     };

@@ -76,22 +76,31 @@ impl CallChainWithFix<'_> {
             AccountChange::RemoveSpn(_) if logon_name(name) == UNNAMED_HOLDER => step(
                 format!("find the other account that has {names}, and remove it there"),
                 spns.iter().map(|spn| literal(spn)).flat_map(|spn| {
-                    [format!("setspn -F -Q {spn}"), format!("setspn -D {spn} (Read-Host -Prompt 'Other account')")]
+                    [
+                        format!("setspn -F -Q {spn}"),
+                        format!("setspn -D {spn} (Read-Host -Prompt 'Other account')"),
+                    ]
                 }),
             ),
             AccountChange::RemoveSpn(_) => step(format!("remove {names} from {who}"), setspn("-D")),
             AccountChange::AllowDelegationTo(_) => step(
                 format!("allow {who} to delegate to {names} (constrained delegation)"),
-                spns.iter().map(|spn| format!("{set} -Add @{{ 'msDS-AllowedToDelegateTo' = {} }}", self.spn_argument(spn))),
+                spns.iter().map(|spn| {
+                    format!("{set} -Add @{{ 'msDS-AllowedToDelegateTo' = {} }}", self.spn_argument(spn))
+                }),
             ),
             AccountChange::RemoveDelegationTo(_) => step(
                 format!("remove {names} from the delegation list of {who}, where it has no effect"),
-                spns.iter().map(|spn| format!("{set} -Remove @{{ 'msDS-AllowedToDelegateTo' = {} }}", literal(spn))),
+                spns.iter()
+                    .map(|spn| format!("{set} -Remove @{{ 'msDS-AllowedToDelegateTo' = {} }}", literal(spn))),
             ),
             AccountChange::AllowToAuthenticate(user) => {
                 let grant = self.account_arguments(user, AccountUse::Caller).grant;
                 step(
-                    format!("grant {} the right \"Allowed to authenticate\" on {who}", format_account(route, user)),
+                    format!(
+                        "grant {} the right \"Allowed to authenticate\" on {who}",
+                        format_account(route, user)
+                    ),
                     [format!("{} /G {grant}", dsacls(route, name, &get))],
                 )
             }
@@ -114,20 +123,32 @@ impl CallChainWithFix<'_> {
                 format!("allow {who} to use any protocol (protocol transition)"),
                 control("-TrustedToAuthForDelegation $true"),
             ),
-            AccountChange::TrustForDelegation => {
-                step(format!("trust {who} for unconstrained delegation"), control("-TrustedForDelegation $true"))
-            }
+            AccountChange::TrustForDelegation => step(
+                format!("trust {who} for unconstrained delegation"),
+                control("-TrustedForDelegation $true"),
+            ),
             AccountChange::DisableUnconstrainedDelegation => step(
-                format!("turn off unconstrained delegation for {who}; every other server that it delegates to then needs an entry on its list"),
+                format!(
+                    "turn off unconstrained delegation for {who}; every other server that it delegates to \
+                     then needs an entry on its list"
+                ),
                 control("-TrustedForDelegation $false"),
             ),
             AccountChange::JoinAuthorizationAccessGroup => step(
                 format!("add {who} to {AUTHORIZATION_ACCESS_GROUP}"),
-                [format!("Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members {identity}")],
+                [format!(
+                    "Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members {identity}"
+                )],
             ),
             AccountChange::JoinAuthorizationAccessGroupOf(user) => step(
-                format!("add {who} to {AUTHORIZATION_ACCESS_GROUP} of {}, the user's domain", domain_of(route, user)),
-                [format!("Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members ({get}){}", server_option(route, user))],
+                format!(
+                    "add {who} to {AUTHORIZATION_ACCESS_GROUP} of {}, the user's domain",
+                    domain_of(route, user)
+                ),
+                [format!(
+                    "Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members ({get}){}",
+                    server_option(route, user)
+                )],
             ),
             AccountChange::ClearSensitiveFlag => step(
                 format!("clear \"Account is sensitive and cannot be delegated\" for {who}"),
@@ -135,30 +156,45 @@ impl CallChainWithFix<'_> {
             ),
             AccountChange::LeaveProtectedUsers => step(
                 format!("remove {who} from Protected Users"),
-                [format!("Remove-ADGroupMember -Identity 'Protected Users' -Members {identity} -Confirm:$false")],
+                [format!(
+                    "Remove-ADGroupMember -Identity 'Protected Users' -Members {identity} -Confirm:$false"
+                )],
             ),
-            AccountChange::Enable => step(format!("enable {who}"), [format!("Enable-ADAccount -Identity {identity}")]),
+            AccountChange::Enable => {
+                step(format!("enable {who}"), [format!("Enable-ADAccount -Identity {identity}")])
+            }
             AccountChange::Unlock => step(
                 format!("unlock {who} (event 4740 names the computer that sends an old password)"),
                 [format!("Unlock-ADAccount -Identity {identity}")],
             ),
             AccountChange::Extend => step(
                 format!("give {who} a later expiration date"),
-                [format!("Set-ADAccountExpiration -Identity {identity} -DateTime (Read-Host -Prompt 'Date')")],
+                [format!(
+                    "Set-ADAccountExpiration -Identity {identity} -DateTime (Read-Host -Prompt 'Date')"
+                )],
             ),
             AccountChange::RenewPassword => step(
                 format!("set a new password for {who}, and use it wherever the account signs in"),
-                [format!("Set-ADAccountPassword -Identity {identity} -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')")],
+                [format!(
+                    "Set-ADAccountPassword -Identity {identity} -Reset -NewPassword (Read-Host \
+                     -AsSecureString -Prompt 'Password')"
+                )],
             ),
             AccountChange::ResetPassword => step(
                 format!("reset the password of {who} to create its AES keys, and update it in its services"),
                 // A computer must change its password itself, or it loses its trust relationship.
                 (!name.ends_with('$')).then(|| {
-                    format!("Set-ADAccountPassword -Identity {identity} -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')")
+                    format!(
+                        "Set-ADAccountPassword -Identity {identity} -Reset -NewPassword (Read-Host \
+                         -AsSecureString -Prompt 'Password')"
+                    )
                 }),
             ),
             AccountChange::SetEncryptionTypes(types) => step(
-                format!("let {who} use {}", if types.has(Cipher::Rc4) { "RC4 as well as AES" } else { "AES" }),
+                format!(
+                    "let {who} use {}",
+                    if types.has(Cipher::Rc4) { "RC4 as well as AES" } else { "AES" }
+                ),
                 [format!("{set} -Replace @{{ 'msDS-SupportedEncryptionTypes' = {} }}", types.bits())],
             ),
         }
@@ -227,7 +263,8 @@ fn describe_trust_change(direction: &TrustDirection, change: &TrustChange) -> Fi
         TrustChange::CreateForestTrust => (
             step(
                 format!(
-                    "create a two-way forest trust between the forests of {users} and {servers}, in place of any external trust (Active Directory Domains and Trusts)"
+                    "create a two-way forest trust between the forests of {users} and {servers}, in place \
+                     of any external trust (Active Directory Domains and Trusts)"
                 ),
                 [],
             ),
@@ -236,7 +273,8 @@ fn describe_trust_change(direction: &TrustDirection, change: &TrustChange) -> Fi
         TrustChange::MakeTwoWay => (
             step(
                 format!(
-                    "make the trust between {users} and {servers} two-way (Active Directory Domains and Trusts)"
+                    "make the trust between {users} and {servers} two-way (Active Directory Domains and \
+                     Trusts)"
                 ),
                 [],
             ),
@@ -255,7 +293,8 @@ fn describe_trust_change(direction: &TrustDirection, change: &TrustChange) -> Fi
         TrustChange::RouteSuffix(suffix) => (
             step(
                 format!(
-                    "add {} as a UPN suffix in {servers}; then enable its routing in {users} (Active Directory Domains and Trusts, Name Suffix Routing)",
+                    "add {} as a UPN suffix in {servers}; then enable its routing in {users} (Active \
+                     Directory Domains and Trusts, Name Suffix Routing)",
                     truncate_identifier(suffix)
                 ),
                 [format!(

@@ -202,13 +202,12 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         Defect::NoQuorum => {
             "start nodes, or repair the witness, until more than half of the votes are back".to_owned()
         }
-        Defect::ForcedQuorum => {
-            "start the other nodes with -PreventQuorum until most votes are back, so that they form no second \
-             cluster"
-                .to_owned()
-        }
+        Defect::ForcedQuorum => "start the other nodes with -PreventQuorum until most votes are back, so \
+                                 that they form no second cluster"
+            .to_owned(),
         Defect::Offline(..) if is_commit_blocked(estate, defect) => {
-            "repair its secondaries, or lower REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT until then".to_owned()
+            "repair its secondaries, or lower REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT until then"
+                .to_owned()
         }
         Defect::Offline(_, resources) => format!(
             "find out why {} {} offline, with `callboard explain` on the cluster log",
@@ -219,13 +218,19 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
             format!("correct the configuration of {}, and restart it", format_resource(estate, *service))
         }
         Defect::LogFull(primary, log) => full_logs::advise(&estate.replicas[*primary], log),
-Defect::BrokenLink(_, link) => links::advise(link),
+        Defect::BrokenLink(_, link) => links::advise(link),
         Defect::BrokenChains(_) => HOP_ADVICE.to_owned(),
-        Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
+        Defect::NodeDown(node) => {
+            format!("find out why {} is down, and start it", format_node(estate, *node))
+        }
         Defect::NodePaused(node) => fixes::describe(estate, &Fix::resume_node(estate, *node)),
-        Defect::WitnessOffline(_) => "check that every node reaches the witness, and bring it online".to_owned(),
-        Defect::ReplicaWithoutData(replica) if estate.is_older_than_primary(*replica) => { fixes::describe(estate, &Fix::Provide(Need::Upgrade(*replica))) }
-Defect::ReplicaWithoutData(replica) => format!(
+        Defect::WitnessOffline(_) => {
+            "check that every node reaches the witness, and bring it online".to_owned()
+        }
+        Defect::ReplicaWithoutData(replica) if estate.is_older_than_primary(*replica) => {
+            fixes::describe(estate, &Fix::Provide(Need::Upgrade(*replica)))
+        }
+        Defect::ReplicaWithoutData(replica) => format!(
             "find out why {} is not synchronizing: check connected_state_desc in \
              sys.dm_hadr_availability_replica_states and suspend_reason_desc in \
              sys.dm_hadr_database_replica_states",

@@ -12,6 +12,8 @@ struct Entry {
     shared_fix: Option<usize>,
     /// Whether only the problem that shares its fix knows the wrong setting.
     lacks_cause: bool,
+    /// Whether the advice of a rule already includes the restart of SSIS.
+    advises_restart: bool,
     words: ProblemV1,
 }
 
@@ -29,6 +31,11 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
         is_broken_now: one.is_broken_now(),
         shared_fix: one.shared_fix,
         lacks_cause: matches!(one.lead(), Symptom::Defect(Defect::WrongConfiguration(..))),
+        advises_restart: one
+            .symptoms
+            .iter()
+            .filter_map(Symptom::finding)
+            .any(|finding| finding.advises_restart),
         words,
     };
     let mut entries: Vec<Entry> = Vec::new();
@@ -37,7 +44,7 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
             .iter_mut()
             .find(|known| entry.shared_fix.is_some() && known.shared_fix == entry.shared_fix)
         {
-            Some(known) if known.lacks_cause => explain(&mut known.words, entry.words),
+            Some(known) if known.lacks_cause => explain(&mut known.words, entry),
             Some(known) => absorb(&mut known.words, entry.words),
             None => entries.push(entry),
         }
@@ -50,9 +57,9 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
 }
 
 /// Gives a wrong configuration the cause and the fix of the mistake behind it.
-fn explain(broken: &mut ProblemV1, mut mistake: ProblemV1) {
-    // The service reads its configuration only when it starts. The advice of some rules says so itself.
-    if !mistake.fix.iter().any(|step| step.contains("then restart")) {
+fn explain(broken: &mut ProblemV1, Entry { words: mut mistake, advises_restart, .. }: Entry) {
+    // The service reads its configuration only when it starts.
+    if !advises_restart {
         mistake.fix.push("restart SSIS".to_owned());
     }
     *broken = ProblemV1 { summary: std::mem::take(&mut broken.summary), ..mistake };

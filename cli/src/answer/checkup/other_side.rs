@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::IncompleteReplica;
 use callboard_validator::finding::Finding;
+use callboard_validator::rule::Implication;
+use callboard_validator::rules::RULES;
 
 use super::naming::Naming;
 use crate::analysis::checkup::is_primary;
@@ -15,8 +17,6 @@ use crate::text::fixes::name_host;
 use crate::text::phrases::to_sentence;
 use crate::text::side_effects::describe_state;
 
-/// The rules on what a failover leaves behind, the most serious first.
-const RULES: [&str; 6] = ["CLU058", "CLU059", "CLU061", "CLU060", "CLU062", "CLU063"];
 /// The most findings of one rule that get a sentence.
 const MAX_OF_RULE: usize = 3;
 
@@ -32,8 +32,10 @@ pub(super) fn describe_unfit(
 /// Returns a sentence for each of the first warnings on what a failover leaves behind.
 pub(super) fn describe_warnings(warnings: &[&Finding]) -> Vec<String> {
     let mut notes = Vec::new();
-    for code in RULES {
-        let own: Vec<&Finding> = warnings.iter().copied().filter(|finding| finding.code == code).collect();
+    let rules_with = |implied| RULES.iter().filter(move |rule| rule.implies.contains(&implied));
+    for rule in rules_with(Implication::LeftBehind).chain(rules_with(Implication::MinorLeftBehind)) {
+        let own: Vec<&Finding> =
+            warnings.iter().copied().filter(|finding| finding.code == rule.code).collect();
         let mut clauses: Vec<String> = own.iter().copied().take(MAX_OF_RULE).map(finding_clause).collect();
         if let (Some(last), more @ 1..) = (clauses.last_mut(), own.len().saturating_sub(MAX_OF_RULE)) {
             *last += &format!(", and {more} more like it");

@@ -8,6 +8,8 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Obstacle, UnfitTarget};
 use callboard_validator::finding::how_to_accept;
+use callboard_validator::rule::Implication;
+use callboard_validator::rules::RULES;
 
 use super::defects::HOP_ADVICE;
 use super::naming::Naming;
@@ -41,8 +43,9 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
             described.result = Some(describe_result(estate, problem.lead(), cure));
         }
         Remedy::Witness => {
-            let step = "add a file share or cloud witness outside the cluster's servers and sites";
-            described.fix = vec![step.to_owned()];
+            let verb = if estate.cluster.witness.is_some() { "replace the witness with" } else { "add" };
+            described.fix =
+                vec![format!("{verb} a file share or cloud witness outside the cluster's servers and sites")];
             described.result = Some("the cluster then keeps quorum".to_owned());
         }
         Remedy::NotFound => {
@@ -216,11 +219,12 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
             if !matches!(need, Need::AutomaticPartner(_)) {
                 return Some(advice);
             }
+            let rule = RULES.iter().find(|rule| rule.implies.contains(&Implication::NoAutomaticPartner))?;
             // An outage that no wrong fact explains has no cause to accept.
             let has_cause = !problem.facts(estate).is_empty();
             Some(format!(
                 "{advice}, or {}",
-                how_to_accept("CLU042", has_cause && super::is_collected(estate))
+                how_to_accept(rule.code, has_cause && super::is_collected(estate))
             ))
         }
         _ => None,

@@ -61,7 +61,7 @@ pub(crate) fn add_to_run(
     );
     answer.add_first(MAX_LISTED, warnings);
     if unrelated > 0 {
-        let count = count_with_noun(unrelated, "more problem");
+        let count = count_with_noun(unrelated, "unrelated problem");
         answer.state(LabelV1::Note, [format!("the cluster has {count}; `callboard report` lists all")]);
     }
     if is_fix_next {

@@ -1,7 +1,7 @@
 //! The statements about a problem: what is wrong, why, and its fix.
 
 use super::{MAX_LISTED, fix_command};
-use crate::answer::{Answer, Priority, Statement, Subject, Weight};
+use crate::answer::{Answer, Priority, Prominence, Statement, Subject};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::{CommandV1, LabelV1};
@@ -67,7 +67,10 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
             None => summary(LabelV1::Cures, "", one),
         };
         let alone = ProblemV1 { price: Vec::new(), ..one.clone() };
-        vec![solved.with_remarks(side_effects(one)), fix(&alone).without_advice().weighing(Weight::Verbose)]
+        vec![
+            solved.with_remarks(side_effects(one)),
+            fix(&alone).without_advice().weighing(Prominence::Verbose),
+        ]
     };
     answer.add_first(MAX_LISTED, problems.planned().map(cure).collect());
     answer.add_first(MAX_LISTED, broken.map(|one| in_full(BROKEN_NOW, one)).collect());

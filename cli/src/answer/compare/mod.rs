@@ -13,7 +13,7 @@ use callboard_sim::second_hop::target::StoreTarget;
 use self::rows::Row;
 use self::table::Column;
 use super::phrases::wording::simulation_disclaimer;
-use super::{Answer, Headline, Statement, Weight};
+use super::{Answer, Headline, Prominence, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::comparison::{ComparisonV1, EstateV1, ValuePerEstateV1};
 use crate::json::parts::{LabelV1, ToneV1};
@@ -53,7 +53,7 @@ pub(crate) fn comparison_answer(
     }
     // Faults and missing facts need the room, and must be dealt with before any choice.
     let is_crowded = answer.has_label(LabelV1::Warning) && !answer.unknown.is_empty();
-    let weight = if is_crowded { Weight::Verbose } else { Weight::Normal };
+    let weight = if is_crowded { Prominence::Verbose } else { Prominence::Normal };
     if is_crowded {
         answer.add_all(result.notes.iter().map(|note| Statement::new(LabelV1::Note, note).weighing(weight)));
     } else {
@@ -62,8 +62,7 @@ pub(crate) fn comparison_answer(
     answer.state(LabelV1::NotChecked, describe_other_stores(columns));
     let mut accesses = columns.named().flat_map(|(_, column)| &column.measured.access[0]);
     if accesses.any(|one| one.answer.caveat == Some(Caveat::MayWorkOnActiveNode)) {
-        let note =
-            "outside the cluster, the double hop is Microsoft's rule; msdb may work through the active node";
+        let note = "Microsoft says that unclustered SSIS cannot open msdb for remote users; it may work on the active node";
         answer.add(Statement::new(LabelV1::Note, note).weighing(weight));
     }
     let choice = "pick what matters more to you; Microsoft recommends SSIS on each node, outside the cluster";

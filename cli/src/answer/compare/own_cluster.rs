@@ -44,15 +44,16 @@ pub(crate) fn add_choices(
     ];
     // With only shared volumes, the other layouts cannot be planned yet.
     let (next, layout, others) = if !exists(same) && exists(outside) {
-        (outside, "not-clustered", "plan this layout, which needs no new disk")
+        (outside, "not-clustered", "plan the layout that needs no new disk")
     } else {
-        (same, "same-role", "plan this layout, or own-role or not-clustered")
+        (same, "same-role", "plan one layout (same-role, own-role or not-clustered), for example")
     };
     let mut assumed = Vec::from_iter(disk(next).map(|disk| format!("the packages go on {disk}")));
     let mut of_own_role = Vec::from_iter(disk(own));
-    of_own_role.extend((own.server == PLACEHOLDER_NAME).then(|| "a new name with an address".to_owned()));
+    of_own_role.extend((own.server == PLACEHOLDER_NAME).then(|| "a new name and IP address".to_owned()));
     assumed.extend(
-        (!of_own_role.is_empty()).then(|| format!("an own role gets {}", join_list(of_own_role, "and"))),
+        (!of_own_role.is_empty())
+            .then(|| format!("in its own role, SSIS needs {}", join_list(of_own_role, "and"))),
     );
     assumed.extend(
         (!lacking.is_empty())

@@ -46,25 +46,28 @@ impl FaultClauses {
         // A role that stays offline outweighs anything that it would lack once it runs.
         let stops_role =
             |one: &PlacedObjection| one.objection.meaning().condition <= TakeoverCondition::HasData;
-        let gaps = |file: &str, side: &Side| {
-            describe_replicas(side.observation.estate(), &side.own, &format!("only in {file}, "), "")
-        };
+        let (new, fixed) = (format!("new in {b}: "), format!("fixed in {b}: "));
+        let gaps =
+            |lead: &str, side: &Side| describe_replicas(side.observation.estate(), &side.own, lead, "");
         let findings = NamedFindings::of(causes);
         let harms = [
             describe_objections(b, after, |one| is_harm(one) && stops_role(one)),
-            gaps(b, after),
+            gaps(&new, after),
             describe_objections(b, after, |one| is_harm(one) && !stops_role(one)),
             findings.describe(a, b, causes),
-            gaps(a, before),
+            gaps(&fixed, before),
             describe_objections(a, before, is_harm),
         ];
         let new_remarks = describe_objections(b, after, |one| !is_harm(one));
         let old_remarks = describe_objections(a, before, |one| !is_harm(one) && one.is_fault());
         FaultClauses {
             harms: harms.concat(),
-            other_problems: [describe_problems(b, after, &findings), describe_problems(a, before, &findings)]
-                .concat(),
-            despite_doubt: [new_remarks.clone(), gaps(a, before)].concat(),
+            other_problems: [
+                describe_problems(b, after, &findings, &new),
+                describe_problems(a, before, &findings, &fixed),
+            ]
+            .concat(),
+            despite_doubt: [new_remarks.clone(), gaps(&fixed, before)].concat(),
             remarks: [new_remarks, old_remarks].concat(),
             unread: [describe_unread(a, b, before), describe_unread(b, a, after)].concat(),
         }
@@ -93,11 +96,8 @@ impl<'a> NamedFindings<'a> {
     }
 
     fn describe(&self, a: &str, b: &str, causes: &CauseChanges) -> Vec<String> {
-        let count = count_with_noun(self.errors.len(), "error");
-        let errors = self
-            .errors
-            .first()
-            .map(|one| format!("{b} has {count} that {a} does not have: {}", finding_clause(one)));
+        let count = count_with_noun(self.errors.len(), "new error");
+        let errors = self.errors.first().map(|one| format!("{b} has {count}: {}", finding_clause(one)));
         let introduced =
             self.introduced.map(|one| format!("{b} is worse at a failover: {}", finding_clause(one)));
         let transactions = causes.lost_coordinators.iter().map(describe_lost_coordinator);
@@ -168,6 +168,7 @@ fn describe_problems(
     file: &str,
     Side { observation, own, .. }: &Side,
     findings: &NamedFindings<'_>,
+    lead: &str,
 ) -> Vec<String> {
     let mut told = causes_of_gaps(own);
     told.extend(own.objections.iter().flat_map(|one| one.ids(observation.estate())));
@@ -185,7 +186,7 @@ fn describe_problems(
         } else if is_gap {
             format!("in {file}, {text}, which is now a failover target")
         } else {
-            format!("only in {file}, {text}")
+            format!("{lead}{text}")
         }
     };
     let mut clauses = checkup::fold_causes(&observation.checkup.exam, &untold, describe);

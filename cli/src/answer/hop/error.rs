@@ -7,7 +7,7 @@ use super::statements;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::wording::{display_server, service_on_server};
-use crate::answer::{Answer, Headline, Priority, Statement, Weight};
+use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::advice::AdviceV1;
 use crate::json::chains::{CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1, FixClauses, NextQuestionV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
@@ -146,12 +146,12 @@ fn causes_answer(
         // No change is proposed on a guess while a question can settle it.
         Some(fix) if is_cause_open || !first.is_stated => {
             let group = statements::fix_with_warnings(chain, fix, condition);
-            answer.add_group(group.into_iter().map(|one| one.weighing(Weight::Verbose)).collect());
+            answer.add_group(group.into_iter().map(|one| one.weighing(Prominence::Verbose)).collect());
             let brief = Statement::new(
                 LabelV1::Fix,
                 format!("{condition}{}; -v shows the steps and their risks", fix.change),
             );
-            answer.add_all(question.is_none().then(|| brief.weighing(Weight::Count).without_advice()));
+            answer.add_all(question.is_none().then(|| brief.weighing(Prominence::Count).without_advice()));
         }
         Some(fix) if question.is_some() => {
             answer.add(Statement::new(
@@ -165,9 +165,9 @@ fn causes_answer(
     }
     for (number, cause) in (1..).zip(&error.causes) {
         let weight = if (number == 1 || cause.is_stated) && fix.is_none() && !is_cause_open {
-            Weight::Normal
+            Prominence::Normal
         } else {
-            Weight::Verbose
+            Prominence::Verbose
         };
         answer.add_group(fix_for_cause(number, cause).into_iter().map(|one| one.weighing(weight)).collect());
     }
@@ -314,13 +314,15 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool, 
         (1..).zip(&causes[..shown]).filter(|(_, cause)| !shows_checks && !cause.command.is_empty())
     {
         let statement = Statement::new(LabelV1::Cause, format!("for cause {number}, {}", instruction(cause)));
-        group.push(statement.with_commands([CommandV1::on_server(&cause.command)]).weighing(Weight::Verbose));
+        group.push(
+            statement.with_commands([CommandV1::on_server(&cause.command)]).weighing(Prominence::Verbose),
+        );
     }
     for (number, StepV1 { text, commands }) in (1..).zip(causes.iter().map(check)).skip(shown) {
         group.push(
             Statement::new(LabelV1::Cause, format!("({number}) {text}"))
                 .with_commands(commands)
-                .weighing(Weight::Verbose),
+                .weighing(Prominence::Verbose),
         );
     }
     // The checks are work for the reader, so scripts find them in `to_do`.

@@ -7,7 +7,7 @@ use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
 use crate::analysis::chains::without_repeats;
 use crate::answer::chains::checks::place;
-use crate::answer::{Answer, Headline, Priority, Statement, Weight};
+use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::chains::{ChainDefaultV1, ChainV1, FixClauses};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
@@ -148,7 +148,7 @@ pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, c
             && chain.clauses.fixes.iter().any(|fix| fix.allows_protocol_transition);
         let example = if has_transition { ", including protocol transition" } else { "" };
         let count = format!("{}{example} (--show fixes)", count_with_noun(others, "more option"));
-        group.push(Statement::new(LabelV1::Or, count).weighing(Weight::Count).without_advice());
+        group.push(Statement::new(LabelV1::Or, count).weighing(Prominence::Count).without_advice());
     }
     for (rank, (fix, clauses)) in chain.fixes.iter().zip(&chain.clauses.fixes).enumerate().skip(1) {
         // A switch in the client is often the quickest fix, so it is offered wherever it ranks.
@@ -156,7 +156,7 @@ pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, c
             let other = Statement::new(LabelV1::Or, &clauses.change)
                 .with_detail(format!("then {}", clauses.result))
                 .with_details(clauses.cautions.clone());
-            group.push(other.simulated().weighing(Weight::Verbose));
+            group.push(other.simulated().weighing(Prominence::Verbose));
         }
     }
     answer.add_group(group);
@@ -200,12 +200,12 @@ pub(super) fn add_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
     };
     for (rank, default) in defaults.iter().enumerate().take(LIKELIEST_DEFAULTS) {
         answer.add(default_with_check(default).weighing(if rank < shown {
-            Weight::Normal
+            Prominence::Normal
         } else {
-            Weight::Verbose
+            Prominence::Verbose
         }));
     }
-    answer.add_all(other_assumptions(chain).map(|assumption| assumption.weighing(Weight::Verbose)));
+    answer.add_all(other_assumptions(chain).map(|assumption| assumption.weighing(Prominence::Verbose)));
     if let Some(name) = example_name(file) {
         let copy = format!("example {} -o my.toml", quote_argument(name));
         answer.suggest(Priority::Fix, "this is an example; copy it, and put in your own names", copy);

@@ -70,13 +70,22 @@ pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogF
 fn describe_reason(incident: &Incident) -> String {
     let Incident { cause, consequences, .. } = incident;
     let is_telling = |later: &&Cause| **later == Cause::Quarantined || *cause == Cause::AdminMove;
-    let then = consequences.iter().rfind(is_telling).map(|later| format!(", then {}", later.name()));
+    let then = consequences.iter().rfind(is_telling).map(|later| format!(", then {}", name_in_table(*later)));
     let doubt = if incident.is_cause_certain || *cause == Cause::Unknown { "" } else { " (probable)" };
     let late = if may_be_dated_late(incident) { "; the takeover can be earlier" } else { "" };
     let reason = incident.health.reasons.first().map_or_else(String::new, |one| {
         format!(", {} {}", if one.clue.is_weak() { "possibly" } else { "probably" }, one.clue.kind())
     });
-    format!("{}{doubt}{reason}{}{late}", cause.name(), then.unwrap_or_default())
+    format!("{}{doubt}{reason}{}{late}", name_in_table(*cause), then.unwrap_or_default())
+}
+
+/// Names a cause by its keyword, which `explain` takes, except for the two planned ones.
+fn name_in_table(cause: Cause) -> &'static str {
+    match cause {
+        Cause::AdminMove => "moved by an administrator",
+        Cause::NodeStopped => "node shut down",
+        _ => cause.name(),
+    }
 }
 
 /// Whether the only time of a change is from a server that may have stood still, and so have logged it late.
@@ -103,7 +112,8 @@ pub(super) fn late_report_clause(incident: &Incident, files: &LogFiles) -> Optio
     let delay = display_duration(Millis(incident.report_delay_ms?));
     let old = describe_host(incident.changes.first()?.from.as_ref(), files);
     Some(format!(
-        "the old primary, {old}, did not log the failover until {delay} later, which suggests that it was frozen"
+        "the old primary, {old}, did not log the failover until {delay} later, which suggests that it was \
+         frozen"
     ))
 }
 
@@ -178,10 +188,11 @@ pub(super) fn questions_after_failed_takeover(incident: &Incident, is_explained:
 pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<String> {
     let change = incident.changes.first();
     let old = describe_host(change.and_then(|change| change.from.as_ref()), files);
-    let describe = |doubt: &Doubt| {
-        match doubt {
+    let describe = |doubt: &Doubt| match doubt {
         Doubt::OldLogMissing => match change.and_then(|change| change.from.as_ref()) {
-            Some(_) if incident.given_logs.contains(&LogSource::ErrorLog) => format!("why the role left {old}"),
+            Some(_) if incident.given_logs.contains(&LogSource::ErrorLog) => {
+                format!("why the role left {old}")
+            }
             Some(_) => {
                 format!("why the role left {old}; that is in the error log of that server for that time")
             }
@@ -190,19 +201,21 @@ pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<Strin
         },
         Doubt::OldLogSilent => {
             format!(
-                "what happened on {old}, whose log has nothing for that time; it may have crashed or frozen, or a file is missing"
+                "what happened on {old}, whose log has nothing for that time; it may have crashed or \
+                 frozen, or a file is missing"
             )
         }
-        Doubt::NewLogMissing if may_be_dated_late(incident) => {
-            "when the other server took over, which can be minutes earlier: a frozen server writes its log late".to_owned()
-        }
+        Doubt::NewLogMissing if may_be_dated_late(incident) => "when the other server took over, which can \
+                                                                be minutes earlier: a frozen server writes \
+                                                                its log late"
+            .to_owned(),
         Doubt::NewLogMissing => "when the other server took over; that is in its error log".to_owned(),
-        Doubt::OldLogTranslated => format!("why {old} lost the role; its error log is not in English, so read its lines of that minute"),
-        Doubt::Quarantine => {
-            "whether the cluster has quarantined that node, which lost quorum 3 times within an hour; event 1672 shows that"
-                .to_owned()
-        }
-    }
+        Doubt::OldLogTranslated => format!(
+            "why {old} lost the role; its error log is not in English, so read its lines of that minute"
+        ),
+        Doubt::Quarantine => "whether the cluster has quarantined that node, which lost quorum 3 times \
+                              within an hour; event 1672 shows that"
+            .to_owned(),
     };
     let has_ended = matches!(incident.cause, Cause::SqlStopped | Cause::Crashed | Cause::NodeStopped);
     let is_unexplained = incident.has_waited() && !outage::is_wait_explained(incident);

@@ -7,7 +7,7 @@ use super::focus::{Focus, Opening};
 use super::tables::{LogTables, MAX_LISTED_ROWS};
 use super::{errors, headline};
 use crate::answer::phrases::known_message::{self, title_of_match};
-use crate::answer::{Answer, Headline, Priority, Statement, Weight};
+use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::answer::AnswerV1;
 use crate::json::incident::{IncidentV1, LogAnalysisV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
@@ -105,7 +105,7 @@ fn add_known_error(answer: &mut Answer, logs: &LogAnalysisV1, known: &LoggedMess
     if focus.opening == Opening::KnownError {
         answer.head(Headline::new(ToneV1::Caution, "KNOWN ERROR").quoting(title));
         // It must not be read as the cause of an open fault below it.
-        let weight = if focus.errors.open.is_empty() { Weight::Normal } else { Weight::Alarm };
+        let weight = if focus.errors.open.is_empty() { Prominence::Normal } else { Prominence::Alarm };
         answer.add_all(advice.into_iter().map(|one| one.weighing(weight)));
         answer.add_all(known_message::next_step(&known.found));
         return;

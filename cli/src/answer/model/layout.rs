@@ -2,7 +2,7 @@
 
 use super::fetch::Errand;
 use super::headline::{Headline, Joint};
-use super::{Priority, Statement, Weight};
+use super::{Priority, Prominence, Statement};
 use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
 use crate::text::prose::{Span, spans};
@@ -22,7 +22,7 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn draw(mut self, errands: Vec<Errand>) -> PartsV1 {
         for group in &mut self.groups {
-            group.retain(|statement| statement.weight != Weight::Verbose);
+            group.retain(|statement| statement.weight != Prominence::Verbose);
         }
         self.groups.retain(|group| !group.is_empty());
         self.add_errands(errands);
@@ -109,7 +109,7 @@ fn state_causes_once(groups: &mut [Group]) {
 pub(super) fn sort(groups: &mut [Group], tone: ToneV1) {
     groups.sort_by_key(|group| {
         let Statement { label, weight, .. } = group[0];
-        (weight != Weight::Alarm, section(label, tone), weight != Weight::First)
+        (weight != Prominence::Alarm, section(label, tone), weight != Prominence::First)
     });
 }
 

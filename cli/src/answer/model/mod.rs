@@ -21,7 +21,7 @@ use self::fetch::Source;
 pub(crate) use self::headline::Headline;
 pub(crate) use self::layout::unquote;
 use self::layout::{Group, Layout};
-pub(crate) use self::statement::{Halves, Priority, Statement, Subject, Weight};
+pub(crate) use self::statement::{Halves, Priority, Prominence, Statement, Subject};
 pub(crate) use self::unknown::{Topic, Unknown};
 use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
@@ -101,8 +101,8 @@ impl Answer {
         groups.into_iter().for_each(|group| self.add_group(group));
         let Some(label) = rest.first().map(|group| group[0].label) else { return };
         let count = Statement::new(label, format!("{} more (-v)", rest.len()));
-        let mut group = vec![count.weighing(Weight::Count).without_advice()];
-        group.extend(rest.into_iter().flatten().map(|statement| statement.weighing(Weight::Verbose)));
+        let mut group = vec![count.weighing(Prominence::Count).without_advice()];
+        group.extend(rest.into_iter().flatten().map(|statement| statement.weighing(Prominence::Verbose)));
         self.groups.push(group);
     }
 
@@ -136,12 +136,12 @@ impl Answer {
         let freed = count - self.groups.len();
         // The statements that were only counted move up, so that no count is left without its list.
         let is_rest = |group: &Group| {
-            group[0].weight == Weight::Count
+            group[0].weight == Prominence::Count
                 && group[1..].iter().all(|one| one.label == label && one.subject != Subject::Question)
         };
         if let Some(at) = self.groups.iter().position(is_rest) {
             let rest = self.groups.remove(at).into_iter().skip(1).filter(|one| one.subject != *subject);
-            self.add_first(freed, rest.map(|one| vec![one.weighing(Weight::Normal)]).collect());
+            self.add_first(freed, rest.map(|one| vec![one.weighing(Prominence::Normal)]).collect());
         }
     }
 
@@ -161,7 +161,7 @@ impl Answer {
     /// Returns the clauses under a label, for another answer that repeats them.
     pub(crate) fn clauses(&self, label: LabelV1) -> impl Iterator<Item = &String> {
         self.statements()
-            .filter(move |one| one.label == label && one.weight != Weight::Count)
+            .filter(move |one| one.label == label && one.weight != Prominence::Count)
             .map(|one| &one.clause)
     }
 
@@ -216,9 +216,10 @@ impl Answer {
         let Some(Headline { word, clause, tone, .. }) = other.headline.clone() else { return };
         layout::sort(&mut other.groups, tone);
         let verdict = Statement::verbatim(LabelV1::Result, format!("{file}: {word}  {}", unquote(&clause)));
-        let mut group = vec![verdict.weighing(Weight::Verbose)];
-        for mut statement in other.groups.into_iter().flatten().filter(|one| one.weight != Weight::Count) {
-            statement.weight = Weight::Verbose;
+        let mut group = vec![verdict.weighing(Prominence::Verbose)];
+        for mut statement in other.groups.into_iter().flatten().filter(|one| one.weight != Prominence::Count)
+        {
+            statement.weight = Prominence::Verbose;
             if statement.advice.is_some() {
                 statement = statement.introduced_by(&format!("for {file}, "));
             }
@@ -238,9 +239,9 @@ impl Answer {
 
     /// Returns the headline and the statements of fact as sentences, in the order of their lines.
     fn sentences(&self) -> Vec<String> {
-        let facts = self
-            .statements()
-            .filter(|one| one.advice.is_none() && one.label != LabelV1::Next && one.weight != Weight::Count);
+        let facts = self.statements().filter(|one| {
+            one.advice.is_none() && one.label != LabelV1::Next && one.weight != Prominence::Count
+        });
         self.headline.iter().map(Headline::to_sentence).chain(facts.map(Statement::to_sentence)).collect()
     }
 
@@ -249,7 +250,11 @@ impl Answer {
         let mut statements: Vec<&Statement> = self.statements().collect();
         statements.sort_by_key(|one| {
             let is_recovery = one.advice.as_ref().is_some_and(|data| data.kind == AdviceKindV1::Recovery);
-            (one.claim != Some(Priority::Objection), one.weight > Weight::First && !is_recovery, is_recovery)
+            (
+                one.claim != Some(Priority::Objection),
+                one.weight > Prominence::First && !is_recovery,
+                is_recovery,
+            )
         });
         statements.into_iter().filter_map(Statement::to_advice).collect()
     }

@@ -39,7 +39,7 @@ impl Subject {
 
 /// The place of a statement among those with the same label.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Weight {
+pub(crate) enum Prominence {
     /// A reason not to use the rest, such as a cluster that is down from the start. It precedes all labels.
     Alarm,
     First,
@@ -77,7 +77,7 @@ pub(crate) enum Priority {
 pub(crate) struct Statement {
     pub(super) label: LabelV1,
     pub(super) subject: Subject,
-    pub(super) weight: Weight,
+    pub(super) weight: Prominence,
     pub(super) clause: String,
     pub(super) remarks: Vec<String>,
     pub(super) details: Vec<String>,
@@ -157,7 +157,7 @@ impl Statement {
         Statement { alternative: Some(alternative), ..both }
     }
 
-    pub(crate) fn weighing(self, weight: Weight) -> Statement {
+    pub(crate) fn weighing(self, weight: Prominence) -> Statement {
         Statement { weight, ..self }
     }
 

@@ -16,9 +16,9 @@ fn lines(answer: &AnswerV1) -> Vec<String> {
 fn lines_and_sentences_have_the_same_statements_in_the_same_order() {
     let answer = answer_of([
         Statement::new(LabelV1::Note, "a note").with_detail("its detail"),
-        Statement::new(LabelV1::Note, "a footnote").weighing(Weight::Verbose),
+        Statement::new(LabelV1::Note, "a footnote").weighing(Prominence::Verbose),
         Statement::new(LabelV1::Cause, r#""Import" needs "Disk S""#),
-        Statement::verbatim(LabelV1::Note, r#"prod.toml says "No""#).weighing(Weight::Alarm),
+        Statement::verbatim(LabelV1::Note, r#"prod.toml says "No""#).weighing(Prominence::Alarm),
     ]);
     assert_eq!(answer.parts.clause, "Data stays offline");
     assert_eq!(

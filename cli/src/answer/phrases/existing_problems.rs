@@ -16,7 +16,7 @@ use callboard_validator::finding::Report;
 use super::wording::format_role;
 use super::wording::{describe_wrong_configuration, format_resource, format_resources};
 use super::{unknown, validation};
-use crate::answer::{Answer, Statement, Weight};
+use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::display_host;
 use crate::text::phrases::{singular_or_plural, to_sentence};
@@ -51,7 +51,7 @@ pub(crate) fn add_problems_and_missing_facts(
     unread: &[UnknownSetting],
 ) {
     if lacks_quorum(estate) {
-        answer.add(Statement::new(LabelV1::Problem, NO_QUORUM_MESSAGE).weighing(Weight::Alarm));
+        answer.add(Statement::new(LabelV1::Problem, NO_QUORUM_MESSAGE).weighing(Prominence::Alarm));
     }
     let world = World::new(&Scenario::without_script(estate.clone()));
     answer.state(LabelV1::Warning, describe_service_problems(estate, &world, &|_| true));

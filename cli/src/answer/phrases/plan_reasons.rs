@@ -25,7 +25,7 @@ impl SafetyCheckProblemV1 {
 
     fn halves(&self) -> Option<Halves> {
         let (server, reason) = self.gaps.clone()?;
-        let effect = self.text.strip_suffix(&format!(": {reason}"))?.to_owned();
+        let effect = self.text.split_once(&format!(": {reason}"))?.0.to_owned();
         Some(Halves { effect, reason, subject: Subject::Gaps(server) })
     }
 

@@ -16,34 +16,39 @@ use crate::text::phrases::{display_duration, display_host, join_list};
 use crate::text::takeover::describe_fix;
 use crate::text::{fixes, printable};
 
-pub(crate) struct Cause {
+pub(crate) struct StallWording {
     pub(crate) clause: String,
     pub(crate) fix: String,
 }
 
 /// Several groups have no databases in common, so `names_databases` is false for them.
-pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_databases: bool) -> Cause {
+pub(crate) fn describe(
+    estate: &Estate,
+    id: ReplicaId,
+    stall: Stall<'_>,
+    names_databases: bool,
+) -> StallWording {
     let replica = &estate.replicas[id];
     let server = display_host(&replica.server_name);
     let cause = match stall {
-        Stall::ServerDown => Cause {
+        Stall::ServerDown => StallWording {
             clause: "its server is down".to_owned(),
             fix: "check that it catches up once the server runs".to_owned(),
         },
-        Stall::SecondPrimary => Cause {
+        Stall::SecondPrimary => StallWording {
             clause: format!("the group has two primaries: {server} also runs as one, so their data diverges"),
             fix: "keep clients away from one of them, and save its changes before it rejoins".to_owned(),
         },
-        Stall::InstanceStopped => Cause {
+        Stall::InstanceStopped => StallWording {
             clause: format!("SQL Server is stopped on {server}"),
             fix: format!("look in the error log of {server} for why it stopped, and start it and its Agent"),
         },
         Stall::UnfitEndpoint(host, fault) => unfit_endpoint(&estate.replicas[host], fault),
-        Stall::NoPrimary => Cause {
+        Stall::NoPrimary => StallWording {
             clause: "it is RESOLVING, because the group has no primary".to_owned(),
             fix: "check that it catches up once the group is online".to_owned(),
         },
-        Stall::Resolving => Cause {
+        Stall::Resolving => StallWording {
             clause: "it is RESOLVING".to_owned(),
             fix: format!(
                 "check that {server} reaches the cluster, and look in its error log for why it has no role"
@@ -51,7 +56,7 @@ pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_d
         },
         Stall::UnusableOnPrimary(primary) => unusable_on_primary(&estate.replicas[primary]),
         Stall::Endpoint(flaw) => endpoint(estate, replica, flaw),
-        Stall::Disconnected(error) => Cause {
+        Stall::Disconnected(error) => StallWording {
             clause: failed_connection(error),
             fix: format!(
                 "check that {server} runs, and that it and the primary reach each other's endpoints"
@@ -59,20 +64,20 @@ pub(crate) fn describe(estate: &Estate, id: ReplicaId, stall: Stall<'_>, names_d
         },
         Stall::NotJoined(names) => {
             let databases = list_databases(names);
-            Cause {
+            StallWording {
                 clause: format!("it has not joined {databases}"),
                 fix: format!("seed or restore {databases} on {server}, and join the AG there"),
             }
         }
         Stall::Unusable(state) => unusable_databases(replica, state),
         Stall::SuspendedOnPrimary(primary) => {
-            let Cause { clause, fix } = suspension(&estate.replicas[primary], names_databases);
-            Cause { clause: format!("{clause} on the primary"), fix }
+            let StallWording { clause, fix } = suspension(&estate.replicas[primary], names_databases);
+            StallWording { clause: format!("{clause} on the primary"), fix }
         }
         Stall::Suspended => suspension(replica, names_databases),
     };
     match Fix::of_stall(estate, id, stall).filter(|_| names_databases) {
-        Some(fix) => Cause { fix: fixes::describe(estate, &fix), ..cause },
+        Some(fix) => StallWording { fix: fixes::describe(estate, &fix), ..cause },
         None => cause,
     }
 }
@@ -100,7 +105,7 @@ pub(crate) fn list_databases(names: &[String]) -> String {
     join_list(names.iter().map(|name| display_host(name)), "and")
 }
 
-fn unusable_databases(replica: &Replica, state: UnusableState) -> Cause {
+fn unusable_databases(replica: &Replica, state: UnusableState) -> StallWording {
     let own = replica.health.unusable_databases.iter().filter(|(_, own)| *own == state);
     let names = Vec::from_iter(own.map(|(name, _)| display_host(name)));
     let (noun, verb) = if names.len() == 1 { ("database", "is") } else { ("databases", "are") };
@@ -114,17 +119,17 @@ fn unusable_databases(replica: &Replica, state: UnusableState) -> Cause {
             format!("wait until {database} synchronizes on {server}, or reseed it")
         }
     };
-    Cause {
+    StallWording {
         clause: format!("{noun} {database} {verb} {} there", printable(&replica.name_of_state(state))),
         fix: format!("{step}; do not force a failover, after which it would not start"),
     }
 }
 
-fn unusable_on_primary(primary: &Replica) -> Cause {
+fn unusable_on_primary(primary: &Replica) -> StallWording {
     let databases = primary.health.unusable_databases.iter().map(|(name, state)| {
         format!("{} is {}", display_host(name), printable(&primary.name_of_state(*state)))
     });
-    Cause {
+    StallWording {
         clause: format!("database {} on the primary", join_list(databases, "and")),
         fix: format!(
             "look in the error log of {} for the cause, or for the progress of a recovery",
@@ -133,14 +138,14 @@ fn unusable_on_primary(primary: &Replica) -> Cause {
     }
 }
 
-fn unfit_endpoint(host: &Replica, fault: EndpointFault) -> Cause {
+fn unfit_endpoint(host: &Replica, fault: EndpointFault) -> StallWording {
     let server = display_host(&host.server_name);
     match fault {
-        EndpointFault::Missing => Cause {
+        EndpointFault::Missing => StallWording {
             clause: format!("{server} has no database mirroring endpoint"),
             fix: format!("create the endpoint on {server}, and grant the other replicas CONNECT on it"),
         },
-        EndpointFault::Authentication => Cause {
+        EndpointFault::Authentication => StallWording {
             clause: format!("the endpoint of {server} takes another authentication than that of the primary"),
             fix: format!("on {server}, run ALTER ENDPOINT with the AUTHENTICATION of the primary"),
         },
@@ -165,16 +170,16 @@ fn failed_connection(error: &str) -> String {
     format!("its last connection failed: {}", printable(error.trim_end_matches('.')))
 }
 
-fn endpoint(estate: &Estate, replica: &Replica, flaw: &Flaw) -> Cause {
+fn endpoint(estate: &Estate, replica: &Replica, flaw: &Flaw) -> StallWording {
     let clause = match &replica.health.connect_error {
         Some(error) if flaw.kind != FlawKind::EndpointStopped => failed_connection(error),
         _ if flaw.subject == replica.server_name => flaw.kind.info().summary.to_owned(),
         _ => format!("the endpoint of the primary {} is not started", display_host(&flaw.subject)),
     };
-    Cause { clause, fix: describe_fix(estate, flaw) }
+    StallWording { clause, fix: describe_fix(estate, flaw) }
 }
 
-fn suspension(replica: &Replica, names_databases: bool) -> Cause {
+fn suspension(replica: &Replica, names_databases: bool) -> StallWording {
     let reason = replica.health.suspend_reason.as_deref();
     let databases = &replica.suspended_databases;
     let first = match reason.unwrap_or_default() {
@@ -188,7 +193,7 @@ fn suspension(replica: &Replica, names_databases: bool) -> Cause {
     if names_databases && !databases.is_empty() {
         clause += &format!(" for {}", list_databases(databases));
     }
-    Cause {
+    StallWording {
         clause,
         fix: format!(
             "{first}, then run ALTER DATABASE with SET HADR RESUME on {}",
@@ -198,9 +203,9 @@ fn suspension(replica: &Replica, names_databases: bool) -> Cause {
 }
 
 /// A small queue is normal, and explains no lag.
-pub(crate) fn send_queue(replica: &Replica) -> Option<Cause> {
+pub(crate) fn send_queue(replica: &Replica) -> Option<StallWording> {
     let megabytes = replica.health.send_queue? / 1024;
-    (megabytes > 0).then(|| Cause {
+    (megabytes > 0).then(|| StallWording {
         clause: format!("{megabytes} MB of log had not been sent to it"),
         fix: format!("check the network to {}, and its log disk", display_host(&replica.server_name)),
     })

@@ -13,7 +13,7 @@ use callboard_sim::verdict::{HarmKind, HarmedObject, RunEffects};
 
 use super::fixes;
 use super::wording::{format_node, format_nodes, format_role};
-use crate::answer::{Answer, Statement, Weight};
+use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
 use crate::text::takeover::{describe_flaw, describe_objection_on, describe_remedy};
 
@@ -45,7 +45,7 @@ pub(crate) fn add_objections(answer: &mut Answer, estate: &Estate, effects: &Run
                     || objection.meaning().condition == TakeoverCondition::ClientsConnect
                         && harms.contains(&(HarmKind::RoleOffline, HarmedObject::Role(*role))) =>
             {
-                answer.add(Statement::new(LabelV1::Warning, problem).weighing(Weight::Verbose));
+                answer.add(Statement::new(LabelV1::Warning, problem).weighing(Prominence::Verbose));
                 continue;
             }
             (Gravity::Caution, Objection::NoRestart(flaw)) if !flaw.kind.stops_reconnect() => {

@@ -19,7 +19,7 @@ use callboard_validator::keys::{ExportSource, source_of_unknown_fact};
 use super::wording::{format_node, format_resource};
 use crate::answer::model::Topic;
 use crate::answer::model::fetch::{self, Source};
-use crate::answer::{Answer, Statement, Unknown, Weight};
+use crate::answer::{Answer, Prominence, Statement, Unknown};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{join_list, quoted_name, quoted_path};
 
@@ -130,7 +130,7 @@ pub(crate) fn describe_other_roles(estate: &Estate) -> Option<String> {
 pub(crate) fn add_scope(answer: &mut Answer, estate: &Estate) {
     if let Some(clause) = describe_other_roles(estate) {
         answer.scope = Some("Covers availability groups only; paused nodes were not read.");
-        answer.add(Statement::new(LabelV1::Note, clause).weighing(Weight::Verbose));
+        answer.add(Statement::new(LabelV1::Note, clause).weighing(Prominence::Verbose));
     }
 }
 

@@ -78,7 +78,8 @@ pub(crate) fn add_new_findings(answer: &mut Answer, new: &[Finding]) {
 /// Advises running `validate` if the estate has errors.
 pub(crate) fn advise_validate(answer: &mut Answer, path: &str, findings: &[Finding]) {
     if let count @ 1.. = error_findings(findings).count() {
-        let text = format!("review {}", count_with_noun(count, "configuration error"));
+        let text =
+            format!("review {} that the cluster has today", count_with_noun(count, "configuration error"));
         let command = CommandV1::callboard(format!("validate {}", quote_argument(path)));
         answer.add(Statement::to_do(text).with_commands([command]));
     }

@@ -13,7 +13,7 @@ use callboard_validator::change::Setting;
 use super::phrases::plan_reasons::{describe_outages, script_command, summarize_scenarios};
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
-use super::{Answer, Priority, Statement, Weight, checkup};
+use super::{Answer, Priority, Prominence, Statement, checkup};
 use crate::answer::phrases::origin;
 use crate::json::answer::{AnswerV1, InterruptedRoleV1};
 use crate::json::availability::DataLossV1;
@@ -52,13 +52,21 @@ pub(crate) enum PlanPlace<'a> {
     Screen(&'a str),
 }
 
-/// `free_folder` is the place for the script, if that of another plan lies beside this one.
+/// What the next step depends on, besides the plan.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Hints<'a> {
+    /// The place for the script, if that of another plan lies beside this one.
+    pub(crate) free_folder: Option<&'a str>,
+    /// For a blocked SSIS plan, the arguments with the `--ssis-group` that makes it READY.
+    pub(crate) plan_with_group: Option<&'a str>,
+}
+
 pub(crate) fn plan_answer(
     plan: &Plan,
     document: &PlanV1,
     remaining: Option<&Remaining>,
     place: PlanPlace<'_>,
-    free_folder: Option<&str>,
+    Hints { free_folder, plan_with_group }: Hints<'_>,
 ) -> AnswerV1 {
     let verdict = plan_verdict(plan, document);
     let mut answer = Answer::new(headline::headline(document, verdict));
@@ -89,6 +97,12 @@ pub(crate) fn plan_answer(
             add_approval(&mut answer, plan, document, place, free_folder);
         }
         add_stored(&mut answer, LabelV1::ToDo, &document.not_included);
+    } else if let Some(arguments) = plan_with_group {
+        answer.suggest(
+            Priority::Objection,
+            "name the group that manages the packages, such as this one",
+            arguments,
+        );
     } else {
         let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
         let or_accept = if may_be_accepted { ", or accept it with `--override REASON`" } else { "" };
@@ -135,7 +149,7 @@ fn add_approval(
     free_folder: Option<&str>,
 ) {
     // The table shows the title of a single step, and line 1 announces a rolling patch and a fixed time.
-    let shown_if = |is_news| if is_news { Weight::Normal } else { Weight::Verbose };
+    let shown_if = |is_news| if is_news { Prominence::Normal } else { Prominence::Verbose };
     let change = Statement::verbatim(LabelV1::Change, &document.title);
     let is_announced = plan.is_patch_night() || document.origin.problems.is_some();
     answer.add(change.weighing(shown_if(document.steps.len() > 1 && !is_announced)));
@@ -153,17 +167,17 @@ fn add_approval(
     if is_saved {
         // A line without a sentence: the hash covers the sentences, and must not depend on `-o`.
         let purpose = "put this hash into the change request; `callboard gate` checks it";
-        answer.add(Statement::new(LabelV1::Approve, purpose).weighing(Weight::Count));
+        answer.add(Statement::new(LabelV1::Approve, purpose).weighing(Prominence::Count));
         if document.scenarios.is_empty() {
             let hint = "no scenario guards this plan; --scenarios FOLDER adds your tests";
-            answer.add(Statement::new(LabelV1::Note, hint).weighing(Weight::Count));
+            answer.add(Statement::new(LabelV1::Note, hint).weighing(Prominence::Count));
         }
     }
 
     if is_saved && free_folder.is_some() {
         let warning =
             "the apply.ps1 beside this plan belongs to another plan; keep it for the rollback of that one";
-        answer.add(Statement::new(LabelV1::Warning, warning).weighing(Weight::Count));
+        answer.add(Statement::new(LabelV1::Warning, warning).weighing(Prominence::Count));
     }
     let apply = |file| script_command(file, free_folder);
     answer.add(match place {
@@ -193,7 +207,9 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     if let Some(notice) = document.unsimulated_steps_notice() {
         answer.state(LabelV1::Caution, [notice]);
     } else if document.gate.open && others_stay && !outages.is_empty() {
-        answer.add(Statement::new(LabelV1::Outage, "everything else stays online").weighing(Weight::Verbose));
+        answer.add(
+            Statement::new(LabelV1::Outage, "everything else stays online").weighing(Prominence::Verbose),
+        );
     }
 }
 
@@ -282,7 +298,7 @@ fn add_problems_of_blocked_plan(answer: &mut Answer, remaining: &Remaining) {
         let state = |one: &ProblemV1| {
             vec![
                 Statement::new(LabelV1::Warning, format!("{lead}: {}", one.text)),
-                Statement::verbatim(LabelV1::Fix, &one.advice).weighing(Weight::Verbose),
+                Statement::verbatim(LabelV1::Fix, &one.advice).weighing(Prominence::Verbose),
             ]
         };
         answer.add_first(MAX_LISTED, list.iter().map(state).collect());

@@ -48,10 +48,12 @@ fn describe(group: AvailabilityGroupView<'_>) -> String {
         }
         _ => "no replica can take over".to_owned(),
     };
+    let place = if group.estate.cluster.stated_sites().count() > 1 { "site" } else { "subnet" };
     let remote = match &protection.remote[..] {
-        [] => "No other site has a current replica".to_owned(),
-        _ if protection.is_lossless_remotely() => "Another site has all the data".to_owned(),
-        all => format!("At the DR site, {} can take over, but may lack the latest data", any(all)),
+        [] if group.estate.cluster.stated_sites().count() < 2 => String::new(),
+        [] => " No other site has a current replica.".to_owned(),
+        _ if protection.is_lossless_remotely() => format!(" Another {place} has all the data."),
+        all => format!(" In another {place}, {} can take over, but may lack the latest data.", any(all)),
     };
     let unread = group.secondaries().filter(|one| group.world.replica(*one).sync_state_is_unknown);
     let unread: Vec<String> = unread.map(|one| group.estate.replicas[one].server_name.clone()).collect();
@@ -63,5 +65,5 @@ fn describe(group: AvailabilityGroupView<'_>) -> String {
             join_list(unread, "and")
         )
     };
-    format!("if {primary} fails, {local}. {remote}.{doubt}")
+    format!("if {primary} fails, {local}.{remote}{doubt}")
 }

@@ -14,7 +14,7 @@ use self::causes::{
 };
 use super::phrases::wording::simulation_disclaimer;
 use super::simulation::AssessedRun;
-use super::{Answer, Headline, Priority, Statement, Weight, checkup};
+use super::{Answer, Headline, Priority, Prominence, Statement, checkup};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::outcome::{Outcome, Relocation, ScenarioImpact};
@@ -129,7 +129,7 @@ fn add_failures(answer: &mut Answer, failures: &[Failure]) {
     let state = |Failure { text, cause, is_undecided }: &Failure| {
         let cause =
             cause.iter().filter(|cause| !is_explained && !is_undecided && said.insert((*cause).clone()));
-        let problem = Statement::verbatim(LabelV1::Problem, text).weighing(Weight::First);
+        let problem = Statement::verbatim(LabelV1::Problem, text).weighing(Prominence::First);
         [problem].into_iter().chain(cause.map(|cause| Statement::new(LabelV1::Cause, cause))).collect()
     };
     answer.add_first(MAX_FAILED_EXPECTATIONS, failures.iter().map(state).collect());

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use super::AssessedRun;
 use crate::answer::phrases::wording::{format_nodes, format_resource, format_role};
-use crate::answer::{Answer, Statement, Weight};
+use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_duration, join_list};
 
@@ -71,7 +71,7 @@ pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: 
         && estate.assumptions.has(assumed::LostWitnessShare::Fails)
         && estate.cluster.witness.is_some_and(|witness| shares_host_with_a_role(assessed, witness.resource))
     {
-        answer.add(Statement::new(LabelV1::Note, "a lost share can also hang its health check and restart other roles; try `dll-hang` on the witness").weighing(Weight::Verbose));
+        answer.add(Statement::new(LabelV1::Note, "a lost share can also hang its health check and restart other roles; try `dll-hang` on the witness").weighing(Prominence::Verbose));
     }
     let Some(release) = estate.sql_server.filter(|release| *release < SqlVersion::Sql2012) else { return };
     for (hung, _) in estate

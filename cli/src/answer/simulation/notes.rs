@@ -12,7 +12,7 @@ use callboard_sim::verdict::{MissingEvidence, RunEffects};
 
 use crate::answer::phrases::wording::{format_nodes, format_resource, quoted_group_name};
 use crate::answer::phrases::{data_loss, replicas};
-use crate::answer::{Answer, Statement, Subject, Weight};
+use crate::answer::{Answer, Prominence, Statement, Subject};
 use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_duration, join_list};
@@ -93,7 +93,7 @@ fn add_database_upgrades(answer: &mut Answer, estate: &Estate, effects: &RunEffe
         let backup = format!(
             "back up the databases before the failover: that is your only rollback to SQL Server {from}"
         );
-        answer.add(Statement::to_do(backup).weighing(Weight::First));
+        answer.add(Statement::to_do(backup).weighing(Prominence::First));
     }
     answer.add(Statement::to_do(format!(
         "upgrade SQL Server on {outdated} to {to}; data movement stops until then"
@@ -123,7 +123,7 @@ fn describe_delay(listeners: &str, delay: ListenerConnectionDelay) -> Statement 
     let effect =
         |predicate: &str| Statement::new(LabelV1::Effect, format!("clients of {listeners} {predicate}"));
     match delay {
-        ListenerConnectionDelay::None => effect("connect at once").weighing(Weight::Verbose),
+        ListenerConnectionDelay::None => effect("connect at once").weighing(Prominence::Verbose),
         ListenerConnectionDelay::TriesOfflineAddress => {
             let wait = display_duration(OFFLINE_ADDRESS_TIMEOUT);
             effect(&format!("without MultiSubnetFailover=True can wait {wait} or time out"))
@@ -154,7 +154,7 @@ fn add_ssisdb_notes(answer: &mut Answer, estate: &Estate, effects: &RunEffects) 
                 let removal = format!(
                     "remove SSISDB from {name} before the first update, and add it back after the last"
                 );
-                answer.add(Statement::to_do(removal).weighing(Weight::First));
+                answer.add(Statement::to_do(removal).weighing(Prominence::First));
             }
             SsisdbTask::RestartPackages => at_failover.push("running packages are lost"),
             SsisdbTask::CopyAgentJobs => at_failover.push("Agent jobs do not move"),

@@ -17,7 +17,7 @@ use crate::text::phrases::join_list;
 const MAX_FOLDERS: usize = 8;
 
 /// Returns `None` for a wrong or unknown configuration, which the answer gives as the reason for its verdict.
-pub(crate) fn describe_ssis(estate: &Estate, service: &SsisAfterRun) -> Option<String> {
+pub(crate) fn describe_ssis(estate: &Estate, service: &SsisAfterRun) -> Option<Vec<String>> {
     if service.config.is_some_and(|config| config != EffectiveConfig::AsIntended) {
         return None;
     }
@@ -44,14 +44,15 @@ pub(crate) fn describe_ssis(estate: &Estate, service: &SsisAfterRun) -> Option<S
     if failed.len() > MAX_FOLDERS {
         clauses.push(format!("`callboard hop` lists {} more", failed.len() - MAX_FOLDERS));
     }
-    Some(clauses.join("; "))
+    // Good news fits on one line.
+    Some(if failed.is_empty() { vec![clauses.join("; ")] } else { clauses })
 }
 
 fn describe_failure(estate: &Estate, request: &PackageRequest) -> String {
     let store = describe_folder(request.store, request.location.as_deref());
     let result = match (request.after, request.substitute) {
         (RequestVerdict::WrongStore, Some(Substitute::SetupFolder)) => {
-            return "each node has Setup's own package folder, so packages saved there would not follow"
+            return "each node has its own local package folder, so packages saved there do not fail over"
                 .to_owned();
         }
         (RequestVerdict::WrongStore, Some(Substitute::MsdbOfOtherReplica)) => {

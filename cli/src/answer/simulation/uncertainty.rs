@@ -15,7 +15,7 @@ use crate::answer::model::Topic;
 use crate::answer::model::fetch::Source;
 use crate::answer::phrases::wording::{self, format_node, format_resource, format_role};
 use crate::answer::phrases::{failure_causes, unknown, validation};
-use crate::answer::{Answer, Statement, Subject, Unknown, Weight};
+use crate::answer::{Answer, Prominence, Statement, Subject, Unknown};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_host, join_list, singular_or_plural};
 use crate::text::powershell::string_literal_for_console;
@@ -25,7 +25,7 @@ const MAX_UNSIMULATED_PROBLEMS_SHOWN: usize = 2;
 /// Warns that the described effects are only one of several possible outcomes.
 pub(super) fn multiple_outcomes_caveat(estate: &Estate, assessment: &Assessment) -> Option<Statement> {
     let effects = &assessment.effects;
-    let caution = |clause: &str| Statement::new(LabelV1::Caution, clause).weighing(Weight::First);
+    let caution = |clause: &str| Statement::new(LabelV1::Caution, clause).weighing(Prominence::First);
     let lacks_resources = |missing: &_| matches!(missing, MissingEvidence::RoleResourcesNotImported(_));
     match &assessment.deciding_random_choice {
         _ if assessment.is_harm_uncertain && effects.cluster_stop.is_some() => Some(caution(
@@ -103,8 +103,10 @@ pub(super) fn add_random_outcomes(answer: &mut Answer, estate: &Estate, assessme
             "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0",
             "Get-ClusterNode | Format-Table Name, DynamicWeight",
         ));
+        let step =
+            if estate.cluster.witness.is_some() { "get the witness working first" } else { "add a witness" };
         return answer
-            .add(fix("add a working witness, so that quorum does not depend on chance", Subject::Quorum));
+            .add(fix(&format!("{step}, so that quorum does not depend on chance"), Subject::Quorum));
     }
     answer.lacks("which node Windows picks; without a preferred owner it chooses at random");
     let has_replicas = |role: &_| failure_causes::availability_group_of_role(estate, *role).is_some();
@@ -255,7 +257,8 @@ pub(crate) fn add_missing_facts(answer: &mut Answer, estate: &Estate, assessment
     if !assessment.effects.lasting_consequences.risks.is_empty() {
         let facts = unknown::summarize_missing_facts(estate, of_risks.map(|one| one.object_and_key));
         let risk = facts.map(|facts| format!("the impact of one more failure depends on {facts}"));
-        answer.add_all(risk.map(|clause| Statement::new(LabelV1::Risk, clause).weighing(Weight::Verbose)));
+        answer
+            .add_all(risk.map(|clause| Statement::new(LabelV1::Risk, clause).weighing(Prominence::Verbose)));
     }
     unknown::list_missing_facts(answer, estate, &assessment.unknown_settings);
 }

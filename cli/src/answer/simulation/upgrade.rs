@@ -9,7 +9,7 @@ use callboard_sim::verdict::availability::RollingUpgrade;
 
 use crate::answer::phrases::replicas::failover_command;
 use crate::answer::phrases::wording::{format_node, format_nodes, quoted_group_name};
-use crate::answer::{Answer, Statement, Weight};
+use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::{LabelV1, StepV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, singular_or_plural};
@@ -96,7 +96,7 @@ pub(in crate::answer) fn add_upgrade_steps(
     }
     if !steps.is_empty() {
         // Below "do not patch", the steps would read as an invitation.
-        let weight = if answer.tone() == ToneV1::Bad { Weight::Verbose } else { Weight::Normal };
+        let weight = if answer.tone() == ToneV1::Bad { Prominence::Verbose } else { Prominence::Normal };
         answer.add(Statement::new(LabelV1::Steps, "").with_steps(steps).weighing(weight));
     }
 }

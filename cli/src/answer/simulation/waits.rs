@@ -24,9 +24,15 @@ impl AssessedRun<'_> {
 
         let roles = Vec::from_iter(waiting.iter().map(|one| one.role));
         let longest = rough_duration(waiting.iter().map(downtime).max()?);
+        // A hung Agent does not take its SQL Server down.
+        let part = self
+            .effects()
+            .interrupted_roles
+            .iter()
+            .find(|hit| roles == [hit.role] && !hit.is_whole && hit.resources.len() == 1);
         Some(format!(
             "{} {} down for {longest}",
-            format_roles(self.estate(), &roles),
+            part.map_or_else(|| format_roles(self.estate(), &roles), |hit| self.role_label(hit)),
             singular_or_plural(roles.len(), "is", "are")
         ))
     }

@@ -15,7 +15,7 @@ use callboard_validator::written;
 use super::phrases::actions::{describe_action, describe_action_sequence};
 use super::phrases::wording::{self, format_roles};
 use super::phrases::{existing_problems, shared_volumes, unknown};
-use super::{Answer, Headline, Priority, Statement, Weight, chains};
+use super::{Answer, Headline, Priority, Prominence, Statement, chains};
 use crate::analysis::sweep::SweepResult;
 use crate::analysis::sweep_rows::{FaultEffect, FaultTableRow, SingleFaultTable};
 use crate::json::answer::TableV1;
@@ -121,7 +121,7 @@ fn open_answer(sweep: &SweepResult, result: &SweepV1, faults: &SingleFaultTable<
     if let Some(facts) = missing {
         answer.add(
             Statement::new(LabelV1::Caution, format!("the result depends on {facts}"))
-                .weighing(Weight::Verbose),
+                .weighing(Prominence::Verbose),
         );
         let empty: Vec<String> =
             roles_without_resources(estate).map(|role| wording::format_role(estate, role)).collect();
@@ -258,8 +258,8 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
         more => format!(", or {}", count_with_noun(more, "similar fault")),
     };
     let roles = match (row.max_roles_per_fault, row.interrupted_roles.len()) {
-        (Some(1), count) => format!("one of {count}"),
-        (Some(most), count) => format!("up to {most} of {count}"),
+        (Some(1), _) => "the role that it hits".to_owned(),
+        (Some(most), count) => format!("up to {most} of {count} roles"),
         (None, count @ 3..) if count == all_roles => format!("all {count}"),
         (None, _) => format_roles(estate, &row.interrupted_roles),
     };
@@ -298,10 +298,9 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     }
     let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };
     let totals = match count(Some(false)) {
-        0 => format!(
-            "{} of {all} in the file met{open}; each covers only the faults that it lists",
-            count(Some(true))
-        ),
+        0 if !open.is_empty() => format!("{} of {all} met{open}", count(Some(true))),
+        0 if result.promises.len() == 1 => "the objective is met, for the faults that it names".to_owned(),
+        0 => format!("all {all} are met, each for the faults that it names"),
         broken => format!("{broken} of {all} {} not met{open}", singular_or_plural(broken, "is", "are")),
     };
     answer.state(label, [totals]);

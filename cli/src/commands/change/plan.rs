@@ -16,6 +16,7 @@ use super::script_folder::suggest_free_folder;
 use super::{decisions, stored};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, Review, lookup};
+use crate::answer::plan::Hints;
 use crate::answer::plan::{PlanPlace, Remaining};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::files::prepare_output_file;
@@ -260,15 +261,22 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let estate_name =
         (args.change.is_some() || args.desired.is_some()).then(|| portable_file_name(&args.current));
     let remaining = list_remaining_problems(&plan, &document, estate_name, io);
+    let plan_with_group = find_unblocking_group(args, &plan, &document, io);
     drop(progress);
     let stored_as = args.plan_output_file().map(|path| portable_file_name(path));
     let arguments = args.to_arguments();
     let place = stored_as.as_deref().map_or(PlanPlace::Screen(&arguments), PlanPlace::File);
-    document.compute_hashes(&answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place, None));
+    document.compute_hashes(&answer::plan::plan_answer(
+        &plan,
+        &document,
+        remaining.as_ref(),
+        place,
+        Hints::default(),
+    ));
     let folder = args.plan_output_file().and_then(|path| path.parent()).unwrap_or(Path::new(""));
     let free_folder = suggest_free_folder(folder, &document.hash);
-    let answer =
-        answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place, free_folder.as_deref());
+    let hints = Hints { free_folder: free_folder.as_deref(), plan_with_group: plan_with_group.as_deref() };
+    let answer = answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place, hints);
     let show = |format, io: &mut Io<'_>| {
         args.view.write_answer(
             format,
@@ -464,6 +472,23 @@ fn set_up_ssis(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
         decisions,
         ssis: Some(SsisChangeV1 { layout, role, server, managers: managers.map(str::to_owned) }),
         ..PlanInputsV1::for_change(&current, &desired)
+    })
+}
+
+/// Returns the arguments of an SSIS plan with `--ssis-group`, if a group or user of some client makes it READY.
+fn find_unblocking_group(args: &Args, blocked: &Plan, document: &PlanV1, io: &mut Io<'_>) -> Option<String> {
+    const MAX_TRIALS: usize = 3;
+    if document.gate.open || args.change != Some(PredefinedChange::Ssis) || args.ssis_group.is_some() {
+        return None;
+    }
+
+    let principals = blocked.initial_cluster.description().client_principals();
+    principals.into_iter().take(MAX_TRIALS).find_map(|group| {
+        let args = Args { ssis_group: Some(group), ..args.clone() };
+        let origin =
+            PlanInputsV1 { scenarios: document.origin.scenarios.clone(), ..set_up_ssis(&args, io).ok()? };
+        let plan = guard::build_guarded_plan(&origin).ok()?;
+        PlanV1::from_plan(&plan, origin, PLAN_WORDING).gate.open.then(|| args.to_arguments())
     })
 }
 

@@ -106,7 +106,9 @@ fn examine(path: &str, io: &mut Io<'_>) -> Result<(Checkup, Vec<NotChecked>), Er
     let report = check::estate(files, &name);
     let estate = report.estate.as_deref().ok_or_else(|| Error::Unreadable {
         name: path.to_owned(),
-        why: "it is missing, has errors or describes no cluster; `callboard validate` says which".to_owned(),
+        why: "it is missing, has errors or describes no cluster; `callboard validate` says which, \
+                  and `callboard hop` checks a chain"
+            .to_owned(),
     })?;
     let describe = || ClusterDescription::read(files, &name);
     let checkup = Checkup::new(estate, &report.findings, Known::default(), describe, &io.stop);

@@ -122,10 +122,10 @@ pub(crate) fn check_network_name(name: &str) -> Result<(), Error> {
 /// Says what the user must decide or fetch.
 pub(crate) fn explain_obstacle(obstacle: Obstacle) -> Error {
     let text = match obstacle {
-        Obstacle::Instance(roles) if roles.is_empty() => {
-            "the estate shows no SQL Server failover cluster instance, so SSIS needs a role of its own: plan it with `--change ssis --ssis own-role`"
-                .to_owned()
-        }
+        Obstacle::Instance(roles) if roles.is_empty() => "the estate shows no SQL Server failover cluster \
+                                                          instance, so SSIS needs a role of its own: plan \
+                                                          it with `--change ssis --ssis own-role`"
+            .to_owned(),
         Obstacle::Instance(roles) => format!(
             "choose the instance with --sql-role: {}",
             join_list(roles.iter().map(|role| quote_argument(role)), "or")
@@ -138,16 +138,16 @@ pub(crate) fn explain_obstacle(obstacle: Obstacle) -> Error {
             join_list(all.iter().map(|one| one.ssis_names().name.to_owned()), "or")
         ),
         Obstacle::Disk { role, fitting } if fitting.is_empty() => format!(
-            "this layout needs a disk with a drive letter in {role}, and there is none; add one, and collect again"
+            "this layout needs a disk with a drive letter in {role}, and there is none; add one, and \
+             collect again"
         ),
         Obstacle::Disk { role, fitting } => format!(
             "choose a disk of {role} with --ssis-drive or --ssis-disk: {}",
             Vec::from_iter(fitting.iter().map(Disk::to_string)).join(", ")
         ),
-        Obstacle::NameAndAddress => {
-            "give SSIS an unused network name with --ssis-name, and its IP address with --ssis-address"
-                .to_owned()
-        }
+        Obstacle::NameAndAddress => "give SSIS an unused network name with --ssis-name, and its IP address \
+                                     with --ssis-address"
+            .to_owned(),
         Obstacle::InUse(value) => {
             format!("the cluster already uses {value}; --ssis-name and --ssis-address must be unused")
         }
@@ -157,9 +157,17 @@ pub(crate) fn explain_obstacle(obstacle: Obstacle) -> Error {
         Obstacle::SeveralResources(all) => {
             format!("{} run the same SSIS service; remove all but one first", join_list(all, "and"))
         }
-        Obstacle::OnlySharedVolumes => "this layout needs a disk in the role of SSIS, and a Cluster Shared Volume belongs to no role; add a disk, or use --ssis not-clustered".to_owned(),
-        Obstacle::OtherSubnet(nodes) => format!("--ssis-address is not in the subnet of {}, so SSIS could not fail over there; use a layout without a name of its own, or a desired estate with an address for each subnet", join_list(nodes, "and")),
-        Obstacle::ClosedFile { path, account } => format!("{account} may not read {path}; grant it Read on that file, restart SSIS, and {COLLECT_AGAIN}"),
+        Obstacle::OnlySharedVolumes => "this layout needs a disk in the role of SSIS, and a Cluster Shared \
+                                        Volume belongs to no role; add a disk, or use --ssis not-clustered"
+            .to_owned(),
+        Obstacle::OtherSubnet(nodes) => format!(
+            "--ssis-address is not in the subnet of {}, so SSIS could not fail over there; use a layout \
+             without a name of its own, or a desired estate with an address for each subnet",
+            join_list(nodes, "and")
+        ),
+        Obstacle::ClosedFile { path, account } => format!(
+            "{account} may not read {path}; grant it Read on that file, restart SSIS, and {COLLECT_AGAIN}"
+        ),
         Obstacle::UnreadNode(node) => format!("the services of {node} were not read; {COLLECT_AGAIN}"),
         Obstacle::UnreadDisks => format!("the drive letters of the disks were not read; {COLLECT_AGAIN}"),
         Obstacle::UnreadFile(path) => format!("the plan needs {path}, which was not read; {COLLECT_AGAIN}"),

@@ -81,7 +81,8 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
         "Approval",
         format!(
             "{cluster}Hash to approve: `{}`\n\nSHA-256 of the unsigned `apply.ps1` of callboard {RELEASE}: `{}`\n\n\
-             That script runs the steps below. {}",
+             That script runs the steps below. It has been tested only on a mock cluster, so try it on a \
+             test cluster first. {}",
             plan.hash,
             script_checksum(plan),
             describe_manual_steps(plan)

@@ -29,9 +29,9 @@ pub(crate) fn fix_call(estate: &Estate, fix: &Fix) -> Option<(String, String)> {
                 write(&Setting::PossibleOwners(resource(*id)), &Value::Set(owners.collect()))?,
             ))
         }
-        Fix::StartType(node, service, word) => {
+        Fix::StartType(node, service, start_type) => {
             let setting = Setting::StartType { node: name(*node), service: service.clone() };
-            Some((name(*node), write(&setting, &Value::Word(word))?))
+            Some((name(*node), write(&setting, &Value::Word(start_type.name()))?))
         }
         Fix::BringOnline(id) => any_node().zip(write(&Setting::State(resource(*id)), &Value::ONLINE)),
         Fix::FailoverThreshold(..)

@@ -78,19 +78,26 @@ impl Subject<'_> {
                     .with_menu(in_manager("Nodes, Add Node"))
             }
             Setting::Node(_) if *self.to != Value::PAUSED => {
-                Guide::new(whole, "the node or its Cluster service does not answer.").with_menu(self.menu(self.node_action()))
+                Guide::new(whole, "the node or its Cluster service does not answer.")
+                    .with_menu(self.menu(self.node_action()))
             }
             Setting::Node(_) => Guide::new(whole, "a role has no other node that may own it.")
                 .with_menu(self.menu(self.node_action())),
             Setting::Role(_) | Setting::Resource(_) if *self.to == Value::None => {
                 Guide::new(whole, READ_ONLY_ACCOUNT).with_menu(self.menu("Remove"))
             }
-            Setting::Role(_) => Guide::new(whole, READ_ONLY_ACCOUNT).with_menu(in_manager("Roles, Create Empty Role")),
+            Setting::Role(_) => {
+                Guide::new(whole, READ_ONLY_ACCOUNT).with_menu(in_manager("Roles, Create Empty Role"))
+            }
             Setting::Resource(_) => Guide::new(whole, READ_ONLY_ACCOUNT).with_menu(self.resource_menu(name)),
-            Setting::ObjectName { .. } => Guide::new(whole, READ_ONLY_ACCOUNT)
-                .with_menu(in_manager(&format!("{}{}, Properties, General, Name", place_of(kind), self.from))),
+            Setting::ObjectName { .. } => Guide::new(whole, READ_ONLY_ACCOUNT).with_menu(in_manager(
+                &format!("{}{}, Properties, General, Name", place_of(kind), self.from),
+            )),
             Setting::Owner(role) if self.after.is_some_and(|after| has_availability_group(after, role)) => {
-                Guide::new(whole, "the replica is not synchronized (error 41142), or the statement was not run on it.")
+                Guide::new(
+                    whole,
+                    "the replica is not synchronized (error 41142), or the statement was not run on it.",
+                )
             }
             Setting::Owner(_) => {
                 Guide::new(whole, "the node is paused, or is no possible owner of one of the resources.")
@@ -99,7 +106,9 @@ impl Subject<'_> {
             Setting::State(_) if *self.to == Value::ONLINE => {
                 Guide::new(whole, self.start_failure(name)).with_menu(self.menu("Bring Online"))
             }
-            Setting::State(_) => Guide::new(whole, "running work delays the stop.").with_menu(self.menu("Take Offline")),
+            Setting::State(_) => {
+                Guide::new(whole, "running work delays the stop.").with_menu(self.menu("Take Offline"))
+            }
             Setting::Property(_, property) => {
                 let read = if property.is_private() {
                     piped(&format!("Get-ClusterParameter -Name {}", property.name))
@@ -108,9 +117,8 @@ impl Subject<'_> {
                 };
                 Guide::new(read, READ_ONLY_ACCOUNT).with_menu(tab_of(property).map(|tab| self.menu(tab)))
             }
-            Setting::PreferredOwners(_) => {
-                Guide::new(piped("Get-ClusterOwnerNode"), READ_ONLY_ACCOUNT).with_menu(self.menu("Properties, General"))
-            }
+            Setting::PreferredOwners(_) => Guide::new(piped("Get-ClusterOwnerNode"), READ_ONLY_ACCOUNT)
+                .with_menu(self.menu("Properties, General")),
             Setting::PossibleOwners(_) => Guide::new(piped("Get-ClusterOwnerNode"), READ_ONLY_ACCOUNT)
                 .with_menu(self.menu("Properties, Advanced Policies")),
             Setting::Dependencies(_) => Guide::new(piped("Get-ClusterResourceDependency"), READ_ONLY_ACCOUNT)
@@ -118,19 +126,24 @@ impl Subject<'_> {
             Setting::Checkpoint { .. } => Guide::new(piped("Get-ClusterCheckpoint"), READ_ONLY_ACCOUNT)
                 .with_menu(self.menu("Properties, Registry Replication")),
             Setting::Witness => Guide::new(
-                "Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter",
-                "a node cannot reach the witness, or the computer account of the cluster may not write to it.",
+                "Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | \
+                 Get-ClusterParameter",
+                "a node cannot reach the witness, or the computer account of the cluster may not write to \
+                 it.",
             )
             .with_menu(self.menu("More Actions, Configure Cluster Quorum Settings")),
-            Setting::StartType { service, .. } | Setting::Service { service, .. } => of_service(service, REMOTING_BLOCKED),
-            Setting::ServiceAccount { service, .. } => of_service(service, UNKNOWN_ACCOUNT),
-            Setting::RegistryValue { key, .. } => {
-                Guide::new(on_node(format!("Get-ItemProperty -LiteralPath {}", registry_path(key))), REMOTING_BLOCKED)
-                    .with_menu(format!(
-                        "On {name}, regedit. Change the value only: a key that is deleted and made again is no \
-                         longer saved."
-                    ))
+            Setting::StartType { service, .. } | Setting::Service { service, .. } => {
+                of_service(service, REMOTING_BLOCKED)
             }
+            Setting::ServiceAccount { service, .. } => of_service(service, UNKNOWN_ACCOUNT),
+            Setting::RegistryValue { key, .. } => Guide::new(
+                on_node(format!("Get-ItemProperty -LiteralPath {}", registry_path(key))),
+                REMOTING_BLOCKED,
+            )
+            .with_menu(format!(
+                "On {name}, regedit. Change the value only: a key that is deleted and made again is no \
+                 longer saved."
+            )),
             Setting::Folder(volume, path) => {
                 Guide::new(on_node(format!("Test-Path -LiteralPath {}", literal(path))), DISK_UNUSABLE)
                     .with_menu(explorer(volume))
@@ -139,8 +152,10 @@ impl Subject<'_> {
                 Guide::new(on_node(format!("Get-Content -LiteralPath {}", literal(path))), DISK_UNUSABLE)
                     .with_menu(explorer(volume))
             }
-            Setting::Rights { path, .. } => Guide::new(on_node(format!("icacls.exe {}", literal(path))), UNKNOWN_ACCOUNT)
-                .with_menu(format!("File Explorer: {path}, Properties, Security.")),
+            Setting::Rights { path, .. } => {
+                Guide::new(on_node(format!("icacls.exe {}", literal(path))), UNKNOWN_ACCOUNT)
+                    .with_menu(format!("File Explorer: {path}, Properties, Security."))
+            }
             Setting::Adapter(_) => Guide::new(
                 "Get-ClusterNetworkInterface | Format-Table Node, Network, Address",
                 "the two subnets are not routed, or a firewall between them blocks port 3343.",
@@ -148,7 +163,9 @@ impl Subject<'_> {
             Setting::Release(software) => {
                 Guide::new(releases::console_read_command(software), releases::usual_failure_cause(software))
             }
-            Setting::Update(_) => Guide::new(on_node("Get-HotFix".to_owned()), "the restart takes longer than expected."),
+            Setting::Update(_) => {
+                Guide::new(on_node("Get-HotFix".to_owned()), "the restart takes longer than expected.")
+            }
             Setting::GroupTaskDone(task) => Guide::new(REPLICA_QUERY, group_risk(&task.operation)),
             Setting::ReplicaTaskDone(task) => Guide::new(REPLICA_QUERY, replica_risk(&task.operation)),
             Setting::CloudTaskDone(_) => Guide::new(
@@ -160,13 +177,17 @@ impl Subject<'_> {
                 "the applications",
                 "a client still has the old address, or a firewall, login or job is missing on the new node.",
             ),
-            Setting::InstanceSetupOnNode { .. } => {
-                Guide::new(COLLECTOR, "the node waits for a restart, or the cluster has no current validation report.")
+            Setting::InstanceSetupOnNode { .. } => Guide::new(
+                COLLECTOR,
+                "the node waits for a restart, or the cluster has no current validation report.",
+            ),
+            Setting::PackagesCopied(_) | Setting::DiskFilesMoved { .. } => {
+                Guide::new(COLLECTOR, "a file is still open, or the new disk is too small.")
             }
-            Setting::PackagesCopied(_) | Setting::DiskFilesMoved { .. } => Guide::new(COLLECTOR, "a file is still open, or the new disk is too small."),
-            Setting::SqlFilePathsUpdated(_) => {
-                Guide::new(COLLECTOR, "the new folder does not exist, or the service account may not write to it.")
-            }
+            Setting::SqlFilePathsUpdated(_) => Guide::new(
+                COLLECTOR,
+                "the new folder does not exist, or the service account may not write to it.",
+            ),
             Setting::Other { .. } => guide_for_key(self.setting.key()),
         }
     }
@@ -203,8 +224,8 @@ impl Subject<'_> {
     fn start_failure(&self, resource: &str) -> &'static str {
         let kind = self.after.map(|after| ResourceTypeInfo::named(after.description().type_of(resource)));
         kind.and_then(|kind| kind.start_failure).unwrap_or(
-            "the service account cannot log on, or the start takes too long. See events 7000 and 7009 in the \
-             System log.",
+            "the service account cannot log on, or the start takes too long. See events 7000 and 7009 in \
+             the System log.",
         )
     }
 }

@@ -31,8 +31,8 @@ pub(super) fn take_back(work: &mut SqlWork, gap: &Gap) {
     work.note(match gap.difference {
         Difference::Missing => format!("It stays on {replica}, where it does no harm."),
         Difference::Differs => format!(
-            "The old {} is gone. To get it back, drop the copy on {replica}, and run the script that you saved \
-             before the change.",
+            "The old {} is gone. To get it back, drop the copy on {replica}, and run the script that you \
+             saved before the change.",
             kind.info().noun
         ),
         Difference::Disabled => {

@@ -21,21 +21,23 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "data-loss",
             Harm,
             format!(
-                "Afterwards every failover of {group} must be forced, and can lose committed data: no secondary stays synchronized."
+                "Afterwards every failover of {group} must be forced, and can lose committed data: no \
+                 secondary stays synchronized."
             ),
         ),
         GroupWarning::NoRemoteReplica(primary) => (
             "no-disaster-recovery",
             Harm,
             format!(
-                "Afterwards {group} has no current replica outside the site of {primary}. If that site is lost, only backups remain."
+                "Afterwards {group} has no current replica outside the site of {primary}. If that site is \
+                 lost, only backups remain."
             ),
         ),
         GroupWarning::RemoteDataLoss(replicas) => (
             "data-loss",
             LastingRisk,
             format!(
-                "Afterwards a recovery of {group} at the DR site, on {}, can lose committed data.",
+                "Afterwards a recovery of {group} on {}, in another site or subnet, can lose committed data.",
                 join_with_and(replicas)
             ),
         ),
@@ -43,7 +45,8 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "remote-commits",
             Caution,
             format!(
-                "Afterwards every commit in {group} waits for {} at the DR site. Measure that delay first.",
+                "Afterwards every commit in {group} waits for {} in another site or subnet. Measure that \
+                 delay first.",
                 join_with_and(replicas)
             ),
         ),
@@ -51,7 +54,8 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "suspended",
             Harm,
             format!(
-                "Until data movement to {replica} is resumed, it falls behind, and the logs of {group} grow on the primary: they cannot be truncated."
+                "Until data movement to {replica} is resumed, it falls behind, and the logs of {group} grow \
+                 on the primary: they cannot be truncated."
             ),
         ),
         GroupWarning::DatabasesLeave { databases, server } => {
@@ -64,7 +68,8 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
                 "unprotected",
                 Harm,
                 format!(
-                    "Afterwards {names} {verb} writable on {server} alone: no secondary gets new data, and no failover helps."
+                    "Afterwards {names} {verb} writable on {server} alone: no secondary gets new data, and \
+                     no failover helps."
                 ),
             )
         }
@@ -77,21 +82,24 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "listener-port",
             Harm,
             format!(
-                "Afterwards clients of {listener} must use port {to}, not {from}. Change their connection strings, the firewalls and the SPNs."
+                "Afterwards clients of {listener} must use port {to}, not {from}. Change their connection \
+                 strings, the firewalls and the SPNs."
             ),
         ),
         GroupWarning::ListenerMadeAnew(name) => (
             "new-address",
             Caution,
             format!(
-                "{name} is removed and added again, because this version cannot change its addresses in place. Clients may keep an old address for its HostRecordTTL."
+                "{name} is removed and added again, because this version cannot change its addresses in \
+                 place. Clients may keep an old address for its HostRecordTTL."
             ),
         ),
         GroupWarning::NoSecondary { step, until } => (
             "no-secondary",
             GraveRisk,
             format!(
-                "From step {step} until the copy of step {until} is made, {group} has no secondary. If its primary is lost meanwhile, only backups remain."
+                "From step {step} until the copy of step {until} is made, {group} has no secondary. If its \
+                 primary is lost meanwhile, only backups remain."
             ),
         ),
         GroupWarning::Seeding { database, blocks_commits, .. } => {
@@ -100,7 +108,8 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
                 "seeding",
                 GraveRisk,
                 format!(
-                    "Until {database} is copied to the secondaries, {unusable}{group} fails over only if forced, and can lose data. The time depends on its size."
+                    "Until {database} is copied to the secondaries, {unusable}{group} fails over only if \
+                     forced, and can lose data. The time depends on its size."
                 ),
             )
         }
@@ -108,14 +117,16 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "clients-refused",
             Harm,
             format!(
-                "Afterwards clients of {database} must connect through {group}, not {from}. Change their connection strings."
+                "Afterwards clients of {database} must connect through {group}, not {from}. Change their \
+                 connection strings."
             ),
         ),
         GroupWarning::ContainedLogins(databases) => (
             "clients-refused",
             Harm,
             format!(
-                "{group} is contained, so the logins and jobs of the instance do not count in it. Create those of {} through its listener.",
+                "{group} is contained, so the logins and jobs of the instance do not count in it. Create \
+                 those of {} through its listener.",
                 join_with_and(databases)
             ),
         ),
@@ -123,21 +134,24 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "replication",
             Harm,
             format!(
-                "An existing distribution database does not work in {group} after a failover. Replication must be set up anew, with the listener as its distributor."
+                "An existing distribution database does not work in {group} after a failover. Replication \
+                 must be set up anew, with the listener as its distributor."
             ),
         ),
         GroupWarning::NewerIsUnreadable(replica) => (
             "clients-refused",
             Harm,
             format!(
-                "{replica} has a newer version than the primary of {group}, so it cannot be read until a failover upgrades the databases."
+                "{replica} has a newer version than the primary of {group}, so it cannot be read until a \
+                 failover upgrades the databases."
             ),
         ),
         GroupWarning::NeedsReadIntent(replicas) => (
             "clients-refused",
             Harm,
             format!(
-                "Afterwards clients without ApplicationIntent=ReadOnly cannot read a secondary of {group} on {} (error 978).",
+                "Afterwards clients without ApplicationIntent=ReadOnly cannot read a secondary of {group} \
+                 on {} (error 978).",
                 join_with_and(replicas)
             ),
         ),
@@ -145,7 +159,8 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "clients-refused",
             LastingRisk,
             format!(
-                "Afterwards a primary of {group} on {} refuses clients with ApplicationIntent=ReadOnly that are not routed to a secondary.",
+                "Afterwards a primary of {group} on {} refuses clients with ApplicationIntent=ReadOnly that \
+                 are not routed to a secondary.",
                 join_with_and(replicas)
             ),
         ),
@@ -153,7 +168,8 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "no-effect",
             Caution,
             format!(
-                "{group} is a basic AG, whose backups run only on the primary. A backup priority of {replica} has no effect, and Standard Edition may refuse it."
+                "{group} is a basic AG, whose backups run only on the primary. A backup priority of \
+                 {replica} has no effect, and Standard Edition may refuse it."
             ),
         ),
     }
@@ -182,9 +198,9 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
             let urls =
                 added.iter().map(|(group, replica)| endpoint_url(&change.cluster_after, group, replica));
             all.push(format!(
-                "Before you start, check that {} can take a replica: the same version and folders, the logins, \
-                 jobs and TDE certificates, and CONNECT on the endpoints for each other's accounts. The plan uses {}; if that \
-                 is wrong, set `endpoint-url`.",
+                "Before you start, check that {} can take a replica: the same version and folders, the \
+                 logins, jobs and TDE certificates, and CONNECT on the endpoints for each other's accounts. \
+                 The plan uses {}; if that is wrong, set `endpoint-url`.",
                 join_with_and(added.iter().map(|(_, replica)| replica)),
                 join_with_and(urls)
             ));
@@ -193,22 +209,25 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
             Setting::GroupTaskDone(task) => match &task.operation {
                 GroupOperation::AddDatabase(name) => databases.push(name),
                 GroupOperation::Create(spec) => {
-                    let is_own = |name: &&String| !change.cluster_after.is_system_database_of(&task.availability_group, name);
+                    let is_own = |name: &&String| {
+                        !change.cluster_after.is_system_database_of(&task.availability_group, name)
+                    };
                     databases.extend(spec.databases.iter().flatten().filter(is_own));
                 }
                 // An estate does not state service packs.
                 GroupOperation::SetOption { key: Key::DtcSupport, .. }
-                    if change.cluster_before.group_release(&task.availability_group) == Some(SqlVersion::Sql2016) =>
+                    if change.cluster_before.group_release(&task.availability_group)
+                        == Some(SqlVersion::Sql2016) =>
                 {
                     all.push(format!(
-                        "Before you start, check that the replicas of {} have Service Pack 2 of SQL Server 2016 or \
-                         later. Without it, DTC_SUPPORT cannot be changed.",
+                        "Before you start, check that the replicas of {} have Service Pack 2 of SQL Server \
+                         2016 or later. Without it, DTC_SUPPORT cannot be changed.",
                         task.availability_group
                     ));
                 }
                 GroupOperation::AddListener(spec) => all.push(format!(
-                    "Before you start, let the computer account of the cluster create the computer object {}, \
-                     or prestage it.",
+                    "Before you start, let the computer account of the cluster create the computer object \
+                     {}, or prestage it.",
                     // Its name is that in NetBIOS.
                     spec.name.chars().take(15).collect::<String>()
                 )),
@@ -217,7 +236,8 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
             Setting::ReplicaTaskDone(task) => {
                 if let ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, to, .. } = &task.operation {
                     all.push(format!(
-                        "Before you start, give {} a login and CONNECT on the endpoint of each replica of {}.",
+                        "Before you start, give {} a login and CONNECT on the endpoint of each replica of \
+                         {}.",
                         to.as_str().unwrap_or_default(),
                         task.availability_group
                     ));
@@ -257,8 +277,8 @@ pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
         let late: Vec<String> = late.map(|one| one.setting.to_string()).collect();
         if !late.is_empty() && step.changes.iter().any(is_listener) {
             all.push(format!(
-                "Afterwards take the listener offline, and bring its group online again, which interrupts it. \
-                 Until then, or the next failover, the defaults count instead of {}.",
+                "Afterwards take the listener offline, and bring its group online again, which interrupts \
+                 it. Until then, or the next failover, the defaults count instead of {}.",
                 join_with_and(late)
             ));
         }
@@ -288,7 +308,8 @@ fn gap_in_undo(plan: &Plan, change: &SettingChange) -> Option<String> {
         (!replicas.is_empty()).then(|| {
             let urls = join_with_and(replicas.iter().map(|one| endpoint_url(before, group, one)));
             format!(
-                "The rollback assumes the endpoint {urls}. If that is wrong, set `endpoint-url` and plan again."
+                "The rollback assumes the endpoint {urls}. If that is wrong, set `endpoint-url` and plan \
+                 again."
             )
         })
     };
@@ -311,7 +332,8 @@ fn gap_in_undo(plan: &Plan, change: &SettingChange) -> Option<String> {
                 .reduce(|one, other| format!("{one} {other}"))
         }
         Setting::Node(node) if change.to == Value::None && had_replica(plan, node) => Some(format!(
-            "If the rollback adds {node} again, disable and enable Always On there before it gets its replica."
+            "If the rollback adds {node} again, disable and enable Always On there before it gets its \
+             replica."
         )),
         Setting::Dependencies(group) if before.availability_group(group).is_some() => {
             let left = change.cluster_after.listeners(group);
@@ -385,8 +407,8 @@ fn follow_up(plan: &Plan, change: &SettingChange) -> Option<String> {
                     });
                     (!switched.is_empty()).then(|| {
                         format!(
-                            "SEEDING_MODE of {} stays AUTOMATIC, also after a rollback. To use backup and restore \
-                             instead, set `seeding-mode = \"MANUAL\"`.",
+                            "SEEDING_MODE of {} stays AUTOMATIC, also after a rollback. To use backup and \
+                             restore instead, set `seeding-mode = \"MANUAL\"`.",
                             join_with_and(switched)
                         )
                     })

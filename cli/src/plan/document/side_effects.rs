@@ -53,7 +53,14 @@ pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
         };
         text += &advice;
         let [_, reason] = side_effects::describe_effect_and_gaps(GROUP, primary, gaps);
-        lacking = Some((primary.clone(), format!("{reason}.{advice}")));
+        lacking = Some((
+            primary.clone(),
+            if gaps.iter().all(|gap| gap.cdc_job().is_some()) {
+                format!("{reason}.{advice}")
+            } else {
+                reason
+            },
+        ));
     }
     let line = Line::sentence(group, text).with_steps(steps);
     SafetyCheckProblemV1 {

@@ -196,8 +196,7 @@ pub(super) fn commit_condition(node: &str, primary: &str, limits: &[(String, u8)
         .with_text("Server", primary)
         .with_argument("Groups", PowerShellArgument::from_texts(groups))
         .with_argument("Limits", PowerShellArgument::List(numbers));
-    let what =
-        format!("Groups on {primary} that require more synchronized secondaries than remain without {node}");
+    let what = format!("AGs on {primary} that cannot commit without {node}");
     ScriptConditionV1::new(what, SqlFactV1::NONE.to_owned(), read, None)
 }
 

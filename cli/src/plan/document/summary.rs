@@ -46,7 +46,7 @@ impl PlanV1 {
             }
             Some(_) if !self.folds.is_empty() => format!("{time}, not counting manual work and waits"),
             Some(steps) if !self.steps.iter().all(is_timed) => {
-                format!("it depends on the work and waits in {steps}; the rest takes {time}")
+                format!("{time}, plus the work and waits in {steps}, which can take far longer")
             }
             Some(steps) => format!("{time}, not counting manual work and waits in {steps}"),
         }
@@ -92,10 +92,15 @@ impl PlanV1 {
         lines.extend(self.steps.iter().any(is_undone).then(|| {
             match (by_cause.is_empty(), lines.is_empty()) {
                 (true, true) if loses_something => r"The plan can be rolled back in part: .\apply.ps1 -Undo.",
-                (true, false) if loses_something => r"Until then, the plan can be rolled back in part: .\apply.ps1 -Undo.",
+                (true, false) if loses_something => {
+                    r"Until then, the plan can be rolled back in part: .\apply.ps1 -Undo."
+                }
                 (true, true) => r"Every step can be rolled back: .\apply.ps1 -Undo.",
                 (true, false) => r"Until then, every step can be rolled back: .\apply.ps1 -Undo.",
-                _ => r"The other steps can be rolled back, but .\apply.ps1 -Undo stops at the last step without a rollback.",
+                _ => {
+                    "The other steps can be rolled back, but .\\apply.ps1 \
+                 -Undo stops at the last step without a rollback."
+                }
             }
             .to_owned()
         }));

@@ -208,8 +208,7 @@ fn write_with_implied_settings(
         true => Ok(()),
         false => cluster.write(setting, to),
     };
-    for one in implied.iter().filter(|write| !matches!(write, (Setting::Other { key: "", .. }, Value::None)))
-    {
+    for one in implied.iter().filter(|(setting, value)| !(setting.is_existence() && *value == Value::None)) {
         let _ = write_once(cluster, one);
     }
     begin_setting_change(cluster, setting, to)?;

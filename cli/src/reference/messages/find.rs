@@ -253,6 +253,9 @@ fn dedup_and_truncate(entries: &mut Vec<&'static Entry>, limit: usize) {
 /// `D-41`.
 fn find_by_id(query: &str) -> Vec<&'static Entry> {
     let is_query = |name: &str| {
+        if name.len() < query.len() {
+            return false;
+        }
         let short = name.split_once(':').map(|(_, id)| id).filter(|id| id.contains('-'));
         name.eq_ignore_ascii_case(query) || short.is_some_and(|id| id.eq_ignore_ascii_case(query))
     };

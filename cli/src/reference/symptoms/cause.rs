@@ -50,7 +50,7 @@ pub(crate) enum Restart {
 }
 
 /// One cause. `answer::chains::error` fills in the `{placeholders}`.
-pub(crate) struct Cause {
+pub(crate) struct LogonCause {
     pub(crate) id: &'static str,
     /// The messages that it can give, each with the odds that it is behind that one.
     pub(super) gives: &'static [(Symptom, Odds)],
@@ -66,7 +66,7 @@ pub(crate) struct Cause {
     pub(crate) cure: &'static str,
 }
 
-impl Cause {
+impl LogonCause {
     pub(crate) fn odds(&self, symptom: Symptom) -> Option<Odds> {
         self.gives.iter().find(|(one, _)| *one == symptom).map(|(_, odds)| *odds)
     }

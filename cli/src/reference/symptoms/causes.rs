@@ -9,13 +9,13 @@ use callboard_sim::model::logon_check::CheckKind as Kind;
 use callboard_sim::model::service_type::ServiceType;
 
 use super::cause::Proof::*;
-use super::cause::{Cause, Place};
+use super::cause::{LogonCause, Place};
 use super::commands::*;
 use super::findings;
 
 /// Of two causes with the same odds, the earlier is listed first.
-pub(crate) static CAUSES: &[Cause] = &[
-    Cause {
+pub(crate) static CAUSES: &[LogonCause] = &[
+    LogonCause {
         id: "integrated-security",
         gives: &[
             (SspiContext, Expected),
@@ -37,7 +37,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::ConnectionString),
         cure: "remove that keyword from the connection string",
     },
-    Cause {
+    LogonCause {
         id: "server-outside-domain",
         gives: &[(SspiContext, Expected), (UntrustedDomain, Expected), (UnknownSpn, Expected)],
         applies: |call| call.goes_to_sql() && call.is_remote() && call.may_be_outside_domain(),
@@ -48,7 +48,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Derived(findings::outside_domain),
         cure: "use a SQL login, and remove Integrated Security from the connection string, because it overrides the login",
     },
-    Cause {
+    LogonCause {
         id: "spn-without-port",
         gives: &[(SspiContext, Expected), (UnknownSpn, Expected)],
         applies: |call| call.may_lack_spn_without_port(),
@@ -59,7 +59,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::SpnForm),
         cure: "write the server as HOST,PORT in the connection string",
     },
-    Cause {
+    LogonCause {
         id: "loopback-check",
         gives: &[
             (UntrustedDomain, Expected),
@@ -78,7 +78,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Loopback),
         cure: "add the name to the registry value BackConnectionHostNames",
     },
-    Cause {
+    LogonCause {
         id: "other-server-answers",
         gives: &[(WrongKey, Expected)],
         applies: |call| call.was_answered_by_stranger(),
@@ -89,7 +89,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Address),
         cure: "correct the record in DNS",
     },
-    Cause {
+    LogonCause {
         id: "certificate",
         gives: &[(Certificate, Expected)],
         applies: |_| true,
@@ -103,7 +103,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::CertificateName),
         cure: "connect with a name that the certificate has, or install a trusted one for {host}",
     },
-    Cause {
+    LogonCause {
         id: "certificate-issuer",
         gives: &[(Certificate, Expected)],
         applies: |_| true,
@@ -114,7 +114,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::CertificateIssuer),
         cure: "install a certificate from a trusted authority on {server}, or trust its issuer on {caller}",
     },
-    Cause {
+    LogonCause {
         id: "no-tgt",
         gives: &[(NoTgt, Expected), (SspiContext, Usual), (Unauthorized, Common)],
         applies: |call| call.has_password() && (call.is_on_linux() || call.error.symptom == NoTgt),
@@ -125,7 +125,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Tgt),
         cure: "run kinit as the account of the program",
     },
-    Cause {
+    LogonCause {
         id: "expired-tgt",
         gives: &[(NoTgt, Usual), (SspiContext, Occasional), (Unauthorized, Occasional)],
         applies: |call| call.has_password() && (call.is_on_linux() || call.error.symptom == NoTgt),
@@ -136,7 +136,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::TgtLifetime),
         cure: "run kinit or sign in again, and renew the ticket before it expires",
     },
-    Cause {
+    LogonCause {
         id: "caller-password",
         gives: &[(UntrustedDomain, Usual), (Unauthorized, Common), (AccessDenied, Occasional)],
         applies: |call| call.has_password(),
@@ -147,7 +147,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Password),
         cure: "sign out of {caller} and in again; a service or a stored credential needs the new password",
     },
-    Cause {
+    LogonCause {
         id: "service-password",
         gives: &[(SspiContext, Common), (WrongKey, Common), (Unauthorized, Rare)],
         applies: |call| call.is_windows_logon() && call.has_service_password(),
@@ -158,7 +158,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: OfService(Kind::ServicePassword),
         cure: "give the service its new password",
     },
-    Cause {
+    LogonCause {
         id: "service-locked-out",
         gives: &[
             (SspiContext, Common),
@@ -174,7 +174,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: ServiceState(AccountState::LockedOut),
         cure: "unlock it, and find what uses its old password (event 4740)",
     },
-    Cause {
+    LogonCause {
         id: "name-leads-elsewhere",
         gives: &[
             (SspiContext, Common),
@@ -191,7 +191,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Derived(findings::other_name),
         cure: "correct the record in DNS",
     },
-    Cause {
+    LogonCause {
         id: "sql-alias",
         gives: &[(SspiContext, Occasional), (UsesNtlm, Occasional), (Anonymous, Rare), (LoginFailed, Rare)],
         applies: |call| call.goes_to_sql() && call.is_remote_from_windows(),
@@ -202,7 +202,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::SqlAlias),
         cure: "remove or correct the alias, also the one for 32-bit programs",
     },
-    Cause {
+    LogonCause {
         id: "hosts-file",
         gives: &[
             (SspiContext, Occasional),
@@ -218,7 +218,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::HostsFile),
         cure: "correct or remove that line",
     },
-    Cause {
+    LogonCause {
         id: "wrong-address",
         gives: &[(SspiContext, Occasional), (WrongKey, Occasional)],
         applies: |call| call.is_windows_logon() && !call.was_answered_by_stranger(),
@@ -229,7 +229,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Address),
         cure: "correct the record in DNS; behind a load balancer, all servers need one account",
     },
-    Cause {
+    LogonCause {
         id: "computer-password",
         gives: &[(WrongKey, Occasional), (SspiContext, Rare)],
         applies: |call| call.is_remote() && !call.has_service_password() && !call.may_be_outside_domain(),
@@ -240,7 +240,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::SecureChannel),
         cure: "repair the replication of the domain, or the computer's secure channel",
     },
-    Cause {
+    LogonCause {
         id: "user-outside-domain",
         gives: &[(UntrustedDomain, Common)],
         applies: |call| {
@@ -253,7 +253,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::DomainUser),
         cure: "run it under an account of a trusted domain, or use a SQL login",
     },
-    Cause {
+    LogonCause {
         id: "server-without-controller",
         gives: &[(NoController, Expected), (UntrustedDomain, Common)],
         applies: |call| !call.has_sql_login(),
@@ -264,7 +264,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::DomainController),
         cure: "repair DNS or the network between {server} and the domain controllers",
     },
-    Cause {
+    LogonCause {
         id: "caller-without-controller",
         gives: &[(NoController, Usual), (SspiContext, Occasional), (UntrustedDomain, Rare), (UsesNtlm, Rare)],
         applies: |call| call.is_windows_logon(),
@@ -275,7 +275,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::DomainController),
         cure: "repair DNS or the network between {caller} and the domain controllers",
     },
-    Cause {
+    LogonCause {
         id: "lsass-hangs",
         gives: &[(NoController, Occasional)],
         applies: |call| call.is_windows_logon(),
@@ -286,7 +286,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Lsass),
         cure: "restart {server}; if it recurs, look for a slow domain controller",
     },
-    Cause {
+    LogonCause {
         id: "broken-trust",
         gives: &[(NoController, Common), (SspiContext, Occasional)],
         applies: |call| call.is_remote() && !call.route.trusts.is_one_domain(),
@@ -297,7 +297,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Ticket),
         cure: "repair the trust, and the network between {caller} and the domain controllers of both domains",
     },
-    Cause {
+    LogonCause {
         id: "clock",
         gives: &[(ClockSkew, Expected), (SspiContext, Rare)],
         applies: |call| call.is_windows_logon(),
@@ -308,7 +308,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Clock),
         cure: "let {server} take its time from the domain",
     },
-    Cause {
+    LogonCause {
         id: "caller-clock",
         gives: &[(ClockSkew, Expected), (SspiContext, Rare)],
         applies: |call| call.is_remote(),
@@ -319,7 +319,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Clock),
         cure: "let {caller} take its time from the domain",
     },
-    Cause {
+    LogonCause {
         id: "controller-clocks",
         gives: &[(ClockSkew, Occasional)],
         applies: |call| call.is_windows_logon(),
@@ -330,7 +330,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::ControllerClocks),
         cure: "let them take their time from the PDC emulator",
     },
-    Cause {
+    LogonCause {
         id: "ntlm-refused",
         gives: &[(UntrustedDomain, Occasional)],
         applies: |call| {
@@ -344,7 +344,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Ticket),
         cure: "make Kerberos work for {spn}",
     },
-    Cause {
+    LogonCause {
         id: "network-logon-denied",
         gives: &[(UntrustedDomain, Rare), (Unauthorized, Rare)],
         applies: |call| call.is_remote(),
@@ -355,7 +355,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::NetworkLogon),
         cure: "correct the right \"Access this computer from the network\"",
     },
-    Cause {
+    LogonCause {
         id: "security-log-full",
         gives: &[(UntrustedDomain, Rare), (Unauthorized, Rare)],
         applies: |call| call.is_remote(),
@@ -369,7 +369,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::SecurityLog),
         cure: "archive and clear the Security log, and set CrashOnAuditFail back to 1",
     },
-    Cause {
+    LogonCause {
         id: "extended-protection",
         gives: &[(UntrustedDomain, Rare)],
         applies: |call| call.is_windows_logon() && call.goes_to_sql(),
@@ -380,7 +380,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::ExtendedProtection),
         cure: "update the driver on {caller}, and let TLS pass through to the server",
     },
-    Cause {
+    LogonCause {
         id: "no-login",
         gives: &[(LoginFailed, Common)],
         applies: |call| !call.names_sql_login(),
@@ -391,7 +391,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Login),
         cure: "if this account is meant to connect and no group admits it, create its login, and its user in the database",
     },
-    Cause {
+    LogonCause {
         id: "sql-login",
         gives: &[(LoginFailed, Expected)],
         applies: |call| call.names_sql_login(),
@@ -405,7 +405,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::SqlLogin),
         cure: "correct what the error log gives as the reason",
     },
-    Cause {
+    LogonCause {
         id: "no-database-access",
         gives: &[(Forbidden, Expected), (LoginFailed, Occasional)],
         applies: |call| call.goes_to_sql(),
@@ -416,7 +416,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Permission),
         cure: "create a user for the login in the database",
     },
-    Cause {
+    LogonCause {
         id: "database-offline",
         gives: &[(Forbidden, Usual)],
         applies: |call| call.goes_to_sql(),
@@ -427,7 +427,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::DatabaseState),
         cure: "if the connection asks for that database, bring it online",
     },
-    Cause {
+    LogonCause {
         id: "no-file-permission",
         gives: &[(Forbidden, Expected), (AccessDenied, Usual), (Unauthorized, Rare)],
         applies: |call| call.goes_to(ServiceType::FileShare) || call.to.service.service_type.is_web_site(),
@@ -438,7 +438,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Permission),
         cure: "grant it access to the folder, and to the share if there is one",
     },
-    Cause {
+    LogonCause {
         id: "no-remoting-permission",
         gives: &[(AccessDenied, Usual), (Unauthorized, Common)],
         applies: |call| call.goes_to(ServiceType::WinRm),
@@ -449,7 +449,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Permission),
         cure: "add it to the local group Remote Management Users",
     },
-    Cause {
+    LogonCause {
         id: "windows-authentication-off",
         gives: &[(Unauthorized, Occasional)],
         applies: |call| {
@@ -464,7 +464,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::WindowsAuthentication),
         cure: "install and enable Windows Authentication in IIS",
     },
-    Cause {
+    LogonCause {
         id: "local-driver-uses-ntlm",
         gives: &[(Anonymous, Occasional), (AccessDenied, Occasional)],
         applies: |call| call.follows_local_sql_client(),
@@ -478,7 +478,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Driver),
         cure: "use a driver with integrated security, and run the program as that user",
     },
-    Cause {
+    LogonCause {
         id: "login-mapping",
         gives: &[(NoLoginMapping, Expected), (Anonymous, Occasional)],
         applies: |call| call.may_lack_login_mapping(),
@@ -489,7 +489,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::LoginMapping),
         cure: "map the login with sp_addlinkedsrvlogin; a job whose owner is not a sysadmin needs a remote login",
     },
-    Cause {
+    LogonCause {
         id: "old-tickets",
         gives: &[
             (Anonymous, Occasional),
@@ -505,7 +505,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::TicketAge),
         cure: "run klist purge on the client, and connect again",
     },
-    Cause {
+    LogonCause {
         id: "caller-without-credentials",
         gives: &[(Anonymous, Usual)],
         applies: |call| call.hop == 0 && call.is_remote(),
@@ -516,7 +516,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::OwnCredentials),
         cure: "run it under a domain account; if it acts for a remote user, add that first call to the file",
     },
-    Cause {
+    LogonCause {
         id: "query-on-server",
         gives: &[(UsesNtlm, Expected)],
         applies: |call| call.goes_to_sql() && (call.outcome.is_local || !call.error.is_over_tcp),
@@ -527,7 +527,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::RemoteQuery),
         cure: "run the query from another computer",
     },
-    Cause {
+    LogonCause {
         id: "named-pipes",
         gives: &[(UsesNtlm, Occasional), (Anonymous, Rare)],
         applies: |call| call.goes_to_sql() && call.is_remote_from_windows() && !call.error.is_over_tcp,
@@ -538,7 +538,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Transport),
         cure: "write tcp: before the server's name, or use a current driver",
     },
-    Cause {
+    LogonCause {
         id: "wrong-realm",
         gives: &[(UnknownSpn, Occasional), (SspiContext, Occasional)],
         applies: |call| call.is_remote() && call.is_on_linux(),
@@ -549,7 +549,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Realm),
         cure: "correct default_realm or [domain_realm] in krb5.conf",
     },
-    Cause {
+    LogonCause {
         id: "wsman-class",
         gives: &[(UnknownSpn, Occasional)],
         applies: |call| call.goes_to(ServiceType::WinRm),
@@ -560,7 +560,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::SpnForm),
         cure: "let the library ask for the class HTTP or HOST",
     },
-    Cause {
+    LogonCause {
         id: "callers-ciphers",
         gives: &[(EncryptionType, Rare)],
         applies: |call| call.is_remote(),
@@ -571,7 +571,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::EncryptionTypes),
         cure: "allow AES for the account and in the policy",
     },
-    Cause {
+    LogonCause {
         id: "servers-ciphers",
         gives: &[(WrongKey, Common)],
         applies: |call| call.is_remote(),
@@ -582,7 +582,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::EncryptionTypes),
         cure: "allow AES for {key}",
     },
-    Cause {
+    LogonCause {
         id: "trust-without-aes",
         gives: &[(EncryptionType, Common)],
         applies: |call| !call.route.trusts.is_one_domain(),
@@ -593,7 +593,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::TrustEncryption),
         cure: "allow AES on both sides of the trust",
     },
-    Cause {
+    LogonCause {
         id: "namesake",
         gives: &[(WrongKey, Rare)],
         applies: |call| !call.route.trusts.is_one_domain(),
@@ -604,7 +604,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Realm),
         cure: "call the server by its full name",
     },
-    Cause {
+    LogonCause {
         id: "selective-authentication",
         gives: &[(AuthenticationFirewall, Usual)],
         applies: |call| call.is_remote(),
@@ -615,7 +615,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::TrustAuthentication),
         cure: "grant that right on {key}",
     },
-    Cause {
+    LogonCause {
         id: "credssp-not-allowed",
         gives: &[(CredSspPolicy, Usual)],
         applies: |_| true,
@@ -626,7 +626,7 @@ pub(crate) static CAUSES: &[Cause] = &[
         proof: Check(Kind::Credssp),
         cure: "add the server with Enable-WSManCredSSP; it then gets the user's password",
     },
-    Cause {
+    LogonCause {
         id: "no-such-share",
         gives: &[(ShareNotFound, Usual)],
         applies: |_| true,

@@ -10,12 +10,12 @@ mod situation;
 
 use callboard_sim::delegation::account_state::AccountState;
 
-pub(crate) use cause::{Cause, Finding, Place, Proof, Restart};
+pub(crate) use cause::{Finding, LogonCause, Place, Proof, Restart};
 pub(crate) use causes::CAUSES;
 pub(crate) use proved::{MISSING_SPN, PROVED_CAUSES};
 pub(crate) use situation::Situation;
 
-pub(crate) fn all_causes() -> impl Iterator<Item = &'static Cause> + Clone {
+pub(crate) fn all_causes() -> impl Iterator<Item = &'static LogonCause> + Clone {
     CAUSES.iter().chain(PROVED_CAUSES)
 }
 

@@ -6,12 +6,12 @@ use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::model::logon_check::CheckKind as Kind;
 
 use super::cause::Proof::*;
-use super::cause::{Cause, Place};
+use super::cause::{LogonCause, Place};
 use super::commands::*;
 use super::findings;
 
 /// A fault that the directory has proved, and that gives a message only together with a fact that was not read.
-pub(crate) static MISSING_SPN: Cause = Cause {
+pub(crate) static MISSING_SPN: LogonCause = LogonCause {
     id: "missing-spn",
     gives: &[
         (UntrustedDomain, Expected),
@@ -28,8 +28,8 @@ pub(crate) static MISSING_SPN: Cause = Cause {
     cure: "register the SPN; `callboard hop` without --error gives the steps and their risks",
 };
 
-pub(crate) static PROVED_CAUSES: &[Cause] = &[
-    Cause {
+pub(crate) static PROVED_CAUSES: &[LogonCause] = &[
+    LogonCause {
         id: "name-not-found",
         gives: &[(UnknownSpn, Expected)],
         applies: |_| true,
@@ -40,7 +40,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: Check(Kind::NameResolution),
         cure: "correct the name, or add its record to DNS",
     },
-    Cause {
+    LogonCause {
         id: "service-disabled",
         gives: &[(SspiContext, Expected), (AccountBlocked, Expected)],
         applies: |call| call.is_windows_logon(),
@@ -51,7 +51,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: ServiceState(AccountState::Disabled),
         cure: "enable it",
     },
-    Cause {
+    LogonCause {
         id: "service-expired",
         gives: &[(SspiContext, Expected), (AccountBlocked, Expected)],
         applies: |call| call.is_windows_logon(),
@@ -62,7 +62,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: ServiceState(AccountState::Expired),
         cure: "give it a later expiration date",
     },
-    Cause {
+    LogonCause {
         id: "service-password-expired",
         gives: &[(SspiContext, Expected), (AccountBlocked, Expected)],
         applies: |call| call.is_windows_logon(),
@@ -73,7 +73,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: ServiceState(AccountState::PasswordExpired),
         cure: "set a new password, and give it to the service",
     },
-    Cause {
+    LogonCause {
         id: "clocks-apart",
         gives: &[(ClockSkew, Expected), (SspiContext, Expected)],
         applies: |call| call.is_remote(),
@@ -84,7 +84,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: Derived(findings::clocks_apart),
         cure: "let both take their time from the domain",
     },
-    Cause {
+    LogonCause {
         id: "no-impersonation",
         gives: &[(LoginFailed, Expected), (AccessDenied, Expected)],
         applies: |call| call.hop > 0 && call.call().calling_account.is_none(),
@@ -95,7 +95,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: Check(Kind::Impersonation),
         cure: "give the site's account access, or turn impersonation on and set up delegation",
     },
-    Cause {
+    LogonCause {
         id: "des-only",
         gives: &[(EncryptionType, Expected), (SspiContext, Expected)],
         applies: |call| call.is_windows_logon(),
@@ -106,7 +106,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: OfService(Kind::DesOnly),
         cure: "clear \"Use only Kerberos DES encryption types\" for the account",
     },
-    Cause {
+    LogonCause {
         id: "server-secure-channel",
         gives: &[],
         applies: |call| call.is_windows_logon(),
@@ -117,7 +117,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: Check(Kind::SecureChannel),
         cure: "repair it on {server} with Test-ComputerSecureChannel -Repair",
     },
-    Cause {
+    LogonCause {
         id: "server-kerberos-port",
         gives: &[(NoController, Expected)],
         applies: |call| call.is_windows_logon(),
@@ -128,7 +128,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: Check(Kind::KerberosPort),
         cure: "repair DNS or the firewall between {server} and the domain controllers",
     },
-    Cause {
+    LogonCause {
         id: "server-ldap-port",
         gives: &[(NoController, Expected)],
         applies: |call| call.is_windows_logon(),
@@ -139,7 +139,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: Check(Kind::LdapPort),
         cure: "repair DNS or the firewall between {server} and the domain controllers",
     },
-    Cause {
+    LogonCause {
         id: "caller-secure-channel",
         gives: &[],
         applies: |call| call.is_windows_logon(),
@@ -150,7 +150,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: Check(Kind::SecureChannel),
         cure: "repair it on {caller} with Test-ComputerSecureChannel -Repair",
     },
-    Cause {
+    LogonCause {
         id: "caller-kerberos-port",
         gives: &[(NoController, Expected)],
         applies: |call| call.is_windows_logon(),
@@ -161,7 +161,7 @@ pub(crate) static PROVED_CAUSES: &[Cause] = &[
         proof: Check(Kind::KerberosPort),
         cure: "repair DNS or the firewall between {caller} and the domain controllers",
     },
-    Cause {
+    LogonCause {
         id: "caller-ldap-port",
         gives: &[(NoController, Expected)],
         applies: |call| call.is_windows_logon(),

@@ -49,7 +49,8 @@ impl std::fmt::Display for Unfitness {
                 f.write_str("the listener has no address in its subnet (error 19456)")
             }
             Unfitness::NoPermissions => f.write_str(
-                r"NT AUTHORITY\SYSTEM lacks permissions there, so the cluster cannot bring the group online (`granted-to-system`)",
+                "NT AUTHORITY\\SYSTEM lacks permissions there, \
+                 so the cluster cannot bring the group online (`granted-to-system`)",
             ),
             Unfitness::NotPossibleOwner(resource) => write!(f, "its node is no possible owner of {resource}"),
         }

@@ -31,7 +31,7 @@ pub enum Fix {
     Automatic(ReplicaId),
     RequiredSecondaries(ResourceId, u8),
     /// Gives a service on a node a start type.
-    StartType(NodeId, String, &'static str),
+    StartType(NodeId, String, StartType),
     Install(NodeId, String),
     FailoverThreshold(GroupId, u32),
     RestartAndFailOver(ResourceId),
@@ -121,7 +121,7 @@ impl Fix {
 
     pub fn of_flaw(estate: &Estate, resource: ResourceId, flaw: &Flaw) -> Fix {
         if flaw.kind == FlawKind::ServiceDisabled {
-            return Fix::StartType(flaw.node, flaw.subject.clone(), "Manual");
+            return Fix::StartType(flaw.node, flaw.subject.clone(), StartType::Manual);
         }
         Repair::of_flaw(estate, resource, flaw)
             .map_or_else(|| Fix::RemoveFlaw(resource, flaw.clone()), Fix::Repair)
@@ -146,7 +146,7 @@ impl Fix {
         };
         match installed[node].map(|service| estate.services[service].start_type) {
             None => Some(Fix::Install(node, service_name.clone())),
-            Some(StartType::Disabled) => Some(Fix::StartType(node, service_name.clone(), "Manual")),
+            Some(StartType::Disabled) => Some(Fix::StartType(node, service_name.clone(), StartType::Manual)),
             Some(StartType::Automatic | StartType::Manual) => None,
         }
     }

@@ -34,8 +34,8 @@ impl Fix {
                 let owners = estate.resources[*resource].possible_owners.union(NodeSet::of(*node));
                 (None, None, "possible-owners", list(owners.iter().map(name).collect()))
             }
-            Fix::StartType(node, service, value @ "Manual") => {
-                (Some(service), Some(name(*node)), "start-type", (*value).to_owned())
+            Fix::StartType(node, service, value @ StartType::Manual) => {
+                (Some(service), Some(name(*node)), "start-type", value.name().to_owned())
             }
             Fix::RemoveFlaw(_, flaw) => match flaw.kind.sound_value()? {
                 (Holder::Account, key, value) => (Some(&flaw.subject), None, key, value.to_owned()),

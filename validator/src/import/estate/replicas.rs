@@ -108,7 +108,8 @@ fn resolve_availability_group<'a>(
 ) -> Result<ResolvedAvailabilityGroup<'a>, String> {
     let by_name = inventory.get(ObjectKind::Resource, &[name]).filter(|found| is_availability_group(found));
     let resource = by_name.or_else(|| resources_by_role.get(&folded(name)).copied()).ok_or(
-        "the cluster has no availability group of that name; import them together with the output of Get-ClusterResource",
+        "the cluster has no availability group of that name; import them together with the output of \
+         Get-ClusterResource",
     )?;
     let mut replicas = replica_objects
         .iter()
@@ -155,7 +156,10 @@ fn resolve_replica<'a>(
     let clustered = match node {
         Some(_) => None,
         None => Some(find_clustered_instance(inventory, host).ok_or_else(|| {
-            format!("`{host}` is no node and no failover cluster instance in these files; add the file of collect.ps1")
+            format!(
+                "`{host}` is no node and no failover cluster instance in these files; add the file of \
+                 collect.ps1"
+            )
         })?),
     };
     Ok(ResolvedReplica {
@@ -313,7 +317,8 @@ impl EstateBuilder<'_> {
                 let (stated, renamed) = (replica.imported_replica.name(), replica.name_after_node());
                 if let Some(renamed) = &renamed {
                     self.notes.push_assumption(format!(
-                        "replica `{stated}` of `{name}` has an earlier name of its node; the estate calls it `{renamed}`, but REPLICA ON needs `{stated}`"
+                        "replica `{stated}` of `{name}` has an earlier name of its node; the estate calls \
+                         it `{renamed}`, but REPLICA ON needs `{stated}`"
                     ));
                 }
                 section.set_text("replica-server-name", renamed.as_deref().or(Some(stated)));
@@ -352,7 +357,8 @@ fn report_cluster_conflicts(
     };
     if automatic.len() > 2 && !automatic.iter().all(|replica| is_in(preferred, replica)) {
         notes.push_assumption(format!(
-            "the automatic replicas of `{name}` take over in the order of their names; the output of Get-ClusterGroup | Get-ClusterOwnerNode tells"
+            "the automatic replicas of `{name}` take over in the order of their names; the output of \
+             Get-ClusterGroup | Get-ClusterOwnerNode tells"
         ));
     }
     let Some(owner) = role_of_resource(inventory, resource).and_then(|role| role.text_fact("owner-node"))
@@ -364,7 +370,8 @@ fn report_cluster_conflicts(
         .filter(|replica| replica.clustered_instance.is_none() && !same_name(replica.host_name(), owner))
     {
         let text = format!(
-            "the primary of `{name}` is `{}` here, but its role is on `{owner}`, which the estate has; export both at the same time",
+            "the primary of `{name}` is `{}` here, but its role is on `{owner}`, which the estate has; \
+             export both at the same time",
             primary.imported_replica.name()
         );
         return notes.push_unreliable_data_finding(&primary.imported_replica.at, text);
@@ -390,13 +397,16 @@ fn report_cluster_conflicts(
     if lacks_partner {
         section.set_value("possible-owners", FactValue::List(owners.to_vec()));
         let text = format!(
-            "the possible owners of `{name}` ({}) lack a synchronized automatic partner, so they were set by hand",
+            "the possible owners of `{name}` ({}) lack a synchronized automatic partner, so they were set \
+             by hand",
             owners.join(", ")
         );
         notes.push_stated_fault(&resource.facts["possible-owners"].at, text);
     } else if has_other {
         let text = format!(
-            "the possible owners of `{name}` ({}) do not follow from the modes of its replicas, so they were set by hand; they hold until SQL Server sets them at the next failover or change of mode, and the estate does not have them",
+            "the possible owners of `{name}` ({}) do not follow from the modes of its replicas, so they \
+             were set by hand; they hold until SQL Server sets them at the next failover or change of mode, \
+             and the estate does not have them",
             owners.join(", ")
         );
         notes.push_unreliable_data_finding(&resource.facts["possible-owners"].at, text);

@@ -43,25 +43,47 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
         let line = lines.line_at_offset(name.place.span().start);
         let is_whole = || gaps.iter().all(|gap| gap.get_text("part") != Some(&name.value));
         match (name.value.as_str(), ObjectKind::from_name(&name.value)) {
-            ("other_nodes", _) => export.other_nodes.extend(json_section_rows(part).iter().map(|node| read_other_node(node, lines, &export.name))),
+            ("other_nodes", _) => export.other_nodes.extend(
+                json_section_rows(part).iter().map(|node| read_other_node(node, lines, &export.name)),
+            ),
             ("sql_server", _) => {
                 export.format = crate::import::COLLECTED_ALL_FORMAT;
                 export.records.extend(records("sql_server"));
                 export.has_failed_query = !is_whole() || json_section_rows(part).is_empty();
             }
             ("sql_installations", _) => {
-                export.records.extend(installations::service_records(&records("sql_installations"), &records("sql_folders")));
+                export.records.extend(installations::service_records(
+                    &records("sql_installations"),
+                    &records("sql_folders"),
+                ));
             }
             ("sql_folders", _) => {}
             ("ssis_registry", _) => {
-                export.records.extend(records("ssis_registry").iter().flat_map(|row| registry_value_records(row, node)));
-                if is_whole() { export.fully_listed_kinds.insert(ObjectKind::RegistryValue); }
+                export.records.extend(
+                    records("ssis_registry").iter().flat_map(|row| registry_value_records(row, node)),
+                );
+                if is_whole() {
+                    export.fully_listed_kinds.insert(ObjectKind::RegistryValue);
+                }
             }
             ("ssis_dcom", _) => match dcom_remote_accounts(&records("ssis_dcom")) {
-                Some(access) => export.records.push(ExportRecord::new(ObjectKind::Computer, line).with_text_property("Name", node).with_text_property("HasDefaultDcom", "0").with_list_property("DcomAccess", access)),
+                Some(access) => export.records.push(
+                    ExportRecord::new(ObjectKind::Computer, line)
+                        .with_text_property("Name", node)
+                        .with_text_property("HasDefaultDcom", "0")
+                        .with_list_property("DcomAccess", access),
+                ),
                 None if json_section_rows(part).is_empty() => {}
-                None if records("ssis_dcom").iter().all(has_default_permissions) => export.records.push(ExportRecord::new(ObjectKind::Computer, line).with_text_property("Name", node).with_text_property("HasDefaultDcom", "1")),
-                None => export.push_skipped_item(line, "DCOM permissions that are the computer's default, deny somebody, or differ between releases"),
+                None if records("ssis_dcom").iter().all(has_default_permissions) => export.records.push(
+                    ExportRecord::new(ObjectKind::Computer, line)
+                        .with_text_property("Name", node)
+                        .with_text_property("HasDefaultDcom", "1"),
+                ),
+                None => export.push_skipped_item(
+                    line,
+                    "DCOM permissions that are the computer's default, deny somebody, or differ between \
+                     releases",
+                ),
             },
             (_, Some(kind)) => {
                 for row in json_section_rows(part) {
@@ -74,7 +96,9 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
                     }
                     export.records.push(record);
                 }
-                if is_whole() { export.fully_listed_kinds.insert(kind); }
+                if is_whole() {
+                    export.fully_listed_kinds.insert(kind);
+                }
             }
             (other, None) => export.push_skipped_item(line, format!("the part `{other}`")),
         }

@@ -30,10 +30,14 @@ impl StepSyntax {
                 ("its target", known.map(|key| format!("`{key}=...`")).collect::<Vec<_>>().join(", "))
             }
         };
-        let help = match list.is_empty() {
+        let mut help = match list.is_empty() {
             true => format!("it takes only {beside}"),
             false => format!("besides {beside} it takes: {list}"),
         };
+        if key == "lasts" {
+            help += "; to end it, add a later step with its own `at`, such as `start` for lost nodes";
+        }
+
         let message = match self {
             StepSyntax::ScenarioFile => format!("`{}` does not take the key `{key}`", info.name),
             StepSyntax::CommandLine => format!("`{}` does not take `{key}=...`", info.name),

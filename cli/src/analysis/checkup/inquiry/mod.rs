@@ -19,7 +19,7 @@ use callboard_validator::finding::{Finding, NotChecked};
 
 use self::coverage::Coverage;
 use self::question::Question;
-use super::causes::Cause as Fault;
+use super::causes::Cause;
 use super::{Checkup, Problem};
 use crate::reference::complaints::{Collection, Complaint, Need, RoleKind, UsualCause};
 
@@ -46,7 +46,7 @@ pub(crate) struct Proof<'a> {
 
 pub(crate) enum Fact<'a> {
     Problem(&'a Problem),
-    Fault(&'a Fault<'a>),
+    Fault(&'a Cause<'a>),
     Finding(&'a Finding),
     ImportWarning(&'a str),
     Gap(Gap),
@@ -65,7 +65,7 @@ pub(crate) enum Fact<'a> {
 pub(crate) struct Inquiry<'a> {
     pub(crate) checkup: &'a Checkup,
     estate: &'a Estate,
-    faults: Vec<Fault<'a>>,
+    faults: Vec<Cause<'a>>,
     rows: Vec<Readiness>,
     question: Question<'a>,
     coverage: Coverage<'a>,

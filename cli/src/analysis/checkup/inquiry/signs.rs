@@ -14,6 +14,7 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::rule::Implication;
 use callboard_validator::rule::RuleEffect;
 
 use super::coverage::has_sessions;
@@ -28,10 +29,15 @@ const NOTICEABLE_REDO: Millis = Millis(30_000);
 const NOTICEABLE_SEND_QUEUE_KB: u32 = 10 * 1024;
 
 impl Inquiry<'_> {
-    /// Proves a refusal that `hop` finds, if these rules give it only a note, or nothing.
-    fn refused_requests(&self, verdict: RequestVerdict, rules: &[&str]) -> Vec<Proof<'_>> {
-        let findings =
-            Vec::from_iter(self.checkup.exam.findings.iter().filter(|one| rules.contains(&one.code)));
+    /// Proves a refusal that `hop` finds, if the rules give it only a note, or nothing.
+    fn refused_requests(&self, verdict: RequestVerdict, noted_as: Option<Implication>) -> Vec<Proof<'_>> {
+        let findings = Vec::from_iter(
+            self.checkup
+                .exam
+                .findings
+                .iter()
+                .filter(|one| noted_as.is_some_and(|implied| one.implies(implied))),
+        );
         if findings.iter().any(|one| is_fault(one)) || !verdicts_today(self.estate).contains(&verdict) {
             return Vec::new();
         }
@@ -47,10 +53,17 @@ impl Inquiry<'_> {
         let estate = self.estate;
         match sign {
             Sign::ManualFailover => self.manual_replicas(),
-            Sign::DoubleHop => self.refused_requests(RequestVerdict::DeniedDoubleHop, &["DEL001", "DEL002"]),
-            Sign::LogonRefused => self.refused_requests(RequestVerdict::DeniedLogon, &[]),
-            Sign::FullWithoutBackup => self.defects(|one| matches!(one, Defect::LogFull(id, log) if log.waits(&estate.replicas[*id].health).iter().any(|wait| wait.eq_ignore_ascii_case("LOG_BACKUP")))),
-Sign::NoTarget => self.unavailable_targets(),
+            Sign::DoubleHop => {
+                self.refused_requests(RequestVerdict::DeniedDoubleHop, Some(Implication::SecondHop))
+            }
+            Sign::LogonRefused => self.refused_requests(RequestVerdict::DeniedLogon, None),
+            Sign::FullWithoutBackup => self.defects(|one| {
+                let Defect::LogFull(id, log) = one else { return false };
+                log.waits(&estate.replicas[*id].health)
+                    .iter()
+                    .any(|wait| wait.eq_ignore_ascii_case("LOG_BACKUP"))
+            }),
+            Sign::NoTarget => self.unavailable_targets(),
             Sign::NamedNodeBarred => self.barred_nodes(),
             Sign::NoQuorum => self.defects(|one| *one == Defect::NoQuorum),
             Sign::VotersDown => {
@@ -86,7 +99,10 @@ Sign::NoTarget => self.unavailable_targets(),
             Sign::Disconnected => {
                 let mut all = self.find_sign(Sign::ReplicaDown);
                 let is_cut_off = |stall: &Stall<'_>| stall.is_disconnection() && *stall != Stall::ServerDown;
-                all.extend(self.replica_defects(|_, defect| matches!(defect, Defect::ReplicaWithoutData(id) if estate.stalls(*id).iter().any(is_cut_off))));
+                all.extend(self.replica_defects(|_, defect| {
+                    let Defect::ReplicaWithoutData(id) = defect else { return false };
+                    estate.stalls(*id).iter().any(is_cut_off)
+                }));
                 all.extend(self.defects(
                     |one| matches!(one, Defect::BrokenLink(_, link) if link.state == LinkState::Disconnected),
                 ));
@@ -125,7 +141,10 @@ Sign::NoTarget => self.unavailable_targets(),
             Sign::LongRedo => {
                 let mut all =
                     self.receiving_secondaries(Fact::Redo, |one| one.redo_time >= Some(NOTICEABLE_REDO));
-                all.extend(self.replica_defects(|_, defect| matches!(defect, Defect::ReplicaFarBehind(id) if matches!(estate.excess_backlog(*id), Some(Excess::RedoLag(_))))));
+                all.extend(self.replica_defects(|_, defect| {
+                    let Defect::ReplicaFarBehind(id) = defect else { return false };
+                    matches!(estate.excess_backlog(*id), Some(Excess::RedoLag(_)))
+                }));
                 all.extend(self.lagging_links(|one| one.redo_time >= Some(NOTICEABLE_REDO)));
                 all
             }

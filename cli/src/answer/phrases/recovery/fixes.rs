@@ -8,7 +8,7 @@ use callboard_sim::model::ids::{NodeId, ReplicaId};
 use callboard_sim::verdict::recovery::Way;
 
 use crate::answer::phrases::wording::format_resource;
-use crate::answer::{Statement, Weight};
+use crate::answer::{Prominence, Statement};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::fixes::describe_all;
@@ -36,7 +36,7 @@ pub(crate) fn advise_unfit_partner(
     let commands = vec![AdviceCommandV1::untried(&clause, server, Some(command.clone()))];
     Statement::new(label, clause)
         .not_simulated()
-        .weighing(Weight::First)
+        .weighing(Prominence::First)
         .with_commands([CommandV1::on_server(command)])
         .with_advice(AdviceV1 { kind: AdviceKindV1::Recovery, commands, ..AdviceV1::default() })
 }
@@ -71,8 +71,7 @@ fn advise_unfit_node(view: AvailabilityGroupView<'_>, label: LabelV1) -> Option<
     );
     let advice = AdviceV1 { kind: AdviceKindV1::Recovery, ..AdviceV1::default() };
     // The search has tried the others, in vain.
-    Fix::of_flaw(estate, instance, flaw)
-        .assignment(estate)
-        .is_none()
-        .then(|| Statement::new(label, clause).not_simulated().weighing(Weight::First).with_advice(advice))
+    Fix::of_flaw(estate, instance, flaw).assignment(estate).is_none().then(|| {
+        Statement::new(label, clause).not_simulated().weighing(Prominence::First).with_advice(advice)
+    })
 }

@@ -19,7 +19,7 @@ use callboard_sim::verdict::recovery::{Path, Recovery, Step, Way};
 use self::commands::Instruction;
 use super::failure_causes::availability_group_of_role;
 use super::wording::{format_resources, format_roles};
-use crate::answer::{Priority, Statement, Weight};
+use crate::answer::{Priority, Prominence, Statement};
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
 use crate::text::count_with_noun;
@@ -69,7 +69,7 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
         Statement::new(label, format!("{lead}{}; {outcome}", describe_steps(estate, &way.path)))
     };
     let failback = way.way_back.as_ref().map(|_| "for the failback steps, add --show recovery".to_owned());
-    statement.weighing(Weight::First).with_remarks(failback).with_advice(AdviceV1 {
+    statement.weighing(Prominence::First).with_remarks(failback).with_advice(AdviceV1 {
         text: String::new(),
         kind: AdviceKindV1::Recovery,
         simulated: true,

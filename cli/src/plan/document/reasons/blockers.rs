@@ -144,7 +144,7 @@ pub(super) fn describe_overridable_blocker(
             &[],
             format!(
                 "From step {step} on, a coin toss for a vote decides whether the whole cluster stops. \
-                 Give it a witness first."
+                 It needs a working witness first."
             ),
         ),
         OverridableBlocker::NotWorking(one) => crate::plan::document::side_effects::describe(one),
@@ -154,10 +154,7 @@ pub(super) fn describe_overridable_blocker(
         OverridableBlocker::WorkloadsLeftOffline(names) => plan_wide_safety_problem(
             "left-offline",
             &Vec::from_iter(names),
-            format!(
-                "The plan leaves {} offline, which the desired estate does not ask for.",
-                join_with_and(names)
-            ),
+            format!("The plan leaves {} offline.", join_with_and(names)),
         ),
         OverridableBlocker::PromiseBroken(promise) => plan_wide_safety_problem(
             "promise-broken",

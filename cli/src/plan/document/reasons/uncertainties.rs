@@ -30,7 +30,8 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
             "missing-fact",
             &[role],
             format!(
-                "The role {role} must start again. Its resources were not collected, so its outage is unknown."
+                "The role {role} must start again. Its resources were not collected, so its outage is \
+                 unknown."
             ),
         ),
         PlanUncertainty::UnknownSqlRelease(windows) => releases::describe_unknown_release(*windows),
@@ -45,7 +46,10 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
         PlanUncertainty::BrokenLink { group, partner } => plan_wide_safety_problem(
             "distributed-link",
             &[group, partner],
-            format!("The link between {group} and {partner} in their distributed AG is disconnected or not healthy. Repair it first."),
+            format!(
+                "The link between {group} and {partner} in their distributed AG is disconnected or not \
+                 healthy. Repair it first."
+            ),
         ),
         PlanUncertainty::AddressNotInDns(name) => plan_wide_safety_problem(
             "dns-registration",
@@ -56,24 +60,35 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
         PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
             "suspect",
             &[role, node],
-            Line::example(role, format!("suspect on {node}"), format!(
-                "The role {role} may not work on {node}, although it comes Online there{LIKEWISE}. `callboard \
-                 validate` says why."
-            )),
+            Line::example(
+                role,
+                format!("suspect on {node}"),
+                format!(
+                    "The role {role} may not work on {node}, although it comes Online there{LIKEWISE}. \
+                     `callboard validate` says why."
+                ),
+            ),
         ),
         PlanUncertainty::ListenerAccountChanges { role, node } => plan_wide_safety_problem(
             "suspect",
             &[role, node],
-            Line::sentence(role, format!(
-                "On {node}, the listener of {GROUP} runs under another account. Move its SPNs to that account \
-                 at the failover, or Kerberos logons through it fail."
-            )),
+            Line::sentence(
+                role,
+                format!(
+                    "On {node}, the listener of {GROUP} runs under another account. Move its SPNs to that \
+                     account at the failover, or Kerberos logons through it fail."
+                ),
+            ),
         ),
         PlanUncertainty::UnknownReplicas(group) => plan_wide_safety_problem(
             "replicas-not-read",
             &[group],
             format!(
-                "The failover targets of {group} were not collected. Get the replica query, and import its result")).with_command(CommandV1::callboard("import --query -o replicas.sql")),
+                "The failover targets of {group} were not collected. Get the replica query, and import its \
+                 result"
+            ),
+        )
+        .with_command(CommandV1::callboard("import --query -o replicas.sql")),
         PlanUncertainty::CloudStep { step, needs } => {
             let of = if needs.iter().any(CloudNeed::is_of_load_balancer) {
                 "load balancer"

@@ -309,10 +309,8 @@ impl Differences {
             && match setting {
                 // The arms go from the object itself, over new and removed objects, to single keys.
                 Setting::Resource(disk) if self.is_former_witness(disk) => true,
-                Setting::Node(_)
-                | Setting::Role(_)
-                | Setting::Resource(_)
-                | Setting::Other { key: "", .. } => differs,
+                Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) => differs,
+                _ if setting.is_existence() => differs,
                 _ if !desired.description().has(kind, name) => false,
                 _ if kind == Kind::Role
                     && !is_kept

@@ -20,7 +20,7 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
         }
         Setting::ServiceAccount { service, .. } => is_known(service),
         // A new network has no traffic yet. An old one may have traffic that the estate does not describe.
-        Setting::Other { key: "", .. } => *to == Value::PRESENT,
+        Setting::Other { .. } if setting.is_existence() => *to == Value::PRESENT,
         // If the disk's drive letters are known, `tasks/disks.rs` stops the resources that use it.
         Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
             !from.is_equivalent_to(&Value::None) || differences.current.resource(name).is_err()

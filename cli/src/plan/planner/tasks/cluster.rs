@@ -48,19 +48,21 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
                     .requires(NodesAdded, "")
                     .provides(RoleCreated, role)
             }
-            Setting::Other { name, key: "", .. }
-                if node_adding_or_removing_network(differences, name).is_some() =>
+            Setting::Other { name, .. }
+                if setting.is_existence() && node_adding_or_removing_network(differences, name).is_some() =>
             {
                 continue;
             }
-            Setting::Other { name, key: "", .. } if is_new => {
+            Setting::Other { name, .. } if setting.is_existence() && is_new => {
                 Task::new(format!("Connect the network {name}"))
                     .with_write(setting.clone(), to.clone())
                     .provides(NetworksConnected, "")
             }
-            Setting::Other { name, key: "", .. } => Task::new(format!("Disconnect the network {name}"))
-                .with_write(setting.clone(), to.clone())
-                .requires(NodesRemoved, ""),
+            Setting::Other { name, .. } if setting.is_existence() => {
+                Task::new(format!("Disconnect the network {name}"))
+                    .with_write(setting.clone(), to.clone())
+                    .requires(NodesRemoved, "")
+            }
             Setting::Other { kind: Kind::Resource, .. } if setting.when_effective().needs_restart() => {
                 continue;
             }
@@ -118,8 +120,7 @@ fn network_changes_of_node(differences: &Differences, node: &str) -> Vec<(Settin
     let is_carried = |setting: &Setting| {
         matches!(
             setting,
-            Setting::Other { name, key: "", .. }
-                if node_adding_or_removing_network(differences, name).is_some_and(|one| same_name(&one, node))
+            Setting::Other { name, .. } if setting.is_existence() && node_adding_or_removing_network(differences, name).is_some_and(|one| same_name(&one, node))
         )
     };
     differences.changes.iter().filter(|(setting, _)| is_carried(setting)).cloned().collect()

@@ -36,13 +36,17 @@ pub(super) fn write_tickets(editor: &mut Editor<'_>, domains: &Domains, routes: 
     let clients: Vec<Entry> = editor.all(Kind::Client).into_iter().filter(fits).collect();
     let [client] = clients[..] else {
         if is_pasted {
-            editor.report(format!("nothing was taken from it: the tickets belong to {user}, who must be the `user` of exactly one client"));
+            editor.report(format!(
+                "nothing was taken from it: the tickets belong to {user}, who must be the `user` of exactly \
+                 one client"
+            ));
         }
         return;
     };
     if domains.is_stranger(user) {
         return editor.report(format!(
-            "its tickets were left out: they belong to {user}, but the estate's domain is {} and no trust names the other. If that is the user, correct `user` and add the [[directory.trust]]",
+            "its tickets were left out: they belong to {user}, but the estate's domain is {} and no trust \
+             names the other. If that is the user, correct `user` and add the [[directory.trust]]",
             domains.own
         ));
     }
@@ -107,7 +111,8 @@ fn mark_as_sensitive(editor: &mut Editor<'_>, domains: &Domains, user: &str) {
     flags.push(SENSITIVE.to_owned());
     editor.set_list(account, FLAGS, &flags);
     editor.notes.push_assumption(format!(
-        "{user} is a sensitive account, because the TGT is not forwardable. Membership in Protected Users has the same effect"
+        "{user} is a sensitive account, because the TGT is not forwardable. Membership in Protected Users \
+         has the same effect"
     ));
 }
 
@@ -123,9 +128,14 @@ fn write_first_hop(editor: &mut Editor<'_>, domains: &Domains, route: &CallRoute
         };
         let is_similar = |ticket: &&Ticket| class_and_host(&ticket.spn) == class_and_host(&asked);
         return editor.report(match cache.tickets.iter().find(is_similar) {
-            Some(other) => format!("klist has a ticket for {}, but {} asks for {asked}; correct its `host` or the `port`", other.spn, editor.label(call)),
+            Some(other) => format!(
+                "klist has a ticket for {}, but {} asks for {asked}; correct its `host` or the `port`",
+                other.spn,
+                editor.label(call)
+            ),
             None => format!(
-                "klist has no ticket for {asked}. If {} had just called \"{}\", that call did not use Kerberos: then write `{OBSERVED} = \"ntlm\"` in it",
+                "klist has no ticket for {asked}. If {} had just called \"{}\", that call did not use \
+                 Kerberos: then write `{OBSERVED} = \"ntlm\"` in it",
                 route.client.name, leg.service.name
             ),
         });
@@ -134,7 +144,8 @@ fn write_first_hop(editor: &mut Editor<'_>, domains: &Domains, route: &CallRoute
     if !ticket.realm.is_empty() && !route.explains_realm(0, &RolePlacement::default(), &ticket.realm) {
         editor.set(call, OBSERVED_REALM, ticket.realm.as_str());
         return editor.report(format!(
-            "the ticket for {asked} comes from {}, but by the estate the account of \"{}\" is in another domain",
+            "the ticket for {asked} comes from {}, but by the estate the account of \"{}\" is in another \
+             domain",
             ticket.realm, leg.service.name
         ));
     }
@@ -167,7 +178,10 @@ fn write_unconstrained(
             if editor.get(account, FLAGS).is_none() {
                 editor.set_list(account, FLAGS, &[UNCONSTRAINED.to_owned()]);
             } else {
-                editor.report(format!("the ticket for {spn} allows unconstrained delegation, but {owner} does not; it may be old, so run klist purge"));
+                editor.report(format!(
+                    "the ticket for {spn} allows unconstrained delegation, but {owner} does not; it may be \
+                     old, so run klist purge"
+                ));
             }
         }
         // A trust that lets no TGT cross removes the flag (`chains:T-11`).
@@ -211,14 +225,27 @@ pub(super) fn write_connections(editor: &mut Editor<'_>, checked: &[CheckedCall<
     }
     let scheme = match remote[..] {
         [row, ..] if remote.iter().all(|other| other.scheme == row.scheme) => row.scheme.to_lowercase(),
-        [] => return editor.report("a local connection or a SQL login says nothing about Kerberos. Connect from another computer with Windows authentication".to_owned()),
-        _ => return editor.report("some connections use Kerberos and others NTLM. Select the one row of the caller".to_owned()),
+        [] => {
+            return editor.report(
+                "a local connection or a SQL login says nothing about Kerberos. Connect from another \
+                 computer with Windows authentication"
+                    .to_owned(),
+            );
+        }
+        _ => {
+            return editor.report(
+                "some connections use Kerberos and others NTLM. Select the one row of the caller".to_owned(),
+            );
+        }
     };
     match calls[..] {
         [call] => editor.set(call, OBSERVED, scheme),
-        [] => editor.report("nothing was taken from it: the estate has no call to this SQL Server".to_owned()),
+        [] => {
+            editor.report("nothing was taken from it: the estate has no call to this SQL Server".to_owned());
+        }
         _ => editor.report(format!(
-            "it is not clear which call this is. Add `@@SERVERNAME AS server_name` to the query, or write `{OBSERVED} = \"{scheme}\"` in the call"
+            "it is not clear which call this is. Add `@@SERVERNAME AS server_name` to the query, or write \
+             `{OBSERVED} = \"{scheme}\"` in the call"
         )),
     }
 }

@@ -185,9 +185,13 @@ impl PrintedChecks {
             || READERS.iter().find(|reader| is_alone && run.command.is_empty() && run.mentions(reader.alone));
         if let Some(reader) = reader_of(run.command).or_else(by_output) {
             match (reader.read)(run) {
-                Some(readings) => self.facts.measurements.extend(readings.into_iter().map(|one| one.at(reader.site, run.computer))),
+                Some(readings) => self
+                    .facts
+                    .measurements
+                    .extend(readings.into_iter().map(|one| one.at(reader.site, run.computer))),
                 None => self.failures.push(format!(
-                    "the output of `{}` proves nothing: it is an error, incomplete or ambiguous. Some checks need an elevated window",
+                    "the output of `{}` proves nothing: it is an error, incomplete or ambiguous. Some \
+                     checks need an elevated window",
                     if run.command.is_empty() { reader.program.to_owned() } else { program_of(run.command) }
                 )),
             }
@@ -195,7 +199,10 @@ impl PrintedChecks {
         }
         self.facts.measurements.extend(domain::missing_tgt(run).map(|one| one.at(Caller, run.computer)));
         if let Some(program) = lookup::failed_program(run) {
-            self.failures.push(format!("the output of `{program}` proves nothing: it is an error. Check the name, and that this computer can query the directory"));
+            self.failures.push(format!(
+                "the output of `{program}` proves nothing: it is an error. Check the name, and that this \
+                 computer can query the directory"
+            ));
             // Accounts may be listed beside the error.
             return false;
         }
