@@ -2,6 +2,9 @@
 //! `analysis` and the simulator.
 //!
 //! The modules of the commands use the shared ones, and never each other.
+//!
+//! `model` defines an answer as one headline and one list of statements. `phrases`, `chains`, `broken_chains`,
+//! `checkup` and `simulation` are shared too. Each other module chooses what one command shows.
 
 // The answer model.
 pub(crate) mod model;

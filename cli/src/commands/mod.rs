@@ -1,4 +1,8 @@
 //! The subcommands. Each reads its input, calls the library, renders the result, and returns an exit code.
+//!
+//! Each command has one file or folder, which also defines its options. `change` has `plan`, `apply` and `gate`,
+//! and `options` has the options that commands share. `menu` tells the browser page in `cli/page` what to offer, so
+//! that the page needs no wording of its own about clusters.
 
 mod accepted;
 pub(crate) mod change;

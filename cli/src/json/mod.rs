@@ -1,5 +1,7 @@
 //! The JSON output formats. They have their own types, so that internal types can change freely. Fields may
 //! be added, but never removed or renamed.
+//!
+//! The doc comments of these types become the descriptions in the JSON Schemas.
 
 pub(crate) mod accepted;
 pub mod advice;

@@ -3,6 +3,9 @@
 //! `planner` finds and rehearses the steps. `commands` has the PowerShell for each change, and `document`
 //! combines both into `plan/1`. `summary` chooses what people are told of it, for `script`, `checklist` and the page.
 //! `stored` reads it back from a file, and `harms` says why an old one is refused.
+//!
+//! `commands` also has the T-SQL. `script` writes and verifies `apply.ps1`, whose runner is in
+//! `cli/powershell/apply`. `stops` decides where a change that has begun may stop.
 
 pub(crate) mod catching_up;
 pub(crate) mod checklist;

@@ -1,5 +1,11 @@
 //! Built-in reference data: Windows and SQL Server messages with their causes, and the documented rules with
 //! their coverage.
+//!
+//! * `messages` recognizes pasted messages for `explain` and `hop --error`. Their causes and fixes are in
+//!   `cli/messages`.
+//! * `complaints` recognizes symptoms in the user's own words.
+//! * `symptoms` has the causes of logon errors that no key of an estate describes.
+//! * `citations` maps source ids to titles and addresses.
 
 pub mod citations;
 pub(crate) mod complaints;

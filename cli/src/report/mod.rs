@@ -3,6 +3,8 @@
 //! Each file builds one part of the JSON format `report/1` from the results of `sweep`, `what-if`,
 //! `validate`, `hop` and `plan`. The files in `templates/` show that object and calculate nothing. [`html`]
 //! fills them, and is the only way from data into a page.
+//!
+//! The styles and scripts of the pages are in `assets/`.
 
 mod axis;
 mod basis;

@@ -1,4 +1,8 @@
 //! Scenarios as the tests of a cluster.
+//!
+//! `runner` runs a scenario on any estate, for `run`, `plan`, `apply` and `gate`. `relocation` puts the roles back
+//! where the scenario expects them, and `second_run` tests them where they are now. `saved` writes a scenario from
+//! a what-if, and `guard` adds the results of scenarios to a plan.
 
 pub(crate) mod files;
 pub(crate) mod guard;

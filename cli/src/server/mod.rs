@@ -11,6 +11,8 @@
 //!
 //! The module caches every object, and `changed` has those that differ from the last response, so reading needs no
 //! request. A refusal has `error` instead of `result`. All decisions are made here.
+//!
+//! `sql` is the simulated SQL Server. The module itself is in `cli/powershell/modules`.
 
 mod data_files;
 mod directory;

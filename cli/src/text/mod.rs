@@ -1,4 +1,6 @@
 //! Text utilities for all outputs: escaping, quoting and line wrapping.
+//!
+//! The phrases that several outputs share are here too, such as the wording of each fix in `fixes`.
 
 mod fingerprint;
 pub(crate) mod fixes;

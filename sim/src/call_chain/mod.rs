@@ -4,6 +4,14 @@
 //! [`simulate_chain`], in each placement of its roles. It searches for [`CallChainFix`]es by changing the
 //! route and simulating it again. [`crate::delegation`] performs the Kerberos and NTLM exchanges. The only
 //! text that this module produces is the error messages of other programs.
+//!
+//! * `defaults` tries other values for each key that the file leaves out.
+//! * `trace` finds the values that lead to a given error message.
+//! * `hazards` finds the harm that a fix can do outside the file.
+//! * `premises` finds the unread facts on which a fix depends.
+//! * `checks` applies what was measured (`[[logon-check]]`).
+//!
+//! The kinds of service are one table, in `model/service_type.rs`.
 
 mod accounts;
 mod across;

@@ -1,5 +1,7 @@
 //! Read-only queries on the simulation state: which node may own a group, which nodes have quorum, which
 //! clients can connect.
+//!
+//! `double_hop` is the one place that decides whether SSIS needs a double hop. The validator calls it too.
 
 pub mod affinity;
 pub mod availability;

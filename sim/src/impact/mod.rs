@@ -1,4 +1,10 @@
 //! The impact of a run on users: which roles they lose, for how long, and which further failure would hurt.
+//!
+//! The impact includes outages of clients, lost SSIS packages, wrong configurations and overloads.
+//!
+//! `readiness` has the six conditions of a takeover, and `verdict/diagnosis/grid.rs` completes them by moving the
+//! role. `fix` has the fixes that all commands share. `headroom` estimates when a transaction log that cannot be
+//! truncated is full.
 
 mod aftermath;
 #[doc(hidden)]

@@ -1,5 +1,7 @@
 //! Decides which client can reach which SSIS package store, in two ways: by Microsoft's documentation of when
 //! a double hop fails, and by simulating a KDC. The two results are always kept separate (`delegation:D-77`).
+//!
+//! The decision is made in `follow`. Microsoft's rule is in `decisions/double_hop.rs`, and the KDC in `delegation`.
 
 #[doc(hidden)]
 pub mod before_and_after;

@@ -6,6 +6,18 @@
 //! up all single faults. [`recovery`] finds the way out of the harm. Nothing here formats text.
 //!
 //! The modules are layers, whose order is listed in the test suite `layers`.
+//!
+//! The main layers, from the top down:
+//!
+//! * `diagnosis` tells defects, mistakes and limits apart.
+//! * `survival` is the verdict of `report`.
+//! * `expectations` judges a scenario's `downtime` over the outcomes of a what-if.
+//! * `recovery` finds the steps that bring roles back online.
+//! * `assessment` is the verdict of one what-if.
+//! * `unread` has the other values of unread facts.
+//! * `next_failure` repeats a run with one more failure.
+//! * `trial` tries a fault in each of its outcomes.
+//! * `effects` describes one `completed_run`.
 
 mod absences;
 mod arrivals;

@@ -4,6 +4,9 @@
 //! Each change edits the cluster description, from which the simulator's model is then rebuilt while the
 //! simulation continues. The simulator and the validation rules therefore need no support for changes, and
 //! the commands `plan` and `serve` work on the same cluster.
+//!
+//! Settings are read and written by typed keys. `fixes` applies a `Fix` to the cluster, and `ssis` derives the
+//! cluster as it would be in a given SSIS layout.
 
 mod adapters;
 mod cloud;

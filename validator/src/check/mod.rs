@@ -1,4 +1,6 @@
 //! The main entry points: validate a file by name, or load a scenario for simulation.
+//!
+//! What-ifs are built here too. `typos` drops the findings that only follow from a typo.
 
 mod acknowledge;
 mod artefacts;

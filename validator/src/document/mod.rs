@@ -1,4 +1,6 @@
 //! The serde types of the input files. Values keep their source locations, and are not validated yet.
+//!
+//! The doc comments of these types become the descriptions in the JSON Schemas.
 
 pub mod any_value;
 pub mod call;

@@ -2,6 +2,9 @@
 //!
 //! `read` parses each format into records, `merge` combines them into one inventory, `implied` adds what
 //! follows from that, `estate` writes the files, and `folder` merges those with the user's earlier edits.
+//!
+//! `instances` merges what each SQL Server reports, by source, time and completeness. `chain` imports the facts
+//! about a chain of calls. The collector `collect.ps1` and the replica query `query.sql` are in this folder too.
 
 mod answers;
 mod archive;

@@ -5,6 +5,8 @@
 //! incident of each change of a primary, and `incident` groups the other records by time. `takeover` finds the
 //! moves that failed, `outage` the first sign and the end, `system_events` how a node went down, and `reasons` what
 //! lies behind a timeout. `coverage` knows which logs were given. Memory is bounded for logs of any length and number.
+//!
+//! `errors` counts the errors, and follows the faults that last.
 
 mod cause;
 mod clock;

@@ -1,4 +1,6 @@
 //! Input files and source locations in them.
+//!
+//! Files are read and decoded here. `xel` parses the binary format of Extended Events files.
 
 pub mod files;
 pub mod input;

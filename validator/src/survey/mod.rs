@@ -1,6 +1,9 @@
 //! The name-resolution stage. A [`Survey`] is an estate file with its names resolved to indexes and its
 //! referenced files loaded. Rules inspect it, and it is then lowered to the simulator's model. It may still
 //! be invalid.
+//!
+//! `package_stores` is the one place that resolves the folders of an SSIS configuration. `script` reads the steps
+//! of scenarios and what-ifs alike. `workstation` is the one place that assumes a client computer.
 
 pub mod after;
 mod barred_nodes;

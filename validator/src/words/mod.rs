@@ -1,4 +1,6 @@
 //! Parsers for names, keywords and values in the many spellings that users type and Windows prints.
+//!
+//! They cover accounts, versions and times too. The row of a key in `document/keys/table.rs` says which it takes.
 
 pub mod accounts;
 pub mod keywords;

@@ -5,6 +5,9 @@
 //! `repairs` adds the edits for what is broken now, and `repetitions` marks the problems that only repeat that.
 //! `settings` and `effects` trace outages to wrong facts, and `causes` lists and compares those facts.
 //! `accepted` takes the causes that the owner has accepted off the list, and `acknowledged` finds what a whole rule covers.
+//!
+//! `attribution` finds the problem that caused an outage, and `inquiry` the one behind a symptom that a user
+//! describes.
 
 pub(crate) mod accepted;
 pub(crate) mod acknowledged;

@@ -1,4 +1,6 @@
 //! The commands that change a cluster: `plan`, `apply` and `gate`.
+//!
+//! On a real cluster, `real_run` collects an export and checks it before the script starts.
 
 pub(crate) mod apply;
 mod collector;

@@ -12,6 +12,9 @@
 //! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding`,
 //! `cloud`, `protection` and `dr_test`. `verdict`, `position` (with `repaired` and `open_work`) and `recheck` read
 //! the finished [`Plan`].
+//!
+//! With a fresh export, `position` finds how far a plan has come, and `repaired` tells repairs from drift.
+//! `unseen_work` finds the work that no export shows, and `recheck` repeats the last two stages.
 
 pub(crate) mod addresses;
 mod changed;

@@ -1,4 +1,6 @@
 //! Stage 4: simulates what can happen around the ordered steps. It collects facts, and judges none.
+//!
+//! `targets` lists what a move relies on, and `placement` tries the steps after a failover.
 
 pub(crate) mod ailments;
 pub(crate) mod checks;
