@@ -149,7 +149,8 @@ class Bench:
         self.measure(plan)
         approved = json.loads((self.folder / f"{name}.json").read_bytes())["hash"]
         gate = Call(f"gate {name}.json --current {name} --approved {approved}", "GO  the export matches")
-        return {"plan": plan, "gate": gate}
+        script = Call(f"apply {name}.json --backend script -o {name}-script", "WRITTEN")
+        return {"plan": plan, "gate": gate, "script": script}
 
     def space(self, groups: int) -> None:
         calls = []
@@ -203,7 +204,7 @@ def main() -> None:
                 bench.compare("500 logins / 50", bench.logins(500), bench.logins(50), 15)
                 few = bench.disabled_logins(30)
                 for title, call in bench.disabled_logins(300).items():
-                    bench.compare(f"{title}, 300 disabled / 30", call, few[title], 15)
+                    bench.compare(f"{title}, 300 disabled / 30", call, few[title], 12)
             elif work == "space":
                 bench.space(1)
                 bench.space(10)

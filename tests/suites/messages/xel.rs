@@ -37,8 +37,13 @@ fn real_files_have_the_listed_events() {
                 "CONTRIBUTING.md says where to get them for CALLBOARD_EXTRAS",
             );
         };
-        let listed: Value = serde_json::from_slice(&fs::read(path.with_extension("json")).unwrap()).unwrap();
         let (times, summary) = times(&bytes);
+        assert!(!times.is_empty(), "{name}");
+        let Ok(listed) = fs::read(path.with_extension("json")) else {
+            skips::skip(name, "it was read, but no list of its events lies beside it");
+            continue;
+        };
+        let listed: Value = serde_json::from_slice(&listed).unwrap();
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         xel::read(&mut bytes.as_slice(), &mut |event| {
             *counts.entry(event.name().to_owned()).or_default() += 1;

@@ -21,23 +21,17 @@ struct Words {
     advice: &'static str,
 }
 
-const CORRUPTION: &str = "install the latest cumulative update, and keep the SQLDump files of the LOG \
-                          folder for Microsoft support";
-const MEMORY: &str = "check that max server memory leaves room for Windows and other programs, and that the \
-                      host does not take memory from a virtual machine";
-const MEMORY_REPORT: &str = "find the largest memory clerk in the report that follows error 701 in the \
-                             error log, and check max server memory";
-const STORAGE: &str = "ask for the latency and the throttling of its storage in that minute, and check \
-                       whether a backup or DBCC CHECKDB ran";
-const WORKERS: &str = "find the blocking or the parallel queries that held the worker threads, in Query \
-                       Store or your monitoring";
+const CORRUPTION: &str = "install the latest cumulative update, and keep the SQLDump files of the LOG folder for Microsoft support";
+const MEMORY: &str = "check that max server memory leaves room for Windows and other programs, and that the host does not take memory from a virtual machine";
+const MEMORY_REPORT: &str = "find the largest memory clerk in the report that follows error 701 in the error log, and check max server memory";
+const STORAGE: &str = "ask for the latency and the throttling of its storage in that minute, and check whether a backup or DBCC CHECKDB ran";
+const WORKERS: &str = "find the blocking or the parallel queries that held the worker threads, in Query Store or your monitoring";
 
 #[rustfmt::skip]
 fn words(reason: &Reason) -> Words {
     let (because, question, advice) = match reason.clue {
         Clue::Dump => ("a memory dump froze SQL Server", "which query or module led to the dump",
-            "open the SQLDump*.txt of that time in the LOG folder, and keep the .mdmp file beside \
-             it for Microsoft support"),
+            "open the SQLDump*.txt of that time in the LOG folder, and keep the .mdmp file beside it for Microsoft support"),
         Clue::OrphanedSpinlock => ("an access violation left a spinlock orphaned", "what caused the access violation", CORRUPTION),
         Clue::TooManyDumps => ("SQL Server had written too many memory dumps", "what caused the dumps", CORRUPTION),
         Clue::AccessViolation => ("SQL Server had a write access violation", "what caused the access violation", CORRUPTION),
@@ -62,8 +56,7 @@ fn words(reason: &Reason) -> Words {
         Clue::LongIo => ("its storage took over 15 s for a request", "why the storage was slow", STORAGE),
         Clue::StorageReset => ("its storage did not answer in time", "why the storage was slow", STORAGE),
         Clue::Snapshot => ("a snapshot backup froze it", "which backup job took the snapshot",
-            "find the backup job that took a snapshot, and check how long it pauses the virtual \
-             machine"),
+            "find the backup job that took a snapshot, and check how long it pauses the virtual machine"),
         Clue::Gap => ("the machine was paused", "what paused the machine",
             "check the host for a snapshot, a live migration or throttling of the virtual machine"),
     };

@@ -241,16 +241,17 @@ fn unaltered_conditions(plan: &Plan) -> Vec<&StepCondition> {
                 StepCondition::NoPendingRestart(node) => !restarted.contains(node.as_str()),
                 // A restart does not shorten a queue, but a failover empties it.
                 StepCondition::RedoQueueShort { group, replica, .. } => {
-                    moved.insert(group) && healthy.iter().any(|one| one.group == *group && one.name == *replica)
+                    moved.insert(group)
+                        && healthy.iter().any(|one| one.group == *group && one.name == *replica)
                 }
                 // Any other plan may lower the number first.
                 StepCondition::CommitsWithout { .. } => plan.is_patch_night(),
                 // These have another value at the start, and functions of their own.
                 StepCondition::NodeOwnsOnlyRoles { .. }
                 | StepCondition::ReplicaHealthy(_)
-                | StepCondition::TargetHasVersion(_)
+                | StepCondition::TargetHasVersion(_) => false,
                 // These are results of a step, or tasks of a person.
-                | StepCondition::DiskHasDriveLetters { .. }
+                StepCondition::DiskHasDriveLetters { .. }
                 | StepCondition::UnlistedTargetReady { .. }
                 | StepCondition::UnlistedReplicasHealthy { .. }
                 | StepCondition::NoReplicaOnNode { .. } => false,
