@@ -295,7 +295,7 @@ function Test-LostPrimary([string] $Successor) {
     Stop-Primary $Successor
 
     $result = Invoke-Once
-    Assert-End $result 3 "(?s)^STOPPED[^\n]*\nOutage: +Orders is offline(?!.*Nothing is offline).*On ${Successor}: "
+    Assert-End $result 3 "(?s)^STOPPED[^\n]*\nOutage: +$((Get-Role).Name) is offline(?!.*Nothing is offline).*On ${Successor}: "
     $null = Invoke-Advice $result.message; Start-Sleep 300
     Assert-Same ((Get-Role).OwnerNode.Name, (Get-Role).State) "$Successor Online"
 }

@@ -39,3 +39,8 @@ hide_written_files() { callboard() { { "$PROGRAM" "$@" 2>&1 || echo "[exit $?]";
 key_events() {
     callboard what-if "$@" --format json | sed -n '/^    "table"/,/^    }/s/^          "\(.*\)",\?$/\1/p' | sed 's/\\"/"/g' | paste -d ' ' - -
 }
+
+# Removes the service and the account of SQL Server from a copy of an SSIS example, for a case that states its own.
+without_engine() {
+    awk -v RS= -v ORS='\n\n' '!/svc-engine/' "$1" > without.toml && mv without.toml "$1"
+}

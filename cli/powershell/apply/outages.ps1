@@ -16,18 +16,31 @@ function Assert-Primary {
     if ($Run.Nearest -and (Find-OfflineGroup)) { Stop-Run 3 'The plan cannot continue or be rolled back without a primary.' }
 }
 
-function Find-ReadyReplica([string]$Group, [string]$Preferred) {
+function Find-ReadyReplica([string]$Group, [string]$Preferred, [switch]$InMaintenance) {
     # Returns a secondary that can become the primary without data loss, and without an upgrade of its databases.
     $primary = Get-Primary $Group
     $servers = ($Plan.Groups | Where-Object { Test-Same $_.Name $Group }).Servers
     foreach ($server in $servers | Sort-Object -Property { -not (Test-Same $_.Split('\')[0] $Preferred) }, { $_ }) {
         $node = $server.Split('\')[0]
-        if ((Test-Same $server $primary) -or [string](Find-Node $node).State -in 'Down', 'Paused') { continue }
-        if (-not (Test-InMaintenance $node) -and -not (Test-MayBeUpgraded $node) -and -not (Find-SyncFault $Group $server)) { return $server }
+        $state = [string](Find-Node $node).State
+        if ((Test-Same $server $primary) -or $state -eq 'Down') { continue }
+        if (-not $InMaintenance -and ($state -eq 'Paused' -or (Test-InMaintenance $node))) { continue }
+        if (-not (Test-MayBeUpgraded $node) -and -not (Find-SyncFault $Group $server)) { return $server }
     }
 }
 
 function Format-Failover([string]$Group, [string]$Server) { "On ${Server}:  ALTER AVAILABILITY GROUP $(Format-SqlName $Group) FAILOVER;" }
+
+function Format-LastResort([string]$Group, [string]$Preferred) {
+    # Only the operator knows whether a node in maintenance is about to restart.
+    $server = Find-ReadyReplica $Group $Preferred -InMaintenance
+    if (-not $server) { return 'To end it:        start the last primary. No other replica is ready, so a forced failover could lose data or upgrade the databases.' }
+
+    $node = $server.Split('\')[0]
+    "To end it:        start the last primary. Or, unless $node is installing an update, fail over. SQL Server refuses this if it would lose data:"
+    if ([string](Find-Node $node).State -eq 'Paused') { "  Resume-ClusterNode -Name $(Format-Literal $node)" }
+    "  $(Format-Failover $Group $server)"
+}
 
 function Format-Outage {
     foreach ($s in Find-OfflineGroup) {
@@ -35,7 +48,7 @@ function Format-Outage {
         $original = ($Changes | Where-Object { $_.What -eq "Owner node of $($s.Role)" } | Select-Object -First 1).From
         $server = Find-ReadyReplica $s.Group $original
         if ($server) { 'To end it:        start the last primary, or fail over. SQL Server refuses this if it would lose data:'; "  $(Format-Failover $s.Group $server)" }
-        else { 'To end it:        start the last primary. A failover now could lose data or upgrade the databases; callboard what-if shows the choices.' }
+        else { Format-LastResort $s.Group $original }
     }
 
     $down = @($Plan.Nodes | Where-Object { Test-NodeDown $_ })

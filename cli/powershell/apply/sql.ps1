@@ -229,7 +229,7 @@ function Read-Replica([string]$Group, [string]$Replica, [string]$Expected, [stri
     $engine = if (-not $Resource) { try { Find-Service $Node $Service } catch { $null } }
     if ($engine.State -eq 'Stopped' -or ($Resource -and (Read-State $Resource) -ne 'Online')) {
         $isDisabled = $engine.StartMode -eq 'Disabled'
-        $fix = if ($isDisabled) { "set the startup type of $Service on $Node to Automatic, and start it" } else { "start $Replica. If that fails, its error log says why" }
+        $fix = if ($isDisabled) { "set the startup type of $Service on $Node to Automatic, and start it" } else { "start SQL Server on $Replica. If that fails, its error log says why" }
         return @{ State = "stopped: SQL Server is not running ($Resource$Service)"; IsStuck = $isDisabled; Fix = $fix }
     }
     $all = @(Get-ReplicaRow $Group)

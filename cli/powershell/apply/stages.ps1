@@ -33,6 +33,7 @@ function Find-Changed([switch]$AsPlanned) {
 }
 
 function Format-Changed([hashtable[]]$Changed, [int]$Most = $Changed.Count) {
+    if ($Changed.Count -eq $Most + 1) { $Most++ }
     foreach ($setting in $Changed | Select-Object -First $Most) {
         $first = $setting.Course[0]
         $now = if ($setting.Now) { "is $($setting.Now)" } else { "was last set to $($setting.Planned)" }

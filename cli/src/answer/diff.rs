@@ -223,7 +223,7 @@ fn describe_cases(diff: &DiffV1, summary: &ComparisonSummary) -> String {
             let mixed = summary.mixed_case_count;
             let [better, worse] = [better, worse].map(|count| count - mixed);
             format!(
-                "{b} is better than {a} in {better} of {compared}, worse in {worse}, and mixed in {mixed}"
+                "{b} is better than {a} in {better} of {compared}, worse in {worse}, and partly both in {mixed}"
             )
         }
         (better, worse) => format!("{b} is better than {a} in {better} of {compared}, and worse in {worse}"),

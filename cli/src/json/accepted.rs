@@ -62,7 +62,7 @@ pub(crate) struct AcceptedCauseV1 {
     pub(crate) line: usize,
 }
 
-/// A part of the file that accepts nothing.
+/// A part of `callboard-accepted.toml` that has no effect, because it cannot be used or is not needed.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct RejectedEntryV1 {
     /// The line number, from 1.

@@ -1,11 +1,14 @@
 //! The table in the answer of `report`: each single failure with its recovery, RTO and RPO.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::lost_nodes;
+use callboard_sim::verdict::survival::ComponentKind;
 
 use super::design_limits::describe_condition;
 use super::replay::FailureTimelineV1;
@@ -54,7 +57,20 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
         let names = row.components.iter().flat_map(|part| &part.names).map(|name| quoted_name(name));
         format!("{} fails", name_few(names.collect(), "or"))
     } else {
-        format!("one of {count} other components fails")
+        let kinds =
+            BTreeSet::from_iter(row.components.iter().map(|part| singular_noun(part.kind).to_owned()));
+        format!("another {} fails", join_list(kinds, "or"))
+    }
+}
+
+fn singular_noun(kind: ComponentKind) -> &'static str {
+    match kind {
+        ComponentKind::Server => "server",
+        ComponentKind::Site => "site",
+        ComponentKind::Network => "network link",
+        ComponentKind::Disk => "disk",
+        ComponentKind::Program => "service",
+        ComponentKind::Address => "address",
     }
 }
 

@@ -14,6 +14,7 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::finding::Finding;
 use callboard_validator::rule::Implication;
+use callboard_validator::rules::by_code;
 use callboard_validator::suggestion::{Edit, EstateEdit};
 
 use super::count_with_noun;
@@ -54,7 +55,11 @@ pub(crate) fn describe(estate: &Estate, fix: &Fix) -> String {
 
 /// Returns the clauses for some fixes. Those that do the same to several resources share one.
 pub(crate) fn describe_all(names: &dyn Names, fixes: &[Fix]) -> Vec<String> {
-    distinct(fixes.iter().map(|fix| describe_among(names, fix, fixes)))
+    // The advice on differing paths includes the checkpoint, at the right moment.
+    let code_of = |fix: &Fix| if let Fix::Suggestion(one) = fix { Some(one.code) } else { None };
+    let included = Vec::from_iter(fixes.iter().filter_map(|fix| by_code(code_of(fix)?)?.fixed_with));
+    let own = fixes.iter().filter(|fix| code_of(fix).is_none_or(|code| !included.contains(&code)));
+    distinct(own.map(|fix| describe_among(names, fix, fixes)))
 }
 
 /// Returns the clauses for fixes on a cluster that still runs: first the precautions, and then the fixes.

@@ -32,6 +32,9 @@ pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
         return format!("{server} has room for {} more of log, until {limit}", describe_size(headroom.room));
     };
     let peak = headroom.describe_peak().map(|peak| format!(" ({peak} at the peak rate)")).unwrap_or_default();
+    if time > Headroom::HORIZON && peak.is_empty() {
+        return format!("the logs on {server} have room to grow for {}", headroom.describe_time(time));
+    }
     format!("writes on {server} stop after {}{peak}, when {limit}", headroom.describe_time(time))
 }
 

@@ -180,7 +180,7 @@ fn the_first_warning_says_what_is_lost() {
             "can lose committed data",
         ),
         (between(&[], &[&primary("N3")]), "can lose committed data"),
-        (between(&[&all_synchronous], &[]), "at the DR site"),
+        (between(&[&all_synchronous], &[]), "in another site"),
         (between(&[], &[&replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)])]), "only backups remain"),
         (between(&[], &[&resource("ORDLSN", "dns-name = 'ORDERS'")]), "the name ORDLSN cannot connect"),
     ];

@@ -124,10 +124,7 @@ fn other_folders_stay_and_a_node_without_ssis_gets_it_first() {
 fn compare_assumes_what_a_layout_lacks_and_ends_with_a_plan_that_is_ready() {
     let change = erp(&["resource = [{ name = 'Cluster Disk 4', remove = true }]"]);
     let out = change.run("compare @current.toml").out;
-    assert!(
-        out.contains("an own role gets a new disk") && out.matches("no (double hop)").count() == 2,
-        "{out}"
-    );
+    assert!(out.contains("SSIS needs a new disk") && out.matches("no (double hop)").count() == 2, "{out}");
     let command = out.lines().find_map(|line| Some(line.split_once("callboard plan ")?.1)).unwrap();
     // The path is quoted if the temporary folder has a space or a tilde in its name, as on Windows.
     let path = callboard::disk::portable_file_name(&change.0.path().join("current.toml"));
@@ -155,7 +152,11 @@ fn local_packages_are_lost_by_a_move_unless_the_folder_is_setups_and_not_known_t
         let change =
             erp(&[&format!("node = [{{ name = 'ERPDB01', folder = [{{ path = '{folder}'{count} }}] }}]")]);
         let out = change.run("what-if @current.toml lose ERPDB01").out;
-        assert_eq!((out.starts_with("NO"), out.contains("Setup's own")), (is_lost, !is_lost), "{out}");
+        assert_eq!(
+            (out.starts_with("NO"), out.contains("its own local package folder")),
+            (is_lost, !is_lost),
+            "{out}"
+        );
         assert_eq!(change.run("hop @current.toml --fail-on broken").code, u8::from(is_lost));
     }
 }
@@ -276,4 +277,15 @@ fn a_plan_that_lacks_the_group_of_its_users_offers_the_option_that_makes_it_read
     let blocked = folder.run(plan);
     assert!(blocked.code == 1 && blocked.out.contains(r"--ssis-group 'CONTOSO\OPS'"), "{blocked:?}");
     assert_eq!(folder.run(&format!(r"{plan} --ssis-group CONTOSO\OPS")).code, 0);
+}
+
+#[test]
+fn a_plan_does_not_replace_a_mistyped_configuration_that_lists_further_folders() {
+    let folder = erp(&[TWO_FOLDERS]);
+    folder.write(
+        "two-folders.ini.xml",
+        &folder.read("two-folders.ini.xml").replace("</Name>", " & more</Name>"),
+    );
+    let said = folder.run(&format!("plan @current.toml {SAME}"));
+    assert!(said.code == 2 && said.err.contains("its folders would be lost"), "{said:?}");
 }

@@ -241,6 +241,7 @@ fn an_outage_during_a_change_comes_first_with_the_command_that_ends_it() {
     let test = of_group(DR_TEST);
     assert_cases(&[
         ("Test-LostPrimary N2", &of_group(PATCH)),
+        ("Test-LostPrimary N2", &TestFolder::of("replica-pair", "", "").handed_over(PATCH)),
         ("Test-LostPrimary N1", &test),
         ("Test-OtherHomeNode", &test),
         ("Test-LostActiveNode", &TestFolder::of("k2", "", "").handed_over(PATCH)),

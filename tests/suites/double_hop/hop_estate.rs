@@ -348,9 +348,7 @@ fn the_keys_of_a_client_decide_what_it_forwards() {
 /// A node may state the account of a failover cluster instance's service; the instance's names are then that account's.
 #[test]
 fn the_account_of_an_instance_is_the_one_its_service_has() {
-    let service = "[[node.service]]\nname = \"MSSQLSERVER\"\naccount = 'CONTOSO\\svc-engine'\nstart-type = \"Manual\"\n\n";
-    let stated =
-        callboard_tests::fresh::read(K2D).replacen("[[node.file]]", &format!("{service}[[node.file]]"), 1);
+    let stated = callboard_tests::fresh::read(K2D);
     let hops = hop_json(stated, &["--client", "C1", "--target", "msdb of SQLV1", "--as-stated"]);
     assert!(
         hops["assumed"][0].as_str().unwrap().contains("registered for `svc-engine`"),

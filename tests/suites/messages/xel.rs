@@ -34,7 +34,7 @@ fn real_files_have_the_listed_events() {
         let Ok(bytes) = fs::read(path.with_extension("xel")) else {
             return skips::skip(
                 "real .xel files",
-                "CONTRIBUTING.md says where to get them for CALLBOARD_EXTRAS",
+                "tests/README.md says where to get them for CALLBOARD_EXTRAS",
             );
         };
         let (times, summary) = times(&bytes);

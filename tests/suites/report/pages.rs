@@ -149,7 +149,7 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     let parts = [
         "What changes",
         "Downtime Steps 6 to 10: SSIS is offline for about 15 s, plus the time to copy the packages.",
-        "Risks during the change",
+        "Risks",
         "Rollback",
         string(&stored["hash"]),
         "The steps",

@@ -368,7 +368,7 @@ fn where_ssis_runs_stand_alone_names_lead_to_what_is_there() {
         &[("stand-alone", connects, WARNING), ("stand-alone", "", WARNING), ("stand-alone", on_node, None)],
     );
     let default = "[[node]]\nname = \"N1\"\n[[node.file]]\npath = 'C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml'\nfrom = \"k2/shipped-default.ini.xml\"\n";
-    let instance = "[[node.service]]\nname = \"MSSQLSERVER\"\n";
+    let instance = "[[node.service]]\nname = \"MSSQLSERVER\"\nstart-type = \"Automatic\"\n";
     check_all(
         "SSIS015",
         &[

@@ -208,7 +208,9 @@ fn gate_compares_the_recorded_time_of_each_server() {
 
 #[test]
 fn a_service_that_the_plan_did_not_list_refuses_only_if_it_is_disabled() {
-    let change = TestFolder::of("k2", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]");
+    let remove = "service = [{ name = 'MSSQLSERVER', remove = true }]";
+    let unlisted = format!("node = [{{ name = 'N1', {remove} }}, {{ name = 'N2', {remove} }}]");
+    let change = TestFolder::of("k2", &unlisted, "group = [{ name = 'SQLG', owner-node = 'N2' }]");
     let (_, plan) = change.plan("");
     for (name, start_type, code) in
         [("MSSQLSERVER", "Manual", 0), ("ClusSvc", "Automatic", 0), ("MSSQLSERVER", "Disabled", 2)]
@@ -217,7 +219,7 @@ fn a_service_that_the_plan_did_not_list_refuses_only_if_it_is_disabled() {
             r"service = [{{ name = '{name}', start-type = '{start_type}', account = 'CONTOSO\svc' }}]"
         );
         let fuller = format!("node = [{{ name = 'N1', {service} }}, {{ name = 'N2', {service} }}]");
-        let said = gate(&change, &plan, &estate("k2", &[&fuller]));
+        let said = gate(&change, &plan, &estate("k2", &[&unlisted, &fuller]));
         assert_eq!(said.code, code, "{said:?}");
     }
 }

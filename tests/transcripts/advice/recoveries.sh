@@ -132,18 +132,18 @@ callboard what-if shipped:contoso lose "Head office" | labelled Recover Or
 to_do what-if shipped:k2 network-cut "Cluster Network 1"
 to_do what-if shipped:k2 disk-path-loss "Disk S"
 to_do what-if shipped:k2 ad-loss then restart SQLV1
-#> Recover      follow these steps; SQLG is then online (simulated):
-#>              1 repair network "Cluster Network 1"
-#>              2 bring SQLG online; run on N2:
-#>                  Start-ClusterGroup -Name 'SQLG'
-#> Recover      follow these steps; SQLG is then online (simulated):
-#>              1 reconnect disk "Disk S"
-#>              2 bring SQLG online; run on N2:
-#>                  Start-ClusterGroup -Name 'SQLG'
-#> Recover      follow these steps; SQLG is then online (simulated):
-#>              1 bring a domain controller back
-#>              2 bring SQLG online; run on N2:
-#>                  Start-ClusterGroup -Name 'SQLG'
+#> Recover  follow these steps; SQLG is then online (simulated):
+#>          1 repair network "Cluster Network 1"
+#>          2 bring SQLG online; run on N2:
+#>              Start-ClusterGroup -Name 'SQLG'
+#> Recover  follow these steps; SQLG is then online (simulated):
+#>          1 reconnect disk "Disk S"
+#>          2 bring SQLG online; run on N2:
+#>              Start-ClusterGroup -Name 'SQLG'
+#> Recover  follow these steps; SQLG is then online (simulated):
+#>          1 bring a domain controller back
+#>          2 bring SQLG online; run on N2:
+#>              Start-ClusterGroup -Name 'SQLG'
 
 ## A role that no repair brings back gets no recovery
 two_sites

@@ -51,8 +51,8 @@ callboard diff good.toml bad.toml --format brief | head -1
 sed "s/, { name = 'N3' }//" bad.toml > two-nodes.toml
 callboard diff bad.toml two-nodes.toml | labelled Verdict Result Note
 #> PARTLY WORSE  two-nodes.toml is better than bad.toml in 1 of 25 simulated cases, and worse in 6
-#> Result   only in two-nodes.toml, too few votes are left for quorum, and there is no witness
-#> Note     only in bad.toml, so not compared: 4 faults
+#> Result   new in two-nodes.toml: too few votes are left for quorum, and there is no witness
+#> Note     not compared, because only bad.toml has them: 4 faults
 
 ## `diff` tells of a registry that differs between nodes, and still compares the role
 reg() {
@@ -94,7 +94,7 @@ ask move Mail
 #> UNKNOWN  whether you can safely move role Mail
 #> Caution  Mail must restart, but its resources were not collected, so the result is unknown
 ask lose N3
-#> YES, IF  nothing else fails: the cluster survives when N3 loses power
+#> YES, IF  nothing else fails, the cluster survives when N3 loses power
 #> Outage   no role is interrupted
 # Without quorum nobody takes the role over, and its node is gone all the same.
 ask lose N2 --then lose N3 at=0s

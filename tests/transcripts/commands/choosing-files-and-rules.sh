@@ -47,10 +47,10 @@ callboard validate k2d.toml --only SSIS015 | head -1
 
 ## A pattern of files ignores letter case, and has at most 64 pairs of braces
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > Lab.toml
-callboard validate Lab.toml --only CLU009 --per-file-ignore 'LAB.*:CLU009' | head -1
+callboard validate Lab.toml --only CLU009 --per-file-ignore 'LAB.*:CLU009' | grep -c CLU009
 #> FIX NEEDED  1 problem in Lab.toml: the whole cluster can stop if N1 fails
 braces() { for n in $(seq $1); do printf '{'; done; printf Lab; for n in $(seq $1); do printf '}'; done; }
-callboard validate Lab.toml --only CLU009 --per-file-ignore "$(braces 64).toml:CLU009" | head -1
+callboard validate Lab.toml --only CLU009 --per-file-ignore "$(braces 64).toml:CLU009" | grep -c CLU009
 #> FIX NEEDED  1 problem in Lab.toml: the whole cluster can stop if N1 fails
 callboard validate Lab.toml --per-file-ignore "$(braces 65).toml:CLU009" | grep -o 'a pattern has.*'
 #> a pattern has at most 64 pairs of braces
@@ -169,8 +169,8 @@ callboard validate --show-harm SSIS010 | sed -n '1,3p;/^Problem/p;/^Cause/p;/^be
 #> SSIS010 asks that SSIS must have a registry checkpoint for the path of its configuration file. This is what happens otherwise:
 #>
 #> PASS  Without a registry checkpoint, the second node loads its local configuration: 4 of 4 expectations met
-#> Problem      SSIS starts on N2 with the wrong configuration, yet shows Online
-#> Cause        it reads a different configuration file
+#> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
+#> Cause    it reads a different configuration file
 #> timeline, with {events}
 
 ## A file in another encoding is refused with the way to save it

@@ -38,7 +38,7 @@ callboard example replica-pair -o pair.toml > log
 printf '[[resource]]\nname = "Backup"\ntype = "Vendor Agent"\ngroup = "Sales"\n' >> pair.toml
 callboard what-if pair.toml lose N2 --save-scenario test.toml | sed -n '1p; /Vendor/p; /^Wrote/p'
 for format in json lines brief; do "$PROGRAM" what-if pair.toml lose N2 --format $format 2>&1 > log; done
-#> YES, IF  nothing else fails: the cluster survives when N2 loses power
+#> YES, IF  nothing else fails, the cluster survives when N2 loses power
 #> Caution  the resource type `Vendor Agent` is simulated only as a start time and a stop time
 #> Wrote test.toml.
 #> warning: the resource type `Vendor Agent` is simulated only as a start time and a stop time
@@ -51,8 +51,8 @@ sed -i '/"Name":"SQL2"/s/"State":"Up"/"State":"Paused"/' export.json
 callboard report export.json | sed -n '1p; /is [Pp]aused/p'
 callboard sweep export.json --only witness | sed -n '1p; /is [Pp]aused/p'
 #> BROKEN NOW  SALESCLU has 1 active problem
-#> Problem      broken now: server SQL2 is paused, so no role can fail over to it
-#> Warning      Sales cannot fail over automatically, because its partner SQL2 is on a node that is Paused (CLU042)
+#> Problem  broken now: server SQL2 is paused, so no role can fail over to it
+#> Warning  Sales cannot fail over automatically, because its partner SQL2 is on a node that is Paused (CLU042)
 #> SWEPT  0 of 2 single faults would interrupt a role
 #> Caution  in the export, node `SQL2` is Paused
 
@@ -166,7 +166,7 @@ sed '/^type = "File Share Witness"/a state = "Failed"
 /^replica-server-name = "N2"/,$ s/"AUTOMATIC"/"MANUAL"/' a.toml > b.toml
 callboard diff a.toml b.toml | grep 'manual\|  Witness  '
 
-#>          only in b.toml, replica N2 is set to manual failover
+#>          new in b.toml: replica N2 is set to manual failover
 #> worse    Witness     Online on N2   Failed on N2    normal operation, and 14 other cases
 #> differs  Witness     Failed on N1   Failed on N2    the witness fails
 ## A paused partner is not called the owner of the role

@@ -104,7 +104,7 @@ callboard validate prod/as-imported --only CLU009 | head -1
 mkdir exports && cd exports
 take tests/fixtures/exports/cluster.reg scenarios/estates/k2/unclosed.ini.xml
 echo '<project/>' > pom.xml
-callboard validate . --windows-server 2019 --only SSIS021 | grep -v '^warning' | head -4
+callboard validate . --windows-server 2019 --only SSIS021 | grep -A1 '^1 ERROR\|^Error'
 #> 1 ERROR  in 2 files
 #>
 #> Problem  "SQL Server (SALES)" can move to ALMA3, but would not work there (in .)

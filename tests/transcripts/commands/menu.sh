@@ -54,4 +54,4 @@ callboard example k2 -o k2.toml >/dev/null 2>&1
 away=$(callboard menu k2.toml | sed -n '/"N1 is down for its patch"/,/]/s/^ *"\([^":]*\)",\?$/\1/p')
 callboard what-if k2.toml $away --then lose N2 | labelled Verdict Problem
 #> NO  the cluster does not survive if you drain N1, you shut down N1 and N2 loses power
-#> Problem      the whole cluster stops: role SQLG ("SQL Server" and SSIS) stays offline until you act
+#> Problem  the whole cluster stops: role SQLG ("SQL Server" and SSIS) stays offline until you act

@@ -75,11 +75,12 @@ callboard compare shipped:k2 k2d.toml | grep KB
 
 ## Sixteen figures of one run are shown, and further ones are left to the JSON
 take scenarios/estates/k2.toml scenarios/estates/k2
+without_engine k2.toml
 add() { for number; do printf "[[node]]\nname = 'N$number'\nnode-id = $number\nservice = [{ name = 'MsDtsServer130' }]\n" >> k2.toml; done; }
 last() { callboard compare k2.toml shipped:k2d --show measurements | grep -m1 'moves the role of SSIS: ' | sed 's/.*; //'; }
 add $(seq 3 17)
 last
-#> to N17 52 s
+#> SQL Server does not move but is offline for 54.5 s)
 add 18
 last
 #> more with `--format json`

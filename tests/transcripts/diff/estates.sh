@@ -117,4 +117,4 @@ sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
 callboard diff a.toml b.toml | labelled Verdict Result
 #> PARTLY WORSE  b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
 #> Result   Sales on N2 has an obstacle only in a.toml: authentication through the role breaks at a failover
-#>          only in a.toml, authentication fails at the hop from Anna to Orders after a failover to N2
+#>          fixed in b.toml: authentication fails at the hop from Anna to Orders after a failover to N2

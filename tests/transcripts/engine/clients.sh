@@ -81,17 +81,17 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/n2.reg/default.reg/; /^\[\[checkpoint/,+2d' k2.toml
 callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Problem Cause Outage
 #> NO  do not move role SQLG yet
-#> Problem      SSIS starts on N2 with the wrong configuration, yet shows Online
-#> Cause        SSIS has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
-#>              the configuration path on N2 is "C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml", but on N1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
-#> Outage       SQLG is offline for about 55 s, N1 -> N2
+#> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
+#> Cause    SSIS has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#>          the configuration path on N2 is "C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml", but on N1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
+#> Outage   SQLG is offline for about 55 s, N1 -> N2
 sed -i "1a unknown = ['checkpoint']" k2.toml
 callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Next
 #> UNKNOWN  whether you can safely move role SQLG
-#> Unknown      which configuration SSIS reads: its checkpoint list was not collected
-#> Next         to collect it, run the collector on any node and import its output:
-#>                callboard import --collector -o collect.ps1
-#>                .\collect.ps1 -All
+#> Unknown  which configuration SSIS reads: its checkpoint list was not collected
+#> Next     to collect it, run the collector on any node and import its output:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 
 ## A checkpoint with a copy of its own is known without the registry of any node
 take scenarios/estates/k2.toml scenarios/estates/k2

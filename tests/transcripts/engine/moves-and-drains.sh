@@ -67,14 +67,15 @@ END
 callboard explain placement estate.toml DC2 --then lose N1 --at 30s | without_basis
 #> PLACEMENT  if its owner is lost, role DC2 moves to N2, but whether the whole cluster stops depends on which node holds the vote
 #>
-#> Note     until then it is Online on N3
+#> Note     before that, DC2 is Online on N3
 #>
 #> NODE  CHOICE   WHY
 #> N1    skipped  it is not a member of the cluster
 #> N2    1        anti-affinity with a role on this node
 #> N3    skipped  it owns the role already
 #>
-#> Next     nothing to do
+#> Next     see the problems and their fixes:
+#>            callboard report estate.toml
 
 ## A move whose target is lost goes back to its source, or elsewhere if the source is paused
 story() { callboard what-if shipped:n3 move A to=N2 then pause "$@" at=1s --format lines | grep -E 'group=A.*action=(group-moved|move-|online )'; }

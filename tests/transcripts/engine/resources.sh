@@ -129,7 +129,7 @@ callboard what-if estate.toml service-kill S | without_next
 #> Problem  the cluster refuses `service-kill`, because the service is not running
 #> Warning  S is already offline
 #>          in addition: the service Feed of S is not installed on N1 (CLU021)
-#> Note     the cluster has 1 more problem; `callboard report` lists all
+#> Note     the cluster has 1 unrelated problem; `callboard report` lists all
 
 ## A service that crashes on the side that has lost does not harm its successor
 callboard what-if shipped:k2d node-hang N2 then service-kill MsDtsServer130 node=N2 at=1min --horizon 3min --format lines | tail -3

@@ -45,15 +45,15 @@ sed 's/.ServiceConfigFile//' k2.toml > estate.toml
 cp k2/n2.reg k2/n1.reg
 callboard validate estate.toml | labelled Verdict Error Warning
 #> 2 WARNINGS  in estate.toml, and 3 notes
-#> Warning  SSIS001 estate.toml:106: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
-#> Warning  SSIS027 estate.toml:106: `SSIS` has no network name of its own. Microsoft asks for one in the role of `SQL Server`.
+#> Warning  SSIS001 estate.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
+#> Warning  SSIS027 estate.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
 
 ## A key exists if the export has only a key below it
 take scenarios/estates/k2.toml scenarios/estates/k2
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Microsoft\\SQL Server Cryptographic Provider\\Vault]\n' > k2/n1.reg
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Microsoft]\n' > k2/n2.reg
 callboard validate k2.toml | grep 'encryption provider'
-#> Warning  CLU029 k2.toml:29: the registry key of the encryption provider is on `N1` but not on `N2`, and no checkpoint of `SQL Server` covers it
+#> Warning  CLU029 k2.toml:36: the registry key of the encryption provider is on `N1` but not on `N2`, and no checkpoint of `SQL Server` covers it
 
 ## `diff` shows the path of the configuration file from an export, and no other value
 for side in old new; do

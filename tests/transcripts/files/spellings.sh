@@ -136,9 +136,9 @@ accounts() {
 accounts HARBOR/etl etl@harbor.example
 #> no finding
 accounts HARBOR/etl HARBOR/load
-#> Warning  SSIS036 k2.toml:37: SSIS runs as `HARBOR\load` on `N2`, but as `HARBOR\etl` on `N1`
+#> Warning  SSIS036 k2.toml:44: SSIS runs as `HARBOR\load` on `N2`, but as `HARBOR\etl` on `N1`
 accounts etl etl@.example
-#> Warning  SSIS036 k2.toml:37: SSIS runs as `etl@.example` on `N2`, but as `etl` on `N1`
+#> Warning  SSIS036 k2.toml:44: SSIS runs as `etl@.example` on `N2`, but as `etl` on `N1`
 
 ## An access list admits a user by name, or as a user of the domain, and nobody else
 admits() {

@@ -38,11 +38,11 @@ for keys in 'granted-to-system = []' "$suspended" 'reverting-databases = ["Order
     sed -i '/server-name = "N3"/d' e.toml
     callboard report e.toml | grep '^N1 is lost'
 done
-#> N1 is lost                                                    manual failover to N3  until you act     none
-#> N1 is lost                                                    manual, after a fix  until you act     none
-#> N1 is lost                                                    manual failover to N3  until you act     none
+#> N1 is lost                                                     manual failover to N3  until you act     none
+#> N1 is lost                                                     manual, after a fix  until you act     none
+#> N1 is lost                                                     manual failover to N3  until you act     none
 #> N1 is lost                                forced failover to N2  until you act     possible
-#> N1 is lost                                                    manual failover to N3  until you act     none
+#> N1 is lost                                                     manual failover to N3  until you act     none
 #> N1 is lost                                manual: bring it back; Sales stays offline  until you act     since last backup
 
 ## A plan does not solve an outage that a suspended partner still causes afterwards
@@ -85,12 +85,12 @@ callboard validate k2.toml | grep -c 'then restart'
 sed -i 's/<\/DtsServiceConfiguration>//' k2/MsDtsSrvr.ini.xml
 callboard report k2.toml | labelled Verdict Problem Cause Fix
 #> BROKEN NOW  K2 has 1 active problem
-#> Problem      broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
-#> Cause        ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)
-#> Fix          set ServerName to SQLV1, then restart the SSIS resource
-#>              with this fix, SQLG is back within about 50 s of a failure (simulated)
+#> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
+#> Cause    ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)
+#> Fix      set ServerName to SQLV1, then restart the SSIS resource
+#>          with this fix, SQLG is back within about 50 s of a failure (simulated)
 #> 1
 #> BROKEN NOW  K2 has 1 active problem
-#> Problem      broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
-#> Cause        "<DtsServiceConfiguration>" is not closed (SSIS021)
-#> Fix          write "</DtsServiceConfiguration>"; `callboard plan --change ssis --ssis same-role` has the steps; then restart SSIS (not simulated)
+#> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
+#> Cause    "<DtsServiceConfiguration>" is not closed (SSIS021)
+#> Fix      write "</DtsServiceConfiguration>"; `callboard plan --change ssis --ssis same-role` has the steps; then restart SSIS (not simulated)

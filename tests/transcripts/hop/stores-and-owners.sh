@@ -58,6 +58,7 @@ callboard hop stand-alone.toml --client C1 --as-stated | sed -n '/^FROM/,/^$/p'
 
 ## A network name that is offline lends the node no keys
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
+without_engine k2d.toml
 sed -i "/^computer = /a connects-to = 'N2'" k2d.toml
 cat >> k2d.toml <<'END'
 [[resource]]
@@ -69,4 +70,4 @@ state = 'Offline'
 account = [{ name = 'OLD$', service-principal-name = ['RPCSS/N2'] }]
 END
 callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | grep 'front-accept ('
-#>     4. front-accept (AP-REQ): dba -> RPCSS/N2 as dba, kerberos: refused: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account
+#>

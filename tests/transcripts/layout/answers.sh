@@ -1,9 +1,10 @@
 ## A fault that the cluster survives has its outage, the risk that stays, and one next step
 callboard what-if shipped:k2d lose N2
-#> YES, IF  nothing else fails: the cluster survives when N2 loses power
+#> YES, IF  nothing else fails, the cluster survives when N2 loses power
 #>
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
-#> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended; packages in msdb from C1: denied (double hop), as before
+#> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended
+#>          packages in msdb from C1: denied (double hop), as before
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #>
 #> Next     bring N2 back; this failure needs no other manual recovery
@@ -11,7 +12,7 @@ callboard what-if shipped:k2d lose N2
 
 ## A patch has the steps around it, and the statement of its failover on a line of its own
 callboard what-if shipped:two-data-centers patch
-#> YES, IF  nothing else fails: you can start a rolling patch of N3, N2 and N1
+#> YES, IF  nothing else fails, you can start a rolling patch of N3, N2 and N1
 #>
 #> Data         no committed data is lost
 #> Outage       Orders is offline for about 10 s, N1 -> N2
@@ -55,35 +56,35 @@ callboard what-if shipped:two-data-centers lose Main
 callboard what-if shipped:contoso patch SQL1
 #> NO  do not patch SQL1 yet
 #>
-#> Problem      "Import service" starts on SQL2 with the wrong configuration, yet shows Online
-#> Cause        "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
-#>              the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
-#> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>              with this fix, Finance is back within about 50 s of a failure (simulated)
-#> Outage       Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
-#> Risk         while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
-#>              automatic failover is off during patching: if the primary fails, Orders stays offline until you act
-#> Assumed      a restart takes 60 s, not counting updates and resynchronization
-#> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
+#> Problem  "Import service" starts on SQL2 with the wrong configuration, yet shows Online
+#> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
+#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#>          with this fix, Finance is back within about 50 s of a failure (simulated)
+#> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
+#> Risk     while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
+#>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
+#> Assumed  a restart takes 60 s, not counting updates and resynchronization
+#> Note     without "SQL1\SHOP", writes on "SQL2\SHOP" stop after more than a week, when the logs fill "O:\"
+#>          an estimate from last week's log backups, if nothing else grows
 #>
-#> Next         plan the fix:
-#>                callboard plan shipped:contoso --change fix
-#> Simulated from shipped:contoso; your cluster was not touched. Assumed: 14 values. More: -v
+#> Next     plan the fix:
+#>            callboard plan shipped:contoso --change fix
+#> Simulated from shipped:contoso; your cluster was not touched. Assumed: 13 values. More: -v
 
 ## A report has each problem once with its cause and its fix, the data at risk, and what else was tried
 callboard report shipped:contoso
 #> FIX NEEDED  Contoso does not survive the loss of SQL1
 #>
-#> Problem      "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
-#> Cause        "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
-#>              the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
-#> Fix          give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>              with this fix, Finance is back within about 50 s of a failure (simulated)
-#> Data         if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
-#> Accepted     SSIS001 and SSIS027 on "Import service", by [[acknowledge]]
-#> Note         the primary's log grows while a replica is down; free space was not checked
-#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
-#> Not checked  SQL Server's account, tempdb folders and certificate on SQL2
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
+#> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
+#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#>          with this fix, Finance is back within about 50 s of a failure (simulated)
+#> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
+#> Accepted SSIS001 and SSIS027 on "Import service", by [[acknowledge]]
+#> Note     without "SQL1\SHOP", "SQL2\SHOP" or "SQL3\SHOP", writes on the primary stop after more than a week, when the logs fill "O:\"
+#>          an estimate from last week's log backups, if nothing else grows
 #>
 #> FAILURE                                   RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
 #> SQL1 is lost                              Online, but not working                                      until you act   none
@@ -92,8 +93,8 @@ callboard report shipped:contoso
 #> SQL3, the witness or site Branch is lost  automatic                                                    none            none
 #> ... and 5 more rows (-v)
 #>
-#> Next         plan the fix:
-#>                callboard plan shipped:contoso --change fix
+#> Next     plan the fix:
+#>            callboard plan shipped:contoso --change fix
 #> Simulated from shipped:contoso; your cluster was not touched. More: -v
 #> Wrote contoso.html; open it in a browser.
 
@@ -131,9 +132,9 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
-#>          It was not checked whether logins, jobs and other server objects match on all replicas.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
-#>          the primary's log grows while a replica is down; free space was not checked
+#>          while "SQL3\SHOP" gets no data in step 4, writes on "SQL2\SHOP" stop after more than a week, when the logs fill "O:\"
+#>          an estimate from last week's log backups, if nothing else grows
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
 #> Next     plan the fix:
@@ -180,11 +181,10 @@ callboard validate shipped:contoso | cut -c 1-100
 #> 2 ERRORS  in shipped:contoso, and 6 notes
 #>
 #> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses
-#> Error    SSIS010 shipped:contoso:155: `Import service` has no registry checkpoint for its configurat
-#> Fix      set the path on every node, then add a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Ser
+#> Error    SSIS010 shipped:contoso:169: `Import service` has no registry checkpoint for its configurat
+#> Fix      give `Import service` a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\15
 #> Error    SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
 #> Fix      set the same path on every node, and add a registry checkpoint
-#> Note     for information only: CLU007, CLU010, SSIS001, SSIS027, SSIS028 and SSIS033 (-v)
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
@@ -203,7 +203,7 @@ callboard hop my.toml
 #> Cause    the computer account WEB1$ is not trusted for delegation (assumed)
 #> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.
 #> Fix      after these steps, Anna connects as CONTOSO\anna (simulated):
-#>          1 look up the account of Shop; if it is not WEB1$, state it as `account` and run hop again:
+#>          1 check that Shop runs as WEB1$; if not, set `account` in your file and run hop again:
 #>              $account = Read-Host -Prompt 'Account, without its domain'
 #>          2 in AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module:
 #>              Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }
@@ -224,8 +224,8 @@ callboard explain shipped:logs
 #> 3 FAILOVERS  2 planned, 1 unplanned: lease timeout on N1 at 2026-03-10 14:02:10
 #>
 #> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
-#> 2026-03-10 02:10:04  Sales  N1    N2  4 s           node-stopped
-#> 2026-03-10 02:30:02  Sales  N2    N1  2 s           admin-move
+#> 2026-03-10 02:10:04  Sales  N1    N2  4 s           node shut down
+#> 2026-03-10 02:30:02  Sales  N2    N1  2 s           moved by an administrator
 #> 2026-03-10 14:02:19  Sales  N1    N2  at least 9 s  lease-expired
 #>
 #> Cause    the lease between SQL Server and the cluster expired on N1
@@ -254,10 +254,11 @@ callboard what-if shipped:two-data-centers lose Main --format brief
 #> Data     a failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured
 #> Recover  bring N1 back; Orders is then online with no data loss (simulated)
 callboard what-if shipped:k2d lose N2 --format brief
-#> yes-if: nothing else fails: the cluster survives when N2 loses power
+#> yes-if: if nothing else fails, the cluster survives when N2 loses power
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
-#> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended; packages in msdb from C1: denied (double hop), as before
+#> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended
+#>          packages in msdb from C1: denied (double hop), as before
 #> Next     bring N2 back; this failure needs no other manual recovery
 
 ## A command that writes its result to a file says the verdict on standard error
@@ -268,7 +269,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Wrote plan.html; open it in a browser.
 "$PROGRAM" what-if shipped:k2d lose N2 -o lose.html 2>&1 > /dev/null
-#> YES, IF  nothing else fails: the cluster survives when N2 loses power
+#> YES, IF  nothing else fails, the cluster survives when N2 loses power
 #> Wrote lose.html; open it in a browser.
 
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines

@@ -1,6 +1,6 @@
 ## A move of Available Storage is no outage
 callboard what-if shipped:erp.json node-power-off ERPDB01 | labelled Outage
-#> Outage       "SQL Server (MSSQLSERVER)" is offline for about 50 s, ERPDB01 -> ERPDB02
+#> Outage   "SQL Server (MSSQLSERVER)" is offline for about 50 s, ERPDB01 -> ERPDB02
 
 ## A move of the cluster's own name is no outage, but a name that stays offline is reported
 callboard plan shipped:erp.json --change patch | labelled Outage
@@ -21,7 +21,7 @@ take scenarios/estates/replica-pair.toml
 sed '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZING"' replica-pair.toml > e.toml
 printf '%s\n' '[[group]]' 'name = "Web"' '[[resource]]' 'name = "App"' 'type = "Generic Application"' 'group = "Web"' >> e.toml
 callboard what-if e.toml move Web N2 | labelled Warning Note
-#> Note     the cluster has 1 more problem; `callboard report` lists all
+#> Note     the cluster has 1 unrelated problem; `callboard report` lists all
 callboard what-if e.toml node-power-off N2 | labelled Warning
 #> Warning  broken now: replica N2 of Sales is not synchronizing
 

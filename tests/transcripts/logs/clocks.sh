@@ -12,13 +12,13 @@ file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; leaves 10:20:00; secondary 10:20:05; waits 11:00:00; primary 11:00:02
 file cluster.log; trace 10:00:01 '[RCM] move of group Sales from N1(1) to N2(2) of type MoveType::Manual is about to succeed'
 callboard explain . | grep '  Sales\|utc-offset'; callboard explain . --utc-offset cluster.log=0 | grep '  Sales'
-#> 2026-03-10 10:00:02  Sales  N1    N2  2 s       admin-move (probable)
-#> 2026-03-10 10:20:02  Sales  N2    N1  2 s       admin-move (probable)
-#> 2026-03-10 11:00:02  Sales  N1    N2  2 s       admin-move (probable)
+#> 2026-03-10 10:00:02  Sales  N1    N2  2 s       moved by an administrator (probable)
+#> 2026-03-10 10:20:02  Sales  N2    N1  2 s       moved by an administrator (probable)
+#> 2026-03-10 11:00:02  Sales  N1    N2  2 s       moved by an administrator (probable)
 #>          the events in "./cluster.log" fit the other logs at two times, so they were left out; add `--utc-offset './cluster.log=+HH:MM'`
-#> 2026-03-10 10:00:02  Sales  N1    N2  2 s       admin-move (probable)
-#> 2026-03-10 10:20:02  Sales  N2    N1  2 s       admin-move (probable)
-#> 2026-03-10 11:00:02  Sales  N1    N2  2 s       admin-move
+#> 2026-03-10 10:00:02  Sales  N1    N2  2 s       moved by an administrator (probable)
+#> 2026-03-10 10:20:02  Sales  N2    N1  2 s       moved by an administrator (probable)
+#> 2026-03-10 11:00:02  Sales  N1    N2  2 s       moved by an administrator
 callboard explain . --utc-offset other.log=-7
 #> error: invalid `--utc-offset`: no log or folder named `other.log` was read
 #> [exit 2]
@@ -28,8 +28,8 @@ file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary
 file b/ERRORLOG; day=2026-03-10; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; day=2026-04-10; leaves 10:00:00
 printf 'timestamp (UTC),replica,previous_state,current_state\n2026-03-10 09:00:02,N2,PRIMARY_PENDING,PRIMARY_NORMAL\n2026-04-10 08:00:00,N2,PRIMARY_NORMAL,RESOLVING_NORMAL\n' > health.csv
 callboard explain . | grep -e ^2026 -e ^Time
-#> 2026-03-10 10:00:02  Sales  N1    N2  2 s       admin-move (probable)
-#> 2026-04-10 10:00:02  Sales  N2    N1  2 s       admin-move (probable)
+#> 2026-03-10 10:00:02  Sales  N1    N2  2 s       moved by an administrator (probable)
+#> 2026-04-10 10:00:02  Sales  N2    N1  2 s       moved by an administrator (probable)
 #> Time     2026-04-10, in local time of N1
 
 ## cluster.log tells where and when the role of a stalled primary went
@@ -56,7 +56,7 @@ file cluster.log; trace 09:00:50 '[IM] got event: Remote endpoint 192.0.2.12:~33
 callboard explain . | labelled Verdict Table
 #> 1 FAILOVER  1 planned; 1 other incident (1 unplanned); shown below: lost heartbeats from a node at 2026-03-10 10:00:50
 #> WHEN                 ROLE   FROM  TO  DOWNTIME  CAUSE
-#> 2026-03-10 10:00:02  Sales  N1    N2  2 s       admin-move
+#> 2026-03-10 10:00:02  Sales  N1    N2  2 s       moved by an administrator
 #> TIME      EVIDENCE            WHAT THE LOG SHOWS
 #> 10:00:50  cluster.log line 1  192.0.2.12 is unreachable
 #> WHEN                 LOG                 CAUSE            INCIDENT WITHOUT A FAILOVER

@@ -7,8 +7,8 @@ callboard explain .
 #> 2 FAILOVERS  1 planned, 1 probably planned; 2 other incidents (2 planned); shown below: manual failover at 2026-03-10 22:50:03
 #>
 #> WHEN                 ROLE   FROM  TO  DOWNTIME  CAUSE
-#> 2026-03-10 22:30:03  Sales  N1    N2  3 s       admin-move (probable), then node-stopped
-#> 2026-03-10 22:50:03  Sales  N2    N1  3 s       admin-move
+#> 2026-03-10 22:30:03  Sales  N1    N2  3 s       moved by an administrator (probable), then node shut down
+#> 2026-03-10 22:50:03  Sales  N2    N1  3 s       moved by an administrator
 #>
 #> Cause    a person or a tool requested a failover
 #> Impact   role Sales failed over from N2 to N1 and was down for 3 s
@@ -44,7 +44,7 @@ file b/ERRORLOG; start 01:00:00 N2; group=Sales; waits 03:00:00; primary 03:00:0
 told
 #> 1 FAILOVER  Windows was shut down or restarted on N1
 #> WHEN                 ROLE       FROM  TO  DOWNTIME  CAUSE
-#> 2026-03-10 03:00:05  Sales, HR  N1    N2  5 s       node-stopped
+#> 2026-03-10 03:00:05  Sales, HR  N1    N2  5 s       node shut down
 #> Impact   roles Sales and HR failed over from N1 to N2 and were down for 5 s
 #> Unknown  who requested the stop
 #> Time     2026-03-10, in local time of N1, UTC+01:00
@@ -102,7 +102,7 @@ leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 told
 #> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: failure of unknown cause at 2026-03-10 14:00:00
 #> WHEN                 ROLE   FROM  TO    DOWNTIME      CAUSE
-#> 2026-03-10 10:00:00  Sales  N1\A  N2\A  unknown       admin-move (probable)
+#> 2026-03-10 10:00:00  Sales  N1\A  N2\A  unknown       moved by an administrator (probable)
 #> 2026-03-10 14:00:02  Sales  N2\A  N1\A  at least 2 s  unknown
 #> Cause    role Sales failed over from "N2\A" to "N1\A" and was down for at least 2 s; these lines do not say why
 #> Outage   first logged at 14:00:00; ended at 14:00:02, when the cluster completed the failover
@@ -115,7 +115,7 @@ file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; secondary 10:00:05; waits 14
 told
 #> 2 FAILOVERS  1 probably planned, 1 of unknown cause; shown below: failure of unknown cause at 2026-03-10 14:00:00
 #> WHEN                 ROLE   FROM     TO       DOWNTIME      CAUSE
-#> 2026-03-10 10:00:00  Sales  N1       unknown  unknown       admin-move (probable)
+#> 2026-03-10 10:00:00  Sales  N1       unknown  unknown       moved by an administrator (probable)
 #> 2026-03-10 14:00:02  Sales  unknown  N2       at least 2 s  unknown
 #> Cause    role Sales failed over from another server to N2 and was down for at least 2 s; these lines do not say why
 #> Outage   first logged at 14:00:00; ended at 14:00:02, when the cluster completed the failover
@@ -180,7 +180,7 @@ fci LOG/ERRORLOG 15:00:15 N1
 told
 #> 2 FAILOVERS  1 probably planned, 1 unplanned; 1 other incident (1 of unknown cause); shown below: crash on N2 at 2026-03-10 12:01:00
 #> WHEN                 ROLE   FROM  TO  DOWNTIME       CAUSE
-#> 2026-03-10 08:00:20  SQLV1  N1    N2  at least 20 s  admin-move (probable)
+#> 2026-03-10 08:00:20  SQLV1  N1    N2  at least 20 s  moved by an administrator (probable)
 #> 2026-03-10 12:01:00  SQLV1  N2    N1  at most 50 s   crashed
 #> 2026-03-10 15:00:15  SQLV1  N1    N1  at least 15 s  sql-stopped
 #> Cause    SQL Server ended on N2 without a clean shutdown
@@ -199,7 +199,7 @@ told
 #> 2 FAILOVERS  1 planned, 1 unplanned: health check timeout on N1 at 2026-03-10 09:59:59
 #> WHEN                 ROLE   FROM  TO  DOWNTIME      CAUSE
 #> 2026-03-10 10:00:02  Sales  N1    N2  at least 3 s  health-check-timeout
-#> 2026-03-10 14:00:02  Sales  N2    N1  2 s           admin-move
+#> 2026-03-10 14:00:02  Sales  N2    N1  2 s           moved by an administrator
 #> Cause    SQL Server did not answer the cluster's health check in time
 #> Outage   first logged at 09:59:59; ended at 10:00:02, when the cluster completed the failover
 #> Impact   role Sales failed over from N1 to N2 and was down for at least 3 s
@@ -218,7 +218,7 @@ told
 #> 2 FAILOVERS  1 planned, 1 unplanned: lost heartbeats from N1 at 2026-03-10 10:00:13
 #> WHEN                 ROLE   FROM  TO  DOWNTIME  CAUSE
 #> 2026-03-10 10:00:13  Sales  N1    N2  unknown   heartbeats-lost
-#> 2026-03-10 10:01:30  Sales  N2    N1  unknown   admin-move
+#> 2026-03-10 10:01:30  Sales  N2    N1  unknown   moved by an administrator
 #> Cause    the cluster lost contact with N1
 #> Impact   role Sales failed over from N1 to N2
 #> Unknown  whether that node crashed, froze or was cut off; each side blames the other

@@ -313,7 +313,7 @@ callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> gate
 #>   Step 2 takes G to N3, but the role has no IP address in the subnet of N3. To fix it, give "G" an address in the subnet of N3, or remove N3 from the possible owners.
 #>   The desired estate has the role G on N3, where Name cannot be online. Look at `owner-node`, possible owners, networks and services.
-#>   The plan leaves Name offline, which the desired estate does not ask for.
+#>   The plan leaves Name offline.
 #> [exit 1]
 
 ## Steps that do not end in the desired estate close the gate for good

@@ -75,11 +75,11 @@ diagnose
 #>              with this fix, Files is back within about 40 s of a failure, once nothing else is broken (simulated)
 #> Risk         until what is broken now is repaired, the loss of N1 or the witness needs manual recovery
 #> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
-#> FAILURE                                                       RECOVERY                                             DOWNTIME (RTO)  DATA LOSS (RPO)
-#> N1 is lost                                                    manual: bring it back; Files and Sales stay offline  until you act   possible
-#> the witness is lost                                           forced quorum on N1                                  until you act   none
-#> network "Cluster Network 1" fails or the network of N1 fails  manual                                               until you act   none
-#> disk Disk is lost                                             manual                                               until you act   since last backup
+#> FAILURE                                                        RECOVERY                                             DOWNTIME (RTO)  DATA LOSS (RPO)
+#> N1 is lost                                                     manual: bring it back; Files and Sales stay offline  until you act   possible
+#> the witness is lost                                            forced quorum on N1                                  until you act   none
+#> network "Cluster Network 1" fails, or the network of N1 fails  manual                                               until you act   none
+#> disk Disk is lost                                              manual                                               until you act   since last backup
 #> ... and 2 more rows (-v)
 
 ## A failed witness is broken now
@@ -93,12 +93,12 @@ diagnose | labelled Verdict Problem Risk
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/'
 diagnose
 #> NOTHING TO FIX  "e" survives the loss of N2 or the witness; review 1 warning
-#> FAILURE                                                       RECOVERY                                    DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                                    manual: bring it back; Files stays offline  until you act     none
-#> N2 or the witness is lost                                     automatic                                   none              none
-#> network "Cluster Network 1" fails or the network of N1 fails  manual                                      until you act     none
-#> disk Disk is lost                                             manual                                      until you act     since last backup
-#> one of 5 other components fails                               automatic                                   up to about 75 s  none
+#> FAILURE                                                        RECOVERY                                    DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                                     manual: bring it back; Files stays offline  until you act     none
+#> N2 or the witness is lost                                      automatic                                   none              none
+#> network "Cluster Network 1" fails, or the network of N1 fails  manual                                      until you act     none
+#> disk Disk is lost                                              manual                                      until you act     since last backup
+#> one of 5 other components fails                                automatic                                   up to about 75 s  none
 
 ## A role for one node does not hide that the cluster needs a witness
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
@@ -119,13 +119,13 @@ diagnose
 #>                ALTER AVAILABILITY GROUP [AG] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 #>              with this fix, Sales is back within about 30 s of a failure (simulated)
 #> NOTHING TO FIX  "e" survives the loss of N2 or the witness
-#> FAILURE                                                       RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                                    manual failover to N2  until you act     none
-#> N2 or the witness is lost                                     automatic              none              none
-#> network "Cluster Network 1" fails or the network of N1 fails  manual                 until you act     none
-#> disk Disk is lost                                             manual                 until you act     since last backup
-#> the SQL Server of AG crashes                                  manual                 until you act     none
-#> one of 4 other components fails                               automatic              up to about 35 s  none
+#> FAILURE                                                        RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                                     manual failover to N2  until you act     none
+#> N2 or the witness is lost                                      automatic              none              none
+#> network "Cluster Network 1" fails, or the network of N1 fails  manual                 until you act     none
+#> disk Disk is lost                                              manual                 until you act     since last backup
+#> the SQL Server of AG crashes                                   manual                 until you act     none
+#> one of 4 other components fails                                automatic              up to about 35 s  none
 
 ## Synchronous commit to another site is a decision, and is not planned
 pair 's/{ name = "N2" }/{ name = "N2", subnet = "far" }/' '/server-name = "N2"/s/"SYNC.*"/"ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL"/'

@@ -88,11 +88,11 @@ take scenarios/estates/k2-before.toml scenarios/estates/k2
 sed -i '0,/shipped-default/s//relative-store/' k2-before.toml
 callboard report k2-before.toml | labelled Verdict Problem Cause Fix
 #> FIX NEEDED  "K2 before" does not survive the loss of N1
-#> Problem      if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
-#> Cause        SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
-#>              SSIS cannot reach msdb: in its configuration file, ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
-#> Fix          set ServerName to SQLV1, then restart the SSIS service
-#>              this resolves it (simulated)
+#> Problem  if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
+#> Cause    SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
+#>          SSIS cannot reach msdb: in its configuration file, ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
+#> Fix      set ServerName to SQLV1, then restart the SSIS service
+#>          this resolves it (simulated)
 
 ## Wrong possible owners hide neither the startup type of SSIS nor its DCOM access
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -144,8 +144,8 @@ changes unclosed.toml two.toml
 take scenarios/estates/k2.toml scenarios/estates/k2
 printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> k2.toml
 callboard report k2.toml | labelled Problem Cause Fix | grep -A 1 SSIS023
-#>              SSIS and "SSIS 2" use the same service and can both run on N1, N2, where the second one would fail (SSIS023)
-#> Fix          keep one SSIS resource, or give each its own possible owners (not simulated)
+#>          SSIS and "SSIS 2" use the same service and can both run on N1, N2, where the second one would fail (SSIS023)
+#> Fix      keep one SSIS resource, or give each its own possible owners (not simulated)
 
 ## A second hop that fails is new, with a cluster or without one
 cat > calls.toml <<'END'
@@ -188,7 +188,7 @@ for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard 
 pair 's/AUTOMATIC/MANUAL/'
 sed 's/name = "Sales",/& failover-threshold = 0,/' e.toml > both.toml
 callboard diff e.toml both.toml | labelled Verdict
-#> WORSE  only in both.toml, role Sales does not fail over when AG fails, because its failover threshold is 0 (CLU005)
+#> WORSE  new in both.toml: role Sales does not fail over when AG fails, because its failover threshold is 0 (CLU005)
 
 ## A database that the DR replica has not joined is lost whole, however short the lag of another group
 callboard example two-data-centers -o e.toml > log

@@ -2,7 +2,7 @@
 
 ## The file expects what users notice, and is never replaced
 callboard what-if shipped:k2 lose N1 --save-scenario tests/s.toml | labelled Note; cat tests/s.toml
-#> Note         saved as the test tests/s.toml, which passes
+#> Note     saved as the test tests/s.toml, which passes
 #> # Saved by `callboard what-if`. Test it with `callboard run`, or before a change with `plan --scenarios`.
 #> title = "The cluster survives if N1 loses power"
 #> estate = "shipped:estates/k2.toml"

@@ -8,7 +8,7 @@ errors 's/\[\[group\]\]/[[role]]/'
 #>    = help: did you mean `group`?
 errors 's/depends-on = \["SQL IP"/depends_on = ["SQL IP"/'
 #> error[SYN002]: unknown key `depends_on`
-#>    = help: did you mean `depends-on`?
+#>     = help: did you mean `depends-on`?
 errors 's/Generic Service"$/Generic Servce"/'
 #> error[SYN006]: `Generic Servce` is not a resource type that callboard simulates
 #>     = help: did you mean `Generic Service`?

@@ -36,15 +36,15 @@ callboard report shipped:m2 -o report.html
 ## Findings have their severity, code and place
 callboard validate shipped:k2
 #> 2 warnings in shipped:estates/k2.toml, and 3 notes.
-#> Warning: SSIS001 shipped:estates/k2.toml:106: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
+#> Warning: SSIS001 shipped:estates/k2.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> Fix: run SSIS on each node outside the cluster, or accept it with [[acknowledge]] rule = "SSIS001"
-#> Warning: SSIS027 shipped:estates/k2.toml:106: `SSIS` has no network name of its own. Microsoft asks for one in the role of `SQL Server`.
+#> Warning: SSIS027 shipped:estates/k2.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
 #> Fix: add an IP Address and a Network Name for SSIS alone, or acknowledge SSIS027
 #> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
 #> Fix: check your licenses; include passive nodes, and nodes that only run packages
-#> SSIS029 shipped:estates/k2.toml:106: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
+#> SSIS029 shipped:estates/k2.toml:123: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
 #> Fix: move these files to a separate disk, as Microsoft recommends
-#> SSIS028 shipped:estates/k2.toml:110: `SSIS` does not depend on `SQL Server Agent`, which Microsoft recommends instead of SQL Server
+#> SSIS028 shipped:estates/k2.toml:127: `SSIS` does not depend on `SQL Server Agent`, which Microsoft recommends instead of SQL Server
 #> Fix: let SSIS depend on `SQL Server Agent`; SSIS then also goes offline when Agent fails
 #> Only files were checked, not your cluster.
 
@@ -107,7 +107,7 @@ callboard hop shipped:iis-to-sql-server
 #> Assumed: "Shop" runs as the computer account; check on WEB1: & $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName
 #> Assumed: "Shop" impersonates its callers; check on WEB1: Get-WebConfiguration system.web/identity "IIS:\Sites\$(Read-Host Site)" | Format-List PSPath, Location, imp*, user*
 #> Assumed: CONTOSO\svc-sql has the SPNs of "Orders".
-#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) Look up the account of "Shop"; if it is not WEB1$, state it as `account` and run hop again: `$account = Read-Host -Prompt 'Account, without its domain'`. (2) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (3) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (4) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (5) Purge the Kerberos tickets on WS1: `klist purge`.
+#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) Check that "Shop" runs as WEB1$; if not, set `account` in your file and run hop again: `$account = Read-Host -Prompt 'Account, without its domain'`. (2) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (3) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (4) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (5) Purge the Kerberos tickets on WS1: `klist purge`.
 #>        Or: in AD, let CONTOSO\svc-sql accept delegation from WEB1$ (resource-based). Then Anna connects as CONTOSO\anna. The delegating account can then impersonate any user to every service of the target account.
 #>        Or: on WEB1, configure "Shop" to call "Orders" with its own account, and give that account access. Then Anna connects as CONTOSO\WEB1$.
 #>        Hand the fix to a domain administrator.
@@ -140,9 +140,10 @@ callboard what-if shipped:m3 pause N3 | head -n 1
 
 ## The brief format has the verdict, and then the sentences
 callboard what-if shipped:k2d lose N2 --format brief
-#> yes-if: Yes, if nothing else fails: the cluster survives when N2 loses power.
+#> yes-if: Yes, if nothing else fails, the cluster survives when N2 loses power.
 #> "ISG" is offline for about 30 s, N2 -> N1; "SQLG" stays online. The simulated downtime is 26.6 s.
-#> SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended; packages in msdb from C1: denied (double hop), as before.
+#> SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended.
+#> Packages in msdb from C1: denied (double hop), as before.
 #> Risk: until N2 is back, the whole cluster would stop if N1 or the witness failed.
 #>    0 s  N2 loses power
 #>    5 s  N1 loses contact with N2

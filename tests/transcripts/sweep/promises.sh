@@ -129,10 +129,10 @@ END
 callboard sweep estate.toml --only resources --max-states 2 | labelled Verdict Caution Result
 #> INCOMPLETE  so far, 0 of 1 single fault would leave a role offline; the longest downtime is 6.5 s
 #> Caution  not tested: 1 faults with random outcomes that were skipped
-#> Result   0 of 1 objective in the file met; 1 could not be fully tested; each covers only the faults that it lists
+#> Result   0 of 1 objective met; 1 could not be fully tested
 callboard sweep estate.toml --only resources --max-states 3 | labelled Verdict Caution Result
 #> SWEPT  0 of 1 single fault would leave a role offline; the longest downtime is 10.5 s
-#> Result   1 of 1 objective in the file met; each covers only the faults that it lists
+#> Result   the objective is met, for the faults that it names
 
 ## Two faults during a recovery of random length come to the same on any number of threads
 cat > estate.toml <<'END'
@@ -147,7 +147,7 @@ promise = [{ group = 'Web', is = 'Online', within = '40s', after = 'any-two-faul
 END
 sweep() { callboard sweep estate.toml --only resources --show search --threads $1 | sed 's/ in [0-9]* kB//'; }
 sweep 1 | tee one | grep ' met\|^  [^ ]'
-#> Result   1 of 1 objective in the file met; each covers only the faults that it lists
+#> Result   the objective is met, for the faults that it names
 #>   timing    during each recovery and after it, with every random outcome
 #>   faults    2, of resources
 #>   tried     110 sequences, 762 runs

@@ -209,7 +209,7 @@ script = [
 ]
 END
 #> Error    CLU007 s.toml:5: at 1 min 5.6 s the cluster stops: the remaining nodes have 0 of 1 votes and need 1
-#> Fix      add a witness, reorder the steps, or leave more time between them
+#> Fix      keep the witness online, reorder the steps, or leave more time between them
 
 ## Registry settings that differ are shown only if both are numbers, because text may be a secret
 key='SYSTEM\CurrentControlSet\Services\App\Parameters'
@@ -280,7 +280,6 @@ END
 #> Fix      name the rule: `rule = "SSIS001"`
 #> Error    CLU016 s.toml:3: Network Name `Files` cannot come online, because it depends on no IP Address
 #> Fix      add an IP Address of the same role to its dependencies
-#> Note     for information only: CLU003 and SYN012 (-v)
 notes SYN012,CLU009,CLU016,CLU003
 #> info[SYN012]: the acknowledgment of CLU016 does not apply to an error
 #>  --> s.toml:6:14

@@ -17,7 +17,6 @@ END
 #> Fix      list a service once per node
 #> Error    CLU011 s.toml:9: a node has no name
 #> Fix      add `name = "..."`
-#> Note     for information only: CLU022 (-v)
 notes CLU022
 #> info[CLU022]: service `W3SVC` on `N3` has no `start-type` in the file, and may be set to Automatic
 #>  --> s.toml:7:48

@@ -104,7 +104,7 @@ END
 #> Error    SYN006 s.toml:6: no resource is named `SISS`
 #> Fix      did you mean `SSIS`?
 #> Error    SYN006 s.toml:7: no service is named `Spooler`
-#> Fix      known: MsDtsServer130
+#> Fix      known: MsDtsServer130, MSSQLSERVER
 
 ## An edit needs a key without a leading backslash, or a full path with a node only if it is local
 check SYN shipped:k2 <<'END'

@@ -2,7 +2,8 @@
 
 # The findings of `validate` with their fixes, without the summary. Lines of shipped files move, so they are left out.
 findings() {
-    callboard validate "$@" | without_next | sed -e '1{/^NO ERRORS  [^,]*$/{s/  .*//;b};/^[0-9A-Z ]*  /d}' \
+    case $* in *--only*) filter=without_problems ;; *) filter=cat ;; esac
+    callboard validate "$@" | without_next | $filter | sed -e '1{/^NO ERRORS  [^,]*$/{s/  .*//;b};/^[0-9A-Z ]*  /d}' \
         -e '/^\[exit 1\]/d; s/\(shipped:[^: ]*\):[0-9]*/\1/'
 }
 
@@ -15,7 +16,10 @@ scenario() {
 # What some rules find in such a scenario: `check RULES ESTATE [LINE...]`.
 check() { rules=$1 && shift && scenario "$@" && findings s.toml --only "$rules"; }
 
-# The notes of some rules in s.toml with their fixes. Beside a warning or an error, the answer only lists their codes.
+# No filter hides a problem of the cluster, but these cases are about rules.
+without_problems() { awk '/^Problem/ { hide = 1 } /^(Error|Warning|Note|Unknown|Accepted|Next|Only|$)/ { hide = 0 } !hide && !/^Only files/'; }
+
+# The notes of some rules in s.toml with their fixes. Beside a warning or an error, the answer only counts them.
 notes() { callboard validate s.toml --only "$1" --show sources | sed -n '/^info\[/,/^$/{/^info/p; /--> s.toml/p; /= help/p;}'; }
 
 # The other places that the findings of some rules in s.toml point to.

@@ -31,7 +31,6 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', i
 #> Error    SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
 #> Error    SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
 #> Warning  SSIS015 c.xml:5: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
-#> Note     for information only: SSIS015 (-v)
 
 ## The address of SQL Server is a warning, any other address of the cluster an error
 configuration c.xml server=192.0.2.10 server=192.0.2.11
@@ -177,7 +176,6 @@ with_rights "'List Folders', 'Write'"
 with_rights "'List Folders', 'Read'" "change.client = [{ name = 'C1', remove = true }]"
 #> Error    SSIS014 s.toml:7: nobody can save packages in `S:\Packages`: no account has both List Folders and Write
 #> Fix      grant List Folders, Read and Write on the folder to a domain group of the users
-#> Note     for information only: SSIS014 (-v)
 
 ## Configuration files side by side are compared without the one that can't be read, which is reported once
 configuration a.ini.xml server=SQLV1
@@ -211,7 +209,6 @@ change.resource = [
 END
 #> Warning  CLU004 s.toml:4: with RestartAction 2, repeated failures of `SSIS` fail over its whole role and interrupt `SQL Server`
 #> Fix      set `restart-action = 1` for SSIS, or acknowledge CLU004 if you want the failover
-#> Note     for information only: SSIS028 (-v)
 notes SSIS028
 #> info[SSIS028]: `SQL Server Agent` fails over the whole role when it reaches its restart threshold
 #>  --> s.toml:5:51

@@ -258,16 +258,15 @@ done
 #> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
 #> Fix      set the same path on this node, although the checkpoint restores it at the next failover
 #> PASS  A test: 1 of 1 expectation met
-#> Outage       SQLG is offline for about 55 s, N1 -> N2
+#> Outage   SQLG is offline for about 55 s, N1 -> N2
 #> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
 #> Fix      set the same path on this node, although the checkpoint restores it at the next failover
 #> PASS  A test: 1 of 1 expectation met
-#> Outage       SQLG is offline for about 55 s, N1 -> N2
+#> Outage   SQLG is offline for about 55 s, N1 -> N2
 #> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
 #> Fix      set the same path on this node, although the checkpoint restores it at the next failover
-#> Note     for information only: SSIS011 (-v)
 #> PASS  A test: 1 of 1 expectation met
-#> Outage       SQLG is offline for about 55 s, N1 -> N2
+#> Outage   SQLG is offline for about 55 s, N1 -> N2
 notes SSIS011
 #> info[SSIS011]: the checkpoint key `SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile` has doubled backslashes
 #>  --> s.toml:4:163

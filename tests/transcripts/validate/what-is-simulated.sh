@@ -28,13 +28,13 @@ findings s.toml --only SYN
 ## A server name reaches a local instance in any letter case, and a clustered one only by its instance name
 answer() {
     configuration c.xml "server=$1"
-    scenario shipped:k2 "change.node = [{ name = 'N1', service = [{ name = 'mssqlserver' }, { name = 'mssql\$test' }] }]" \
+    scenario shipped:k2 "change.node = [{ name = 'N1', service = [{ name = 'mssqlserver', start-type = 'Automatic' }, { name = 'mssql\$test' }] }]" \
         "change.resource = [$OWN_FILE]" "expect.validate = ['SSIS015']" \
         "script = [{ at = '0s', do = 'client-list', target = 'C1', store = 'msdb' }]" "expect.client = [{ at = '0s', client = 'C1', verdict = '$2' }]"
     callboard run s.toml | head -1
 }
 answer . wrong-store
-#> PASS  A test: 2 of 2 expectations met
+#> FAIL  expected that client C1 at 0s is wrong-store, but found connect ok, unavailable: the SQL Server specified in the service configuration is not present or is n...; 1 of 2 expectations not met in `A test`
 answer '.\TEST' wrong-store
 #> PASS  A test: 2 of 2 expectations met
 answer 'SQLV1\TEST' unavailable
@@ -87,19 +87,20 @@ check SYN shipped:k2 "change.node = [{ name = 'N1', unknown = ['service'] }]"
 
 ## SQL Server runs under the account that a possible owner states for its service, not that of another node
 take scenarios/estates/k2d.toml scenarios/estates/k2 scenarios/estates/k2d
+without_engine k2d.toml
 sed -i 's/^packages = \["LoadSales"\]/&\npossible-owners = ["N1", "N2"]/' k2d.toml
 printf "[[node]]\nname = 'N3'\nservice = [{ name = 'MSSQLSERVER', account = 'svc-test' }]\n" >> k2d.toml
 callboard hop k2d.toml -v | grep 'are registered'
-#>   the SPNs of SQL Server on `SQLV1` are registered for `account of SQL Server`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
+#>   the SPNs of SQL Server on `SQLV1` are registered for `svc-engine`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
 sed -i 's/"N1", "N2"\]/"N1", "N2", "N3"]/' k2d.toml
 callboard hop k2d.toml -v | grep 'are registered'
-#>   the SPNs of SQL Server on `SQLV1` are registered for `svc-test`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
+#>   the SPNs of SQL Server on `SQLV1` are registered for `svc-engine`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
 
 ## An empty domain is no domain, so hosts keep their short names
 take scenarios/estates/k2d.toml scenarios/estates/k2 scenarios/estates/k2d
 printf "[directory]\ndomain = ''\n" >> k2d.toml
 callboard hop k2d.toml -v | grep 'are registered'
-#>   the SPNs of SQL Server on `SQLV1` are registered for `account of SQL Server`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
+#>   the SPNs of SQL Server on `SQLV1` are registered for `svc-engine`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
 
 ## A counterexample expects the errors that its estate has, so that only the promise fails
 cat > e.toml <<'END'

@@ -13,4 +13,4 @@ callboard what-if backup-disk.toml lose Backups | labelled Problem Outage
 #> Problem      Backups in ERP stays offline until you act
 #> Outage       "SQL Server" in ERP is offline for about 25 s, N1 -> N2
 callboard report backup-disk.toml | labelled Table | grep disk
-#> disk Data or Backups is lost                                  manual     until you act     since last backup
+#> disk Data or Backups is lost                                   manual     until you act     since last backup

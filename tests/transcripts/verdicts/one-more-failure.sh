@@ -2,7 +2,7 @@
 two_sites
 verdict estate.toml patch A3
 callboard what-if estate.toml shutdown A3 --show risks | grep '^risk'
-#> YES, IF  nothing else fails: you can patch A3
+#> YES, IF  nothing else fails, you can patch A3
 #> Outage   no role is interrupted
 #> Risk     while A3 is unavailable, the whole cluster would stop if site Far or the link to site Far failed
 #> risk  site-loss Far; without A3; offline: Mail
@@ -19,7 +19,7 @@ verdict estate.toml patch B1
 two_sites
 sed -i '/dynamic-quorum/d' estate.toml
 verdict estate.toml patch A3
-#> YES, IF  nothing else fails: you can patch A3
+#> YES, IF  nothing else fails, you can patch A3
 #> Outage   no role is interrupted
 #> Risk     while A3 is unavailable, the whole cluster would stop if site Far failed
 
@@ -27,7 +27,7 @@ verdict estate.toml patch A3
 two_sites
 sed -i 's|site = "Near"|subnet = "192.0.2.0/24"|; s|site = "Far"|subnet = "198.51.100.0/24"|' estate.toml
 verdict estate.toml shutdown A3
-#> YES, IF  nothing else fails: you can shut down A3
+#> YES, IF  nothing else fails, you can shut down A3
 #> Outage   no role is interrupted
 #> Risk     until A3 is back, the whole cluster would stop if the link to the subnet of B1 and B2 failed
 
@@ -49,10 +49,10 @@ pair
 sed -i '/"Sales"/d' estate.toml
 verdict estate.toml patch N2
 verdict estate.toml lose witness
-#> YES, IF  nothing else fails: you can patch N2
+#> YES, IF  nothing else fails, you can patch N2
 #> Outage   no role is interrupted
 #> Risk     while N2 is unavailable, the whole cluster would stop if N1 or the witness failed
-#> YES, IF  nothing else fails: the cluster survives when the witness fails
+#> YES, IF  nothing else fails, the cluster survives when the witness fails
 #> Outage   no role is interrupted
 #> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
 sed -i 's/{ name = "N2" }/&, { name = "N3" }, { name = "N4" }, { name = "N5" }/; /^network/d' estate.toml
@@ -83,6 +83,6 @@ callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
 #>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
-#>          It was not checked whether logins, jobs and other server objects match on all replicas.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
-#>          the primary's log grows while a replica is down; free space was not checked
+#>          while "SQL3\SHOP" gets no data in step 4, writes on "SQL2\SHOP" stop after more than a week, when the logs fill "O:\"
+#>          an estimate from last week's log backups, if nothing else grows

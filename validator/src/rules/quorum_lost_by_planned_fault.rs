@@ -119,8 +119,7 @@ fn check_single_failures<'a>(
             let losses = part.members.len() as usize;
             // Microsoft advises against votes in a site that is only for recovery.
             if !is_built_to_survive(estate, part.members) && !is_promised(rehearsed, losses) {
-                let help = "that is by design, since no role can fail over from there by itself: \
-                            practice forcing quorum";
+                let help = "practice forcing quorum; recovery from that loss is manual by design";
                 let place = quorum_setting_location(rehearsed);
                 findings.report(&cluster.name, place, fact).severity(Severity::Info).help(help);
                 continue;

@@ -147,7 +147,13 @@ fn compare_node_paths(
                 Severity::Warning,
                 "set the same path on this node, although the checkpoint restores it at the next failover",
             ),
-            (false, _) => (Severity::Error, "set the same path on every node, and add a registry checkpoint"),
+            (false, true) => (
+                Severity::Error,
+                "stop SSIS, set the shared path on every node, add a registry checkpoint, and start SSIS",
+            ),
+            (false, false) => {
+                (Severity::Error, "set the same path on every node, and add a registry checkpoint")
+            }
         };
         match values.iter().find(|found| found.node == *node) {
             Some(found) if canonical(&found.value.data) != canonical(&reference.value.data) => {

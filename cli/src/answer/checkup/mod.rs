@@ -266,7 +266,7 @@ pub(super) fn describe_empty_plan(problems: &ProblemsV1) -> &'static str {
     } else if !problems.undecided.is_empty() {
         "no problem was found, but some facts are missing"
     } else if problems.other_warnings > 0 {
-        "no failover problem to fix; `callboard report` lists warnings that need your decision"
+        "no failover problem to fix, only warnings, which `callboard report` lists"
     } else {
         "the cluster has no problem to fix"
     }

@@ -97,7 +97,7 @@ fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
     let lead_in = if cure.reach == Reach::Together { format!("{fixes}, ") } else { String::new() };
     let result = match lead {
         Symptom::Finding(finding) if cure.reach == Reach::Alone => {
-            format!("this clears the {} and makes no failover worse", finding.severity.name())
+            format!("this clears the {}, and causes no new problem", finding.severity.name())
         }
         _ if cure.reach == Reach::Partial => {
             "this removes the cause, but a failover also needs the other problems fixed".to_owned()

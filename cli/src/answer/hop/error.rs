@@ -140,7 +140,11 @@ fn causes_answer(
     let is_cause_open = question.is_some_and(|question| !question.is_for_fix);
     add_causes(&mut answer, &error.causes, question.is_none(), is_cause_open);
     let shows_fix = question.is_none() || first.is_stated && !is_cause_open;
-    answer.add_all(fix.filter(|_| shows_fix).and_then(|fix| statements::premises(fix, Odds::Rare)));
+    // The unread facts stand beside the steps, which an assumed cause has only with `-v`.
+    let prominence = if first.is_stated { Prominence::Normal } else { Prominence::Verbose };
+    let premises = fix.filter(|_| shows_fix).and_then(|fix| statements::premises(fix, Odds::Rare));
+    answer.add_all(premises.map(|one| one.weighing(prominence)));
+
     let condition = if first.is_stated { "" } else { "for cause 1: " };
     match fix {
         // No change is proposed on a guess while a question can settle it.

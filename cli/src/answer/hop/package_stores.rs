@@ -163,7 +163,7 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
     };
     answer.add(Statement::new(LabelV1::Cause, cause));
     if lacks_instance && ssis_layout(estate) == Some("not-clustered") {
-        let clause = "choose a layout: outside the cluster, a correct ServerName still leaves the double hop";
+        let clause = "compare the SSIS layouts, because remote users get the double hop even with a correct ServerName";
         answer.suggest(Priority::Fix, clause, format!("compare {}", quote_argument(path)));
     } else if let Some(unserved) = reply.unserved {
         answer.add(advise_on_unserved(path, estate, unserved.cause).claiming_next(Priority::Fix));

@@ -274,7 +274,7 @@ impl Answer {
         let mut closing = self.basis.clone();
         closing.extend(self.scope.into_iter().flat_map(|scope| [" ", scope]));
         if !self.assumed.is_empty() {
-            closing += &format!(" Assumed: {}.", count_with_noun(self.assumed.len(), "value"));
+            closing += &format!(" Assumed: {}.", count_with_noun(self.assumed.len(), "default value"));
         }
         if minor > 0 {
             closing += &format!(" Unknown: {}.", count_with_noun(minor, "detail"));

@@ -23,6 +23,7 @@ use crate::json::plan::{PlanV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeig
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::document::Objectives;
 use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
+use crate::plan::planner::gate::reasons::PlanWarning;
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
@@ -186,9 +187,8 @@ fn add_approval(
             .claiming_next(Priority::Proceed),
         PlanPlace::Screen(arguments) => {
             let save = CommandV1::callboard(format!("{arguments} -o {DEFAULT_PLAN_FILE}"));
-            let guard =
-                if document.scenarios.is_empty() { " (--scenarios FOLDER adds your tests)" } else { "" };
-            Statement::next(Priority::Proceed, format!("save the plan{guard}, and write its script"))
+
+            Statement::next(Priority::Proceed, "save the plan, and write its script")
                 .with_commands([save, apply(DEFAULT_PLAN_FILE)])
         }
     });
@@ -217,8 +217,23 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let warnings = document.warnings_by_weight();
     let texts =
         document.groups.fold_with_positions(&Vec::from_iter(warnings.iter().map(|one| one.reason.to_line())));
-    let warnings = texts.into_iter().map(|(at, text)| vec![state_warning(warnings[at], text)]);
-    answer.add_first(MAX_WARNINGS, warnings.collect());
+    let mut stated =
+        Vec::from_iter(texts.into_iter().map(|(at, text)| vec![state_warning(warnings[at], text)]));
+    if let Some(both) = describe_mirrored_risks(plan) {
+        // JSON and `-v` keep the sentence for each node.
+        let is_mirrored = |one: &Statement| {
+            warnings.iter().any(|warning| {
+                warning.reason.kind == "must-not-fail"
+                    && *one == state_warning(warning, warning.reason.text.clone())
+            })
+        };
+        stated
+            .extract_if(.., |group| is_mirrored(&group[0]))
+            .flatten()
+            .for_each(|one| answer.add(one.weighing(Prominence::Verbose)));
+        answer.add(Statement::new(LabelV1::Risk, both).weighing(Prominence::Count));
+    }
+    answer.add_first(MAX_WARNINGS, stated);
     origin::add_cautions(answer, plan.initial_cluster.estate());
     unknown::add_scope(answer, plan.initial_cluster.estate());
     let missing = document.steps_where(|step| misses_objective_temporarily(plan, &plan.steps[step.id - 1]));
@@ -226,6 +241,37 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
         LabelV1::Note,
         missing.map(|steps| format!("a failure right after {steps} would miss a recovery objective")),
     );
+}
+
+/// Words the risks of a two-node cluster in one clause, if each node in turn depends on the other and the witness.
+fn describe_mirrored_risks(plan: &Plan) -> Option<String> {
+    let risks = plan.safety_gate.warnings.iter().filter_map(|warning| {
+        let PlanWarning::ReducedRedundancy {
+            unavailable_nodes,
+            nodes,
+            needs_witness,
+            sites,
+            needs_link,
+            stops_cluster,
+            can_lose_data,
+            ..
+        } = warning
+        else {
+            return None;
+        };
+        let is_plain =
+            *needs_witness && *stops_cluster && !needs_link && sites.is_empty() && nodes.len() == 1;
+        Some(is_plain.then_some((unavailable_nodes, nodes, *can_lose_data)))
+    });
+    let [Some((away, needed, can_lose_data)), Some(second)] = Vec::from_iter(risks)[..] else { return None };
+
+    let loss = if can_lose_data { "; a forced failover could then lose data" } else { "" };
+    (second == (needed, away, can_lose_data)).then(|| {
+        format!(
+            "while {} or {} is paused or down, losing the other or the witness can stop the cluster{loss}",
+            away[0], needed[0]
+        )
+    })
 }
 
 fn add_held_log(answer: &mut Answer, plan: &Plan) {

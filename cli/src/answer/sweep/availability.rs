@@ -84,6 +84,7 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
             join_list(counts, "and"),
             match count(&|one, _| one.data_loss != DataLoss::None) {
                 0 => "no data is at risk".to_owned(),
+                risky if risky == count(&|_, _| true) => "a forced failover can then lose data".to_owned(),
                 risky => format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
             }
         )],

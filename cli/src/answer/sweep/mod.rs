@@ -255,7 +255,7 @@ fn longest_redo(estate: &Estate) -> Option<Millis> {
 fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -> Vec<String> {
     let others = match row.fault_count - 1 {
         0 => String::new(),
-        more => format!(", or {}", count_with_noun(more, "similar fault")),
+        more => format!(" (+{more} similar)"),
     };
     let roles = match (row.max_roles_per_fault, row.interrupted_roles.len()) {
         (Some(1), _) => "the role that it hits".to_owned(),
@@ -293,7 +293,7 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     };
     if result.promises.is_empty() {
         return answer.add(Statement::to_do(
-            "to test double faults too, set a recovery objective (RTO) in a [[promise]] section of the estate file",
+            "to test double faults too, add a recovery time objective (RTO) to your file; see docs/sweep.md",
         ));
     }
     let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };

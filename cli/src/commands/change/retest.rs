@@ -92,7 +92,7 @@ impl LoadedPlan {
         retest
     }
 
-    /// Says how to end a change that stops before `step`, if that would leave automatic failover off.
+    /// Tells a user who stops before `step` to turn automatic failover on again, and names the steps that do so.
     pub(super) fn describe_way_out(&self, step: usize) -> Option<Statement> {
         let later = (1..).zip(&self.rehearsed_plan.steps).skip(step);
         let restoring = later.filter(|(_, one)| one.step.changes.iter().any(restores_failover));

@@ -165,6 +165,9 @@ pub(crate) fn explain_obstacle(obstacle: Obstacle) -> Error {
              without a name of its own, or a desired estate with an address for each subnet",
             join_list(nodes, "and")
         ),
+        Obstacle::RejectedFile(path) => {
+            format!("correct {path} first, or its folders would be lost; `callboard validate` names the line")
+        }
         Obstacle::ClosedFile { path, account } => format!(
             "{account} may not read {path}; grant it Read on that file, restart SSIS, and {COLLECT_AGAIN}"
         ),

@@ -77,7 +77,7 @@ pub(super) fn way_home_lines(plan: &PlanV1) -> Vec<String> {
     plan.groups.fold(lines.map(|line| line.between("For the failback: ", "")))
 }
 
-/// Returns the final checks of the restarted nodes, which show whether the cluster can fail over again.
+/// Returns the line that asks for a fresh export and a report, if the plan restarts a node.
 pub(super) fn restarted_lines(plan: &PlanV1) -> Vec<String> {
     let advice = "The cluster can fail over again: make a fresh export, and run callboard report on it. A restart can \
                   leave a node without a service, a folder or a certificate.";

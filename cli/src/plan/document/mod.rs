@@ -439,7 +439,7 @@ fn describe_displaced_roles(plan: &Plan) -> impl Iterator<Item = String> {
         let [verb, them] = if arrived.len() == 1 { ["runs", "it"] } else { ["run", "them"] };
         (!arrived.is_empty()).then(|| {
             format!(
-                "Afterwards {} {verb} on {node}. The plan does not move {them} back.",
+                "Afterwards {} {verb} on {node}. Move {them} back yourself if you want to.",
                 join_list(arrived.iter().cloned(), "and")
             )
         })

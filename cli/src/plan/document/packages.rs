@@ -46,7 +46,7 @@ fn running_packages(plan: &Plan) -> Option<String> {
     let numbers: Vec<usize> = stopping.map(|(number, _)| number).collect();
     (!numbers.is_empty()).then(|| {
         format!(
-            "Wait for running packages, and hold their jobs: SSIS cancels them when it stops in {} {}.",
+            "First pause the SSIS jobs, and let running packages finish. SSIS stops in {} {}, which cancels them.",
             singular_or_plural(numbers.len(), "step", "steps"),
             join_with_and(&numbers),
         )

@@ -28,8 +28,8 @@ impl SsisChangeV1 {
     }
 
     pub(crate) fn describe_assumed_managers(&self) -> Option<&'static str> {
-        self.managers
-            .is_none()
-            .then_some("administrators manage the packages, from a workstation; --ssis-group adds a group")
+        self.managers.is_none().then_some(
+            "administrators manage the packages, from a workstation; --ssis-group adds a Windows group",
+        )
     }
 }

@@ -182,8 +182,7 @@ fn has_way_out(plan: &PlanV1) -> bool {
     has_work(plan) || restarts || plan.steps.len() > 1 && !safeguards.targets.is_empty()
 }
 
-/// Returns false for a single change that can be fully rolled back, and removes no node. Such a plan is either done or
-/// not, so its script is shorter.
+/// Returns whether a run of the plan can stop half done. Otherwise its script needs no code for that, and is shorter.
 fn has_stages(plan: &PlanV1) -> bool {
     let is_simple = matches!(&plan.steps[..], [only] if only.changes.len() == 1 && only.undo_obstacle().is_none() && only.not_restored.is_empty());
     !is_simple || !plan.not_on.is_empty() || has_way_out(plan)

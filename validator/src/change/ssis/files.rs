@@ -155,7 +155,23 @@ impl Choice<'_> {
         {
             return Err(Obstacle::UnreadFile(path.to_owned()));
         }
-        Ok(file.filter(|file| !folders(&file.text).is_empty()))
+
+        match file {
+            Some(file) if !folders(&file.text).is_empty() => Ok(Some(file)),
+            Some(file) if !self.request.may_assume && self.may_list_other_folders(&file.text) => {
+                Err(Obstacle::RejectedFile(path.to_owned()))
+            }
+            Some(_) | None => Ok(None),
+        }
+    }
+
+    /// Whether a file that is not valid XML seems to list a folder that a new file would lack.
+    fn may_list_other_folders(&self, text: &str) -> bool {
+        let text = text.to_lowercase();
+        let usual = [r"..\packages".to_owned(), package_folder(&self.disk.root).to_lowercase()];
+        let mut paths = text.split("<storepath>").skip(1).filter_map(|rest| rest.split('<').next());
+        text.matches("<servername>").count() > 1
+            || paths.any(|path| !usual.iter().any(|one| one == path.trim()))
     }
 
     /// Returns the shared file, or else the first node's with the folders that only other nodes have.

@@ -108,6 +108,8 @@ pub enum Obstacle {
     OnlySharedVolumes,
     /// The address of SSIS cannot come online on these nodes.
     OtherSubnet(Vec<String>),
+    /// SSIS rejects this configuration file, and replacing it would discard folders.
+    RejectedFile(String),
     /// The account may not read this file, and no grant on its folder is known to change that.
     ClosedFile {
         path: String,

@@ -1,6 +1,9 @@
 //! Decides which new package folder gets the packages of each old one.
 
+use callboard_sim::impact::wrong_configurations;
+
 use super::stores::{PackageFolder, ServedFolder, StoreMove};
+use crate::change::Volume;
 use crate::change::{ClusterDescription, LiveCluster};
 use crate::words::names::same_name;
 
@@ -46,6 +49,12 @@ impl LiveCluster {
         for old in &folders.old {
             let successors = folders.successors(old, folders.new_name_of(old));
             successors.for_each(|to| add_source(&mut moves, &old.folder, to));
+        }
+
+        // A desired owner with a stale registry seems to serve its local folder, which nobody means as a target.
+        if !wrong_configurations(desired.estate(), desired.simulation().world()).is_empty() {
+            let is_local = |folder: &PackageFolder| matches!(folder.volume, Some(Volume::Local(_)));
+            moves.retain(|one| !is_local(&one.to) || one.from.iter().any(is_local));
         }
 
         let active_count = folders.old.len();

@@ -28,7 +28,7 @@ pub(crate) enum DoubleHop {
     WhileApart,
 }
 
-/// The placements that SSIS and a store can have.
+/// Whether SSIS and a store are on the same node always, never or sometimes.
 #[derive(Clone, Copy, PartialEq)]
 enum Placements {
     SameNode,

@@ -158,7 +158,7 @@ fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     all
 }
 
-/// Returns the causes that stand for a role's clients being refused, or failing to authenticate.
+/// Returns a refusal for every SSIS client, and a failed authentication if clients or calls depend on the role.
 fn of_clients(estate: &Estate, role: GroupId) -> Vec<CauseId> {
     let has_ssis = !estate.stores.is_empty() && !estate.clients.is_empty();
     let clients = estate.clients.iter().filter(|_| has_ssis);
