@@ -240,7 +240,7 @@ fn steps_second_files_and_shared_backups_count() {
             "after about 10 h",
         ),
         (usual().set("HAS_LOG_RATE", "fact_state", "168:100:"), "after about 20 h, when"),
-        (orders(1).volume(&SERVERS, 250, 165), "for more than a week"),
+        (orders(1).volume(&SERVERS, 250, 165), "after more than a week"),
     ] {
         export.says("what-if @all.json lose N2", &[text]);
     }

@@ -48,10 +48,10 @@ callboard validate k2d.toml --only SSIS015 | head -1
 ## A pattern of files ignores letter case, and has at most 64 pairs of braces
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > Lab.toml
 callboard validate Lab.toml --only CLU009 --per-file-ignore 'LAB.*:CLU009' | grep -c CLU009
-#> FIX NEEDED  1 problem in Lab.toml: the whole cluster can stop if N1 fails
+#> 0
 braces() { for n in $(seq $1); do printf '{'; done; printf Lab; for n in $(seq $1); do printf '}'; done; }
 callboard validate Lab.toml --only CLU009 --per-file-ignore "$(braces 64).toml:CLU009" | grep -c CLU009
-#> FIX NEEDED  1 problem in Lab.toml: the whole cluster can stop if N1 fails
+#> 0
 callboard validate Lab.toml --per-file-ignore "$(braces 65).toml:CLU009" | grep -o 'a pattern has.*'
 #> a pattern has at most 64 pairs of braces
 

@@ -85,7 +85,7 @@ callboard hop plan.json
 callboard hop shipped:erp.json | labelled Next
 callboard what-if shipped:erp.json lose ERPDB01 --save-scenario test.toml > log
 grep -A 1 'Not working today' test.toml
-#> Next     choose a layout: outside the cluster, a correct ServerName still leaves the double hop:
+#> Next     compare the SSIS layouts, because remote users get the double hop even with a correct ServerName:
 #>            callboard compare shipped:erp.json
 #>     # Not working today. Remove the # to require it of a change:
 #>     # { client = "WORKSTATION", request = "list", store = "msdb", verdict = "allowed" },
@@ -103,10 +103,10 @@ callboard what-if e.toml lose N1 | labelled Risk Warning
 #>          in addition: once N2 is ready: if N1 fails, Orders is Online on N2, but not working fully, because job Nightly is missing
 
 ## A long report loses the last rows of its table, which -v has
-callboard report shipped:contoso | grep -o 'other components\|more rows'
+callboard report shipped:contoso | grep -o 'any other\|more rows'
 #> more rows
-callboard report shipped:contoso -v | sed '/^in whole/q' | grep -o 'other components\|more rows'
-#> other components
+callboard report shipped:contoso -v | sed '/^in whole/q' | grep -o 'any other\|more rows'
+#>
 
 ## A missing GRANT is printed once
 callboard example replica-pair -o e.toml > log

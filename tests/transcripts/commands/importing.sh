@@ -107,8 +107,9 @@ echo '<project/>' > pom.xml
 callboard validate . --windows-server 2019 --only SSIS021 | grep -A1 '^1 ERROR\|^Error'
 #> 1 ERROR  in 2 files
 #>
-#> Problem  "SQL Server (SALES)" can move to ALMA3, but would not work there (in .)
-#> Cause    "SQL IP Address 1 (SQLB)" fails on ALMA3 (its node has no network adapter for this address)
+#> --
+#> Error    SSIS021 ./unclosed.ini.xml:8: `<ServerName>` is not closed
+#> Fix      write `</ServerName>` before `</Folder>`
 
 ## An export that makes no cluster is refused, unless other files beside it can be checked
 mkdir exports && cd exports

@@ -157,7 +157,7 @@ printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief
 #> yes: 26 steps, no outage, takes about 30 s, can be rolled back
-#> Next     save the plan (--scenarios FOLDER adds your tests), and write its script:
+#> Next     save the plan, and write its script:
 #>            callboard plan now.toml desired.toml -o plan.json
 #>            callboard apply plan.json --backend script
 

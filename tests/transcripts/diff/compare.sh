@@ -80,7 +80,7 @@ add() { for number; do printf "[[node]]\nname = 'N$number'\nnode-id = $number\ns
 last() { callboard compare k2.toml shipped:k2d --show measurements | grep -m1 'moves the role of SSIS: ' | sed 's/.*; //'; }
 add $(seq 3 17)
 last
-#> SQL Server does not move but is offline for 54.5 s)
+#> to N17 52 s
 add 18
 last
 #> more with `--format json`

@@ -41,7 +41,7 @@ callboard report imported/estate.toml -o report.html | labelled Verdict Caution 
 #> network "192.0.2.0/24" fails                    forced failover to N3                                   until you act     about 25 s
 #> network "198.51.100.0/24" fails                 manual                                                  until you act     none
 #> the resource DLL of "File Share Witness" hangs  unknown                                                 unknown           unknown
-#> one of 10 other components fails                automatic                                               up to about 80 s  none
+#> another address, network link or service fails  automatic                                               up to about 80 s  none
 
 ## Each form in which the results are saved gives the same estate
 take tests/fixtures/replicas/all-results.txt

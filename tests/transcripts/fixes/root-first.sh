@@ -65,7 +65,7 @@ sed -i '1i platform = "azure"' e.toml
 callboard report e.toml 2> /dev/null | labelled Fix
 #> Fix          manual step: set the startup type of the service MSSQLSERVER on N2 to Automatic:
 #>                Invoke-Command -ComputerName 'N2' { Set-Service -Name 'MSSQLSERVER' -StartupType Automatic }
-#>              this clears the warning and makes no failover worse (simulated)
+#>              this clears the warning, and causes no new problem (simulated)
 #>              side effect: if a startup task creates the tempdb folder and then starts SQL Server, it would start too early; keep Manual in that case
 
 ## In a cloud, a tempdb folder can be lost again

@@ -72,7 +72,13 @@ sed -i "s/^account = .*/account = 'CONTOSO\\\\svc-ssis'/" k2d.toml
 echo "[directory]
 account = [{ name = 'SVC-SSIS' }, { name = 'DBA', member-of = ['Protected Users'] }]" >> k2d.toml
 callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | sed -n '/Kerberos settings/,/^$/p'
-#>
+#>   Kerberos settings that would work, but that Microsoft does not support for SSIS:
+#>     - set TRUSTED_FOR_DELEGATION on `ISV1$`; remove `dba` from Protected Users
+#>       whoever controls the account can then act as its users on any server; the user loses the other protections of the group
+#>     - add `MSSQLSvc/SQLV1:1433` to msDS-AllowedToDelegateTo of `svc-ssis`; register `RPCSS/ISV1` for `svc-ssis`, after removing it from any other account; remove `dba` from Protected Users
+#>       allows delegation to this SPN only; other RPC services at that name then get tickets that they cannot decrypt; the user loses the other protections of the group
+#>     - add `svc-ssis` to msDS-AllowedToActOnBehalfOfOtherIdentity of `account of SQL Server`; register `RPCSS/ISV1` for `svc-ssis`, after removing it from any other account; remove `dba` from Protected Users
+#>       allows delegation to every SPN of that account; other RPC services at that name then get tickets that they cannot decrypt; the user loses the other protections of the group
 
 ## An SPN of SQL Server that is on the wrong account shows as event 4, and registering it has its own side effect
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -87,7 +93,16 @@ account = [
 ]
 END
 callboard hop k2d.toml --client C1 --target msdb --as-stated -v | sed -n '/back-\(accept\|ntlm\) (\|would show/p; /Kerberos settings/,/^$/p; /^assumed about the domain/,/programs/p'
+#>     7. back-accept (AP-REQ): N2$ -> MSSQLSvc/SQLV1:1433 as dba, kerberos: refused: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account (delegation:D-32)
+#>     Management Studio would show: Cannot generate SSPI context. / The target principal name is incorrect.
+#>     System log of the SSIS node would show: Security-Kerberos event 4: KRB_AP_ERR_MODIFIED
+#>   Kerberos settings that would work, but that Microsoft does not support for SSIS:
+#>     - register `MSSQLSvc/SQLV1:1433` for `svc-sql`, after removing it from any other account
+#>       the service must run as this account (delegation:D-31, delegation:D-32)
 #>
+#> assumed about the domain, because the estate does not state it:
+#>   Credential Guard is off on the client. It is on by default from Windows 11 22H2 and Windows Server 2025, and stops unconstrained delegation: set `credential-guard = 1`
+#> assumed about the programs: Management Studio lets the service delegate, and the service uses that; neither is documented (delegation:D-75)
 
 ## Protocol transition counts as a delegation right, and a name that ends in a dollar is a managed service account
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -103,10 +118,10 @@ END
 # `HOST/` stands in for `RPCSS/` on a managed service account, but not on a user.
 told() { callboard hop k2d.toml --client C1 --target msdb --as-stated -v | grep -E 'client-tgs \(|delegation rights,'; }
 told
-#>
+#>     3. client-tgs (TGS-REQ): dba -> RPCSS/ISV1 as dba, kerberos: allowed (delegation:D-04, delegation:D-07)
 sed -i 's/ssis\$/ssis/' k2d.toml
 told
-#>
+#>     3. client-tgs (TGS-REQ): dba -> RPCSS/ISV1 as dba, kerberos: refused: KDC_ERR_S_PRINCIPAL_UNKNOWN: the SPN is not registered for any account (delegation:D-30, delegation:D-31)
 
 ## A user who is turned away before the second hop sees no anonymous logon
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -116,7 +131,8 @@ account = [{ name = 'dba', user-account-control = ['ACCOUNTDISABLE'] }]" >> k2d.
 for client in C1 N2; do
     callboard hop k2d.toml --client $client --target msdb --as-stated --show exchanges | grep -E 'credentials \(|would show|back-ntlm|run the SSIS'
 done
-#>
+#>     credentials (KDC: windows): refused at client-as: KDC_ERR_CLIENT_REVOKED with STATUS_ACCOUNT_DISABLED: the account is disabled
+#>     credentials (KDC: windows): refused at client-as: KDC_ERR_CLIENT_REVOKED with STATUS_ACCOUNT_DISABLED: the account is disabled
 
 ## A client that only lets the service identify it must allow more
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -141,7 +157,7 @@ service-principal-name = ['RPCSS/ISV1']
 ms-ds-allowed-to-delegate-to = ['MSSQLSvc/SQLV1:1433']
 END
 callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | grep 'credentials ('
-#>     credentials (KDC: windows): refused at s4u2proxy: KDC_ERR_S_PRINCIPAL_UNKNOWN: the SPN is not registered for any account
+#>     credentials (KDC: windows): allowed by s4u2self+s4u2proxy: the server sees `dba`
 
 ## Samba finds a computer without SPNs by its name, so trusting it for delegation would do
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2

@@ -21,7 +21,7 @@ callboard hop fixed.toml --fail-on broken
 #>
 #> Next     verify the assumptions first; this writes a read-only script that collects the settings:
 #>            callboard hop fixed.toml --collector -o collect-chain.ps1
-#> Simulated from fixed.toml; nothing was changed. Assumed: 29 values. More: -v
+#> Simulated from fixed.toml; nothing was changed. Assumed: 29 default values. More: -v
 callboard diff fixed.toml my.toml | without_basis
 #> WORSE  users authenticate differently in my.toml
 #>

@@ -70,4 +70,4 @@ state = 'Offline'
 account = [{ name = 'OLD$', service-principal-name = ['RPCSS/N2'] }]
 END
 callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | grep 'front-accept ('
-#>
+#>     4. front-accept (AP-REQ): dba -> RPCSS/N2 as dba, kerberos: refused: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account

@@ -8,7 +8,7 @@ callboard what-if shipped:k2d lose N2
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #>
 #> Next     bring N2 back; this failure needs no other manual recovery
-#> Simulated from shipped:ssis-own-role; your cluster was not touched. Assumed: 1 value. More: -v
+#> Simulated from shipped:ssis-own-role; your cluster was not touched. Assumed: 1 default value. More: -v
 
 ## A patch has the steps around it, and the statement of its failover on a line of its own
 callboard what-if shipped:two-data-centers patch
@@ -30,7 +30,7 @@ callboard what-if shipped:two-data-centers patch
 #>
 #> Next         plan the rolling patch of all nodes:
 #>                callboard plan shipped:two-data-centers --change patch
-#> Simulated from shipped:two-data-centers; your cluster was not touched. Assumed: 11 values. More: -v
+#> Simulated from shipped:two-data-centers; your cluster was not touched. Assumed: 11 default values. More: -v
 
 ## A forced failover has its warning about data, and its steps in order
 callboard what-if shipped:two-data-centers lose Main
@@ -50,7 +50,7 @@ callboard what-if shipped:two-data-centers lose Main
 #>              (Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0
 #>          for the failback steps, add --show recovery
 #>
-#> Simulated from shipped:two-data-centers; your cluster was not touched. Assumed: 3 values. More: -v
+#> Simulated from shipped:two-data-centers; your cluster was not touched. Assumed: 3 default values. More: -v
 
 ## A service that comes back wrong is the problem, although it shows Online
 callboard what-if shipped:contoso patch SQL1
@@ -65,12 +65,12 @@ callboard what-if shipped:contoso patch SQL1
 #> Risk     while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
-#> Note     without "SQL1\SHOP", writes on "SQL2\SHOP" stop after more than a week, when the logs fill "O:\"
+#> Note     without "SQL1\SHOP", the logs on "SQL2\SHOP" have room to grow for more than a week
 #>          an estimate from last week's log backups, if nothing else grows
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
-#> Simulated from shipped:contoso; your cluster was not touched. Assumed: 13 values. More: -v
+#> Simulated from shipped:contoso; your cluster was not touched. Assumed: 13 default values. More: -v
 
 ## A report has each problem once with its cause and its fix, the data at risk, and what else was tried
 callboard report shipped:contoso
@@ -83,7 +83,7 @@ callboard report shipped:contoso
 #>          with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #> Accepted SSIS001 and SSIS027 on "Import service", by [[acknowledge]]
-#> Note     without "SQL1\SHOP", "SQL2\SHOP" or "SQL3\SHOP", writes on the primary stop after more than a week, when the logs fill "O:\"
+#> Note     without "SQL1\SHOP", "SQL2\SHOP" or "SQL3\SHOP", the logs on the primary have room to grow for more than a week
 #>          an estimate from last week's log backups, if nothing else grows
 #>
 #> FAILURE                                   RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
@@ -105,11 +105,11 @@ callboard report shipped:replica-pair
 #> Note         the primary's log grows while a replica is down; free space was not checked
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
 #>
-#> FAILURE                            RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                         automatic  about 30 s        none
-#> N2 or the witness is lost          automatic  none              none
-#> network "Cluster Network 1" fails  manual     until you act     none
-#> one of 6 other components fails    automatic  up to about 80 s  none
+#> FAILURE                                         RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                      automatic  about 30 s        none
+#> N2 or the witness is lost                       automatic  none              none
+#> network "Cluster Network 1" fails               manual     until you act     none
+#> another address, network link or service fails  automatic  up to about 80 s  none
 #>
 #> Next         open the HTML report for the manual recovery steps
 #> Simulated from shipped:replica-pair; your cluster was not touched. More: -v
@@ -133,13 +133,13 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
-#>          while "SQL3\SHOP" gets no data in step 4, writes on "SQL2\SHOP" stop after more than a week, when the logs fill "O:\"
+#>          while "SQL3\SHOP" gets no data in step 4, the logs on "SQL2\SHOP" have room to grow for more than a week
 #>          an estimate from last week's log backups, if nothing else grows
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
-#> Simulated: each step, its failures and its rollback; your cluster was not touched. 2 recovery objectives met. Assumed: 5 values. More: -v
+#> Simulated: each step, its failures and its rollback; your cluster was not touched. 2 recovery objectives met. Assumed: 5 default values. More: -v
 #> [exit 1]
 
 ## An import names its gaps in the user's words, and the facts of one collector are one thing to fetch
@@ -174,7 +174,7 @@ callboard what-if prod lose ALMA1
 #>
 #> Next         to collect it, run the replica query on the primary and import the result:
 #>                callboard import --query -o replicas.sql
-#> Simulated from prod/estate.toml, read on 2026-03-14; your cluster was not touched. Assumed: 14 values. More: -v
+#> Simulated from prod/estate.toml, read on 2026-03-14; your cluster was not touched. Assumed: 14 default values. More: -v
 
 ## Notes are only counted beside errors, and the reason of an accepted finding is said once
 callboard validate shipped:contoso | cut -c 1-100
@@ -217,7 +217,7 @@ callboard hop my.toml
 #>
 #> Next     verify the assumptions first; this writes a read-only script that collects the settings:
 #>            callboard hop my.toml --collector -o collect-chain.ps1
-#> Simulated from my.toml; nothing was changed. Assumed: 20 values. More: -v
+#> Simulated from my.toml; nothing was changed. Assumed: 20 default values. More: -v
 
 ## Logs have every change in a table, and then one incident
 callboard explain shipped:logs

@@ -108,7 +108,7 @@ callboard report k2.toml | labelled Problem Cause Fix
 #> Fix      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
 #> Problem  the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
 #> Fix      set the startup type to Manual on every possible owner
-#>          this clears the warning and makes no failover worse (simulated)
+#>          this clears the warning, and causes no new problem (simulated)
 
 ## A group that waits for its clustered instance has the problem of that instance
 take scenarios/estates/clustered-replica.toml

@@ -57,9 +57,9 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: 2 installations and restarts; how long that takes is not estimated.
-#> Hash to approve: d2f98d1528973a67c4985686d465563862e09711e72111fbc88e605ca686e8a5
+#> Hash to approve: dfdf9ed09221dfdd1d0cd310615be1117f749e7dd1674329fde23c8cba73c6c6
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
-#>        Afterwards G runs on N2. The plan does not move it back.
+#>        Afterwards G runs on N2. Move it back yourself if you want to.
 #>
 #> STEP                             WHO     INTERRUPTS  UNDO
 #> 1 Drain N2                       script  -           resume it
@@ -170,5 +170,5 @@ printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief > answer
 wc -l < answer; grep 'more row' answer
-#> 29
-#> ... and 5 more rows (-v)
+#> 30
+#> ... and 4 more rows (-v)

@@ -67,7 +67,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
 callboard sweep k2.toml --only nodes --show outages | grep -i 'wrong'
 #> Problem  2 faults would leave SSIS online with the wrong configuration
-#> N1 loses power, or 1 similar fault  SSIS in SQLG  online, wrong configuration
+#> N1 loses power (+1 similar)  SSIS in SQLG  online, wrong configuration
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
 
@@ -83,8 +83,8 @@ registry = 'k2/default.reg'
 service = [{ name = 'MsDtsServer130', start-type = 'Manual' }]
 END
 callboard sweep k2.toml --only nodes --show outages | grep 'SSIS  *after'
-#>   59.1 s                   SSIS             after node-power-off N1 [wsfc:W-HB-02]
-#>   59.1 s                   SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
+#>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
+#>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
 
 ## The command that is suggested names the keys of the fault
 cat > estate.toml <<'END'
@@ -109,10 +109,10 @@ resource = [
 ]
 END
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
-#> N1 loses power, or 1 similar fault  Mail, Print and Web  offline for up to 21.6 s
+#> N1 loses power (+1 similar)  Mail, Print and Web  offline for up to 21.6 s
 sed -i "/Modem/d; s/, { name = 'Fax'.*/]/" estate.toml
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
-#> N1 loses power, or 1 similar fault  all 3  offline for up to 21.6 s
+#> N1 loses power (+1 similar)  all 3  offline for up to 21.6 s
 
 ## Sections with nothing to list say so
 cat > estate.toml <<'END'
@@ -176,7 +176,7 @@ promise = [
 END
 callboard sweep estate.toml --only services --assumptions --show limits | grep -i 'assum\|changes the result'
 #> Note     whether the objectives are met depends on the values assumed for cluster-service-restart
-#> Simulated from estate.toml; your cluster was not touched. Assumed: 1 value. More: -v
+#> Simulated from estate.toml; your cluster was not touched. Assumed: 1 default value. More: -v
 #> assumed
 #>   cluster-service-restart = 15 s: how long Windows waits before it restarts a Cluster service that crashed or lost quorum [wsfc:W-NODE-12]; another value changes the result
 #>   3 combinations of assumptions tried

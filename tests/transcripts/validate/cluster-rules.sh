@@ -36,11 +36,9 @@ with_owners() {
         "{ name = 'IP', type = 'IP Address', group = 'G', possible-owners = ['N1'] }]"
 }
 with_owners "'N1'"
-#> Problem  G stays offline if N1 fails
 #> Warning  CLU003 shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
 #> Fix      in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003
 with_owners "'N1', 'N2'"
-#> Problem  G stays offline if N1 fails
 #> Warning  CLU003 shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
 #> Fix      allow its listener and addresses on the node of every replica, as SQL Server does
 
@@ -71,11 +69,8 @@ change.nodes.capacity.cpu = 4
 change.node = [{ name = 'N3', state = 'Down' }, { name = 'N2', capacity.cpu = 2 }]
 change.resource = [{ name = 'a1', load.cpu = 3 }]
 END
-#> Problem  broken now: server N3 is down
-#> Fix      find out why N3 is down, and start it (not simulated)
 #> Warning  CLU008 s.toml:4: if `N1` fails, the load of a1 is 3 cpu on `N2`, which has only 2
 #> Fix      add capacity to the node, lower the load, or keep a role off this node
-#> Only files were checked, not your cluster. More: -v
 
 ## A network name in the core group is foreign only if the cluster's own name is there too
 names() {
@@ -119,7 +114,6 @@ change.resource = [
     { name = 'DTC', type = 'Distributed Transaction Coordinator', group = 'G', depends-on = ['DNN'] },
 ]
 END
-#> Problem  G stays offline if N1 fails
 #> Error    CLU016 s.toml:5: Distributed Transaction Coordinator `DTC` cannot come online, because it depends on no Physical Disk
 #> Fix      add a Physical Disk of the same role to its dependencies
 
@@ -129,14 +123,10 @@ with_state() {
         "change.resource = [{ name = 'IP', type = 'IP Address', group = 'G', state = '$1' }]"
 }
 with_state Online
-#> Problem  G stays offline if N1 fails
 #> Warning  CLU028 s.toml:4: role `G` cannot come online on N2, because `N2` has no client network for `IP`
 #> Fix      give the role an address in a client network of each owner, joined by `or`, or remove those possible owners
 with_state Offline
-#> Problem  broken now: IP of role G is offline
-#> Fix      find out why IP is offline, with `callboard explain` on the cluster log (not simulated):
-#>            Get-ClusterLog -TimeSpan 60
-#> Only files were checked, not your cluster. More: -v
+#>
 
 ## An unused disk in the role of SQL Server is not said to stay behind
 check CLU027 shipped:stand-alone "change.resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"
@@ -165,7 +155,6 @@ change.affinity-rule = [
     { name = 'Together', type = 'SameNode', groups = ['G', 'H'] },
 ]
 END
-#> Problem  G stays offline if N1 fails
 #> Warning  CLU018 s.toml:8: anti-affinity `Apart` needs a separate node for each of G, H and has only 2, so one stays offline if a node fails (event 1639)
 #> Fix      add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one
 
@@ -190,13 +179,11 @@ change.resource = [{ name = 'Witness', share-path = '\\\\FS2\\witness' }]
 END
 }
 with_sites West
-#> Problem  the whole cluster can stop if site East fails
 #> Warning  CLU017 s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
 #> Fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
 #> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
 #> Fix      move the witness to a separate site
 with_sites South
-#> Problem  the whole cluster can stop if site East fails
 #> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
 #> Fix      move the witness to a separate site
 
@@ -302,29 +289,17 @@ callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
 
 ## The default RestartPeriod is that of the release
 check CLU014 shipped:k2 "change.windows-server = '2025'" "change.resource = [{ name = 'SSIS', retry-period-on-failure = '10min' }]"
-#> Problem  Microsoft does not support SQL Server 2016 on Windows Server 2025
-#> Fix      upgrade SQL Server or Windows to a supported pair (not simulated)
-#> Only files were checked, not your cluster. More: -v
+#>
 
 ## A witness on an address of the cluster itself is reported
 for host in 192.0.2.10 127.0.0.1; do
     check CLU017 shipped:k2 "change.quorum = { quorum-type = 'Majority', quorum-resource = 'W' }" \
         "change.resource = [{ name = 'W', type = 'File Share Witness', group = 'Cluster Group', share-path = '\\\\$host\\w' }]"
 done
-#> Problem  the whole cluster can stop if N1 fails
-#> Cause    too few votes are left for quorum
-#>          the cluster itself hosts the witness share
-#> Fix      add a server, so that quorum survives any single failure (not simulated)
 #> Warning  CLU017 s.toml:4: the witness `W` is a share on `192.0.2.10`, which is online only while this cluster runs
 #> Fix      use a share on a file server outside the cluster
-#> Only files were checked, not your cluster. More: -v
-#> Problem  the whole cluster can stop if N2 fails
-#> Cause    too few votes are left for quorum
-#>          the cluster itself hosts the witness share
-#> Fix      add a server, so that quorum survives any single failure (not simulated)
 #> Warning  CLU017 s.toml:4: the witness `W` is a share on the node `localhost`, so it fails together with that node
 #> Fix      use a share on a file server outside the cluster
-#> Only files were checked, not your cluster. More: -v
 
 ## The site of a witness is not that of a share whose name begins alike
 check CLU007,CLU017 shipped:m4w <<'END'
@@ -333,7 +308,6 @@ change.node = [{ name = 'N1', site = 'East' }, { name = 'N2', site = 'East' }, {
 change.share = [{ path = '\\FS1\witness', site = 'North' }, { path = '\\FS1\witness2', site = 'East' }]
 change.resource = [{ name = 'Witness', share-path = '\\FS1\witness2' }]
 END
-#> Problem  the whole cluster can stop if site East fails
 #> Warning  CLU017 s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
 #> Fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
 #> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it

@@ -15,18 +15,12 @@ change.client = [
     { name = 'Astray', connects-to = 'N3' },
 ]
 END
-#> Problem  client C1 loses access to packages if N1 fails
-#> Fix      see with `callboard hop` which folder fails; move its packages to a store that fails over with SSIS (not simulated)
-#> Problem  client Console loses access to packages if N1 fails
-#> Fix      see with `callboard hop` which folder fails; move its packages to a store that fails over with SSIS (not simulated)
 #> Warning  DEL001 s.toml:5: users on C1 cannot manage packages in msdb: SSIS on `N1` cannot pass credentials to `SQL Server` (double hop)
 #> Fix      run Management Studio on that node, or connect to an SSIS service on the client computer; through the active node it may work in practice
-#> Only files were checked, not your cluster. More: -v
 
 ## Beside the right server, other servers are allowed, but not a node, the computer itself or an empty name
 configuration c.xml 'server=TCP:sqlv1.contoso.example' server=REPORTS server=192.0.2.10 server=N2 'server=(local)' 'server= '
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', instance-name = 'mssqlserver' }]" | grep -v ^Fix
-#> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Error    SSIS015 c.xml:6: `ServerName` `N2` is the node `N2`, which does not move with SQL Server; expected `SQLV1`
 #> Error    SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
 #> Error    SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
@@ -35,7 +29,6 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', i
 ## The address of SQL Server is a warning, any other address of the cluster an error
 configuration c.xml server=192.0.2.10 server=192.0.2.11
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }]"
-#> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` leads to `Backup IP`, where no SQL Server listens; expected `SQLV1`
 #> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 #> Warning  SSIS015 c.xml:3: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
@@ -50,14 +43,12 @@ change.resource = [
     { name = 'SSIS', use-network-name = 1 },
 ]
 END
-#> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Error    SSIS015 c.xml:3: `ServerName` `.` leads to `ISV1`, where no SQL Server listens; expected `SQLV1`
 #> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## A configuration without a folder for SQL Server is an error
 configuration c.xml 'store=S:\Packages'
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE]"
-#> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Error    SSIS015 c.xml:1: the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS
 #> Fix      add a folder whose `ServerName` is `SQLV1`
 
@@ -112,7 +103,6 @@ check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 configuration c.xml server=SQLV1 store=
 sed -i 's|<StorePath></StorePath>||' c.xml
 check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
-#> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Error    SSIS021 c.xml:4: a folder has no `<StorePath>`
 #> Fix      add `<StorePath>`
 
@@ -196,9 +186,7 @@ check SSIS030 shipped:k2 "change.client = [{ name = 'C1', connects-to = 'SQLV1\D
 
 ## SSIS in the core group needs no network name of its own
 check SSIS026 shipped:k2 "change.resource = [{ name = 'SSIS', group = 'Cluster Group', depends-on = [] }]"
-#> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
-#> Fix      correct the configuration of SSIS, and restart it (not simulated)
-#> Only files were checked, not your cluster. More: -v
+#>
 
 ## RestartAction counts by name as by number
 check SSIS028,CLU004 shipped:k2 <<'END'
@@ -220,11 +208,11 @@ second() {
         "{ name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', $1 }]" | head -1
 }
 second "service-name = 'MsDtsServer130', restart-action = 'restartnonotify'"
-#> Problem  broken now: SSIS of role SQLG is offline
+#> Warning  SSIS023 s.toml:4: `SSIS` and `SSIS 2` use the same service and can both run on N1, where the second one would fail
 second "service-name = 'MsDtsServer130', possible-owners = ['N2']"
-#> Problem  broken now: "SSIS 2" of role SQLG is offline
+#>
 second "command-line = 'MsDtsSrvr.exe'"
-#> Problem  broken now: "SSIS 2" of role SQLG is offline
+#>
 
 ## Dependencies that can't be understood are not judged further
 scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Server] and' }]"

@@ -49,7 +49,6 @@ entry n1.reg 'S:\New\MsDtsSrvr.ini.xml'
 cp n1.reg n2.reg
 put="do = 'file-edit', target = 'S:\New\MsDtsSrvr.ini.xml', from = 'c.xml'"
 check SSIS015,SSIS017 shipped:k2 "$OWN_EXPORTS" "$(steps "$put")"
-#> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
 #> Error    SSIS015 c.xml:3: `ServerName` `N1` is the node `N1`, which does not move with SQL Server; expected `SQLV1`
 #> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 check SSIS015,SSIS017 shipped:k2 "$(steps "$put")"

@@ -4,7 +4,6 @@
 entry n1.reg '\\FS1\ssis\MsDtsSrvr.ini.xml'
 entry n2.reg '\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml'
 check SSIS012 shipped:k2 "$OWN_EXPORTS"
-#> Problem  broken now: SSIS runs with the wrong configuration: it reads a different configuration file
 #> Error    SSIS012 n2.reg:3: the configuration file `\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml` is on a node's share, which is lost when that node fails
 #> Fix      copy the file to a shared disk of the role, and point the registry entry to `S:\SSIS\MsDtsSrvr.ini.xml`
 #> Warning  SSIS012 n1.reg:3: the configuration file `\\FS1\ssis\MsDtsSrvr.ini.xml` is on a file share, which the cluster does not monitor
@@ -13,16 +12,10 @@ check SSIS012 shipped:k2 "$OWN_EXPORTS"
 ## Rules that need the release of SQL Server say that they were skipped without it
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]"
 findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
-#> Problem  broken now: SSIS of role SQLG is offline
-#> Fix      correct the service name, or install the service: no node has `MsDtsSvc` (not simulated)
-#> Problem  SQLG can move to N2, but would not work there
-#> Cause    SSIS fails on N2 (the specified service does not exist as an installed service (1060))
-#> Fix      set N2 up like the role's owner node, or remove it from the possible owners (not simulated)
 #> Unknown  the facts needed to check 4 rules fully (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
-#> Only files were checked, not your cluster. More: -v
 #> not checked:
 #>   SSIS002  unknown          SSIS: the SQL Server release is not known
 #>   SSIS009  unknown          SSIS: the SQL Server release is not known
@@ -32,27 +25,16 @@ findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 
 ## A resource counts as SSIS by its checkpoint, its display name or a misspelled service name
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', unset = ['service-name'] }]"
-#> Problem  broken now: SSIS of role SQLG is offline
-#> Fix      correct the service name, or install the service: no node has `` (not simulated)
 #> Error    SSIS009 s.toml:3: `SSIS` has no `service-name`, so it cannot start SSIS
 #> Fix      set `service-name` to `MsDtsServer130`
-#> Only files were checked, not your cluster. More: -v
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'SQL Server Integration Services 13.0' }]"
-#> Problem  broken now: SSIS of role SQLG is offline
-#> Fix      correct the service name, or install the service: no node has `SQL Server Integration Services 13.0` (not simulated)
 #> Error    SSIS009 s.toml:3: the SSIS resource has the service name `SQL Server Integration Services 13.0`, but the service of this version is `MsDtsServer130`
 #> Fix      set `service-name` to `MsDtsServer130`
-#> Only files were checked, not your cluster. More: -v
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'MsDstServer130' }]"
-#> Problem  broken now: SSIS of role SQLG is offline
-#> Fix      correct the service name, or install the service: no node has `MsDstServer130` (not simulated)
 #> Error    SSIS009 s.toml:3: the SSIS resource has the service name `MsDstServer130`, but the service of this version is `MsDtsServer130`
 #> Fix      set `service-name` to `MsDtsServer130`
-#> Only files were checked, not your cluster. More: -v
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Spooler' }]"
-#> Problem  broken now: SSIS of role SQLG is offline
-#> Fix      correct the service name, or install the service: no node has `Spooler` (not simulated)
-#> Only files were checked, not your cluster. More: -v
+#>
 
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
 with_key() {
@@ -102,7 +84,6 @@ registry n1.reg 'software\wow6432node\microsoft\microsoft sql server\130\ssis\se
     'software\microsoft\microsoft sql server\120\ssis\serviceconfigfile' '@="S:\\b.xml"'
 registry n2.reg 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '"Path"="S:\\c.xml"'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
-#> Problem  broken now: SSIS runs with the wrong configuration: the registry points to no configuration file
 #> Error    SSIS017 n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
 #> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node
 labels SSIS017
@@ -113,8 +94,8 @@ labels SSIS017
 entry n1.reg 'S:\SSIS.2016'
 cp n1.reg n2.reg
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -2
-#> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
 #> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names a folder, not a file: `S:\SSIS.2016`
+#> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
 
 ## A file is called missing only where the estate shows what the volume holds
 entry n1.reg 'D:\SSIS\MsDtsSrvr.ini.xml'
@@ -188,20 +169,14 @@ change.checkpoint = [{ resource = 'SSIS 2', key = '$ENTRY' }]
 change.resource = [$OWN_FILE, { name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer130' }]
 change.ssis = { resource = 'SSIS', intended.server-name = 'SQLV1' }
 END
-#> Problem  ISG stays offline if N2 fails
-#> Cause    SSIS fails on N1 (the service can run only once per node, and another resource already uses it)
-#> Fix      no setting was found that fixes it; `callboard what-if` shows the cause (not simulated)
-#> Only files were checked, not your cluster. More: -v
+#>
 # Without a checkpoint SSIS would read the other role's file on N1, which has no package folder to share.
 check SSIS016 shipped:k2d <<END
 change.node = [{ name = 'N1', registry = 'n1.reg' }]
 change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }, { resource = 'SSIS 2', key = '$ENTRY' }]
 change.resource = [$OWN_FILE, { name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer130' }]
 END
-#> Problem  ISG stays offline if N2 fails
-#> Cause    SSIS fails on N1 (the service can run only once per node, and another resource already uses it)
-#> Fix      no setting was found that fixes it; `callboard what-if` shows the cause (not simulated)
-#> Only files were checked, not your cluster. More: -v
+#>
 
 ## A key that SSIS shares with a resource of another kind is reported
 check CLU025 shipped:k2 "change.checkpoint = [{ resource = 'SQL Server', key = '$ENTRY' }]"
@@ -235,12 +210,8 @@ resource = [{ name = 'App', type = 'Generic Application', group = 'G' }]
 checkpoint = [{ resource = 'App', key = 'SOFTWARE\Shop' }, { resource = 'App', key = 'software\shop' }]
 END
 findings e.toml --only CLU019
-#> Problem  the whole cluster can stop if N1 fails
-#> Cause    it has no other server
-#> Fix      add a server, so that quorum survives any single failure (not simulated)
 #> Error    CLU019 e.toml:5: `App` has two checkpoints for `software\shop`, which Windows rejects (error 183)
 #> Fix      remove one of the two checkpoints
-#> Only files were checked, not your cluster. More: -v
 # The cluster has it once, so the second removal finds nothing.
 callboard what-if e.toml checkpoint-remove App 'key=SOFTWARE\Shop' then checkpoint-remove App 'key=SOFTWARE\Shop' --format lines | grep -o 'action=[a-z-]*'
 #> action=votes-counted

@@ -21,9 +21,7 @@ END
 callboard run s.toml | head -1
 #> PASS  A test: 3 of 3 expectations met
 findings s.toml --only SYN
-#> Problem  client Console loses access to packages if N2 fails
-#> Fix      see with `callboard hop` which folder fails; move its packages to a store that fails over with SSIS (not simulated)
-#> Only files were checked, not your cluster. More: -v
+#>
 
 ## A server name reaches a local instance in any letter case, and a clustered one only by its instance name
 answer() {
@@ -34,7 +32,7 @@ answer() {
     callboard run s.toml | head -1
 }
 answer . wrong-store
-#> FAIL  expected that client C1 at 0s is wrong-store, but found connect ok, unavailable: the SQL Server specified in the service configuration is not present or is n...; 1 of 2 expectations not met in `A test`
+#> PASS  A test: 2 of 2 expectations met
 answer '.\TEST' wrong-store
 #> PASS  A test: 2 of 2 expectations met
 answer 'SQLV1\TEST' unavailable
@@ -91,10 +89,10 @@ without_engine k2d.toml
 sed -i 's/^packages = \["LoadSales"\]/&\npossible-owners = ["N1", "N2"]/' k2d.toml
 printf "[[node]]\nname = 'N3'\nservice = [{ name = 'MSSQLSERVER', account = 'svc-test' }]\n" >> k2d.toml
 callboard hop k2d.toml -v | grep 'are registered'
-#>   the SPNs of SQL Server on `SQLV1` are registered for `svc-engine`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
+#>   the SPNs of SQL Server on `SQLV1` are registered for `account of SQL Server`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
 sed -i 's/"N1", "N2"\]/"N1", "N2", "N3"]/' k2d.toml
 callboard hop k2d.toml -v | grep 'are registered'
-#>   the SPNs of SQL Server on `SQLV1` are registered for `svc-engine`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
+#>   the SPNs of SQL Server on `SQLV1` are registered for `svc-test`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
 
 ## An empty domain is no domain, so hosts keep their short names
 take scenarios/estates/k2d.toml scenarios/estates/k2 scenarios/estates/k2d
