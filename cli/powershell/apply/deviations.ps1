@@ -112,8 +112,9 @@ function Resolve-Position([hashtable[]]$Settings) {
         $distance = Measure-Distance $wrong $Settings
         if ($null -eq $least -or $distance -lt $least) { $least = $distance; $Result.differences = $wrong; $Run.Nearest = $point }
     }
-    # Once the applications were tested, a role belongs at home, and must not be sent to the DR site again.
-    foreach ($d in $Result.differences | Where-Object { $Plan.IsDrTest -and $Test.Pause.Mark -and $_.setting -like 'Owner node of *' }) {
+    # A role that has left the DR site belongs at home, and must not be sent there again.
+    $wasAtDrSite = $Plan.IsDrTest -and ($Test.Pause.Mark -or $recorded -ge $Test.Pause.Number - 1)
+    foreach ($d in $Result.differences | Where-Object { $wasAtDrSite -and $_.setting -like 'Owner node of *' }) {
         $d.expected = $byName[$d.setting].Course[0].From
     }
     if ($Progress.Marks.finished) { $Run.Nearest = 0 } elseif ($recorded) { $Run.Nearest = $recorded }

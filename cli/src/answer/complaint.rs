@@ -212,7 +212,7 @@ fn judged_causes(
 fn collect(collection: Collection) -> Statement {
     let (clause, command) = match collection {
         Collection::Query => (
-            "run this query on each replica, then repeat this command with the folder of results",
+            "write replicas.sql and run it on each replica; then ask again with the folder of results",
             CommandV1::callboard("import --query -o replicas.sql"),
         ),
         Collection::Collector => (

@@ -59,7 +59,7 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
     } else {
         let kinds =
             BTreeSet::from_iter(row.components.iter().map(|part| singular_noun(part.kind).to_owned()));
-        format!("another {} fails", join_list(kinds, "or"))
+        format!("any other {} fails", join_list(kinds, "or"))
     }
 }
 

@@ -21,6 +21,13 @@ pub(crate) fn describe_unmeasured() -> String {
     format!("the primary's log grows while a replica is down; {NOT_CHECKED}")
 }
 
+/// Whether all logs have room for more than a week, also at their peak rate.
+pub(crate) fn is_ample(headroom: &Headroom) -> bool {
+    headroom.time() > Some(Headroom::HORIZON)
+        && headroom.describe_peak().is_none()
+        && headroom.left_out.is_empty()
+}
+
 /// Says when writes stop and why, or else how much room there is. `server` is the primary, ready for display.
 pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
     let limit = headroom.limit().describe(quoted_name);
@@ -32,8 +39,11 @@ pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
         return format!("{server} has room for {} more of log, until {limit}", describe_size(headroom.room));
     };
     let peak = headroom.describe_peak().map(|peak| format!(" ({peak} at the peak rate)")).unwrap_or_default();
-    if time > Headroom::HORIZON && peak.is_empty() {
-        return format!("the logs on {server} have room to grow for {}", headroom.describe_time(time));
+    if is_ample(headroom) {
+        return format!(
+            "the logs on {server} keep growing, but have room for {} (estimated)",
+            headroom.describe_time(time)
+        );
     }
     format!("writes on {server} stop after {}{peak}, when {limit}", headroom.describe_time(time))
 }

@@ -100,7 +100,7 @@ fn nodes_come_first_and_like_faults_of_many_roles_share_a_row() {
     let rows = table["rows"].as_array().unwrap();
     assert!(rows[0][0].as_str().unwrap().starts_with("N1 loses power") && rows.len() < 8, "{table}");
     assert!(
-        rows.iter().any(|row| row[1] == "the role that it hits" && row[2] == "offline until repaired"),
+        rows.iter().any(|row| row[1] == "the affected role" && row[2] == "offline until repaired"),
         "{table}"
     );
 }

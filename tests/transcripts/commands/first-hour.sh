@@ -106,7 +106,7 @@ callboard what-if e.toml lose N1 | labelled Risk Warning
 callboard report shipped:contoso | grep -o 'any other\|more rows'
 #> more rows
 callboard report shipped:contoso -v | sed '/^in whole/q' | grep -o 'any other\|more rows'
-#>
+#> any other
 
 ## A missing GRANT is printed once
 callboard example replica-pair -o e.toml > log

@@ -93,4 +93,4 @@ callboard report k2.toml | labelled Verdict Problem Cause Fix
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
 #> Cause    "<DtsServiceConfiguration>" is not closed (SSIS021)
-#> Fix      write "</DtsServiceConfiguration>"; `callboard plan --change ssis --ssis same-role` has the steps; then restart SSIS (not simulated)
+#> Fix      write "</DtsServiceConfiguration>"; then restart SSIS (not simulated)

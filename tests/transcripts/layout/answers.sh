@@ -26,7 +26,7 @@ callboard what-if shipped:two-data-centers patch
 #>              4 drain, patch, restart and resume N1
 #>              5 finally, set N1 and N2 back to automatic failover
 #> Assumed      a restart takes 60 s, not counting updates and resynchronization
-#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
+#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query: `callboard import --query`)
 #>
 #> Next         plan the rolling patch of all nodes:
 #>                callboard plan shipped:two-data-centers --change patch
@@ -65,8 +65,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Risk     while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
-#> Note     without "SQL1\SHOP", the logs on "SQL2\SHOP" have room to grow for more than a week
-#>          an estimate from last week's log backups, if nothing else grows
+#> Note     without "SQL1\SHOP", the logs on "SQL2\SHOP" keep growing, but have room for more than a week (estimated)
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
@@ -83,8 +82,7 @@ callboard report shipped:contoso
 #>          with this fix, Finance is back within about 50 s of a failure (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #> Accepted SSIS001 and SSIS027 on "Import service", by [[acknowledge]]
-#> Note     without "SQL1\SHOP", "SQL2\SHOP" or "SQL3\SHOP", the logs on the primary have room to grow for more than a week
-#>          an estimate from last week's log backups, if nothing else grows
+#> Note     without "SQL1\SHOP", "SQL2\SHOP" or "SQL3\SHOP", the logs on the primary keep growing, but have room for more than a week (estimated)
 #>
 #> FAILURE                                   RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
 #> SQL1 is lost                              Online, but not working                                      until you act   none
@@ -103,13 +101,13 @@ callboard report shipped:replica-pair
 #> NOTHING TO FIX  "Replica pair" survives the loss of any one server or the witness
 #>
 #> Note         the primary's log grows while a replica is down; free space was not checked
-#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query)
+#> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query: `callboard import --query`)
 #>
-#> FAILURE                                         RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                      automatic  about 30 s        none
-#> N2 or the witness is lost                       automatic  none              none
-#> network "Cluster Network 1" fails               manual     until you act     none
-#> another address, network link or service fails  automatic  up to about 80 s  none
+#> FAILURE                                           RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                        automatic  about 30 s        none
+#> N2 or the witness is lost                         automatic  none              none
+#> network "Cluster Network 1" fails                 manual     until you act     none
+#> any other address, network link or service fails  automatic  up to about 80 s  none
 #>
 #> Next         open the HTML report for the manual recovery steps
 #> Simulated from shipped:replica-pair; your cluster was not touched. More: -v
@@ -133,8 +131,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
-#>          while "SQL3\SHOP" gets no data in step 4, the logs on "SQL2\SHOP" have room to grow for more than a week
-#>          an estimate from last week's log backups, if nothing else grows
+#>          while "SQL3\SHOP" gets no data in step 4, the logs on "SQL2\SHOP" keep growing, but have room for more than a week (estimated)
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
 #> Next     plan the fix:

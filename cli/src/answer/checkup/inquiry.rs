@@ -156,7 +156,7 @@ impl Facts<'_> {
             ));
         }
         let caveat = if self.inquiry.has_subject() {
-            "your files show the time of collection, not that of the incident"
+            "your files show the cluster when they were collected; it may have differed during the incident"
         } else {
             "your files have no role of the kind that you ask about"
         };

@@ -73,7 +73,14 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
 
 /// Points to `--change ssis`, if its plan would end the problem.
 pub(super) fn add_ssis_plan(estate: &Estate, problem: &Problem, described: &mut ProblemV1) {
+    // The plan would replace a mistyped file, where correcting it keeps its folders.
+    let is_mistyped = problem
+        .symptoms
+        .iter()
+        .filter_map(Symptom::finding)
+        .any(|one| one.implies(Implication::UnreadableConfiguration));
     if problem.is_ended_by_ssis_plan
+        && !is_mistyped
         && let Some((last, layout)) = described.fix.last_mut().zip(ssis_layout(estate))
     {
         *last += &format!("; `callboard plan --change ssis --ssis {layout}` has the steps");

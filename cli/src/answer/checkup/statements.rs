@@ -12,6 +12,8 @@ pub(super) const BROKEN_NOW: &str = "broken now: ";
 #[derive(Clone, Copy)]
 pub(crate) enum Form {
     Full,
+    /// Like `Full`, below a plan that may run although the cluster has the problem.
+    BesideReadyPlan,
     /// The findings of `validate` have the causes and fixes of some problems.
     BesideFindings,
     /// The answer has already named the harm.
@@ -21,14 +23,18 @@ pub(crate) enum Form {
 /// Adds the problems of the estate at `path`, with their fixes and the next step.
 pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV1, form: Form) {
     for (is_state, list) in [true, false].into_iter().zip(problems.shown()) {
-        let lead = if is_state { BROKEN_NOW } else { "" };
+        let lead = match form {
+            _ if is_state => BROKEN_NOW,
+            Form::BesideReadyPlan => "does not block this plan: ",
+            Form::Full | Form::BesideFindings | Form::AsCause => "",
+        };
         let statements = |one: &ProblemV1| match form {
             Form::AsCause => as_cause(one),
             Form::BesideFindings if one.has_own_finding => {
                 let says_more = is_state || one.says_more_than_findings();
                 Vec::from_iter(says_more.then(|| summary(LabelV1::Problem, lead, one)))
             }
-            Form::Full | Form::BesideFindings => in_full(lead, one),
+            Form::Full | Form::BesideReadyPlan | Form::BesideFindings => in_full(lead, one),
         };
         answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
     }

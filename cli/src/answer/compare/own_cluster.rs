@@ -48,7 +48,9 @@ pub(crate) fn add_choices(
     } else {
         (same, "same-role", "plan one layout (same-role, own-role or not-clustered), for example")
     };
-    let mut assumed = Vec::from_iter(disk(next).map(|disk| format!("the packages go on {disk}")));
+    let mut assumed = Vec::from_iter(
+        disk(next).map(|disk| format!("the packages go on {disk}, unless SSIS has its own role")),
+    );
     let mut of_own_role = Vec::from_iter(disk(own));
     of_own_role.extend((own.server == PLACEHOLDER_NAME).then(|| "a new name and IP address".to_owned()));
     assumed.extend(

@@ -85,7 +85,7 @@ pub(super) fn all(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> 
         },
         Row {
             heading: "SSIS is online while SQL Server restarts",
-            advantage: "SSIS spends less time online without SQL Server",
+            advantage: "SSIS is less often up while msdb is down",
             cells: with_figures(overlap, |_, cell| figure(cell)),
         },
         if has_figures(load) {
@@ -173,7 +173,7 @@ fn network_traffic(measured: &TradeOffMeasurements, cell: &CellV1) -> Cell {
     if measured.moves.is_none() && has_local_transfer {
         Cell::ranked("none on the active node", 0)
     } else if lacks_size && !measured.subject.share_a_group(measured.estate()) {
-        Cell::ranked("if on two nodes", u64::MAX)
+        Cell::ranked("if on different nodes", u64::MAX)
     } else {
         figure(cell)
     }

@@ -14,6 +14,7 @@ use super::wording::quoted_group_name;
 use crate::analysis::headroom::{Outlook, has_log_sizes};
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
+use crate::text::headroom::is_ample;
 use crate::text::headroom::{describe, describe_basis, describe_unmeasured, name_absent, while_absent};
 use crate::text::phrases::{display_host, join_list, name_few, quoted_name};
 use crate::text::printable;
@@ -25,7 +26,12 @@ const ANY_PRIMARY: &str = "the primary";
 pub(crate) fn state(label: LabelV1, when: &str, held: &HeldLog) -> Option<Statement> {
     let headroom = held.headroom.as_ref()?;
     let clause = format!("{when}, {}", describe(headroom, &display_host(&held.primary)));
-    Some(Statement::new(label, clause).with_remarks([describe_basis(headroom)]))
+    Some(with_basis(Statement::new(label, clause), headroom, Some(describe_basis(headroom))))
+}
+
+/// Adds what an estimate rests on. If there is ample room, only `-v` shows that.
+fn with_basis(estimate: Statement, headroom: &Headroom, basis: Option<String>) -> Statement {
+    if is_ample(headroom) { estimate.with_details(basis) } else { estimate.with_remarks(basis) }
 }
 
 pub(crate) fn state_unmeasured() -> Statement {
@@ -81,7 +87,11 @@ pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outl
         let is_one = alike.iter().all(|(held, ..)| held.primary == first.primary);
         let server = if is_one { display_host(&first.primary) } else { ANY_PRIMARY.to_owned() };
         let clause = format!("without {absent}, {}", describe(headroom, &server));
-        vec![Statement::new(LabelV1::Note, clause).with_remarks(bases.insert(basis).then(|| basis.clone()))]
+        vec![with_basis(
+            Statement::new(LabelV1::Note, clause),
+            headroom,
+            bases.insert(basis).then(|| basis.clone()),
+        )]
     });
     answer.add_first(MAX_LISTED, notes.collect());
     add_unread(answer, estate);

@@ -309,7 +309,7 @@ pub(crate) fn resume_replicas_advice(
 pub(crate) fn not_compared(estate: &Estate, kinds: &[ServerObjectKind]) -> Statement {
     let question = describe_not_compared(kinds);
     if estate.replicas.iter().all(|replica| replica.compared.is_empty()) {
-        let clause = format!("{question} (run the replica query)");
+        let clause = format!("{question} (run the replica query: `callboard import --query`)");
         return Statement::new(LabelV1::NotChecked, clause).with_detail(HOW_TO_COMPARE);
     }
     let mut missing = missing_lists(estate);

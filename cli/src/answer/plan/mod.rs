@@ -308,7 +308,12 @@ fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: 
         }
         // A patch or a DR test changes no setting, so these are the problems of today, and can be fixed first.
         (None, Some(left)) if document.gate.open => {
-            checkup::add_problems(answer, &left.path, &left.problems, checkup::Form::Full);
+            let form = if document.gate.overridden.is_some() {
+                checkup::Form::Full
+            } else {
+                checkup::Form::BesideReadyPlan
+            };
+            checkup::add_problems(answer, &left.path, &left.problems, form);
         }
         (None, Some(left)) => add_problems_of_blocked_plan(answer, left),
         (None, None) if document.older_errors.is_empty() => {}

@@ -258,7 +258,7 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
         more => format!(" (+{more} similar)"),
     };
     let roles = match (row.max_roles_per_fault, row.interrupted_roles.len()) {
-        (Some(1), _) => "the role that it hits".to_owned(),
+        (Some(1), _) => "the affected role".to_owned(),
         (Some(most), count) => format!("up to {most} of {count} roles"),
         (None, count @ 3..) if count == all_roles => format!("all {count}"),
         (None, _) => format_roles(estate, &row.interrupted_roles),
@@ -293,7 +293,7 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     };
     if result.promises.is_empty() {
         return answer.add(Statement::to_do(
-            "to test double faults too, add a recovery time objective (RTO) to your file; see docs/sweep.md",
+            "optional: set a downtime limit (RTO) in your file, and pairs of faults are tested against it (docs/sweep.md)",
         ));
     }
     let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };
