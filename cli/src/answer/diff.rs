@@ -222,9 +222,7 @@ fn describe_cases(diff: &DiffV1, summary: &ComparisonSummary) -> String {
         (better, worse) if summary.mixed_case_count > 0 => {
             let mixed = summary.mixed_case_count;
             let [better, worse] = [better, worse].map(|count| count - mixed);
-            format!(
-                "{b} is better than {a} in {better} of {compared}, worse in {worse}, and partly both in {mixed}"
-            )
+            format!("{b} is better than {a} in {better} of {compared}, worse in {worse}, and both in {mixed}")
         }
         (better, worse) => format!("{b} is better than {a} in {better} of {compared}, and worse in {worse}"),
     }
@@ -402,8 +400,11 @@ fn change_table_row(row: &ChangeRow, case: &str) -> Vec<String> {
         ComparedValue::DataLoss(loss) => data_loss::data_loss_label(*loss),
         ComparedValue::ClientVerdict(verdict) => format_access_verdict(verdict),
     });
-    let is_access = matches!(row.compared_values[0], ComparedValue::ClientVerdict(_));
-    let [a, b] = [a, b].map(|value| if is_access { format!("access: {value}") } else { value });
+    let a = if matches!(row.compared_values[0], ComparedValue::ClientVerdict(_)) {
+        format!("access: {a}")
+    } else {
+        a
+    };
     let case = if case == NO_FAULT { "normal operation" } else { case };
     let more = if row.case_count > 1 {
         format!(", and {}", count_with_noun(row.case_count - 1, "other case"))
