@@ -43,7 +43,7 @@ jobs:
         shell: powershell
         run: |
           Enable-PSRemoting -Force -SkipNetworkProfileCheck
-          powershell.exe -NoProfile -File .\tests\tests\powershell\nodes\run-table.ps1 windows
+          powershell.exe -NoProfile -File .\tests\powershell\nodes\run-table.ps1 windows
   cluster:
     runs-on: windows-2022
     timeout-minutes: 90
