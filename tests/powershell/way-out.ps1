@@ -35,6 +35,8 @@ function Invoke-Printed($Result, [string] $Label) {
 # Each mode and pause that is still changed must be named with its command. Automatic failover to a node in maintenance has none.
 function Assert-Named($Result, [string[]] $OriginalModes, [string[]] $InMaintenance) {
     $patterns = @(Get-ClusterNode | Where-Object State -EQ Paused | ForEach-Object { "Changed: +Node $_ is Paused"; "Resume-ClusterNode -Name '$_'" })
+    # A node that went down while it was paused comes back paused.
+    $patterns += @($InMaintenance | Where-Object { $_ } | ForEach-Object { "Resume-ClusterNode -Name '$_'" })
     $modes = @(Get-Mode)
     foreach ($lost in $OriginalModes | Where-Object { $modes -notcontains $_ }) {
         $server, $option, $value = -split $lost
@@ -137,6 +139,7 @@ function Test-AcceptedFaultLaw {
 function Test-NodeReturns {
     Open-Trip
     Assert-End (Invoke-Once) 3010 '(?s)Install KB5040001 on N3.*Changed: +FAILOVER_MODE of the replica N1'
+    Assert-End (./apply.ps1 -RunSql -Done -Json | ConvertFrom-Json) 3010 '-Done is not enough: N3'
     $env:CALLBOARD_SESSION = 'not-elevated'
     Assert-End (Invoke-Once) 2 '(?s)^STOPPED.*Administrator rights.*N2 of Orders AG was last set to MANUAL'
     $env:CALLBOARD_SESSION = ''

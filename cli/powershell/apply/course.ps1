@@ -97,6 +97,7 @@ function Skip-Step([hashtable]$s) {
     $staysManual = $Undo -and $goal -eq 'AUTOMATIC' -and (Test-NodeDown $s.Node) -and (Find-FailoverRisk $s)
     if (-not $staysManual -and -not (Test-LeftOut $s)) { return $false }
     $Deviations.HasLeftOut = $part.Setting.IsExcused = $part.Setting.IsLeftOut = $true
+    $Run.LeftOut += @($s.Changes | Where-Object { $_.Number -le $Run.Position }).Count
     $Run.Faults += "Left out:         the rollback of step $($s.Id) ($($s.Title)), because $($s.Node) is down."
     $true
 }

@@ -472,11 +472,11 @@ function Get-Title {
 }
 
 function Get-Standing {
-    $text = "$($Run.Position) of $($Changes.Count) changes are made."
+    $text = "$($Run.Position + $Run.LeftOut) of $($Changes.Count) changes are made."
     if ($Run.IsWithin) { $text += if ($Undo) { ' One may be partly rolled back.' } else { ' One more may be partly made.' } }
     # The rehearsed state must not pass for a reading.
     $last = $Steps | Where-Object { $_.Changes[-1].Number -le $Run.Position } | Select-Object -Last 1
-    if ($last -and -not $Run.Outage) { "$text Expected after step $($last.Id): $($last.Now) Get-ClusterResource shows the real state." } else { $text }
+    if ($last -and -not ($Run.Outage -or $Run.LeftOut)) { "$text Expected after step $($last.Id): $($last.Now) Get-ClusterResource shows the real state." } else { $text }
 }
 
 # ---- The console and the log -------------------------------------------------

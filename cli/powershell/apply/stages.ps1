@@ -20,8 +20,9 @@ function Assert-Rollback([int]$Made) {
 function Find-Changed([switch]$AsPlanned) {
     # The settings of the plan that no longer have their original value. With -AsPlanned, none is read again.
     foreach ($setting in $Run.Settings | Where-Object { $_ -and $_.Course[0].From -and -not $_.IsPassedOver }) {
-        $setting.Planned = ($setting.Course | Where-Object { $_.Number -le $Run.Position } | Select-Object -Last 1).To
-        $isAhead = $setting.Course[0].Number -gt $Run.Position + [int][bool]$Run.IsWithin
+        $position = if ($setting.IsLeftOut) { Get-FurthestPosition } else { $Run.Position }
+        $setting.Planned = ($setting.Course | Where-Object { $_.Number -le $position } | Select-Object -Last 1).To
+        $isAhead = $setting.Course[0].Number -gt $position + [int][bool]$Run.IsWithin
         if ($isAhead -and ($AsPlanned -or $setting.Course.To -notcontains $setting.Now)) { continue }
         if (-not $AsPlanned) { $setting.Now = if ($Run.IsRead) { try { Read-Setting $setting } catch { $null } } }
         elseif (-not $setting.IsExcused) { $setting.Now = $setting.Planned }

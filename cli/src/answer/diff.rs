@@ -27,7 +27,7 @@ use crate::text::like_groups::{Groups, MIN_FOLDED_GROUPS};
 use crate::text::line::{GROUP, Line};
 use crate::text::phrases::quote_argument;
 use crate::text::phrases::{
-    display_duration, display_host, join_list, quoted_name, singular_or_plural, truncate_chars,
+    display_duration, display_host, join_list, quoted_name, shorten_path, singular_or_plural, truncate_chars,
 };
 use crate::text::{count_with_noun, printable};
 
@@ -222,7 +222,9 @@ fn describe_cases(diff: &DiffV1, summary: &ComparisonSummary) -> String {
         (better, worse) if summary.mixed_case_count > 0 => {
             let mixed = summary.mixed_case_count;
             let [better, worse] = [better, worse].map(|count| count - mixed);
-            format!("{b} is better than {a} in {better} of {compared}, worse in {worse}, and both in {mixed}")
+            format!(
+                "of {compared}, {b} does worse in {worse}, better in {better}, and has mixed results in {mixed}"
+            )
         }
         (better, worse) => format!("{b} is better than {a} in {better} of {compared}, and worse in {worse}"),
     }
@@ -332,7 +334,7 @@ fn open_answer(diff: &DiffV1, groups: &Groups) -> Answer {
 
 /// Formats a changed setting on one line, with names and values truncated to `max_chars` characters.
 pub(crate) fn describe_changed_setting(setting: &SettingDifferenceV1, max_chars: usize) -> String {
-    describe_setting_of(&truncate_chars(&setting.object, max_chars), setting, max_chars)
+    describe_setting_of(&shorten_path(&setting.object, max_chars), setting, max_chars)
 }
 
 fn describe_setting_of(object: &str, setting: &SettingDifferenceV1, max_chars: usize) -> String {
@@ -343,7 +345,7 @@ fn describe_setting_of(object: &str, setting: &SettingDifferenceV1, max_chars: u
         (Some("resource"), Some("state")) => "Online",
         _ => "not set",
     };
-    let value = |value: &Option<String>| truncate_chars(value.as_deref().unwrap_or(absent), max_chars);
+    let value = |value: &Option<String>| shorten_path(value.as_deref().unwrap_or(absent), max_chars);
     match key {
         Some(key) if a == b => format!("{object}: {} changes", truncate_chars(key, max_chars)),
         Some(key) => format!("{object}: {} = {} -> {}", truncate_chars(key, max_chars), value(a), value(b)),
@@ -400,10 +402,10 @@ fn change_table_row(row: &ChangeRow, case: &str) -> Vec<String> {
         ComparedValue::DataLoss(loss) => data_loss::data_loss_label(*loss),
         ComparedValue::ClientVerdict(verdict) => format_access_verdict(verdict),
     });
-    let a = if matches!(row.compared_values[0], ComparedValue::ClientVerdict(_)) {
-        format!("access: {a}")
+    let what = if matches!(row.compared_values[0], ComparedValue::ClientVerdict(_)) {
+        format!("access from {}", printable(&row.object_name))
     } else {
-        a
+        quoted_name(&row.object_name)
     };
     let case = if case == NO_FAULT { "normal operation" } else { case };
     let more = if row.case_count > 1 {
@@ -411,5 +413,5 @@ fn change_table_row(row: &ChangeRow, case: &str) -> Vec<String> {
     } else {
         String::new()
     };
-    vec![direction.to_owned(), quoted_name(&row.object_name), a, b, truncate_chars(case, 60) + &more]
+    vec![direction.to_owned(), what, a, b, truncate_chars(case, 60) + &more]
 }

@@ -60,9 +60,6 @@ pub enum BlockV1 {
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[schemars(rename = "AnswerLineV1")]
 pub struct LineV1 {
-    /// Whether the line only adds to the one above it.
-    #[serde(skip)]
-    pub(crate) is_remark: bool,
     /// The kind of idea.
     pub label: LabelV1,
     /// The idea in words; empty if the commands or the steps say it all.
@@ -73,6 +70,9 @@ pub struct LineV1 {
     /// The numbered steps that follow the text.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<StepV1>,
+    /// Whether the line only adds to the one above it.
+    #[serde(skip)]
+    pub is_remark: bool,
 }
 
 /// One of the numbered steps of a line.
@@ -179,13 +179,14 @@ impl LabelV1 {
 }
 
 impl PartsV1 {
-    /// The texts of `next` that only point at a line above. JSON has them, and the terminal leaves them out.
+    /// The texts of `next` that name no step of their own. JSON has them, and the terminal leaves them out.
     pub(crate) const SEE_FIX: &str = "start with the first fix above, then check again";
     pub(crate) const SEE_RECOVERY: &str = "if this happens, follow the recovery above";
     pub(crate) const SEE_TASK: &str = "start with the first task above";
+    pub(crate) const NO_STEP: &str = "nothing to do";
 
     pub(crate) fn has_next_step(&self) -> bool {
-        ![Self::SEE_FIX, Self::SEE_RECOVERY, Self::SEE_TASK].contains(&self.next.text.as_str())
+        ![Self::SEE_FIX, Self::SEE_RECOVERY, Self::SEE_TASK, Self::NO_STEP].contains(&self.next.text.as_str())
     }
 
     /// Returns true for the parts of an answer that has only sentences.

@@ -2,6 +2,7 @@
 
 use std::io::{self, BufWriter, Write};
 
+use callboard_sim::model::spelling::is_printable_ascii;
 use serde::Serialize;
 
 use crate::error::Error;
@@ -33,8 +34,13 @@ struct EscapingWriter<W>(W);
 
 impl<W: Write> Write for EscapingWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.write_all(bytes).map(|()| bytes.len())
+    }
+
+    fn write_all(&mut self, bytes: &[u8]) -> io::Result<()> {
         let mut done = 0;
-        if !bytes.is_ascii() || bytes.contains(&b'#') || bytes.contains(&0x7f) {
+        // Line breaks come in calls of their own, between the values.
+        if !matches!(bytes, [b'\n'] | [b',', b'\n']) && !is_printable_ascii(bytes, b"#") {
             let text = str::from_utf8(bytes).map_err(io::Error::other)?;
             for (at, c) in
                 text.char_indices().filter(|(at, c)| is_unprintable(*c) || is_ci_log_command_at(text, *at))
@@ -44,8 +50,7 @@ impl<W: Write> Write for EscapingWriter<W> {
                 done = at + c.len_utf8();
             }
         }
-        self.0.write_all(&bytes[done..])?;
-        Ok(bytes.len())
+        self.0.write_all(&bytes[done..])
     }
 
     fn flush(&mut self) -> io::Result<()> {

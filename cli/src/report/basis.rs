@@ -44,7 +44,7 @@ impl PromiseResultV1 {
             .map(|(index, (promise, judged))| PromiseResultV1 {
                 text: wording::describe_promise(estate, promise),
                 held: judged.held,
-                broken_by: breaches.remove(&index),
+                broken_by: breaches.remove(&index).map(|when| format!("not {when}")),
                 not_working: incomplete
                     .iter()
                     .find(|(role, _)| promise.is_about(estate, *role))

@@ -55,7 +55,8 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
         describe_condition(estate, &row.components)
     } else if count == 2 || row.recovery != RecoveryMode::Automatic {
         let names = row.components.iter().flat_map(|part| &part.names).map(|name| quoted_name(name));
-        format!("{} fails", name_few(names.collect(), "or"))
+        let names = name_few(names.collect(), "or");
+        if count > 3 { format!("one of these fails: {names}") } else { format!("{names} fails") }
     } else {
         let kinds =
             BTreeSet::from_iter(row.components.iter().map(|part| singular_noun(part.kind).to_owned()));

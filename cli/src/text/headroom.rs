@@ -41,7 +41,7 @@ pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
     let peak = headroom.describe_peak().map(|peak| format!(" ({peak} at the peak rate)")).unwrap_or_default();
     if is_ample(headroom) {
         return format!(
-            "the logs on {server} keep growing, but have room for {} (estimated)",
+            "the transaction logs on {server} keep growing, but have room for {} (estimated)",
             headroom.describe_time(time)
         );
     }

@@ -24,6 +24,19 @@ pub(crate) fn display_host(host: &str) -> String {
     if is_word { host.to_owned() } else { quoted_name(host) }
 }
 
+/// Cuts the middle out of a long path, because folders differ at their end.
+pub(crate) fn shorten_path(path: &str, max_chars: usize) -> String {
+    const KEPT_FOLDERS: usize = 3;
+    let parts: Vec<&str> = path.split('\\').collect();
+    if path.chars().count() <= max_chars || parts.len() <= KEPT_FOLDERS + 1 {
+        return truncate_chars(path, max_chars);
+    }
+    truncate_chars(
+        &format!(r"{}\...\{}", parts[0], parts[parts.len() - KEPT_FOLDERS..].join("\\")),
+        max_chars,
+    )
+}
+
 /// Truncates text to `max_chars` characters, including a trailing `...`.
 pub(crate) fn truncate_chars(text: &str, max_chars: usize) -> String {
     if text.chars().nth(max_chars).is_none() {
@@ -121,7 +134,7 @@ pub(crate) fn to_sentence(text: &str) -> String {
 
 pub(crate) fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+    letters.next().map(|first| first.to_uppercase().to_string() + letters.as_str()).unwrap_or_default()
 }
 
 /// Quotes a command-line argument for PowerShell, if it needs quotes.

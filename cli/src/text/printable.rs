@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use callboard_sim::model::spelling::is_printable_ascii;
 use callboard_validator::words::names::is_invisible;
 
 /// Escapes invisible characters, terminal control sequences, and commands that a CI server reads from its
@@ -40,7 +41,7 @@ pub(crate) fn is_ci_log_command_at(text: &str, at: usize) -> bool {
 }
 
 fn escape_matching_chars(text: &str, hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
-    if text.bytes().all(|byte| matches!(byte, b' '..=b'~') && !matches!(byte, b'#' | b':')) {
+    if is_printable_ascii(text.as_bytes(), b"#") && !text.contains("::") {
         return Cow::Borrowed(text);
     }
     let (mut shown, mut done) = (String::new(), 0);

@@ -43,6 +43,8 @@ pub mod service;
 pub mod service_type;
 #[doc(hidden)]
 pub mod space;
+#[doc(hidden)]
+pub mod spelling;
 pub mod ssis;
 #[doc(hidden)]
 pub mod stall;

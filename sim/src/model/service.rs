@@ -135,6 +135,13 @@ pub fn agent_service_name(instance: &str) -> String {
     if is_default_instance(instance) { "SQLSERVERAGENT".to_owned() } else { format!("SQLAgent${instance}") }
 }
 
+/// Returns whether a service is the SQL Server Agent of any instance.
+#[doc(hidden)]
+pub fn is_agent_service(name: &str) -> bool {
+    let name = name.to_lowercase();
+    name == "sqlserveragent" || name.starts_with("sqlagent$")
+}
+
 /// Returns the name to which clients of an instance connect: `HOST`, or `HOST\INSTANCE` for a named instance.
 #[doc(hidden)]
 pub fn server_name_of(host: &str, instance: &str) -> String {

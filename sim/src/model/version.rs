@@ -270,10 +270,9 @@ pub const PROGRAM_FILES: &str = r"C:\Program Files";
 /// Returns the SQL Server releases whose SSIS service has this short name, ignoring case; 2008 and 2008 R2
 /// share one.
 pub fn ssis_versions_of_service(service_name: &str) -> impl Iterator<Item = SqlVersion> {
-    SSIS_RELEASE_NAMES
-        .iter()
-        .filter(move |row| row.service_name.eq_ignore_ascii_case(service_name.trim()))
-        .map(|row| row.version)
+    let name = service_name.trim();
+    let rows = SSIS_RELEASE_NAMES.iter().filter(|row| row.service_name.eq_ignore_ascii_case(name));
+    Vec::from_iter(rows.map(|row| row.version)).into_iter()
 }
 
 impl fmt::Display for SqlVersion {

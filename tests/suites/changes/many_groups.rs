@@ -137,6 +137,10 @@ fn a_series_of_disabled_logins_is_planned_as_each_would_be_alone() {
         8,
         "{checklist}"
     );
+for number in 0..8 {
+ let hazard = format!("afterwards login \"app{number}\" is disabled");
+ assert_eq!(checklist.matches(&hazard).count(), 1, "{hazard}: {checklist}");
+}
 }
 
 #[test]

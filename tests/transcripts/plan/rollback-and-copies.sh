@@ -114,3 +114,15 @@ done
 #> [exit 3]
 #> Problem  the plan copies cdc.Orders_capture, but change data capture resumes only after sp_cdc_add_job
 #> [exit 3]
+## No packages are copied to the local folder of a node whose registry is stale.
+take scenarios/estates/k2.toml scenarios/estates/k2 scenarios/estates/k2d.toml scenarios/estates/k2d
+sed -i 's|"k2d\?/n2.reg"|"k2/default.reg"|' k2.toml k2d.toml
+callboard plan k2.toml k2d.toml --format json | grep -c '"title": "Copy.* to C:'
+#>
+## The script repeats that a client is cut off, for as long as it is.
+gzip -dc "$PROJECT/tests/lived-in/erp.json.gz" > erp.json
+callboard plan erp.json --change patch --format json | grep '"now"' | uniq
+#>
+## A blocked patch states its cause and its fix once.
+callboard plan shipped:second-node --change patch | labelled Problem Cause
+#>

@@ -15,7 +15,6 @@ use super::object::{
 };
 use super::setting::TextFile;
 use super::storage::path_of_entry;
-use crate::check;
 use crate::document::keys::{Key, TableKind};
 use crate::finding::{Finding, Report, Severity};
 use crate::source::files::MemoryFiles;
@@ -81,7 +80,7 @@ impl ClusterDescription {
 
     /// Validates the description, and returns the same report as `callboard validate`.
     pub fn report(&self) -> Report {
-        self.write_and_validate(|files, name| check::estate(files, name)).1
+        self.write_and_validate(super::recent_models::validate_or_reuse).1
     }
 
     /// Returns true only if both would write the same [`files`](Self::files), without writing them.

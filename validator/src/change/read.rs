@@ -1,5 +1,7 @@
 //! Lists the settings of a simulated cluster, and reads their values.
 
+use std::sync::LazyLock;
+
 use callboard_sim::model::cluster::WitnessKind;
 
 use callboard_sim::model::states::{NodeState, NodeStatus, ResourceState};
@@ -251,8 +253,11 @@ impl LiveCluster {
     /// Whether a property's value is unknown because the whole PowerShell output that lists it was not
     /// imported. `import` then marks only a few representative estate keys as `unknown`, not every property.
     fn is_property_export_missing(&self, name: &str, property: &Property) -> bool {
-        let mut marker_keys = property.of.keys().filter(|key| {
-            key.row().unknown_means_export_missing
+        static MARKER_KEYS: LazyLock<Vec<Key>> = LazyLock::new(|| {
+            Key::ALL.iter().copied().filter(|key| key.row().unknown_means_export_missing).collect()
+        });
+        let mut marker_keys = MARKER_KEYS.iter().copied().filter(|key| {
+            Kind::from_table(key.row().table) == Some(property.of)
                 && key.row().export_source == property.key_definition().export_source
         });
         if !marker_keys.any(|key| self.description.is_marked_unknown(name, key)) {

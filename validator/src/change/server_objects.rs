@@ -66,8 +66,9 @@ fn close_gap(object: &mut Json, gap: &Gap) {
 pub(super) struct DeferredLogins {
     announced: Option<Arc<ReplicaTask>>,
     done: Arc<Vec<Arc<ReplicaTask>>>,
-    /// The identities of the repairs that lie within a series, whether it runs forward or back.
-    inner_repairs: Arc<BTreeSet<String>>,
+    /// The identities of the repairs that lie within a series, whether it runs forward or back. Each maps to
+    /// the identity of the last repair of its series.
+    inner_repairs: Arc<BTreeMap<String, String>>,
     switched: Arc<Vec<Arc<LoginSwitch>>>,
 }
 
@@ -82,7 +83,7 @@ impl DeferredLogins {
     /// Returns false if the repair is not within a series, and so must be applied now.
     pub(super) fn defer_repair(&mut self, repair: &Repair, is_repaired: bool) -> bool {
         let Repair::EnableLogin { server, login } = repair else { return false };
-        let is_inner = self.inner_repairs.contains(&repair.identity());
+        let is_inner = self.inner_repairs.contains_key(&repair.identity());
         if is_inner {
             let switch =
                 LoginSwitch { server: server.clone(), login: login.clone(), is_disabled: !is_repaired };
@@ -153,8 +154,19 @@ impl LiveCluster {
                 series.entry((folded(server), uses.get(&folded(login)))).or_default().push(repair.identity());
             }
         }
-        let inner = series.into_values().flat_map(|all| all.into_iter().skip(1).rev().skip(1)).collect();
+        let mut inner = BTreeMap::new();
+        for all in series.values() {
+            if let [_, between @ .., last] = &all[..] {
+                inner.extend(between.iter().map(|one| (one.clone(), last.clone())));
+            }
+        }
         self.deferred_logins.inner_repairs = Arc::new(inner);
+    }
+
+    /// Returns the identity of the repair that ends a series, for a repair within it that gets no model of its own.
+    #[doc(hidden)]
+    pub fn last_of_series(&self, repair: &Repair) -> Option<&String> {
+        self.deferred_logins.inner_repairs.get(&repair.identity())
     }
 }
 

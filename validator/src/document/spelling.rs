@@ -2,6 +2,7 @@
 //! spelling. Unrecognized values are left unchanged, and are rejected later by the code that reads their key.
 
 use callboard_sim::delegation::account::UserAccountControl;
+use callboard_sim::model::spelling::is_printable_ascii;
 use callboard_sim::model::verb::VERBS;
 
 use super::keys::{Key, KeyInfo, NOT_SET_SENTINEL, StringKind, TableKind, ValueType, table_header};
@@ -63,7 +64,7 @@ pub(crate) fn normalize_table(name: &str, table: &mut Tree, invisible: &mut Vec<
 fn is_printable_scalar(value: &Tree) -> bool {
     match &value.node {
         Node::Table(_) | Node::Array(_) => false,
-        Node::String(text) => text.bytes().all(|byte| matches!(byte, b' '..=b'~')),
+        Node::String(text) => is_printable_ascii(text.as_bytes(), b""),
         Node::Integer(_) | Node::Float(_) | Node::Boolean(_) => true,
     }
 }

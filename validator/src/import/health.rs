@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::service::is_agent_service;
 use callboard_sim::model::service::{agent_service_name, engine_service_name};
 use callboard_sim::model::unknown::{WarnedState, WarningKind};
 
@@ -140,7 +141,6 @@ fn report_lost_networks(inventory: &Inventory, notes: &mut Notes) {
 /// Whether an Agent is stopped that should run: it starts automatically, or its replica has a job for log backups.
 /// The cluster starts the Agent of a clustered instance, so that of a passive node never counts.
 pub(super) fn is_stopped_agent(inventory: &Inventory, service: &InventoryObject) -> bool {
-    let name = folded(service.name());
     let takes_log_backups = |replica: &&InventoryObject| {
         let instance = replica.name().split_once('\\').map_or(DEFAULT_INSTANCE, |(_, name)| name);
         let agent = inventory
@@ -149,7 +149,7 @@ pub(super) fn is_stopped_agent(inventory: &Inventory, service: &InventoryObject)
             && replica.list_fact("log-backup-jobs").is_some_and(|jobs| !jobs.is_empty())
     };
 
-    (name == "sqlserveragent" || name.starts_with("sqlagent$"))
+    is_agent_service(service.name())
         && is_stopped(service)
         && match service.text_fact("start-type") {
             Some("Automatic") => true,

@@ -8,6 +8,7 @@ use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::delegation::policy::KdcUpdate;
 use callboard_sim::model::assumptions::{ASSUMPTIONS, AllowedValues};
 use callboard_sim::model::logon_check::CheckKind;
+use callboard_sim::model::spelling::keyword_comparison_chars;
 use callboard_sim::model::verb::VERBS;
 use jiff::civil::Date;
 use serde_json::Value;
@@ -31,7 +32,7 @@ const QUANTITY_UNITS: [&str; 10] = ["", "%", "B", "KB", "MB", "GB", "bps", "Kbps
 struct Allowlist {
     keys: HashSet<String>,
     numeric_keys: HashSet<String>,
-    /// The allowed keywords, normalized with [`keywords::keyword_comparison_chars`].
+    /// The allowed keywords, normalized with [`keyword_comparison_chars`].
     allowed_keywords: HashSet<String>,
 }
 
@@ -87,7 +88,7 @@ impl Allowlist {
 }
 
 fn normalize_keyword(word: &str) -> String {
-    keywords::keyword_comparison_chars(word).collect()
+    keyword_comparison_chars(word).collect()
 }
 
 /// Returns true if any table of an estate has this key, in callboard's or Microsoft's spelling.

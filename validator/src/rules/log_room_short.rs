@@ -35,10 +35,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let when = if deadline.time.0 == 0 {
             "at any moment".to_owned()
         } else {
-            format!("{} after another replica is lost (estimated)", headroom.describe_time(deadline.time))
+            format!(
+                "{} after a secondary stops receiving data (estimated)",
+                headroom.describe_time(deadline.time)
+            )
         };
         let message = format!(
-            "with {} as the primary, writes can stop {when}: {}",
+            "with {} as the primary, writes can stop {when}, when {}",
             Vec::from_iter(nodes.iter().map(|node| quote(node))).join(" or "),
             deadline.limit.describe(quote)
         );

@@ -230,7 +230,12 @@ fn problem_in_role(
         PathForm::SharedVolume => return None,
         PathForm::Disk(disk) if !survey.shares_group(disk, ssis) => {
             let disk = &survey.resources[disk].name.value;
-            PathProblem::for_a_person(Severity::Error, format!("is on `{disk}`, which is in another role"))
+            PathProblem::for_a_person(
+                Severity::Error,
+                format!(
+                    "is on `{disk}`, which is in another role, so SSIS can open it only while both roles run on one node"
+                ),
+            )
         }
         PathForm::Disk(disk) => wrong_folder_problem(&survey.resources[disk].name.value, folder, usual?)?,
     })

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use callboard_sim::model::version::PROGRAM_FILES;
+use callboard_sim::model::spelling;
 
 /// The kind of storage that a Windows path points to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -26,24 +26,7 @@ pub(crate) const CLUSTER_STORAGE: &str = r"c:\clusterstorage";
 
 /// Normalizes a path for comparison: expands variables, uses backslashes, resolves `..`, and lowercases it.
 pub fn canonical(path: &str) -> String {
-    let slashes = expand(path).replace('/', r"\").to_lowercase();
-    let slashes = slashes.strip_prefix(r"\\?\").filter(|rest| has_drive(rest)).unwrap_or(&slashes);
-    let unc = slashes.starts_with(r"\\");
-    let rooted = unc || has_drive(slashes);
-    let mut parts: Vec<&str> = Vec::new();
-    for part in slashes.split('\\').filter(|part| !part.is_empty()) {
-        match part {
-            "." if rooted => {}
-            ".." if rooted => {
-                // `..` cannot go above a drive or server.
-                if parts.len() > 1 {
-                    parts.pop();
-                }
-            }
-            part => parts.push(part),
-        }
-    }
-    format!("{}{}", if unc { r"\\" } else { "" }, parts.join(r"\"))
+    spelling::canonical(path)
 }
 
 /// Normalizes a drive letter or mount point for comparison. `S` becomes `s:`.
@@ -55,23 +38,12 @@ pub fn normalize_volume_path(written: &str) -> String {
 
 /// Expands a leading `%ProgramFiles%`, `%ProgramW6432%` or `%SystemDrive%` in a path, ignoring case.
 pub fn expand(path: &str) -> String {
-    let trimmed = path.trim();
-    for (variable, value) in
-        [("%programfiles%", PROGRAM_FILES), ("%systemdrive%", "C:"), ("%programw6432%", PROGRAM_FILES)]
-    {
-        if let Some(start) = trimmed.get(..variable.len())
-            && start.eq_ignore_ascii_case(variable)
-        {
-            return format!("{value}{}", &trimmed[variable.len()..]);
-        }
-    }
-    trimmed.to_owned()
+    spelling::expand(path)
 }
 
 /// Whether a path begins with a drive letter.
 pub fn has_drive(path: &str) -> bool {
-    let bytes = path.as_bytes();
-    bytes.first().is_some_and(u8::is_ascii_alphabetic) && bytes.get(1) == Some(&b':')
+    spelling::has_drive(path)
 }
 
 /// Maps each normalized drive letter or mount point to the resource index of its clustered disk.

@@ -12,6 +12,7 @@ mod builder;
 use std::borrow::Cow;
 use std::ops::Range;
 
+use callboard_sim::model::spelling::{is_plain_word, is_printable_ascii};
 use memchr::memmem;
 use toml_parser::decoder::{Encoding, ScalarKind};
 use toml_parser::lexer::Token;
@@ -107,12 +108,7 @@ fn unescaped_string_content(raw: &str, encoding: Option<Encoding>) -> Option<&st
         _ => return None,
     };
     let text = raw.strip_prefix(quote)?.strip_suffix(quote)?;
-    let is_plain = |byte: &u8| matches!(*byte, b' '..=b'~') && *byte != quote as u8 && *byte != escape;
-    text.as_bytes().iter().all(is_plain).then_some(text)
-}
-
-fn is_bare_key(raw: &str) -> bool {
-    !raw.is_empty() && raw.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'))
+    is_printable_ascii(text.as_bytes(), &[quote as u8, escape]).then_some(text)
 }
 
 impl<'t> ChunkParser<'t, '_> {
@@ -257,7 +253,7 @@ impl<'t> ChunkParser<'t, '_> {
         let raw = self.source.get(Event::new_unchecked(EventKind::SimpleKey, encoding, span))?;
         let mut text = Cow::Borrowed("");
         match encoding {
-            None if is_bare_key(raw.as_str()) => text = Cow::Borrowed(raw.as_str()),
+            None if is_plain_word(raw.as_str()) => text = Cow::Borrowed(raw.as_str()),
             _ => raw.decode_key(&mut text, error),
         }
         let place = self.place(span.start()..span.end());

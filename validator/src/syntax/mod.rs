@@ -12,6 +12,8 @@ pub mod nearest;
 pub mod overlay;
 pub mod tree;
 
+use callboard_sim::model::spelling::is_printable_ascii;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::source::limits::MAX_FINDINGS;
@@ -83,7 +85,7 @@ impl Complaints {
 /// Formats a text as a TOML string on one line, with quotes and escapes.
 #[doc(hidden)]
 pub fn to_toml_string(text: &str) -> String {
-    if text.bytes().all(|byte| !byte.is_ascii_control() && !matches!(byte, b'"' | b'\\')) {
+    if is_printable_ascii(text.as_bytes(), b"\"\\") {
         return ["\"", text, "\""].concat();
     }
     if text.contains('\\') && !text.contains(|c: char| c == '\'' || c.is_control()) {

@@ -1,5 +1,7 @@
 //! Parses and compares the names of Windows users, groups and service accounts.
 
+use callboard_sim::model::spelling::split_account;
+
 use super::keywords::{Synonyms, canonical_keyword, find_keyword};
 use super::lists;
 use super::names::{same_name, strip_prefix_ignore_case};
@@ -55,23 +57,8 @@ impl<'a> Account<'a> {
     /// Parses an account name such as `HARBOR\ines`, `HARBOR\\ines`, `HARBOR/ines`, `ines@harbor.example`,
     /// `harbor.example/Users/ines`, `CN=ines,CN=Users,DC=harbor,DC=example` or `ines`.
     pub fn of(written: &'a str) -> Self {
-        const SEPARATORS: [char; 2] = ['\\', '/'];
-        let written = written.trim();
-        let (domain, name) = if let Some(rest) = strip_prefix_ignore_case(written, "CN=") {
-            let mut ends = rest.match_indices(',').map(|(end, _)| &rest[..end]);
-            let name = ends.find(|name| !name.ends_with('\\')).unwrap_or(rest);
-            (
-                rest.split(',')
-                    .find_map(|part| strip_prefix_ignore_case(part.trim(), "DC="))
-                    .unwrap_or_default(),
-                name,
-            )
-        } else if let Some((domain, rest)) = written.split_once(SEPARATORS) {
-            (domain, rest.rsplit(SEPARATORS).next().unwrap_or(rest))
-        } else {
-            written.split_once('@').map_or(("", written), |(name, domain)| (domain, name))
-        };
-        Account { domain: domain.trim(), name: name.trim() }
+        let (domain, name) = split_account(written);
+        Account { domain, name }
     }
 
     /// Returns the English name of the account, if it is a built-in Windows account.

@@ -1,26 +1,18 @@
 //! Parses keywords, booleans and integers, ignoring case and punctuation.
 
-use super::names::{begin_differently, strip_prefix_ignore_case};
+use callboard_sim::model::spelling;
 
-/// Returns the letters and digits of a keyword in lower case, which is the form in which keywords are
-/// compared.
-pub(crate) fn keyword_comparison_chars(word: &str) -> impl Iterator<Item = char> {
-    word.chars().filter(|character| character.is_alphanumeric()).flat_map(char::to_lowercase)
-}
+use super::names::strip_prefix_ignore_case;
 
 /// Whether two keywords are equal apart from case and punctuation, like `FullControl` and `FULL_CONTROL`.
 /// Numbers must match exactly.
 pub fn same_word(a: &str, b: &str) -> bool {
-    if begin_differently(a, b) {
-        return false;
-    }
-    a.trim() == b.trim()
-        || keyword_comparison_chars(a).eq(keyword_comparison_chars(b)) && a.contains(char::is_alphabetic)
+    spelling::same_word(a, b)
 }
 
 /// Finds the keyword in `words` that matches `written`, ignoring case and punctuation.
 pub fn find_keyword<'a>(written: &str, words: &[&'a str]) -> Option<&'a str> {
-    words.iter().copied().find(|word| same_word(word, written))
+    spelling::find_keyword(written, words)
 }
 
 /// Groups of equivalent keywords. The first of each group is the canonical one.
@@ -28,10 +20,7 @@ pub type Synonyms = &'static [&'static [&'static str]];
 
 /// Returns the canonical keyword for any of its synonyms.
 pub fn canonical_keyword(written: &str, synonyms: Synonyms) -> Option<&'static str> {
-    let mut plain_words = synonyms.iter().map(|row| row[0]);
-    // Most input is already canonical, so try the cheap exact comparison first.
-    let as_written = plain_words.find(|word| *word == written);
-    as_written.or_else(|| synonyms.iter().find(|row| find_keyword(written, row).is_some()).map(|row| row[0]))
+    spelling::canonical_keyword(written, synonyms)
 }
 
 /// Parses a boolean such as `true`, `1`, `yes`, `off` or `disabled`.

@@ -1,42 +1,23 @@
 //! Normalizes and compares the names of nodes, roles, resources, packages and instances.
 
+use callboard_sim::model::spelling;
+
 /// The name of the default (unnamed) SQL Server instance.
 pub const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
 
 /// Normalizes a name for comparison: trims it, lowercases it, and turns no-break spaces into spaces.
 pub fn folded(name: &str) -> String {
-    match name.is_ascii() {
-        true => name.trim().to_ascii_lowercase(),
-        false => name.trim().to_lowercase().replace(is_unusual_blank, " "),
-    }
+    spelling::folded(name)
 }
 
 /// Whether two names are equal, ignoring case (as Windows does) and surrounding whitespace.
 pub fn same_name(a: &str, b: &str) -> bool {
-    if begin_differently(a, b) {
-        return false;
-    }
-    let (a, b) = (a.trim(), b.trim());
-    match (a.is_ascii(), b.is_ascii()) {
-        (true, true) => a.eq_ignore_ascii_case(b),
-        // Each name is compared with the translations of the built-in ones, which must not cost a copy.
-        (true, false) | (false, true) => {
-            let fold = |c| if is_unusual_blank(c) { ' ' } else { c }.to_lowercase();
-            a.chars().flat_map(fold).eq(b.chars().flat_map(fold))
-        }
-        (false, false) => folded(a) == folded(b),
-    }
-}
-
-/// Whether two texts begin with different ASCII letters or digits, which settles most comparisons at once.
-pub(super) fn begin_differently(a: &str, b: &str) -> bool {
-    let ([one, ..], [other, ..]) = (a.as_bytes(), b.as_bytes()) else { return false };
-    one.is_ascii_alphanumeric() && other.is_ascii_alphanumeric() && !one.eq_ignore_ascii_case(other)
+    spelling::same_name(a, b)
 }
 
 /// Whether a character is non-ASCII whitespace, such as a no-break space.
 pub fn is_unusual_blank(character: char) -> bool {
-    character.is_whitespace() && !character.is_ascii()
+    spelling::is_unusual_blank(character)
 }
 
 /// Whether a character has zero width or changes the text direction.
@@ -48,8 +29,7 @@ pub fn is_invisible(character: char) -> bool {
 
 /// Strips the prefix `start`, ignoring ASCII case. Returns `None` if the text does not begin with it.
 pub fn strip_prefix_ignore_case<'a>(text: &'a str, start: &str) -> Option<&'a str> {
-    let (first, rest) = text.split_at_checked(start.len())?;
-    first.eq_ignore_ascii_case(start).then_some(rest)
+    spelling::strip_prefix_ignore_case(text, start)
 }
 
 /// Returns the name of an SSIS package without the extension `.dtsx`.

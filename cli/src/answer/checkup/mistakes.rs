@@ -21,11 +21,11 @@ use crate::answer::phrases::actions::describe_action_sequence;
 use crate::answer::phrases::failure_causes::describe_resource_failure;
 use crate::answer::phrases::packages::{describe_unserved, describe_why_unserved};
 use crate::answer::phrases::wording::{
-    describe_promise, format_node, format_nodes, format_resource, format_role,
+    describe_promise, format_node, format_nodes, format_resource, format_resources, format_role,
 };
 use crate::json::checkup::ProblemV1;
 use crate::text::fixes::name_host;
-use crate::text::phrases::{display_host, join_list, quoted_name};
+use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 use crate::text::side_effects::{describe_gaps, describe_state};
 use crate::text::takeover::{describe_flaw, describe_objection};
 
@@ -245,6 +245,12 @@ fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String 
         (_, Damage::BrokenChain(chain)) => {
             format!("authentication breaks if {lost} fails: {}", describe_chain_change(estate, chain))
         }
+        (HarmedObject::Role(role), _) if !harm.offline_part.is_empty() && estate.is_own() => format!(
+            "{} in {} {} offline if {lost} fails",
+            format_resources(estate, &harm.offline_part),
+            format_role(estate, role),
+            verb(singular_or_plural(harm.offline_part.len(), "stays", "stay"), "can stay")
+        ),
         (HarmedObject::Role(role), _) => {
             format!("{} {} offline if {lost} fails", estate.subject(role), verb("stays", "can stay"))
         }

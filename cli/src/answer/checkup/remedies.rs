@@ -127,7 +127,7 @@ fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
             }
             (HarmedObject::Role(role), Some(outage)) => {
                 format!(
-                    "{fixes}, {} is back within {} of a failure",
+                    "{fixes}, {} recovers automatically in {}",
                     estate.again(role),
                     rough_duration(outage)
                 )

@@ -1,5 +1,7 @@
 //! Adds the problems of an estate to the answer about a run, each according to its part in that run.
 
+use callboard_sim::verdict::diagnosis::Defect;
+
 use super::statements::{self, BROKEN_NOW};
 use super::{MAX_LISTED, describe_problem, describe_problems, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
@@ -30,6 +32,15 @@ pub(crate) fn add_to_run(
     // A problem of another role can stand for its repetition in the role that was asked about.
     let is_beside = |problem: &Problem| harms.is_beside(&checkup.exam.estate, problem);
     let may_omit = checkup.problems.iter().filter(|one| one.is_repetition).all(is_beside);
+    let offline_roles = Vec::from_iter(checkup.problems.iter().filter_map(|one| {
+        if let Symptom::Defect(Defect::Offline(role, _)) = one.lead() { Some(*role) } else { None }
+    }));
+    // Such an error may be the reason why the run finds a service offline.
+    let is_in_offline_role = |problem: &Problem| {
+        problem.lead().finding().is_some()
+            && problem.lead().role(&checkup.exam.estate).is_some_and(|role| offline_roles.contains(&role))
+    };
+
     for problem in &checkup.problems {
         match harms.involvement(&checkup.exam.estate, problem) {
             Involvement::Complication | Involvement::AlreadyBroken | Involvement::Unrelated
@@ -44,6 +55,7 @@ pub(crate) fn add_to_run(
             Involvement::AlreadyBroken if may_omit && is_beside(problem) => unrelated += 1,
             Involvement::AlreadyBroken => broken.push(problem),
             Involvement::ReportedByRun => {}
+            Involvement::Unrelated if is_in_offline_role(problem) => complications.push(problem),
             Involvement::Unrelated => unrelated += 1,
         }
     }

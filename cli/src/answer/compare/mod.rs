@@ -20,6 +20,8 @@ use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::phrases::{join_list, quoted_name};
 
 const MAX_NOTES: usize = 1;
+/// The table shows the others.
+const MAX_ADVANTAGES: usize = 2;
 
 /// Builds the answer. `problems` are those that the estates have even without a fault, and its table
 /// has the first rows.
@@ -44,7 +46,8 @@ pub(crate) fn comparison_answer(
         let won = rows.iter().filter(|row| row.is_won_by(at));
         let stays = column.measured.moves.is_none().then_some("SSIS needs no failover");
         let strengths =
-            join_list(stays.into_iter().chain(won.map(|row| row.advantage)).map(str::to_owned), "and");
+            Vec::from_iter(stays.into_iter().chain(won.map(|row| row.advantage)).take(MAX_ADVANTAGES))
+                .join(", and ");
         let strengths = if strengths.is_empty() { "nothing in this table is better" } else { &strengths };
         let label =
             label_of(estate, result).map(|label| format!(" ({})", quoted_name(label))).unwrap_or_default();
@@ -65,7 +68,7 @@ pub(crate) fn comparison_answer(
         let note = "Microsoft says that unclustered SSIS cannot open msdb for remote users; it may work on the active node";
         answer.add(Statement::new(LabelV1::Note, note).weighing(weight));
     }
-    let choice = "pick what matters more to you; Microsoft recommends SSIS on each node, outside the cluster";
+    let choice = "choose a layout; Microsoft recommends SSIS on each node, outside the cluster";
     answer.add(Statement::to_do(choice).weighing(weight));
     let inputs = result
         .rows

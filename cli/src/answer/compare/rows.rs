@@ -74,18 +74,18 @@ pub(super) fn all(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> 
             cells: measurements().map(needed_resources).collect(),
         },
         Row {
-            heading: "SQL Server is offline when SSIS moves",
+            heading: "SQL Server downtime when SSIS moves",
             advantage: "SQL Server has less downtime when SSIS moves",
             cells: measurements().map(sql_outage).collect(),
         },
         Row {
-            heading: "SSIS is offline when it moves",
+            heading: "SSIS downtime when it moves",
             advantage: "SSIS fails over faster",
             cells: with_figures(moves, move_time),
         },
         Row {
-            heading: "SSIS is online while SQL Server restarts",
-            advantage: "SSIS is less often up while msdb is down",
+            heading: "SSIS runs without SQL Server at a restart",
+            advantage: "SSIS spends less time without its SQL Server",
             cells: with_figures(overlap, |_, cell| figure(cell)),
         },
         if has_figures(load) {
@@ -161,7 +161,7 @@ fn overload(_: &TradeOffMeasurements, cell: &CellV1) -> Cell {
 fn competition(measured: &TradeOffMeasurements) -> Cell {
     match measured.subject.ssis {
         Ssis::Clustered(_) if measured.subject.share_a_group(measured.estate()) => Cell::ranked("always", 1),
-        Ssis::Clustered(_) => Cell::ranked("if on one node", 0),
+        Ssis::Clustered(_) => Cell::ranked("if on the same node", 0),
         Ssis::StandAlone(_) => Cell::ranked("on the active node", 1),
     }
 }

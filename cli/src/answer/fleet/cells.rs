@@ -61,6 +61,14 @@ pub(crate) fn since(cluster: &ClusterRowV1) -> String {
 
 pub(crate) fn why(cluster: &ClusterRowV1) -> String {
     let causes = shown(cluster);
+    // A new cause must not pass for the reason why a cluster is broken now.
+    if causes.first().is_some_and(|first| !first.broken_now) && cluster.status == StatusV1::BrokenNow {
+        let (broken, others): (Vec<&ClusterCauseV1>, Vec<_>) = causes.iter().partition(|one| one.broken_now);
+        if !broken.is_empty() {
+            return format!("{}; still broken: {}", first_of(others), first_of(broken));
+        }
+    }
+
     match causes.first().map(|cause| cause.state) {
         Some(CauseStateV1::Fixed) => format!("was: {}", first_of(causes)),
         Some(CauseStateV1::NotChecked) => format!("not confirmed as fixed: {}", first_of(causes)),

@@ -17,7 +17,7 @@ use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::phrases::{display_host, join_list, quote_argument, truncate_chars};
+use crate::text::phrases::{display_host, join_list, quote_argument, shorten_path};
 
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_STORE_NAME: usize = 60;
@@ -229,21 +229,13 @@ fn access_table(
         [from(&row[0][0])].into_iter().chain(row.iter().map(|pair| format_access_cell(pair))).collect()
     };
     let mut table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MAX_TABLE_ROWS);
-    table.columns.extend(rows.iter().take(1).flat_map(|row| row.iter()).map(|pair| shorten(&pair[0].target)));
+    table.columns.extend(
+        rows.iter()
+            .take(1)
+            .flat_map(|row| row.iter())
+            .map(|pair| shorten_path(&pair[0].target, MAX_STORE_NAME)),
+    );
     table
-}
-
-/// Cuts the middle out of a long name, because folders differ at their end.
-fn shorten(store: &str) -> String {
-    const KEPT_FOLDERS: usize = 3;
-    let parts: Vec<&str> = store.split('\\').collect();
-    if store.chars().count() <= MAX_STORE_NAME || parts.len() <= KEPT_FOLDERS + 1 {
-        return truncate_chars(store, MAX_STORE_NAME);
-    }
-    truncate_chars(
-        &format!(r"{}\...\{}", parts[0], parts[parts.len() - KEPT_FOLDERS..].join("\\")),
-        MAX_STORE_NAME,
-    )
 }
 
 /// Describes how a change to the domain, such as "with NTLM blocked", affects the access to package stores.

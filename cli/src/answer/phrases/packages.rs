@@ -74,7 +74,9 @@ pub(crate) fn describe_why_unserved(estate: &Estate, unserved: UnservedStore) ->
             format!("ServerName means the node that runs SSIS, and that instance is not on {node}")
         }
         UnservedCause::MissingFolder => "the folder in StorePath does not exist".to_owned(),
-        UnservedCause::DiskElsewhere => format!("the disk in StorePath is not online on {node}"),
+        UnservedCause::DiskElsewhere => {
+            format!("the disk in StorePath is not online on {node} when SSIS runs there")
+        }
     }
 }
 

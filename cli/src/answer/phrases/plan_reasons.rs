@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::answer::{Halves, Statement, Subject};
+use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1, ScenarioResultV1};
 use crate::text::count_with_noun;
@@ -21,6 +22,18 @@ impl SafetyCheckProblemV1 {
         };
         let causes = causes.iter().map(|cause| Statement::new(LabelV1::Cause, cause));
         [Statement::new(LabelV1::Problem, problem)].into_iter().chain(causes).collect()
+    }
+
+    /// Returns the reason without its cause and fix, if the first of the listed `problems` states both.
+    pub(crate) fn to_effect_of(&self, problems: &ProblemsV1) -> Option<Statement> {
+        let flaw = self.start_flaw.as_ref()?;
+        let first = problems.shown().into_iter().flatten().next()?;
+        let (effect, _) = self.text.split_once(&format!(": {flaw}"))?;
+        first
+            .cause
+            .as_ref()?
+            .ends_with(flaw)
+            .then(|| Statement::verbatim(LabelV1::Problem, format!("{effect}.")))
     }
 
     fn halves(&self) -> Option<Halves> {

@@ -76,7 +76,12 @@ pub(crate) fn plan_answer(
     answer.roles = interrupted_roles(plan, document);
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
     let reasons = SafetyCheckProblemV1::fold(&document.gate.reasons, &document.groups);
-    answer.add_first(MAX_LISTED, reasons.iter().map(SafetyCheckProblemV1::to_problem).collect());
+    let explained = remaining.filter(|_| !document.gate.open && document.origin.problems.is_none());
+    let state = |reason: &SafetyCheckProblemV1| {
+        let effect = explained.and_then(|left| reason.to_effect_of(&left.blocking));
+        effect.map_or_else(|| reason.to_problem(), |effect| vec![effect])
+    };
+    answer.add_first(MAX_LISTED, reasons.iter().map(state).collect());
     answer.add_all(summarize_scenarios(&document.scenarios));
     add_outages(&mut answer, plan, document);
     if let Some(ssis) = document.origin.ssis.as_ref().filter(|_| !document.steps.is_empty()) {
@@ -223,7 +228,7 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
         // JSON and `-v` keep the sentence for each node.
         let is_mirrored = |one: &Statement| {
             warnings.iter().any(|warning| {
-                warning.reason.kind == "must-not-fail"
+                warning.reason.is_reduced_redundancy
                     && *one == state_warning(warning, warning.reason.text.clone())
             })
         };

@@ -103,7 +103,7 @@ fn describe_interruption(step: &SimulatedPlanStepV1) -> String {
         _ if !step.simulated => "not simulated".to_owned(),
         [] => "-".to_owned(),
         [_] => truncate_chars(&step.interruption, 40),
-        several => count_with_noun(several.len(), "resource"),
+        several => count_with_noun(several.len(), "service"),
     }
 }
 

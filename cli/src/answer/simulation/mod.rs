@@ -7,6 +7,7 @@ pub(crate) mod harms;
 mod held_logs;
 mod membership;
 mod notes;
+mod reservations;
 mod run_verdict;
 mod side_effects;
 pub(crate) mod ssis_service;
@@ -94,6 +95,7 @@ impl AssessedRun<'_> {
         side_effects::add_side_effects(&mut answer, estate, effects, &held_logs);
         self.add_headroom(&mut answer, &held_logs);
         self.add_filled_log(&mut answer);
+        self.add_reservations(&mut answer);
         takeover::add_objections(&mut answer, estate, effects);
         answer
             .add_all(takeover::unchecked_starts(estate, |role| effects.new_owners(self.initial_state, role)));

@@ -57,7 +57,7 @@ impl AssessedRun<'_> {
         if let Some(wait) = wait {
             clause += &format!("{} {wait}", if verdict < Verdict::Unknown { ", but" } else { ";" });
         } else if verdict < Verdict::Unknown {
-            clause.extend(self.downtime_with_long_redo().map(|time| format!(", after {time} of downtime")));
+            clause.extend(self.long_downtime().map(|time| format!(", after {time} of downtime")));
         }
         let headline = Headline::of_verdict(verdict.into());
         match verdict {
@@ -67,9 +67,14 @@ impl AssessedRun<'_> {
     }
 
     /// A yes alone suggests the usual half minute.
-    fn downtime_with_long_redo(&self) -> Option<String> {
-        let limit = self.estate().assumptions.time(Assumption::TolerableRedo);
-        let slow = self.effects().interrupted_roles.iter().filter(|hit| hit.redo > limit);
+    fn long_downtime(&self) -> Option<String> {
+        let [redo, wait] = [Assumption::TolerableRedo, Assumption::TolerableWait]
+            .map(|limit| self.estate().assumptions.time(limit));
+        let slow = self
+            .effects()
+            .interrupted_roles
+            .iter()
+            .filter(|hit| hit.redo > redo || hit.downtime() > Some(wait));
         slow.filter_map(RoleImpact::downtime).max().map(rough_duration)
     }
 

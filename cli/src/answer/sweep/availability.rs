@@ -13,7 +13,7 @@ use crate::answer::model::fetch::Source;
 use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
 use crate::answer::phrases::wording::quoted_group_name;
 use crate::answer::phrases::{failure_causes, recovery};
-use crate::answer::{Answer, Statement, Unknown};
+use crate::answer::{Answer, Prominence, Statement, Unknown};
 use crate::json::advice::AdviceV1;
 use crate::json::availability::AvailabilityGroupDowntimeV1;
 use crate::json::parts::LabelV1;
@@ -72,27 +72,34 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
         return;
     }
     let has_several = estate.availability_groups.len() > 1;
-    answer.state(
-        LabelV1::Data,
-        [format!(
-            "{} stays down after {}; {} (--show groups)",
-            if has_several {
-                "an availability group".to_owned()
-            } else {
-                quoted_group_name(estate, found.downtimes[0].availability_group)
-            },
-            join_list(counts, "and"),
-            match count(&|one, _| one.data_loss != DataLoss::None) {
-                0 => "no data is at risk".to_owned(),
-                risky if risky == count(&|_, _| true) => "a forced failover can then lose data".to_owned(),
-                risky => format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
-            }
-        )],
-    );
     let cases = merge_like_downtimes(sweep);
+    // A count adds nothing to a complete list.
+    let weight = if cases.len() > MAX_LISTED_DOWNTIMES { Prominence::Normal } else { Prominence::Verbose };
+    answer.add(
+        Statement::new(
+            LabelV1::Data,
+            format!(
+                "{} stays down after {}; {} (--show groups)",
+                if has_several {
+                    "an availability group".to_owned()
+                } else {
+                    quoted_group_name(estate, found.downtimes[0].availability_group)
+                },
+                join_list(counts, "and"),
+                match count(&|one, _| one.data_loss != DataLoss::None) {
+                    0 => "no data is at risk".to_owned(),
+                    risky if risky == count(&|_, _| true) =>
+                        "a forced failover can then lose data".to_owned(),
+                    risky =>
+                        format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
+                }
+            ),
+        )
+        .weighing(weight),
+    );
+
     for Case { downtime, recovery, groups } in cases.iter().take(MAX_LISTED_DOWNTIMES) {
         let subject = match groups.len() {
-            _ if !has_several => String::new(),
             1 => format!("{} is ", groups[0]),
             count if count > 2 && count == estate.availability_groups.len() => {
                 format!("all {count} groups are ")
@@ -100,7 +107,7 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
             _ => format!("{} are ", join_list(groups.iter().cloned(), "and")),
         };
         let case = format!(
-            "if {}: {subject}{}; {}",
+            "if {}, {subject}{}; {}",
             describe_faults(estate, downtime),
             describe_duration(downtime),
             describe_data_loss(estate, downtime),

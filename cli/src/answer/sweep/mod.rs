@@ -260,7 +260,7 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
     let roles = match (row.max_roles_per_fault, row.interrupted_roles.len()) {
         (Some(1), _) => "the affected role".to_owned(),
         (Some(most), count) => format!("up to {most} of {count} roles"),
-        (None, count @ 3..) if count == all_roles => format!("all {count}"),
+        (None, count @ 3..) if count == all_roles => format!("all {count} roles"),
         (None, _) => format_roles(estate, &row.interrupted_roles),
     };
     let roles = match row.sole_interrupted_resource {
@@ -293,7 +293,7 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     };
     if result.promises.is_empty() {
         return answer.add(Statement::to_do(
-            "optional: set a downtime limit (RTO) in your file, and pairs of faults are tested against it (docs/sweep.md)",
+            "to test pairs of faults too, add a downtime limit (RTO) to your file; see docs/sweep.md",
         ));
     }
     let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };
@@ -306,7 +306,7 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     answer.state(label, [totals]);
     let missed = describe_broken_promises(sweep).map(|(promise, when)| {
         let promise = wording::describe_promise(estate, &estate.promises[promise]);
-        format!("{promise}: {when}")
+        format!("missed {when} (objective: {promise})")
     });
     answer.state_first(MAX_LISTED_PROMISES, label, missed);
 }
@@ -319,8 +319,8 @@ pub(crate) fn describe_broken_promises(sweep: &SweepResult) -> impl Iterator<Ite
         let start = &sweep.found.starts[usize::from(broken.path.start)].world;
         let faults: Vec<&Action> = example.scenario.script.iter().map(|step| &step.action).collect();
         let when = match promise::holds(estate, start, &estate.promises[broken.breach.promise]) {
-            true => format!("not if {}", describe_action_sequence(estate, &faults)),
-            false => "not even without a fault".to_owned(),
+            true => format!("if {}", describe_action_sequence(estate, &faults)),
+            false => "even without a fault".to_owned(),
         };
         (broken.breach.promise, when)
     })

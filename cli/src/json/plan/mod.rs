@@ -189,6 +189,12 @@ pub(crate) struct SafetyCheckProblemV1 {
     /// A replica that lacks server objects, and the end of `text` that says which.
     #[serde(skip)]
     pub(crate) gaps: Option<(String, String)>,
+    /// The part of `text` that says why an instance would not start. The fix follows it.
+    #[serde(skip)]
+    pub(crate) start_flaw: Option<String>,
+    /// Whether `text` says which further failure the cluster would not survive during a step.
+    #[serde(skip)]
+    pub(crate) is_reduced_redundancy: bool,
     /// `text`, if it can be said of many groups at once.
     #[serde(skip)]
     pub(crate) line: Option<Line>,

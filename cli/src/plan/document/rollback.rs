@@ -208,9 +208,7 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
     }
     let describe = |Loss { things, how_to_save }| {
         let things = things.join("; ");
-        format!(
-            "Before you start, save what neither the plan nor its rollback restores: {things}. {how_to_save}"
-        )
+        format!("Before you start, save what a rollback cannot restore: {things}. {how_to_save}")
     };
     all.into_iter().map(describe).collect()
 }

@@ -8,7 +8,9 @@ use callboard_sim::model::flaw::FlawKind;
 use super::join_with_and;
 use super::reasons::safety_problem_at_step;
 use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::planner::Plan;
 use crate::plan::planner::gate::held_logs::{ShortLog, StepHeldLog};
+use crate::plan::planner::gate::reasons::PlanWarning;
 use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
 use crate::text::headroom;
 use crate::text::line::{GROUP, Line, STEPS, Steps};
@@ -67,6 +69,21 @@ pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
         gaps: lacking,
         ..safety_problem_at_step(*step, side_effects::keyword(effect), &[group], line)
     }
+}
+
+/// Names the first clients that cannot reach their group after step `id`, in sentences that each begin with a space.
+pub(super) fn describe_clients_cut_off(plan: &Plan, id: usize) -> String {
+    const MAX_SENTENCES: usize = 2;
+    let sentences = plan.safety_gate.warnings.iter().filter_map(|warning| {
+        let PlanWarning::SideEffect(StepSideEffect { group, primary, effect, unused, step, until }) = warning
+        else {
+            return None;
+        };
+        let is_in_effect = *step <= id && until.is_none_or(|until| id < until);
+        (is_in_effect && matches!(effect, SideEffect::ClientsLeftBehind { .. } | SideEffect::NoListener(_)))
+            .then(|| format!(" {}", to_sentence(&side_effects::describe(effect, group, primary, unused))))
+    });
+    sentences.take(MAX_SENTENCES).collect()
 }
 
 pub(super) fn describe_short_log(

@@ -218,9 +218,10 @@ fn describe_state_after_step(id: usize, plan: &Plan) -> String {
     }
     offline.extend(procedure::stopped_ssis(plan, step.cluster_after()));
     let is_all_simulated = plan.steps[..id].iter().all(|earlier| earlier.step.is_simulated);
+    let cut_off = super::side_effects::describe_clients_cut_off(plan, id);
     let [held, votes, needed] = checks.quorum_votes;
     format!(
-        "{}{} The cluster has {held} of {votes} votes, and needs {needed}.",
+        "{}{}{cut_off} The cluster has {held} of {votes} votes, and needs {needed}.",
         if offline.is_empty() && !is_all_simulated {
             "What is interrupted was not simulated.".to_owned()
         } else if offline.is_empty() {

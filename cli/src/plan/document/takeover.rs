@@ -15,7 +15,8 @@ pub(super) fn describe_target(target: &UnreadyTarget) -> SafetyCheckProblemV1 {
     let estate = cluster.estate();
     let role = target.role();
     let node = target.node();
-    let problem = match met.objection.flaw().filter(|flaw| flaw.kind.stops_start()) {
+    let start_flaw = met.objection.flaw().filter(|flaw| flaw.kind.stops_start());
+    let problem = match start_flaw {
         Some(flaw) if flaw.kind.stops_reconnect() => {
             format!(
                 "{GROUP} would stay disconnected after a restart of {node} ({STEPS}): {}",
@@ -32,12 +33,11 @@ pub(super) fn describe_target(target: &UnreadyTarget) -> SafetyCheckProblemV1 {
     };
     let text =
         format!("{problem}. To fix it, {}.", describe_remedy(estate, met.role, met.node, &met.objection));
-    safety_problem_at_step(
-        *step,
-        met.objection.meaning().keyword,
-        &[role, node],
-        Line::sentence(role, text).with_steps([Steps::single(*step)]),
-    )
+    let line = Line::sentence(role, text).with_steps([Steps::single(*step)]);
+    SafetyCheckProblemV1 {
+        start_flaw: start_flaw.map(|flaw| describe_flaw(estate, flaw)),
+        ..safety_problem_at_step(*step, met.objection.meaning().keyword, &[role, node], line)
+    }
 }
 
 pub(super) fn describe_harm(harm: &MoveHarm, wording: Wording) -> SafetyCheckProblemV1 {

@@ -259,8 +259,8 @@ fn find_by_id(query: &str) -> Vec<&'static Entry> {
         let short = name.split_once(':').map(|(_, id)| id).filter(|id| id.contains('-'));
         name.eq_ignore_ascii_case(query) || short.is_some_and(|id| id.eq_ignore_ascii_case(query))
     };
-    let is_source =
-        |entry: &&Entry| !query.contains(' ') && entry.sources.iter().any(|source| is_query(source));
+    let is_one_word = !query.contains(' ');
+    let is_source = |entry: &&Entry| is_one_word && entry.sources.iter().any(|source| is_query(source));
     entries().filter(|entry| is_query(entry.id)).chain(entries().filter(is_source)).collect()
 }
 

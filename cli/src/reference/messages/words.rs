@@ -1,5 +1,7 @@
 //! Splits a text into words. Letter case, quotes, punctuation and white space are ignored.
 
+pub(super) use callboard_sim::model::spelling::hash_word;
+
 use std::collections::BTreeSet;
 
 /// Maximum bytes of a text that are split into words. The rest is ignored.
@@ -39,15 +41,6 @@ impl<'a> MessageWord<'a> {
     pub(super) fn is_number(&self) -> bool {
         self.text.as_bytes()[0].is_ascii_digit()
     }
-}
-
-/// Hashes a word without regard to ASCII case (FNV-1a).
-pub(super) fn hash_word(word: &str) -> u64 {
-    let mut hash = 0xcbf2_9ce4_8422_2325_u64;
-    for byte in word.as_bytes() {
-        hash = (hash ^ u64::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0000_01b3);
-    }
-    hash
 }
 
 /// Splits a text into its words, without placeholders such as `%1`. The `$` that ends the name of a computer

@@ -47,6 +47,8 @@ pub struct Consequence {
     /// The store that a refused client loses because SSIS no longer serves it.
     #[doc(hidden)]
     pub unserved: Option<UnservedStore>,
+    /// The services that stay offline, if the rest of their role comes back.
+    pub offline_part: Vec<ResourceId>,
 }
 
 /// The way in which an object is harmed.
@@ -145,6 +147,13 @@ pub(super) fn certain_harm(estate: &Estate, assessment: &Assessment) -> Vec<Cons
             .iter()
             .filter(|one| HarmedObject::Client(one.client) == victim)
             .find_map(|one| one.unserved),
+        offline_part: effects
+            .roles_left_offline
+            .iter()
+            .map(|lost| &lost.impact)
+            .filter(|hit| HarmedObject::Role(hit.role) == victim && !hit.is_whole)
+            .flat_map(|hit| hit.resources.clone())
+            .collect(),
     };
     victims.into_iter().filter(|victim| *victim != HarmedObject::FailedCommand).map(consequence).collect()
 }

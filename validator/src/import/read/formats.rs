@@ -1,5 +1,6 @@
 //! The table of input formats: how each is recognized, which commands take it, and what reads it.
 
+use std::cell::OnceCell;
 use std::io::{self, BufRead};
 
 use super::log::{self, LoggedTimesAndMoves};
@@ -221,11 +222,13 @@ impl FileCommand {
 pub(super) struct FileStart<'a> {
     text: &'a str,
     pub(super) syntax: FileFormat,
+    /// Several formats ask what the text holds as console output, so it is read once.
+    console_text: OnceCell<ParsedExport>,
 }
 
 impl FileStart<'_> {
     pub(super) fn new(text: &str) -> FileStart<'_> {
-        FileStart { text, syntax: FileFormat::of("", text) }
+        FileStart { text, syntax: FileFormat::of("", text), console_text: OnceCell::new() }
     }
 
     /// Detects the format among the `wanted` ones. The others are not tried, because some parse the text.
@@ -256,18 +259,20 @@ impl FileStart<'_> {
             || start.starts_with('<') && (start.contains("<html") || start.contains("<!doctype html"))
     }
 
-    fn read_as_console_text(&self) -> ParsedExport {
-        let mut export = ParsedExport::default();
-        console::read_console_text(self.text, &mut export);
-        export
+    fn read_as_console_text(&self) -> &ParsedExport {
+        self.console_text.get_or_init(|| {
+            let mut export = ParsedExport::default();
+            console::read_console_text(self.text, &mut export);
+            export
+        })
     }
 
     pub(super) fn has_cluster_listing(&self) -> bool {
         // A result of the query shows in its first rows, and each file is asked several times.
         const FIRST_ROWS: usize = 5;
         let head: String = self.text.split_inclusive('\n').take(FIRST_ROWS).collect();
-        head.contains("replica_server_name") && has_objects(&FileStart::new(&head).read_as_console_text())
-            || has_objects(&self.read_as_console_text())
+        head.contains("replica_server_name") && has_objects(FileStart::new(&head).read_as_console_text())
+            || has_objects(self.read_as_console_text())
     }
 
     /// Whether an error message, or a result without rows, is all that a query has left.

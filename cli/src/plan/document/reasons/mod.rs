@@ -136,6 +136,8 @@ pub(super) fn plan_wide_safety_problem(
         clauses: Vec::new(),
         repeats_what_if: false,
         gaps: None,
+        start_flaw: None,
+        is_reduced_redundancy: false,
     }
 }
 

@@ -216,12 +216,11 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
             );
             let cost = describe_failure_impact(*stops_cluster, roles);
             let loss = if *can_lose_data { ", and a forced failover could lose data" } else { "" };
-            safety_problem_at_step(
-                *step,
-                "must-not-fail",
-                &Vec::from_iter(nodes),
-                format!("{when}, {cost} if {parts} fails{loss}."),
-            )
+            let text = format!("{when}, {cost} if {parts} fails{loss}.");
+            SafetyCheckProblemV1 {
+                is_reduced_redundancy: true,
+                ..safety_problem_at_step(*step, "must-not-fail", &Vec::from_iter(nodes), text)
+            }
         }
         PlanWarning::PossibleNodeOverload { step, node } => safety_problem_at_step(
             *step,

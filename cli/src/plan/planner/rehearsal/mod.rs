@@ -7,6 +7,7 @@ pub(crate) mod checks;
 pub(crate) mod conditions;
 pub(crate) mod coverage;
 pub(crate) mod directed;
+mod disabled_logins;
 pub(crate) mod end_state;
 pub(crate) mod failures;
 mod like_steps;

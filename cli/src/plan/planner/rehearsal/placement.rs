@@ -15,11 +15,13 @@ use callboard_validator::words::names::same_name;
 use super::ailments::{Ailment, examine};
 use super::conditions::StepCondition;
 use super::directed::{DirectedStep, is_up};
+use super::disabled_logins::DisabledLogins;
 use crate::plan::planner::health::{HealthyState, InstanceHost};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange, owning_object, run_until_stable};
 use crate::plan::planner::workloads::WorkloadIndex;
 
 /// The harm that a step does if a role is not where it was rehearsed.
+#[derive(Clone)]
 pub(crate) struct Hazard {
     pub(crate) role: String,
     /// The node on which the role suffers it; `None` for any but the rehearsed one.
@@ -220,10 +222,8 @@ impl Displacement<'_> {
         if !concerned.iter().any(is_away) {
             return;
         }
-        if steps[0].is_undo {
-            // Each login that a rollback disables is a hazard of its own, so each needs its model.
-            self.cluster.announce_repairs([]);
-        }
+
+        let mut logins = DisabledLogins::of(steps);
         self.bring(&concerned);
         for (step, found) in
             steps.iter().zip(hazards).filter(|(step, _)| bearing_of(**step) == Bearing::Simulated)
@@ -231,7 +231,15 @@ impl Displacement<'_> {
             let mut roles = self.concerned_roles(*step);
             self.bring(&roles);
             roles.retain(|role| self.is_displaced(role, step.start()));
-            found.extend(self.try_step(*step, &roles));
+            if let Some(like_series) = logins.reuse(&mut self.cluster, *step, &roles)
+                && step.run(&mut self.cluster).is_ok()
+            {
+                found.extend(like_series);
+            } else {
+                let own = self.try_step(*step, &roles, &logins);
+                logins.record(*step, roles, &own);
+                found.extend(own);
+            }
         }
     }
 
@@ -287,7 +295,12 @@ impl Displacement<'_> {
     }
 
     /// Makes a step, unless the script would refuse it. Returns its worst hazard for each role.
-    fn try_step(&mut self, step: DirectedStep<'_>, roles: &BTreeSet<String>) -> Vec<Hazard> {
+    fn try_step(
+        &mut self,
+        step: DirectedStep<'_>,
+        roles: &BTreeSet<String>,
+        logins: &DisabledLogins,
+    ) -> Vec<Hazard> {
         let mut after = self.cluster.clone();
         let result = step.run(&mut after);
         let outages = self.new_outages(step, &after);
@@ -295,6 +308,7 @@ impl Displacement<'_> {
         for role in roles {
             let is_own = |name: &&String| same_name(self.cluster.description().role_of(name), role);
             let mut found = examine(&after, role);
+            logins.remove_others(step, &mut found);
             if !found.is_empty() {
                 let known = [examine(&self.cluster, role), examine(step.end(), role)].concat();
                 found.retain(|new| !known.iter().any(|old| old.covers(new)));

@@ -1,5 +1,7 @@
 //! Reads the result of a query of `sys.dm_exec_connections` that has the column `auth_scheme`.
 
+use callboard_sim::model::spelling::contains_ignore_case;
+
 use super::table::{MAX_COLUMNS, SEPARATORS, Table, is_dashes};
 use crate::import::chain::facts::Connection;
 
@@ -8,12 +10,13 @@ const SCHEMES: [&str; 3] = ["KERBEROS", "NTLM", "SQL"];
 
 /// Reads a grid of Management Studio or a CSV file, the text of `sqlcmd`, or a table or list of PowerShell.
 pub(super) fn parse(text: &str) -> Vec<Connection> {
-    let has_column = |line: &str| {
-        line.as_bytes().windows(COLUMN.len()).any(|word| word.eq_ignore_ascii_case(COLUMN.as_bytes()))
-    };
+    if !contains_ignore_case(text, COLUMN) {
+        return Vec::new();
+    }
+
     // The query itself and remarks can stand above the result.
     let lines: Vec<&str> = text.lines().collect();
-    let candidates = (0..lines.len()).filter(|at| has_column(lines[*at])).take(8);
+    let candidates = (0..lines.len()).filter(|at| contains_ignore_case(lines[*at], COLUMN)).take(8);
     let mut tables = candidates
         .flat_map(|at| [parse_list(&lines, at), parse_separated(&lines[at..]), Table::parse(&lines[at..])]);
     tables.find_map(|table| Some(connections(&table?)).filter(|rows| !rows.is_empty())).unwrap_or_default()
