@@ -27,7 +27,7 @@ labelled() {
 }
 
 # Drops the closing line that says what an answer is based on, for cases that are about something else.
-without_basis() { awk 'is_last && /^[^ []/ || /^(Simulated|Your cluster was not|Only files).* More: -v$/ { is_last = 0; next } /^Next  / { is_last = 1 } 1'; }
+without_basis() { awk 'is_last && /^[^ []/ { is_last = 0; next } /^Next  / { is_last = 1 } 1'; }
 
 # Drops the next step as well, and empty lines.
 without_next() { without_basis | awk '!/^ / { is_next = /^Next  / } !is_next && /./'; }

@@ -212,7 +212,7 @@ fn judged_causes(
 fn collect(collection: Collection) -> Statement {
     let (clause, command) = match collection {
         Collection::Query => (
-            "write replicas.sql and run it on each replica; then ask again with the folder of results",
+            "create replicas.sql with this command, run it on each replica, and ask again with the folder of results",
             CommandV1::callboard("import --query -o replicas.sql"),
         ),
         Collection::Collector => (

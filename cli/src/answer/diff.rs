@@ -70,6 +70,13 @@ pub(crate) fn diff_answer(
     } else if answer.tone() == ToneV1::Unknown && causes.is_some_and(CauseChanges::knows_less) {
         answer.add(Statement::to_do(format!("collect the missing facts for {}, and compare again", diff.b)));
     }
+    if causes.is_some() && matches!(verdict, DiffVerdict::Better) {
+        answer.suggest(
+            Priority::Look,
+            "check whether any problem remains",
+            format!("report {}", quote_argument(&diff.b)),
+        );
+    }
     answer.finish()
 }
 
@@ -87,7 +94,12 @@ fn list_results(
         results.append(&mut problems);
     }
     if results.is_empty() && remarks.is_empty() && problems.is_empty() || !diff.differences.is_empty() {
-        results.push(describe_cases(diff, summary));
+        let is_aside = !results.is_empty() && summary.better_case_count + summary.worse_case_count == 0;
+        results.push(format!(
+            "{}{}",
+            if is_aside { "apart from that, " } else { "" },
+            describe_cases(diff, summary)
+        ));
     }
     results.extend(problems);
     results.extend(remarks);
@@ -223,7 +235,8 @@ fn describe_cases(diff: &DiffV1, summary: &ComparisonSummary) -> String {
             let mixed = summary.mixed_case_count;
             let [better, worse] = [better, worse].map(|count| count - mixed);
             format!(
-                "of {compared}, {b} does worse in {worse}, better in {better}, and has mixed results in {mixed}"
+                "{b} changes the result in {} of {compared}: {worse} worse, {better} better and {mixed} mixed",
+                worse + better + mixed
             )
         }
         (better, worse) => format!("{b} is better than {a} in {better} of {compared}, and worse in {worse}"),
@@ -255,7 +268,7 @@ fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary) {
         let (faults, named): (Vec<_>, Vec<_>) =
             only.iter().partition(|(item, _)| *item == UnmatchedItemKind::Fault);
         let named = named.iter().map(|(item, name)| format!("{}{}", item.label_prefix(), quoted_name(name)));
-        let faults = (!faults.is_empty()).then(|| count_with_noun(faults.len(), "fault"));
+        let faults = (!faults.is_empty()).then(|| count_with_noun(faults.len(), "simulated case"));
         answer.state(
             LabelV1::Note,
             [format!(

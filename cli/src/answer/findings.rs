@@ -231,6 +231,7 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
     let listed = listed_findings(reports);
     let has_worse = listed.iter().any(|one| one.finding.severity > Severity::Info);
     let mut lines = Vec::new();
+    let mut previous: (&str, Vec<Statement>) = ("", Vec::new());
     for ListedFinding { file_location, finding, report, omitted_findings_summary } in listed {
         let label = match finding.severity {
             Severity::Error => LabelV1::Error,
@@ -242,20 +243,27 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
             if has_worse && label == LabelV1::Note { Prominence::Verbose } else { Prominence::Normal };
         // A fix means nothing without its finding, so it stays beside it in the sentences too.
         let say = |label, text: &str| Statement::verbatim(label, text).weighing(weight).without_advice();
-        lines.push(say(label, &format!("{} {file_location}: {}", finding.code, finding.message)));
-        lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
         let file = reports.iter().zip(examined).find(|(own, _)| std::ptr::eq(*own, report));
         let fixes =
             file.and_then(|(_, file)| file.as_ref()).map_or_else(Vec::new, |file| file.fixes_of(finding));
-        match &finding.acknowledged {
-            Some(reason) => lines.push(say(LabelV1::Accepted, reason)),
+        let advice = match &finding.acknowledged {
+            Some(reason) => vec![say(LabelV1::Accepted, reason)],
             // The answer lists each accepted cause with its reason.
-            None if finding.accepted.is_some() => {}
+            None if finding.accepted.is_some() => Vec::new(),
             None if fixes.is_empty() => {
-                lines.extend(finding.help.as_ref().map(|help| say(LabelV1::Fix, help)));
+                Vec::from_iter(finding.help.as_ref().map(|help| say(LabelV1::Fix, help)))
             }
-            None => lines.extend(fixes),
+            None => fixes,
+        };
+
+        // Findings of one rule that have the same fix stand together above it.
+        if previous.0 == finding.code && previous.1 == advice {
+            lines.truncate(lines.len() - advice.len());
         }
+        lines.push(say(label, &format!("{} {file_location}: {}", finding.code, finding.message)));
+        lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
+        lines.extend(advice.iter().cloned());
+        previous = (finding.code, advice);
     }
     answer.add_group(lines);
     answer.tables = Some(Vec::new());

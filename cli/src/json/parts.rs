@@ -179,14 +179,13 @@ impl LabelV1 {
 }
 
 impl PartsV1 {
-    /// The texts of `next` that name no step of their own. JSON has them, and the terminal leaves them out.
+    /// The texts of `next` that only point at a line above. JSON has them, and the terminal leaves them out.
     pub(crate) const SEE_FIX: &str = "start with the first fix above, then check again";
     pub(crate) const SEE_RECOVERY: &str = "if this happens, follow the recovery above";
     pub(crate) const SEE_TASK: &str = "start with the first task above";
-    pub(crate) const NO_STEP: &str = "nothing to do";
 
     pub(crate) fn has_next_step(&self) -> bool {
-        ![Self::SEE_FIX, Self::SEE_RECOVERY, Self::SEE_TASK, Self::NO_STEP].contains(&self.next.text.as_str())
+        ![Self::SEE_FIX, Self::SEE_RECOVERY, Self::SEE_TASK].contains(&self.next.text.as_str())
     }
 
     /// Returns true for the parts of an answer that has only sentences.

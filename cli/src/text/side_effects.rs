@@ -227,7 +227,7 @@ pub(crate) fn describe_copy_side_effect(gap: &Gap) -> Option<&'static str> {
         // dbatools keeps the SID by itself.
         (ServerObjectKind::Login, Difference::Missing) => None,
         (ServerObjectKind::Login, _) => Some(
-            "sa becomes the owner of the login's databases and jobs; its users in non-AG databases are orphaned",
+            "sa becomes the owner of the dropped login's databases and jobs, and that login's users in non-AG databases are orphaned",
         ),
         (ServerObjectKind::Job, _) => Some(
             "the job is copied disabled, so enable it after a failover; if dbatools says Skipped, its Notes say why",

@@ -137,10 +137,10 @@ fn a_series_of_disabled_logins_is_planned_as_each_would_be_alone() {
         8,
         "{checklist}"
     );
-for number in 0..8 {
- let hazard = format!("afterwards login \"app{number}\" is disabled");
- assert_eq!(checklist.matches(&hazard).count(), 1, "{hazard}: {checklist}");
-}
+    for number in 0..8 {
+        let hazard = format!("afterwards login \"app{number}\" is disabled");
+        assert_eq!(checklist.matches(&hazard).count(), 1, "{hazard}: {checklist}");
+    }
 }
 
 #[test]
@@ -242,7 +242,8 @@ fn a_fault_that_keeps_every_group_down_is_counted_and_listed_once() {
         change.run("sweep @current.toml --only nodes --format json").out.parse().unwrap();
     let shown = answer["answer"]["parts"].to_string();
     assert!(
-        shown.contains("stays down after 1 single fault;") && shown.contains("all 3 groups are down"),
+        answer["answer"]["sentences"].to_string().contains("stays down after 1 single fault;")
+            && shown.contains("all 3 groups are down"),
         "{shown}"
     );
     assert!(!shown.contains("G2 is down"), "{shown}");

@@ -81,7 +81,7 @@ fn setups_own_empty_folder_is_reached_on_each_node() {
 #[test]
 fn a_service_outside_the_cluster_does_not_move() {
     let shown = callboard(&["compare", "shipped:ssis-same-role", "shipped:ssis-not-clustered"]).out;
-    let row = shown.lines().find(|line| line.starts_with("SSIS is offline when it moves")).unwrap();
+    let row = shown.lines().find(|line| line.starts_with("SSIS downtime when it moves")).unwrap();
     assert!(row.ends_with("does not move"), "{shown}");
 }
 

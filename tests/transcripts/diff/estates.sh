@@ -91,7 +91,6 @@ callboard diff old.toml new.toml --show settings | without_basis
 #>
 #> Change   node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
 #>
-#> Next     nothing to do
 #>
 #> node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
 

@@ -5,7 +5,7 @@ callboard report e.toml | labelled Fix
 callboard validate e.toml | labelled Fix
 #> Fix          set replica N2 of Sales to automatic failover:
 #>                ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
-#>              with this fix, Sales is back within about 25 s of a failure (simulated)
+#>              with this fix, Sales recovers automatically in about 25 s (simulated)
 #> Fix      set replica N2 of Sales to automatic failover (or acknowledge CLU042, if this is intended):
 #>            ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 
@@ -23,7 +23,7 @@ trio '' 'granted-to-system = ["CONNECT SQL"]'
 sed -i '/server-name = "N3"/d' e.toml
 callboard what-if e.toml lose N1 | labelled Fix Recover Or
 #> Fix      grant NT AUTHORITY\SYSTEM its permissions on N2
-#>          with this fix, Sales is back within about 25 s of a failure (simulated)
+#>          with this fix, Sales recovers automatically in about 25 s (simulated)
 #> Recover  bring N1 back; Sales is then online with no data loss (simulated)
 #> Or       follow these steps; Sales is then online with no data loss (simulated):
 #>          1 grant NT AUTHORITY\SYSTEM its permissions on N2; run on N2:
@@ -67,7 +67,6 @@ callboard plan e.toml --change fix | without_basis
 #> Problem  needs a manual fix: replica N2 of Sales runs SQL Server 2022 and the primary 2019, so a failover to it upgrades the databases for good (CLU049)
 #> Fix      finish the upgrade; for the steps, give "callboard plan" a desired estate with the new version (not simulated)
 #>
-#> Your cluster was not touched. More: -v
 
 ## A recovery resumes a database that SQL Server has suspended only after its cause
 trio '' '' "$suspended" "$one_required"
@@ -88,7 +87,7 @@ callboard report k2.toml | labelled Verdict Problem Cause Fix
 #> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Cause    ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)
 #> Fix      set ServerName to SQLV1, then restart the SSIS resource
-#>          with this fix, SQLG is back within about 50 s of a failure (simulated)
+#>          with this fix, SQLG recovers automatically in about 50 s (simulated)
 #> 1
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults

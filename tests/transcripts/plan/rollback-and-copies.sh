@@ -7,13 +7,13 @@ with() {
 }
 with "kind = 'login', differs-on"
 #> READY  1 step, no outage, no full rollback
-#> To do    Before you start, save what neither the plan nor its rollback restores: the old login app on N2, with its SID, password and permissions, and the databases and jobs that it owns. Script the object in Management Studio, or export it with dbatools.
+#> To do    Before you start, save what a rollback cannot restore: the old login app on N2, with its SID, password and permissions, and the databases and jobs that it owns. Script the object in Management Studio, or export it with dbatools.
 #> Rollback step 1 can be rolled back only in part
 #> #  STEP                                         HOW     INTERRUPTS  ROLLBACK
 #> 1  Drop login "app" on N2, and copy it from N1  manual  -           only from your script
 with "kind = 'linked-server', differs-on"
 #> READY  1 step, no outage, no full rollback
-#> To do    Before you start, save what neither the plan nor its rollback restores: the old linked server app on N2, with its target and passwords. Script the object in Management Studio, or export it with dbatools.
+#> To do    Before you start, save what a rollback cannot restore: the old linked server app on N2, with its target and passwords. Script the object in Management Studio, or export it with dbatools.
 #> Rollback step 1 can be rolled back only in part
 #> #  STEP                                                 HOW     INTERRUPTS  ROLLBACK
 #> 1  Drop linked server "app" on N2, and copy it from N1  manual  -           only from your script
@@ -118,11 +118,19 @@ done
 take scenarios/estates/k2.toml scenarios/estates/k2 scenarios/estates/k2d.toml scenarios/estates/k2d
 sed -i 's|"k2d\?/n2.reg"|"k2/default.reg"|' k2.toml k2d.toml
 callboard plan k2.toml k2d.toml --format json | grep -c '"title": "Copy.* to C:'
-#>
+#> 0
 ## The script repeats that a client is cut off, for as long as it is.
 gzip -dc "$PROJECT/tests/lived-in/erp.json.gz" > erp.json
 callboard plan erp.json --change patch --format json | grep '"now"' | uniq
-#>
+#>   "now": "No step is done.",
+#>       "now": "Nothing is offline. The cluster has 3 of 3 votes, and needs 2.",
+#>       "now": "Nothing is offline. ERP2 is paused. The cluster has 3 of 3 votes, and needs 2.",
+#>       "now": "Nothing is offline. The cluster has 3 of 3 votes, and needs 2.",
+#>       "now": "Nothing is offline. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
+#>       "now": "Nothing is offline. ERP1 is paused. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
+#>       "now": "Nothing is offline. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
 ## A blocked patch states its cause and its fix once.
 callboard plan shipped:second-node --change patch | labelled Problem Cause
-#>
+#> Problem  Ledger would not start again on SQL2 (step 4).
+#>          The plan leaves SQL Server offline.
+#> Cause    "SQL Server" does not start on SQL2: the tempdb folder "T:\TempDB" is missing on SQL2

@@ -72,7 +72,7 @@ diagnose
 #> Cause        the possible owners of IP are limited to N1
 #> Fix          add N2 as a possible owner of IP:
 #>                Get-ClusterResource -Name 'IP' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
-#>              with this fix, Files is back within about 40 s of a failure, once nothing else is broken (simulated)
+#>              with this fix, Files recovers automatically in about 40 s, once nothing else is broken (simulated)
 #> Risk         until what is broken now is repaired, the loss of N1 or the witness needs manual recovery
 #> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                                                        RECOVERY                                             DOWNTIME (RTO)  DATA LOSS (RPO)
@@ -116,7 +116,7 @@ diagnose
 #> Cause        replica N2 is set to manual failover
 #> Fix          set replica N2 of Sales to automatic failover:
 #>                ALTER AVAILABILITY GROUP [AG] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
-#>              with this fix, Sales is back within about 30 s of a failure (simulated)
+#>              with this fix, Sales recovers automatically in about 30 s (simulated)
 #> NOTHING TO FIX  "e" survives the loss of N2 or the witness
 #> FAILURE                                                        RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
 #> N1 is lost                                                     manual failover to N2  until you act     none
@@ -134,7 +134,7 @@ callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix
 #> Cause    replica N2 is asynchronous
 #>          replica N2 is set to manual failover
 #> Fix      manual step: set replica N2 of Sales to synchronous commit; then set replica N2 of Sales to automatic failover
-#>          with this fix, Sales is back within about 30 s of a failure (simulated)
+#>          with this fix, Sales recovers automatically in about 30 s (simulated)
 #>          side effect: commit latency rises, because commits wait for the secondary
 
 ## Quorum counts in a cluster without roles
@@ -167,7 +167,7 @@ echo 'promise = [{ group = "Files", is = "Online", after = "any-one-loss" }]' >>
 callboard sweep e.toml | labelled Fix 'To do' Next
 #> Fix      add N2 as a possible owner of IP:
 #>            Get-ClusterResource -Name 'IP' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
-#>          with this fix, Files is back within about 40 s of a failure (simulated)
+#>          with this fix, Files recovers automatically in about 40 s (simulated)
 #> To do    start with the first missed objective:
 #>            callboard what-if e.toml node-power-off N1
 #> Next     plan the fix:

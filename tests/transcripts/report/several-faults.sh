@@ -7,7 +7,7 @@ callboard diff both.toml second-node.toml | labelled Verdict Caution
 #> Cause    the possible owners of "Data Disk" are limited to SQL1
 #> Fix      add SQL2 as a possible owner of "Data Disk":
 #>            Get-ClusterResource -Name 'Data Disk' | Set-ClusterOwnerNode -Owners 'SQL1', 'SQL2'
-#>          together with the other fixes, Ledger is back within about 60 s of a failure (simulated)
+#>          together with the other fixes, Ledger recovers automatically in about 60 s (simulated)
 #>          side effect: the storage must be attached to SQL2
 #> Problem  "SQL Server" would not start: the tempdb folder "T:\TempDB" is missing on SQL2 (CLU064)
 #> Fix      create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service:
@@ -119,7 +119,7 @@ callboard what-if clustered-replica.toml lose N1 | labelled Cause
 #> Cause        the possible owners of Data are limited to N1
 #> Fix          add N2 as a possible owner of Data:
 #>                Get-ClusterResource -Name 'Data' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
-#>              with this fix, Instance is back within about 50 s of a failure (simulated)
+#>              with this fix, Instance recovers automatically in about 50 s (simulated)
 #>              side effect: the storage must be attached to N2
 #> Cause    the possible owners of Data are limited to N1
 

@@ -47,7 +47,7 @@ callboard run s.toml | head -1; callboard run s.toml --estate moved.toml | label
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario tests/a.toml | labelled Fix Next > advice; cat advice
 #> Fix      set replica SQL2 of Sales to automatic failover:
 #>            ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'SQL2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on SQL1.
-#>          with this fix, Sales is back within about 35 s of a failure (simulated)
+#>          with this fix, Sales recovers automatically in about 35 s (simulated)
 #> Next     plan the fix:
 #>            callboard plan shipped:tutorial/before.json --change fix
 callboard run tests | labelled Fix Next | diff advice -

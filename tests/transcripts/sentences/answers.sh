@@ -25,10 +25,10 @@ callboard report shipped:m2 -o report.html
 #> To do: Manual step: add a file share or cloud witness outside the cluster's servers and sites. The cluster then keeps quorum (simulated).
 #> Unknown: which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0; run this on any node: Get-ClusterNode | Format-Table Name, DynamicWeight
 #>
-#> FAILURE                                           RECOVERY       DOWNTIME (RTO)   DATA LOSS (RPO)
-#> any one server is lost                            may be manual  until you act    none
-#> "Network of N1", "Network of N2" or 2 more fails  unknown        unknown          none
-#> "Cluster Network 1" or "App" fails                automatic      up to about 2 s  none
+#> FAILURE                                                         RECOVERY       DOWNTIME (RTO)   DATA LOSS (RPO)
+#> any one server is lost                                          may be manual  until you act    none
+#> one of these fails: "Network of N1", "Network of N2" or 2 more  unknown        unknown          none
+#> "Cluster Network 1" or "App" fails                              automatic      up to about 2 s  none
 #>
 #> Simulated from shipped:estates/m2.toml; your cluster was not touched.
 #> Wrote report.html; open it in a browser.
@@ -107,7 +107,7 @@ callboard hop shipped:iis-to-sql-server
 #> Assumed: "Shop" runs as the computer account; check on WEB1: & $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName
 #> Assumed: "Shop" impersonates its callers; check on WEB1: Get-WebConfiguration system.web/identity "IIS:\Sites\$(Read-Host Site)" | Format-List PSPath, Location, imp*, user*
 #> Assumed: CONTOSO\svc-sql has the SPNs of "Orders".
-#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) Check that "Shop" runs as WEB1$; if not, set `account` in your file and run hop again: `$account = Read-Host -Prompt 'Account, without its domain'`. (2) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (3) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (4) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (5) Purge the Kerberos tickets on WS1: `klist purge`.
+#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) Check that "Shop" runs as WEB1$ (if not, set `account` in your file and run hop again), and enter that name for the next commands: `$account = Read-Host -Prompt 'Account, without its domain'`. (2) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (3) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (4) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (5) Purge the Kerberos tickets on WS1: `klist purge`.
 #>        Or: in AD, let CONTOSO\svc-sql accept delegation from WEB1$ (resource-based). Then Anna connects as CONTOSO\anna. The delegating account can then impersonate any user to every service of the target account.
 #>        Or: on WEB1, configure "Shop" to call "Orders" with its own account, and give that account access. Then Anna connects as CONTOSO\WEB1$.
 #>        Hand the fix to a domain administrator.

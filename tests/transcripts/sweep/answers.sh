@@ -32,7 +32,7 @@ promise = [{ group = 'Web', is = 'Online', after = 'any-one-fault' }]
 END
 callboard sweep estate.toml --only directory --show promises | sed -n '/^Problem/,/^[^ ]/{/^Problem/p; /^ /p;}; /^promises/,$p'
 #> Problem  1 of 1 objective is not met
-#>          Web is Online eventually after one fault: not even without a fault
+#>          missed even without a fault (objective: Web is Online eventually after one fault)
 #> promises
 #>   BROKEN Web is Online once at rest after any-one-fault
 #>          60 s  fault: dns-loss [wsfc:W-NN-01]
@@ -112,7 +112,7 @@ callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
 #> N1 loses power (+1 similar)  Mail, Print and Web  offline for up to 21.6 s
 sed -i "/Modem/d; s/, { name = 'Fax'.*/]/" estate.toml
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
-#> N1 loses power (+1 similar)  all 3  offline for up to 21.6 s
+#> N1 loses power (+1 similar)  all 3 roles  offline for up to 21.6 s
 
 ## Sections with nothing to list say so
 cat > estate.toml <<'END'

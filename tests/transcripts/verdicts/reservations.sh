@@ -2,30 +2,34 @@
 take scenarios/estates/contoso.toml scenarios/estates/contoso
 sed -i 's/used-mb = 1024/used-mb = 20480/; s/free-mb = 230400/free-mb = 0/' contoso.toml
 callboard what-if contoso.toml lose SQL2 | labelled Verdict
-#>
+#> YES, IF  nothing else fails, the cluster survives when SQL2 loses power; however, the log of Orders is already full
 callboard what-if contoso.toml move Documents to SQL1 | labelled Verdict
-#>
+#> YES  you can move role Documents to SQL1
 ## A yes names a service that can start on no node, and the answer has the reason.
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/service-name = "MsDtsServer130"/service-name = "MsDtsServer"/' k2.toml
 callboard what-if k2.toml lose N1 | labelled Verdict Warning Note
-#>
+#> YES, IF  nothing else fails, the cluster survives when N1 loses power; however, SSIS is offline before and after
+#> Warning  SSIS is already offline
+#>          in addition: the SSIS resource has the service name MsDtsServer, but the service of this version is MsDtsServer130 (SSIS009)
 ## Ordered downtime keeps its verdict, and the first line states it if it is long.
 callboard what-if shipped:ssis-same-role offline SQLG then online SQLG at=72h | labelled Verdict
-#>
+#> YES  the cluster survives if you take role SQLG offline and you bring role SQLG online, after about 3 days of downtime
 ## The cluster does not watch the Agent of a replica, so its jobs stop unnoticed.
 gzip -dc "$PROJECT/tests/lived-in/erp.json.gz" > erp.json
 callboard what-if erp.json service-hang SQLSERVERAGENT node=ERP1 lasts=72h | labelled Verdict Impact
-#>
+#> YES  the cluster survives if SQLSERVERAGENT on ERP1 hangs for 72 h; however, jobs stop on ERP1
+#> Impact   the cluster does not watch SQL Server Agent on ERP1; until it works again, no job runs there, not even a log backup
 ## If only SSIS stays offline, the problem does not say that its whole role does.
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i '/name = "N2"/,/MSSQLSERVER/s/start-type = "Manual"/start-type = "Disabled"/' k2.toml
 callboard validate k2.toml | labelled Problem
-#>
+#> Problem  SSIS in SQLG stays offline if N1 fails
 ## A cluster that is broken now keeps that reason in its row beside a new problem.
 take scenarios/estates/contoso.toml scenarios/estates/contoso
 sed -i 's/used-mb = 1024/used-mb = 20480/; s/free-mb = 230400/free-mb = 0/' contoso.toml
 callboard report contoso.toml -o before.json > /dev/null
 sed -i 's/"AUTOMATIC"/"MANUAL"/' contoso.toml
 callboard report contoso.toml --since before.json | labelled Table
-#>
+#> CLUSTER  RESULT      READ     SINCE  WHY
+#> Contoso  BROKEN NOW  no date  new    replica "SQL2\SHOP" is set to manual failover, and 3 more; still broken: the log of Orders on "SQL2\SHOP" is full and cannot grow, so writes fail (error 9002)

@@ -32,7 +32,7 @@ fn check_ssis_is_clustered(survey: &Survey, findings: &mut Findings<'_>) {
         let accept = if survey.is_from_export() {
             survey.how_to_accept(RULE.code)
         } else {
-            "accept it with [[acknowledge]] rule = \"SSIS001\"".to_owned()
+            "accept it by adding this to the estate file: [[acknowledge]] rule = \"SSIS001\"".to_owned()
         };
         findings
             .report(&name.value, name.place, message)

@@ -38,13 +38,13 @@ fn check_unsimulated_types(survey: &Survey, findings: &mut Findings<'_>) {
             || timings.iter().any(|(of, _)| same_name(&of.value, kind.value));
         let message = match is_timed {
             true => format!(
-                "type `{}` is simulated only as a start time and a stop time; `{}` uses the start time in the file",
-                kind.value, facts.name.value
+                "callboard only simulates how long `{}` (type `{}`) takes to start and stop",
+                facts.name.value, kind.value
             ),
             false => format!(
-                "type `{}` is simulated only as a start time and a stop time; callboard assumes that `{}` starts in {} s",
-                kind.value,
+                "callboard only simulates how long `{}` (type `{}`) takes to start and stop, and assumes that it starts in {} s",
                 facts.name.value,
+                kind.value,
                 survey.type_info(resource).online_time.0 as f64 / 1_000.0
             ),
         };

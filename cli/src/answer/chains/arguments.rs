@@ -33,7 +33,7 @@ impl CallChainWithFix<'_> {
         let (clause, prompt) = match guess.kind {
             GuessKind::AssumedAccount => (
                 format!(
-                    "check that {service} runs as {account} (if not, set `account` in your file and run hop again), and enter that name for the next commands"
+                    "check that {service} runs as {account}; if not, set `account` in your file and run hop again"
                 ),
                 "Account, without its domain",
             ),

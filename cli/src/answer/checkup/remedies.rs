@@ -125,6 +125,11 @@ fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
             (HarmedObject::Role(role), _) if !lead.gaps().is_empty() => {
                 format!("{lead_in}{} then works there", estate.again(role))
             }
+            (HarmedObject::Role(_), Some(outage))
+                if matches!(harm.damage, Damage::WrongConfiguration(..)) =>
+            {
+                format!("{fixes}, the service comes back correctly in {}", rough_duration(outage))
+            }
             (HarmedObject::Role(role), Some(outage)) => {
                 format!(
                     "{fixes}, {} recovers automatically in {}",

@@ -25,7 +25,7 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
     for (is_state, list) in [true, false].into_iter().zip(problems.shown()) {
         let lead = match form {
             _ if is_state => BROKEN_NOW,
-            Form::BesideReadyPlan => "does not block this plan: ",
+            Form::BesideReadyPlan => "(does not block this plan) ",
             Form::Full | Form::BesideFindings | Form::AsCause => "",
         };
         let statements = |one: &ProblemV1| match form {
@@ -70,7 +70,7 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
         let solved = match one.solved_part() {
             Some(part) => Statement::new(LabelV1::Cures, part)
                 .with_remarks(["a failover still needs a manual fix".to_owned()]),
-            None => summary(LabelV1::Cures, "", one),
+            None => summary(LabelV1::Cures, "this problem: ", one),
         };
         let alone = ProblemV1 { price: Vec::new(), ..one.clone() };
         vec![
@@ -104,7 +104,25 @@ fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
         Vec::from_iter(one.further_causes.iter().filter(|cause| Some(*cause) != one.cause.as_ref()).cloned());
     let (listed, rest) = further.split_at(further.len().min(MAX_LISTED - 1));
     let count = (!rest.is_empty()).then(|| format!("and {} more like it", rest.len()));
-    first.with_remarks(listed.iter().cloned().chain(count)).with_details(rest.iter().cloned())
+    let model = one.cause.as_ref().unwrap_or(&one.summary);
+    first
+        .with_remarks(listed.iter().map(|cause| shorten_repetition(model, cause)).chain(count))
+        .with_details(rest.iter().cloned())
+}
+
+/// Shortens a long clause that repeats the first one with one other name.
+fn shorten_repetition(first: &str, clause: &str) -> String {
+    const MIN_WORDS: usize = 15;
+    let [model, words] = [first, clause].map(|text| Vec::from_iter(text.split(' ')));
+    let differing = Vec::from_iter(words.iter().zip(&model).filter(|(own, other)| own != other));
+    let name = match differing[..] {
+        [(word, _)] if words.len() == model.len() && words.len() >= MIN_WORDS => {
+            word.trim_end_matches([',', ':', ';'])
+        }
+        _ => "",
+    };
+    let is_whole_name = name.len() > 2 && name.starts_with('"') && name.ends_with('"');
+    if is_whole_name { format!("the same applies to {name}") } else { clause.to_owned() }
 }
 
 /// Returns the statements of a problem whose harm the answer has already named.

@@ -83,11 +83,6 @@ pub(super) fn all(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> 
             advantage: "SSIS fails over faster",
             cells: with_figures(moves, move_time),
         },
-        Row {
-            heading: "SSIS runs without SQL Server at a restart",
-            advantage: "SSIS spends less time without its SQL Server",
-            cells: with_figures(overlap, |_, cell| figure(cell)),
-        },
         if has_figures(load) {
             Row {
                 heading: "Node overload in normal operation",
@@ -105,6 +100,11 @@ pub(super) fn all(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> 
             heading: "Network traffic per package",
             advantage: "there is less network traffic",
             cells: with_figures(traffic, network_traffic),
+        },
+        Row {
+            heading: "SSIS is up while SQL Server restarts",
+            advantage: "SSIS spends less time without its SQL Server",
+            cells: with_figures(overlap, |_, cell| figure(cell)),
         },
     ]
 }

@@ -46,7 +46,7 @@ impl FaultClauses {
         // A role that stays offline outweighs anything that it would lack once it runs.
         let stops_role =
             |one: &PlacedObjection| one.objection.meaning().condition <= TakeoverCondition::HasData;
-        let (new, fixed) = (format!("new in {b}: "), format!("fixed in {b}: "));
+        let (new, fixed) = (format!("new in {b}: "), format!("this problem is fixed in {b}: "));
         let gaps =
             |lead: &str, side: &Side| describe_replicas(side.observation.estate(), &side.own, lead, "");
         let findings = NamedFindings::of(causes);

@@ -86,7 +86,7 @@ impl Layout {
             // That callboard knows no step must not read as if all were well.
             None if self.headline.tone >= ToneV1::Unknown => "read the details with -v",
             None if has_unknown => "check what is unknown above",
-            None => PartsV1::NO_STEP,
+            None => "nothing to do",
         };
         Statement::new(LabelV1::Next, pointer).to_line()
     }

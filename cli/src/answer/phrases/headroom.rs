@@ -86,7 +86,17 @@ pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outl
         let absent = join_list(BTreeSet::from_iter(alike.iter().map(|(held, ..)| name_absent(held))), "or");
         let is_one = alike.iter().all(|(held, ..)| held.primary == first.primary);
         let server = if is_one { display_host(&first.primary) } else { ANY_PRIMARY.to_owned() };
-        let clause = format!("without {absent}, {}", describe(headroom, &server));
+        // With room for a week, it does not matter which replica is meant.
+        let when = if alike.len() == known.len()
+            && alike.len() > 1
+            && known.len() == outlook.after_loss.len()
+            && is_ample(headroom)
+        {
+            "while a replica is down".to_owned()
+        } else {
+            format!("without {absent}")
+        };
+        let clause = format!("{when}, {}", describe(headroom, &server));
         vec![with_basis(
             Statement::new(LabelV1::Note, clause),
             headroom,

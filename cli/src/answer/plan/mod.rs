@@ -273,8 +273,7 @@ fn describe_mirrored_risks(plan: &Plan) -> Option<String> {
     let loss = if can_lose_data { "; a forced failover could then lose data" } else { "" };
     (second == (needed, away, can_lose_data)).then(|| {
         format!(
-            "while {} or {} is paused or down, losing the other or the witness can stop the cluster{loss}",
-            away[0], needed[0]
+            "while {} or {} is paused or down, losing the other node or the witness can stop the cluster{loss}", away.min(needed)[0], away.max(needed)[0]
         )
     })
 }

@@ -293,7 +293,7 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     };
     if result.promises.is_empty() {
         return answer.add(Statement::to_do(
-            "to test pairs of faults too, add a downtime limit (RTO) to your file; see docs/sweep.md",
+            "to check these times against an RTO, add it to your file; see docs/sweep.md",
         ));
     }
     let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };
@@ -306,7 +306,7 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     answer.state(label, [totals]);
     let missed = describe_broken_promises(sweep).map(|(promise, when)| {
         let promise = wording::describe_promise(estate, &estate.promises[promise]);
-        format!("missed {when} (objective: {promise})")
+        format!("{when}, this objective is missed: {promise}")
     });
     answer.state_first(MAX_LISTED_PROMISES, label, missed);
 }

@@ -34,8 +34,18 @@ pub(super) fn repair_command(repair: &Repair) -> String {
         Commands::Sql(work) => join_statements(vec![work]),
     };
     match repair.sequel() {
-        Some(sequel) => format!("{command}; {}", repair_command(&sequel)),
+        Some(sequel) => join_on_node(repair.place(), &command, &repair_command(&sequel)),
         None => command,
+    }
+}
+
+/// Joins two commands. If both run on `node`, they share one remote call.
+fn join_on_node(node: &str, first: &str, second: &str) -> String {
+    let empty = on_node(node, "");
+    let inner = [first, second].map(|call| call.strip_prefix(empty.strip_suffix(" }")?)?.strip_suffix(" }"));
+    match inner {
+        [Some(first), Some(second)] => on_node(node, &format!("{first}; {second}")),
+        _ => format!("{first}; {second}"),
     }
 }
 
